@@ -40,3 +40,4 @@ pub mod term;
 pub mod token;
 pub mod value;
 pub mod version;
+pub(crate) mod wall_clock;

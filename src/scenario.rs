@@ -20,6 +20,7 @@ pub(crate) mod json;
 mod kinds;
 mod place;
 mod play;
+mod rate;
 mod read;
 mod report;
 mod save;
@@ -51,6 +52,7 @@ pub use play::{
     CheckedExpectation, Moment, Performance, Played, Player, play, play_at_most, play_until,
     play_within,
 };
+pub use rate::DriftRate;
 pub use read::LessonParts;
 pub(crate) use read::read_as;
 #[cfg(not(target_arch = "wasm32"))]

@@ -14,6 +14,8 @@ mod sides;
 mod text;
 mod typed;
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) use actions::ClockChoice;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use actions::Offered;
 pub(in crate::app) use replay::{Description, Original};
@@ -68,6 +70,7 @@ pub(crate) enum RowEdit {
     ChooseLength(SimDuration),
     TypeLength(String),
     TypeOffset(String),
+    TypeRate(String),
     /// Moves a node or a client to a partition's next side.
     MoveAcross(Rc<str>),
     /// Moves a setting into the setup.
@@ -211,6 +214,7 @@ impl Model {
             RowEdit::ChooseNode(name) => Revision::Node(name),
             RowEdit::ChooseLength(length) => Revision::Length(length),
             RowEdit::TypeLength(text) => Revision::Length(self.read_delay(&text)?),
+            RowEdit::TypeRate(text) => Revision::Rate(self.read_rate(&text)?),
             RowEdit::TypeOffset(text) => {
                 let offset_us = super::actions::faults::read_offset_us(&text)
                     .filter(|it| it.unsigned_abs() <= RUN_US_MAX);

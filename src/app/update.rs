@@ -279,6 +279,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
         ClusterMsg::Internal(NodeMsg::CrashAt(crash)) => model.crash_at(crash),
+        ClusterMsg::Internal(NodeMsg::TypeDrift(of, text)) => model.type_drift(of, &text),
         ClusterMsg::RESTART_ALL => model.restart_all(),
         ClusterMsg::SPLIT => model.split(),
         ClusterMsg::Wipe(node) => model.wipe(node),

@@ -62,7 +62,7 @@ use super::note::Note;
 use super::op_set::OpSet;
 use super::policy::{Policy, Versioning};
 use super::store::Store;
-use crate::checked::saturate;
+use crate::dynamo::wall_clock::WallClock;
 use crate::time::SimTime;
 use actor::{ActorCounter, FORGOTTEN};
 use crash::Volatile;
@@ -121,8 +121,7 @@ pub struct Node {
     anti_entropy: Rc<AntiEntropy>,
     /// The number of times the node has started gossiping.
     generation: u32,
-    /// The wall clock's offset, in microseconds.
-    skew_us: i64,
+    clock: WallClock,
     /// The write IDs of the requests with an intent that reached this node. This stands for TCP, which
     /// delivers no duplicates, not even after a crash.
     received: OpSet,
@@ -142,7 +141,7 @@ impl Node {
             leadership: Leadership::default(),
             anti_entropy: Rc::default(),
             generation: 0,
-            skew_us: 0,
+            clock: WallClock::default(),
             received: OpSet::default(),
             volatile: Volatile::default(),
         }
@@ -187,13 +186,21 @@ impl Node {
         2 * (counted + passed_on) + self.received.bytes() + self.volatile.applied_requests.bytes()
     }
 
-    /// Returns the wall clock's offset, in microseconds.
+    /// Returns the wall clock's offset when it was last set, in microseconds. A drifting clock has moved on since.
     pub fn skew_us(&self) -> i64 {
-        self.skew_us
+        self.clock.skew_us
     }
 
     pub fn set_skew_us(&mut self, skew_us: i64) {
-        self.skew_us = skew_us;
+        self.clock.skew_us = skew_us;
+    }
+
+    pub(crate) const fn clock(&self) -> WallClock {
+        self.clock
+    }
+
+    pub(crate) const fn set_clock(&mut self, clock: WallClock) {
+        self.clock = clock;
     }
 
     /// Returns true if a previously set timer is still relevant.
@@ -306,7 +313,7 @@ impl Node {
     }
 
     fn wall_clock_us(&self, now: SimTime) -> i64 {
-        saturate::<i64>(now.as_us()).saturating_add(self.skew_us)
+        self.clock.read_us(now)
     }
 
     /// Assigns a timestamp to a write that has none. With last-write-wins, a process's timestamps strictly

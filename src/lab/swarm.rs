@@ -7,7 +7,8 @@
 //!
 //! Seeds from 1,000,000,000 on have racks and data centers. Each further billion has something else:
 //! capacities (a fifth of them with data centers), conditional puts, sets and counters, and then all of
-//! these together. Adding 10,000,000,000 to any of those seeds turns its crashes into kills.
+//! these together. Adding 10,000,000,000 to any of those seeds turns its crashes into kills, and adding
+//! 20,000,000,000 makes its wrong clocks drift.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
@@ -19,6 +20,8 @@ mod conditions;
 mod data_centers;
 mod deletes;
 mod dice;
+#[cfg(test)]
+mod drift;
 mod failure;
 mod further;
 #[cfg(test)]
@@ -69,8 +72,20 @@ const STEPS_BETWEEN_COUNTS: u64 = 16;
 /// These repeat the seeds from 0 on with kills. Drawing that choice would change what the pinned seeds mean.
 pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 
-/// [`Command::Crash`] or [`Command::Kill`].
-type TakeDown = fn(Vec<NodeId>) -> Command;
+/// These repeat the seeds from 0 on with clocks that drift.
+pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
+/// Turns a drawn offset of up to a second into a rate that shows within a run of seconds.
+const RATE_PER_OFFSET: i64 = -40_000;
+
+/// What a range of seeds changes about the commands that are drawn.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Variation {
+    None,
+    /// Each crash becomes a kill.
+    Kills,
+    /// Each clock that is set also drifts.
+    Drift,
+}
 
 /// A run together with its invariant checkers.
 struct Harness {
@@ -98,8 +113,7 @@ struct Harness {
     told_to_follow: ToldToFollow,
     /// Set only in runs that mix features.
     mix: Option<mixed::Mix>,
-    /// Replaces each crash that is drawn.
-    take_down: TakeDown,
+    variation: Variation,
 }
 
 /// Runs a seed and returns the number of steps.
@@ -150,33 +164,33 @@ fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
 }
 
 fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
-    let (seed, take_down): (u64, TakeDown) = if KILL_SEEDS.contains(&seed) {
-        (seed - KILL_SEEDS.start, Command::Kill)
-    } else {
-        (seed, Command::Crash)
+    let (seed, variation) = match seed {
+        _ if KILL_SEEDS.contains(&seed) => (seed - KILL_SEEDS.start, Variation::Kills),
+        _ if DRIFT_SEEDS.contains(&seed) => (seed - DRIFT_SEEDS.start, Variation::Drift),
+        _ => (seed, Variation::None),
     };
     if conditions::SEEDS.contains(&seed) {
-        return conditions::play(seed, take_down);
+        return conditions::play(seed, variation);
     }
     if merging::SEEDS.contains(&seed) {
-        return merging::play(seed, further, take_down);
+        return merging::play(seed, further, variation);
     }
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
-    play_drawn(seed, &drawn, further, take_down, dice)
+    play_drawn(seed, &drawn, further, variation, dice)
 }
 
 fn play_drawn(
     seed: u64,
     drawn: &cluster::Drawn,
     further: Option<&Further>,
-    take_down: TakeDown,
+    variation: Variation,
     mut dice: Dice,
 ) -> (Scenario, Harness, CheckResult) {
     let scenario = scenario::parse(&drawn.scenario).unwrap_or_else(|error| {
         panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
-    let mut harness = Harness::new(&scenario, take_down);
+    let mut harness = Harness::new(&scenario, variation);
     harness.mix = mixed::SEEDS.contains(&seed).then(|| mixed::Mix::draw(&mut dice));
     if further.is_none() && !data_centers::has_them(seed) && harness.mix.is_none() {
         harness.acknowledged = None;
@@ -201,7 +215,7 @@ fn play_drawn(
 }
 
 impl Harness {
-    fn new(scenario: &Scenario, take_down: TakeDown) -> Self {
+    fn new(scenario: &Scenario, variation: Variation) -> Self {
         let network = scenario.setup().network.as_ref();
         let duplicates = network.is_some_and(|network| network.duplicate.of > 0);
         Self {
@@ -220,7 +234,7 @@ impl Harness {
             restored_nodes: BTreeSet::new(),
             told_to_follow: ToldToFollow::default(),
             mix: None,
-            take_down,
+            variation,
         }
     }
 
@@ -279,8 +293,12 @@ impl Harness {
 
     /// Applies a command after all events due by `at`. Never restarts a retired node.
     fn act(&mut self, at: SimTime, mut command: Command) -> CheckResult {
-        if let Command::Crash(nodes) = command {
-            command = (self.take_down)(nodes);
+        match (self.variation, &command) {
+            (Variation::Kills, Command::Crash(nodes)) => command = Command::Kill(nodes.clone()),
+            (Variation::Drift, Command::Skew(of, offset_us)) => {
+                self.act(at, Command::Drift(*of, offset_us.saturating_mul(RATE_PER_OFFSET)))?;
+            }
+            _ => {}
         }
         if let Command::Restart(nodes) = &mut command {
             nodes.retain(|node| !self.retired.contains(node));

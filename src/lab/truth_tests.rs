@@ -145,6 +145,18 @@ fn facts_hold_when_messages_outlive_their_senders() {
 }
 
 #[test]
+fn facts_hold_when_clocks_drift() {
+    let mut tally = Tally::default();
+    let count = std::env::var("SWARM_SEEDS")
+        .map_or(effort::small_or(1, 24), |it| it.parse().expect("a number"));
+    seeds(count).for_each(|seed| tally.check_seed(swarm::DRIFT_SEEDS.start + seed, |_| ()));
+    let scene = scenario::parse(include_str!("../../runs/drift.json")).unwrap();
+    tally.check("the scene", &scenario::play(&scene).history, |_| ());
+    assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
+    assert!(tally.met.contains_key("internal/drifted"));
+}
+
+#[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_kind_of_fact_is_met_and_true() {
     let mut tally = Tally::default();

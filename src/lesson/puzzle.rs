@@ -215,7 +215,7 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Network(_) => MoveWord::Network,
         Command::Suspect(..) => MoveWord::Suspect,
         Command::Trust(..) => MoveWord::Trust,
-        Command::Skew(..) => MoveWord::Skew,
+        Command::Skew(..) | Command::Drift(..) => MoveWord::Skew,
         Command::Join(_) => MoveWord::Join,
         Command::Leave(_) => MoveWord::Leave,
         Command::Replace(..) => MoveWord::Replace,

@@ -147,6 +147,7 @@ impl<'a> Parser<'a> {
             Slot::Sides => self.sides(),
             Slot::Number => self.number(),
             Slot::Length | Slot::Behind | Slot::Offset | Slot::Later => self.length(slot),
+            Slot::Gain | Slot::Loss => self.rate(slot),
             Slot::Counts => self.counts(),
             Slot::Level => self.level(),
             Slot::Settings => self.settings(settings::read(self.rest)?),

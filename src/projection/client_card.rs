@@ -95,7 +95,7 @@ impl ClientCards<'_> {
         let text = self.in_lesson(client).unwrap_or_else(|| self.latest_result(client, activity));
         let mut row = plain_row(client.id, self.world.names().client(client.id), activity, text);
         row.glyph.group = groups.number(Endpoint::Client(client.id));
-        row.glyph.offset_us = client.skew_us;
+        row.glyph.offset_us = client.clock().rounded_offset_us(self.now);
         row.context = self.context(client);
         row.latest = client.pending.keys().next_back().copied().or(client.ended.map(|it| it.op));
         row

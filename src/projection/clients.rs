@@ -44,7 +44,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         has_read: held.is_some(),
         replaces: replaces(world, client, key.id, context.is_empty()),
         context,
-        offset_us: client.skew_us,
+        offset_us: client.clock().rounded_offset_us(world.now()),
         form: key_form(index, world, client.id.0, name),
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
         stale: ended.and_then(|ended| stale_read(index, world, ended.op)),

@@ -86,7 +86,7 @@ fn never_stale(plan: &Plan, setting: Setting) -> Option<String> {
                 | Resume(_)
         )
     });
-    let has_right_clocks = plan.end.hosts().iter().all(|host| host.node.skew_us() == 0);
+    let has_right_clocks = plan.end.hosts().iter().all(|host| host.node.clock().is_correct());
     meets_saved_puts(&policy, plan.end.cluster().view.members.len())
         .filter(|_| keeps_data && has_right_clocks && !plan.changes_n())
         .map(|safeguard| risks::safeguard(safeguard, &policy))

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 pub struct StatusView<'a> {
     pub world: &'a World,
+    pub now: crate::time::SimTime,
     pub key: Key,
     pub live: &'a LiveVersions,
     pub primaries: &'a [NodeId],
@@ -72,8 +73,9 @@ impl StatusView<'_> {
         if !by.is_empty() {
             return Some(NodeStatus::Suspected(by));
         }
-        if host.node.skew_us() != 0 {
-            return Some(NodeStatus::ClockOff(host.node.skew_us()));
+        let offset_us = host.node.clock().rounded_offset_us(self.now);
+        if offset_us != 0 {
+            return Some(NodeStatus::ClockOff(offset_us));
         }
         let answered = coordinator.filter(|_| outcome == Some(RequestOutcome::Ok))?;
         Some(NodeStatus::Answered(Rc::clone(self.world.names().client(answered.client))))

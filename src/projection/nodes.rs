@@ -135,6 +135,7 @@ impl NodeReader<'_> {
         let suspects: Vec<(NodeId, NodeId)> = self.suspicions().collect();
         let view = StatusView {
             world: self.world,
+            now: self.now,
             key: self.key,
             live: self.live,
             primaries: &primaries,
@@ -240,7 +241,7 @@ impl NodeReader<'_> {
             group: groups.number(Endpoint::Node(id)),
             state: state(host.health),
             member_status: member_status(self.world, id),
-            offset_us: host.node.skew_us(),
+            offset_us: host.node.clock().rounded_offset_us(self.now),
             replica,
             holds,
             more: 0,

@@ -171,7 +171,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
         color: color(id),
         state: state(host.health),
         since: host.since,
-        offset_us: host.node.skew_us(),
+        offset_us: host.node.clock().rounded_offset_us(world.now()),
         member_status: member_status(world, id),
         share_thousandths: shares.get(usize::from(node)).copied().unwrap_or(0),
         ranges: super::ranges::of_node(world, id),

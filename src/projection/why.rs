@@ -145,7 +145,7 @@ fn undelivered(step: &Step, question: Question, trace: &[TraceEvent]) -> Vec<Sto
     step.links.iter().filter_map(message).collect()
 }
 
-pub(super) fn end(endpoint: Endpoint) -> End {
+pub(crate) fn end(endpoint: Endpoint) -> End {
     match endpoint {
         Endpoint::Node(node) => End::Node(node.0),
         // All shoppers share one card.

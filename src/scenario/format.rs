@@ -35,7 +35,9 @@ pub use expect::{
     PreferenceList, QuorumInForce, Relation, RelationWord, Resurrected, RingLoad, Session,
     SomeOperations, Stored, Trial, Verdict, VisitCounts, Written,
 };
-pub use fault::{Belief, Heal, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe};
+pub use fault::{
+    Belief, Drift, Heal, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe,
+};
 pub use forms::field_names;
 pub use given::Nullable;
 pub use lesson::{

@@ -3,7 +3,6 @@
 //! detects a dead coordinator by timing out.
 
 use super::random::{Stream, StreamPurpose};
-use crate::checked::saturate;
 use crate::dynamo::clock::{Dot, Entry, VectorClock};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::failure_detector::Beliefs;
@@ -12,6 +11,7 @@ use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, RequestBody};
 use crate::dynamo::op_set::OpSet;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::dynamo::wall_clock::{Drift, WallClock};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -105,9 +105,10 @@ pub struct Client {
     pub leader: Option<NodeId>,
     /// The latest request that may fail over, and the last node that took it, or else its first choice.
     pub(crate) connection: Option<(OpId, NodeId)>,
-    /// The wall clock's offset in microseconds. A skewed client timestamps its own writes, as Cassandra's
-    /// drivers do. Otherwise the coordinator does.
+    /// The wall clock's offset when it was last set, in microseconds. A client whose clock is skewed or drifts
+    /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
+    drift: Drift,
     /// The random stream for picking coordinators.
     pub stream: Stream,
 }
@@ -125,6 +126,7 @@ impl Client {
             leader: None,
             connection: None,
             skew_us: 0,
+            drift: Drift::default(),
             stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
         }
     }
@@ -225,13 +227,21 @@ impl Client {
         Value::cart(items)
     }
 
-    pub fn wall_clock_us(&self, now: SimTime) -> i64 {
-        saturate::<i64>(now.as_us()).saturating_add(self.skew_us)
+    pub(crate) const fn clock(&self) -> WallClock {
+        WallClock { skew_us: self.skew_us, drift: self.drift }
     }
 
-    /// Returns a client-side timestamp if the client's clock is skewed.
+    pub(super) const fn set_clock(&mut self, clock: WallClock) {
+        WallClock { skew_us: self.skew_us, drift: self.drift } = clock;
+    }
+
+    pub fn wall_clock_us(&self, now: SimTime) -> i64 {
+        self.clock().read_us(now)
+    }
+
+    /// Returns a client-side timestamp if the client's clock is skewed or drifts.
     pub fn stamp_us(&self, now: SimTime) -> Option<i64> {
-        (self.skew_us != 0).then(|| self.wall_clock_us(now))
+        (!self.clock().is_correct()).then(|| self.wall_clock_us(now))
     }
 
     /// Handles a reply. Returns false if it is ignored because the request has ended or it reports the

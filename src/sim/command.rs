@@ -198,8 +198,10 @@ pub enum Command {
     Suspect(NodeId, NodeId),
     /// Makes the first node stop suspecting the second.
     Trust(NodeId, NodeId),
-    /// Sets a wall clock's offset, in microseconds.
+    /// Sets a wall clock's offset, in microseconds. It keeps its drift.
     Skew(Endpoint, i64),
+    /// Makes a wall clock gain this many microseconds a day, or lose them if negative. The limit is half a day.
+    Drift(Endpoint, i64),
     /// Adds nodes with these names.
     Join(Vec<Rc<str>>),
     /// Removes the nodes permanently.
@@ -290,7 +292,9 @@ impl Command {
                 [node] => Some(node),
                 _ => None,
             },
-            Self::Skew(Endpoint::Node(node), _) | Self::Promote(node, _) => Some(node),
+            Self::Skew(Endpoint::Node(node), _)
+            | Self::Drift(Endpoint::Node(node), _)
+            | Self::Promote(node, _) => Some(node),
             _ => None,
         }
     }

@@ -7,6 +7,7 @@ mod arrive;
 mod ask;
 mod back_off;
 mod beginning;
+mod clocks;
 mod connections;
 mod copies;
 mod dropped;

@@ -41,6 +41,9 @@ pub(crate) enum Slot {
     /// A length that counts as negative.
     Behind,
     Offset,
+    /// What a clock gains, such as "4 s a day".
+    Gain,
+    Loss,
     /// How long after its usual start a step begins.
     Later,
     Counts,
@@ -174,7 +177,8 @@ forms! {
         ];
         WipeKey: "Wipe {key} from {nodes}", name "{nodes}'s wipe", past "The data on {nodes} was wiped";
         CutOff: "Cut off {ends}", name "the partition", past "The network was partitioned ({sides})",
-            also ["isolate/disconnect {ends}", "cut {ends} off", "{ends} is/are cut off", "{ends} is/are isolated"];
+            also ["isolate/disconnect {ends}", "cut {ends} off", "cut {ends} off from [the] others/rest [of] [the] [cluster]",
+            "isolate/disconnect/separate {ends} from [the] others/rest [of] [the] [cluster]", "{ends} is/are cut off", "{ends} is/are isolated"];
         Split: "Split: {sides}", name "the partition", past "The network was partitioned ({sides})", also [
             "split/partition [the] [network] [into] {sides}",
             "[the] network split/splits/partition/partitions [into] {sides}",
@@ -195,8 +199,18 @@ forms! {
             past "{node} was told that {peer} is down";
         Trust: "{node} trusts {peer}", name "the change in {node}'s view of {peer}",
             past "{node} was told that {peer} is up";
+        Gain: "{end}'s clock gains {gain}", name "the drift of {end}'s clock", past "{end}'s clock began to gain {gain}", also [
+            "[let] {end} 's clock gain/drift/drifts [ahead/forward] [by/at] {gain}",
+            "{end} 's clock is/runs/drifts {gain} fast/ahead", "{end} 's clock is/runs fast [by] {gain}",
+        ];
+        Lose: "{end}'s clock loses {loss}", name "the drift of {end}'s clock", past "{end}'s clock began to lose {loss}", also [
+            "let {end} 's clock lose {loss}", "{end} 's clock drifts/falls back/behind [by/at] {loss}",
+            "{end} 's clock is/runs/drifts {loss} slow/behind", "{end} 's clock is/runs slow [by] {loss}",
+        ];
+        StopDrift: "{end}'s clock stops drifting", name "the end of {end}'s drift", past "{end}'s clock stopped drifting",
+            also ["stop {end} 's [clock] drift/drifting"];
         CorrectClock: "Correct {end}'s clock", name "{end}'s clock change", past "{end}'s clock was corrected",
-            also ["fix/reset/sync {end} 's clock"];
+            also ["fix/reset/sync {end} 's clock", "NTP corrects/fixes/resets/syncs/steps {end} 's clock"];
         SetClock: "Set {end}'s clock to {offset}", name "{end}'s clock change", past "{end}'s clock was set {remark}", also [
             "[set] {end} 's clock [is/runs] {length} ahead/fast/forward",
             "[set] {end} 's clock [is/runs] {behind} behind/slow/back",

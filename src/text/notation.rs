@@ -35,7 +35,7 @@ pub(crate) const TOO_LONG: &str =
     "this would take too long to play; shorten the waits, or write a scenario file";
 
 /// Lines that work, and the starts of the words that suggest them. The first is the default.
-pub(crate) const EXAMPLES: [(&str, &str); 17] = [
+pub(crate) const EXAMPLES: [(&str, &str); 20] = [
     ("{client} puts 1 via {node}", "put writ set stor sav updat"),
     ("{client} gets via {node}", "get read ask"),
     ("{client} deletes", "delet"),
@@ -47,9 +47,12 @@ pub(crate) const EXAMPLES: [(&str, &str); 17] = [
     ("Heal", "heal reconnect"),
     ("Network: rain", "network slow flaky lossy latency"),
     ("Drop the write to {node}", "drop lost lose miss message"),
-    ("Delay the write to {node} by 50 ms", "delay late"),
+    ("Delay the write to {node} by 50 ms", "delay late slow message"),
+    ("Meanwhile, 15 ms later: Kill {node}", "halfway midway middle during kill crash die"),
+    ("Meanwhile: {client} puts 2", "same simultan concurrent put writ"),
     ("Wait 1 min", "wait later time pass while"),
     ("Set {node}'s clock to +5 s", "clock skew ahead behind"),
+    ("{node}'s clock gains 4 s a day", "drift gain ppm ntp"),
     ("Add a node", "join new"),
     ("Let {node} leave", "leave decommission"),
     ("From now on: W = 1", "quorum rule chang from"),

@@ -99,6 +99,7 @@ fn type_name(schema: &Value) -> String {
     }
     let pattern = schema["pattern"].as_str().unwrap_or_default();
     let name = match schema["type"].as_str().unwrap_or("object") {
+        "string" if pattern.contains("ppm") => "rate",
         "string" if pattern.contains("|ms|") => "duration",
         "string" if pattern.contains('/') => "fraction",
         "array" if schema["items"]["type"] == "string" => "array of strings",

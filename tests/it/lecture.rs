@@ -26,6 +26,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Warning, Idle],
     &[Warning],
     &[Warning, Idle],
+    &[Idle, Bad],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -23,6 +23,7 @@ use quorumscope::scene::{
     VersionGlyph,
 };
 use quorumscope::sim::client::OpKind;
+use quorumscope::sim::command::Command;
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::Ledger;
 use quorumscope::sim::names::Names;
@@ -36,6 +37,7 @@ type Known = BTreeMap<OpId, Vec<Rc<Version>>>;
 
 /// The scene and the engine state for one key at one step.
 struct Moment<'a> {
+    history: &'a History,
     world: &'a World,
     ledger: &'a Ledger,
     initial: Option<Value>,
@@ -96,6 +98,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
             let time = history.world().now();
             let scene = cache.scene(&View { history, time, selection: &selection });
             let moment = Moment {
+                history,
                 world: history.world(),
                 ledger: &ledger,
                 initial: initial.clone(),
@@ -253,10 +256,23 @@ impl Moment<'_> {
         }
     }
 
+    /// Returns what a node's clock has gained since its rate was set, in whole milliseconds.
+    fn drifted_us(&self, node: NodeId) -> i64 {
+        let latest = self.history.done().iter().rev().find_map(|it| match *it.command {
+            Command::Drift(of, us_per_day) if of == node.into() => Some((it.at, us_per_day)),
+            _ => None,
+        });
+        latest.map_or(0, |(at, us_per_day)| {
+            let days = self.world.now().since(at).as_us() as f64 / 86_400e6;
+            (days * us_per_day as f64 / 1e3).round() as i64 * 1_000
+        })
+    }
+
     fn check_offsets(&self, seen: &mut BTreeSet<&'static str>) {
         let Moment { what, world, scene, .. } = self;
         for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
-            assert_eq!(glyph.offset_us, host.node.skew_us(), "{what}");
+            let offset_us = host.node.skew_us() + self.drifted_us(host.node.id());
+            assert_eq!(glyph.offset_us, offset_us, "{what}");
             seen.extend((glyph.offset_us != 0).then_some("offset"));
         }
         let cards = scene.clients.iter().zip(scene.stage.clients.iter());

@@ -6,6 +6,7 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::limits::{GROUPS_MAX, NODES_MAX, RUN_US_MAX};
 use crate::scenario;
+use crate::scenario::DriftRate;
 use crate::scene::End;
 use crate::sim::command::{Command, Restoration};
 use crate::sim::world::Health;
@@ -90,8 +91,26 @@ impl Model {
     pub(in crate::app) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
         let most = narrow::<i64>(RUN_US_MAX);
         let offset_us = offset_us.clamp(-most, most);
-        let is_off = self.offset_us(of);
-        is_off.is_some_and(|is| is != offset_us) && self.act(Command::Skew(endpoint(of), offset_us))
+        let clock = self.history.world().clock(endpoint(of));
+        clock.is_some_and(|it| it.offset_us(self.time) != offset_us)
+            && self.act(Command::Skew(endpoint(of), offset_us))
+    }
+
+    /// Parses and sets a wall clock's rate. Returns false if it is unchanged, or `text` isn't a rate.
+    pub(in crate::app) fn type_drift(&mut self, of: End, text: &str) -> bool {
+        let Some(rate) = self.read_rate(text) else { return false };
+        let clock = self.history.world().clock(endpoint(of));
+        clock.is_some_and(|it| it.drift.us_per_day != rate)
+            && self.act(Command::Drift(endpoint(of), rate))
+    }
+
+    /// Returns a typed rate in microseconds a day, or else says what to write. An empty field means no drift.
+    pub(in crate::app) fn read_rate(&mut self, text: &str) -> Option<i64> {
+        let rate = DriftRate::read(if text.trim().is_empty() { "0" } else { text });
+        if rate.is_none() {
+            self.notify(Tone::Warning, log::no_rate(text));
+        }
+        rate.map(|it| it.us_per_day)
     }
 
     /// Parses and sets a wall clock's offset. Returns false if `text` isn't a duration.
@@ -144,18 +163,7 @@ impl Model {
     }
 
     pub(in crate::app) fn exists(&self, end: End) -> bool {
-        self.offset_us(end).is_some()
-    }
-
-    /// Returns the clock offset, or `None` for an unknown endpoint.
-    fn offset_us(&self, of: End) -> Option<i64> {
-        let world = self.history.world();
-        match of {
-            End::Node(node) => world.hosts().get(usize::from(node)).map(|host| host.node.skew_us()),
-            End::Client(client) => {
-                world.clients().get(usize::from(client)).map(|client| client.skew_us)
-            }
-        }
+        self.history.world().clock(endpoint(end)).is_some()
     }
 }
 

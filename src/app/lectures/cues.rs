@@ -11,9 +11,12 @@ use std::rc::Rc;
 /// Splits a teacher's own run wherever no client waits: once time has passed, and between a fault and the request
 /// that meets it. Its first settings need no cue.
 pub(super) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
-    use Command::{Capacity, Fill, Link, Network, Seed, Set, Skew};
+    use Command::{Capacity, Drift, Fill, Link, Network, Seed, Set, Skew};
     let is_setting = |it: &Command| {
-        matches!(it, Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Capacity(..))
+        matches!(
+            it,
+            Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Drift(..) | Capacity(..)
+        )
     };
     let mut cues: Vec<(Stop, Vec<String>)> = Vec::new();
     let mut last = SimTime::ZERO;

@@ -80,8 +80,9 @@ impl Model {
         let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
         let Some(demo) = self.open_demo.take_if(|_| is_changed) else { return false };
         let mut own = demo.own_commands(&self.history).to_vec();
-        let is_anew =
-            own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
+        let is_anew = own.iter().any(|it| {
+            matches!(*it.command, Command::Set(_) | Command::Skew(..) | Command::Drift(..))
+        });
         let mut cue = demo.cue_at(Stop::before(&own[0])).unwrap_or(0);
         if let Some(header) = self.header_with_rules(&own) {
             self.header = header;

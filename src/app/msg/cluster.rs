@@ -147,10 +147,13 @@ pub enum MessageMsg {
     NeverHappened,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum NodeMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
+    /// Sets a clock's rate from typed text.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
+    TypeDrift(End, String),
     RestartAll,
     /// Partitions the network into two sides that the page chooses.
     Split,

@@ -83,6 +83,8 @@ pub(crate) enum StepField {
     Delay(SimDuration),
     /// In microseconds.
     Offset(i64),
+    /// In microseconds a day.
+    Rate(i64),
     /// Each side's nodes and clients.
     Sides(Vec<Vec<Rc<str>>>),
 }

@@ -30,6 +30,16 @@ impl Offered {
     }
 }
 
+/// A clock in the form that sets one.
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ClockChoice {
+    pub of: crate::scene::End,
+    pub name: Rc<str>,
+    pub offset_us: i64,
+    pub us_per_day: i64,
+}
+
 impl Model {
     pub(crate) fn offered(&self, action: Action) -> Offered {
         let world = self.history.world();
@@ -98,20 +108,15 @@ impl Model {
 
     /// Lists each client's and member's clock, with its name and its offset in microseconds.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn clocks(&self) -> Vec<(crate::scene::End, Rc<str>, i64)> {
-        use crate::scene::End;
-        let (world, names) = (self.history.world(), self.history.world().names());
-        let clients = world
-            .clients()
-            .iter()
-            .map(|it| (End::Client(it.id.0), Rc::clone(names.client(it.id)), it.skew_us));
-        let nodes = world.cluster().view.members.iter().filter_map(|it| world.node(*it));
-        clients
-            .chain(
-                nodes
-                    .map(|it| (End::Node(it.id().0), Rc::clone(names.node(it.id())), it.skew_us())),
-            )
-            .collect()
+    pub(crate) fn clocks(&self) -> Vec<ClockChoice> {
+        let world = self.history.world();
+        let all = world.clocks().map(|(of, clock)| ClockChoice {
+            of: crate::projection::why::end(of),
+            name: Rc::clone(world.names().endpoint(of)),
+            offset_us: clock.rounded_offset_us(world.now()),
+            us_per_day: clock.drift.us_per_day,
+        });
+        all.collect()
     }
 
     fn for_clients(&self, fits: &dyn Fn(&Client) -> bool, msg: &ClientMsg) -> Offered {

@@ -3,7 +3,6 @@
 use super::Description;
 use crate::app::state::steps::Progress;
 use crate::app::{Model, Playback, Tone};
-use crate::dynamo::ids::Endpoint;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -33,7 +32,8 @@ fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
             differ_in_quorum(earlier, new)
                 && differ_in_quorum(&run.world_at(last.after).cluster().policy, new)
         }
-        (Command::Skew(earlier, _), Command::Skew(clock, _)) => earlier == clock,
+        (Command::Skew(earlier, _), Command::Skew(clock, _))
+        | (Command::Drift(earlier, _), Command::Drift(clock, _)) => earlier == clock,
         (Command::Network(_), Command::Network(_)) => true,
         _ => false,
     }
@@ -44,12 +44,10 @@ pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool 
     match command {
         Command::Set(policy) => **policy == world.cluster().policy,
         Command::Network(network) => Some(&**network) == world.network(),
-        Command::Skew(Endpoint::Node(node), us) => {
-            world.node(*node).is_some_and(|it| it.skew_us() == *us)
+        Command::Skew(of, us) => {
+            world.clock(*of).is_some_and(|it| !it.drifts() && it.skew_us == *us)
         }
-        Command::Skew(Endpoint::Client(client), us) => {
-            world.clients().get(usize::from(client.0)).is_some_and(|it| it.skew_us == *us)
-        }
+        Command::Drift(of, rate) => world.clock(*of).is_some_and(|it| it.drift.us_per_day == *rate),
         _ => false,
     }
 }
@@ -129,7 +127,10 @@ impl Model {
             );
             self.time =
                 time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
-        } else if !matches!(command, Command::Set(_) | Command::Skew(..) | Command::Network(_)) {
+        } else if !matches!(
+            command,
+            Command::Set(_) | Command::Skew(..) | Command::Drift(..) | Command::Network(_)
+        ) {
             let mut later = self.history.done().len()..self.history.commands().len();
             self.play_until_command(
                 later.find(|it| self.history.commands()[*it].command.is_numbered()),

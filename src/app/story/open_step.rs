@@ -44,6 +44,7 @@ fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
             fields.push(StepField::Sides(sides.iter().map(names).collect()));
         }
         Command::Skew(_, offset_us) => fields.push(StepField::Offset(*offset_us)),
+        Command::Drift(_, us_per_day) => fields.push(StepField::Rate(*us_per_day)),
         _ => {}
     }
     fields

@@ -230,6 +230,7 @@ impl Role {
             | Command::Network(_)
             | Command::Suspect(..)
             | Command::Skew(..)
+            | Command::Drift(..)
             | Command::Drop(_)
             | Command::Capacity(_, Some(_))
             | Command::Handle(..) => Self::Fault,
@@ -262,7 +263,7 @@ pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
         | Command::Follow(node, _)
         | Command::AntiEntropy(node, _) => ends(&[*node]),
         Command::Link(rule) => vec![rule.to],
-        Command::Skew(end, _) | Command::ClearLink(_, end) => vec![*end],
+        Command::Skew(end, _) | Command::Drift(end, _) | Command::ClearLink(_, end) => vec![*end],
         _ => scripted.flight.iter().map(|flight| flight.envelope.to).collect(),
     }
 }

@@ -255,7 +255,7 @@ impl Candidates<'_> {
     fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
         let is_offered = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {
-                Command::Skew(..) => return vec![Change::CorrectClocks],
+                Command::Skew(..) | Command::Drift(..) => return vec![Change::CorrectClocks],
                 Command::Seed(_) | Command::Fill(_) => false,
                 _ => true,
             },

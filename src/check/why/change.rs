@@ -156,7 +156,7 @@ impl Change {
         match (self, &mut command) {
             (Self::Internal(undo), _) => return undo.edit(event, command),
             (Self::Skip(events), _) if events.contains(&event) => return None,
-            (Self::CorrectClocks, Command::Skew(..)) => return None,
+            (Self::CorrectClocks, Command::Skew(..) | Command::Drift(..)) => return None,
             (
                 Self::NoFaults,
                 Command::Crash(_)

@@ -26,6 +26,8 @@ pub(crate) enum Finding {
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
     /// The place gave this write a count that an earlier write had.
     ReusedCount(OpId),
+    /// The place's clock had drifted to this offset when it stamped the write. `wait` is the longest wait meanwhile.
+    Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
     /// The places kept a copy when they lost its range, and served it when the range came back.
     Leftover,
     /// This write's TTL had run out by the place's clock, in a run whose clocks differ.

@@ -92,7 +92,7 @@ impl Absentees {
             Command::HealEnds(all) => ends(all),
             Command::Link(rule) => self.keeps_end(&mut rule.from) && self.keeps_end(&mut rule.to),
             Command::ClearLink(from, to) => self.keeps_end(from) && self.keeps_end(to),
-            Command::Skew(end, _) => self.keeps_end(end),
+            Command::Skew(end, _) | Command::Drift(end, _) => self.keeps_end(end),
             Command::Replace(node, _) | Command::Promote(node, _) | Command::Capacity(node, _) => {
                 self.keeps(node)
             }

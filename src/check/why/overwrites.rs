@@ -8,8 +8,10 @@ use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
+use crate::dynamo::wall_clock::WallClock;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sim::trace::TraceKind;
 use std::rc::Rc;
 
 impl Candidates<'_> {
@@ -175,6 +177,47 @@ impl Candidates<'_> {
                 candidate.mark_as_guess();
             }
         }
+        clock.and_then(|of| self.add_drift(write.op, of, stamped, matters));
+    }
+
+    /// Adds how far a clock had drifted since it was set, when it stamped a write at the event `stamped`.
+    fn add_drift(
+        &mut self,
+        write: OpId,
+        of: Endpoint,
+        stamped: u32,
+        matters: impl Fn(i64) -> bool,
+    ) -> Option<()> {
+        let own =
+            self.run.commands_until(stamped).filter(|it| it.command.clock_owner() == Some(of));
+        let latest_first = Vec::from_iter(own);
+        let cause = *latest_first
+            .iter()
+            .find(|it| matches!(*it.command, Command::Drift(_, rate) if rate != 0))?;
+        let (set, set_us) = (latest_first.iter())
+            .find_map(|it| match *it.command {
+                Command::Skew(_, offset_us) => Some((it.event, offset_us)),
+                _ => None,
+            })
+            .unwrap_or_default();
+        let clock = (latest_first.iter())
+            .rfold(WallClock::default(), |clock, it| it.command.applied_to(clock, it.at));
+        let at = self.time_of(stamped);
+        let gained_us = Some(clock.offset_us(at).saturating_sub(set_us)).filter(|it| *it != 0)?;
+        let meanwhile = self.events(set.max(cause.event)..stamped).iter();
+        let waits = meanwhile.filter_map(|it| match it.kind {
+            TraceKind::Waited(passed) => Some(passed),
+            _ => None,
+        });
+        let offset_us = clock.rounded_offset_us(at);
+        let drifted = Finding::Drifted { write, offset_us, wait: waits.max() };
+        let command = self.add_command(cause, of);
+        if matters(gained_us) {
+            self.add(stamped, of, drifted.into(), [Change::Skip(vec![cause.event])]);
+        } else {
+            command.mark_as_guess();
+        }
+        Some(())
     }
 }
 

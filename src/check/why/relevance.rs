@@ -114,6 +114,7 @@ impl Finding {
             Self::Waited { .. }
             | Self::ExtraRounds { .. }
             | Self::ReusedCount(_)
+            | Self::Drifted { .. }
             | Self::Leftover
             | Self::HiddenByExpired { .. }
             | Self::CellsOutranked { .. }

@@ -193,6 +193,7 @@ impl Fact {
                 Finding::ExpiredByClock(op)
                 | Finding::ElectedWithout(op)
                 | Finding::GraceOver { write: op, .. }
+                | Finding::Drifted { write: op, .. }
                 | Finding::RepairedStandIn { read: op, .. }
                 | Finding::Decided(super::Deciding::FinishedBy { by: op, .. }),
             )

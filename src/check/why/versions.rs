@@ -219,7 +219,7 @@ impl<'a> Candidates<'a> {
             row.cells().iter().filter(|it| is_over(it.1)).map(|it| Rc::clone(it.0)).collect();
         for (_, node, _) in self.notes(event..event + 1).filter(|_| !cells.is_empty()) {
             let mut commands = self.run.commands_until(self.end);
-            if copy.is_deleted() && commands.any(|one| matches!(*one.command, Command::Skew(..))) {
+            if copy.is_deleted() && commands.any(|one| one.command.clock_owner().is_some()) {
                 // Every replica answers a read as of its coordinator's time.
                 let read = self.request().filter(|it| !it.is_write() && !self.policy.has_leaders());
                 let judge = read.and_then(|read| {

@@ -273,7 +273,7 @@ impl Node {
             &write,
             actor,
             env.now,
-            self.skew_us,
+            self.clock.offset_us(env.now),
         );
         if let (true, Actor::Node(_, epoch)) = (own.is_some() && policy.has_clocks(), actor) {
             let counter = record.clock.counter(actor);

@@ -65,7 +65,7 @@ impl Node {
             was_member: _,
             counted: _,
             generation: _,
-            skew_us: _,
+            clock: _,
             received: _,
             store,
             leadership,
@@ -114,7 +114,7 @@ mod tests {
             let (nodes, policy, now) = busy_nodes(preset.name);
             assert!(nodes.iter().any(|node| node.store.own_count() > 0), "{}", preset.name);
             for mut before in nodes {
-                before.skew_us = 7;
+                before.set_skew_us(7);
                 before.volatile.last_timestamp_us = Some(1);
                 before.volatile.handing_off.insert((NodeId(2), KeyId(0)));
                 let mut after = before.clone();
@@ -124,7 +124,7 @@ mod tests {
                 assert!(after.leadership.early.is_empty() && after.anti_entropy.last().is_none());
                 assert!(after.store.own().eq(before.store.own()), "{}", preset.name);
                 assert_eq!((&after.counted, &after.view), (&before.counted, &before.view));
-                assert_eq!((after.generation, after.skew_us), (before.generation, 7));
+                assert_eq!((after.generation, after.skew_us()), (before.generation, 7));
                 before.leadership.early.clear();
                 assert_eq!(after.leadership, before.leadership, "{}", preset.name);
             }

@@ -9,7 +9,7 @@ use super::{Effects, Env, Node, Timer};
 use crate::checked::saturate;
 use crate::dynamo::note::Note;
 use crate::dynamo::version::Record;
-use crate::time::{SimDuration, SimTime};
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// Returns a copy as a clock that shows `clock_us` sees it. A slow clock may still be before zero.
@@ -41,9 +41,7 @@ impl Node {
             return;
         }
         self.volatile.expires_next = Some(next);
-        let shown = self.wall_clock_us(env.now);
-        let left = saturate::<i64>(next.as_us()).saturating_sub(shown);
-        effects.timer(Timer::Expiry, SimDuration::from_us(saturate(left)));
+        effects.timer(Timer::Expiry, self.clock.time_of(saturate(next.as_us())).since(env.now));
     }
 
     /// Invalidates the expiry timer so that it's set again.

@@ -333,8 +333,14 @@ impl Node {
             let ttl = ttl.map(|ttl| ttl + env.cluster.policy.expiry_delay);
             let write = ClientWrite { origin: op, value, context, timestamp_us, ttl };
             let (rule, actor) = (Versioning::LastWriteWins, Actor::Node(self.id, 0));
-            let update =
-                reconcile::update_with_skew(rule, None, &write, actor, env.now, self.skew_us);
+            let update = reconcile::update_with_skew(
+                rule,
+                None,
+                &write,
+                actor,
+                env.now,
+                self.clock.offset_us(env.now),
+            );
             it.update = Some(Rc::new(update));
         }
         #[cfg(test)]

@@ -7,7 +7,7 @@
 mod tests;
 
 use super::dice::Dice;
-use super::{CheckResult, Harness, TakeDown, Violation};
+use super::{CheckResult, Harness, Variation, Violation};
 use crate::check::{Judgement, judge};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::intent::Condition;
@@ -27,10 +27,10 @@ const FLAP: SimDuration = SimDuration::from_ms(15);
 const KEY: &str = "seat";
 const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
 
-pub(super) fn play(seed: u64, take_down: TakeDown) -> (Scenario, Harness, CheckResult) {
+pub(super) fn play(seed: u64, variation: Variation) -> (Scenario, Harness, CheckResult) {
     let mut dice = Dice::new(seed);
     let scenario = scenario::parse(&draw(seed, &mut dice)).expect("a valid scenario");
-    let mut harness = Harness::new(&scenario, take_down);
+    let mut harness = Harness::new(&scenario, variation);
     let outcome = harness.run_contention(&mut dice).and_then(|()| harness.check_decisions(KEY));
     (scenario, harness, outcome)
 }

@@ -5,7 +5,6 @@ use super::dice::Dice;
 use super::further::Further;
 use super::{cluster, play_drawn};
 use crate::effort;
-use crate::sim::command::Command;
 
 /// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 400;
@@ -23,7 +22,7 @@ fn changes_that_spread_by_gossip_alone_keep_every_promise() {
         }
         drawn.scenario = drawn.scenario.replace("\"gossip\":", "\"gossip_only\":true,\"gossip\":");
         let (_, harness, outcome) =
-            play_drawn(seed, &drawn, further.as_ref(), Command::Crash, dice);
+            play_drawn(seed, &drawn, further.as_ref(), crate::lab::swarm::Variation::None, dice);
         changed += u64::from(harness.world.last_change().is_some());
         failures.extend(outcome.err().map(|violation| format!("seed {seed}: {violation:?}")));
     }

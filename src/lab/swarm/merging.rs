@@ -8,7 +8,7 @@ use super::cluster::{self, Drawn, Family};
 use super::dice::Dice;
 use super::further::Further;
 use super::observer::{CheckResult, Violation};
-use super::{Harness, TakeDown, data_centers};
+use super::{Harness, Variation, data_centers};
 use crate::check::{judge, merging};
 use crate::checked::narrow;
 use crate::dynamo::crdt::counter::CounterRule;
@@ -66,13 +66,13 @@ fn draw(seed: u64, dice: &mut Dice) -> Drawn {
 pub(super) fn play(
     seed: u64,
     further: Option<&Further>,
-    take_down: TakeDown,
+    variation: Variation,
 ) -> (Scenario, Harness, CheckResult) {
     let mut dice = Dice::new(seed);
     let drawn = draw(seed, &mut dice);
     let scenario = scenario::parse(&drawn.scenario)
         .unwrap_or_else(|error| panic!("seed {seed} generated an invalid scenario: {error}"));
-    let mut harness = Harness::new(&scenario, take_down);
+    let mut harness = Harness::new(&scenario, variation);
     let workload = Workload::draw(&drawn, &mut dice);
     let outcome = harness
         .run_updates(&workload, further, &mut dice)
@@ -297,13 +297,13 @@ mod tests {
     fn a_message_that_vanishes_fails_a_run_with_sets() {
         let is_caught = |seed| {
             let (_, harness, outcome) =
-                Fault::HidesLostMessages.during(|| play(seed, None, Command::Crash));
+                Fault::HidesLostMessages.during(|| play(seed, None, Variation::None));
             let has_set = Ledger::of(harness.trace.events())
                 .iter()
                 .any(|op| op.update().and_then(Update::item).is_some());
             has_set
                 && outcome.is_err_and(|it| it.property == "messages")
-                && play(seed, None, Command::Crash).2.is_ok()
+                && play(seed, None, Variation::None).2.is_ok()
         };
         assert!(SEEDS.take(30).any(is_caught));
     }
@@ -313,7 +313,7 @@ mod tests {
     fn the_seeds_meet_every_fault_and_save_without_loss() {
         let mut met = BTreeSet::<&str>::new();
         for seed in SEEDS.take(150) {
-            let (drawn, harness, _) = play(seed, Further::draw(seed).as_ref(), Command::Crash);
+            let (drawn, harness, _) = play(seed, Further::draw(seed).as_ref(), Variation::None);
             let (ledger, world) = (Ledger::of(harness.trace.events()), &harness.world);
             let faults = |key: Key| merging::faults(&ledger, world, world.now(), key.id);
             met.extend(harness.keys().into_iter().flat_map(faults).map(|it| <&str>::from(it.1)));

@@ -341,7 +341,7 @@ impl<'a> Witness<'a> {
                     world.faults().blocks(*it, self.place) || world.faults().blocks(self.place, *it)
                 })
             }
-            Command::Skew(end, _) => *end == self.place,
+            Command::Skew(end, _) | Command::Drift(end, _) => *end == self.place,
             Command::Suspect(of, _) | Command::Follow(of, _) | Command::Replace(of, _) => {
                 *of == node?
             }

@@ -40,6 +40,16 @@ impl<'a> Witness<'a> {
                 let dot = run.versions(write).next()?.dot?;
                 self.stored_anywhere().any(|copy| copy.clock.contains(dot))
             }
+            Finding::Drifted { write, offset_us, wait } => {
+                let has_passed = |length| {
+                    (0..self.step.event).any(|it| {
+                        self.at(it).record().is_some_and(|it| it.kind == TraceKind::Waited(length))
+                    })
+                };
+                self.world().clock(self.place)?.offset_us(self.step.at).abs_diff(offset_us) <= 500
+                    && self.has_invoked(write).is_some()
+                    && wait.is_none_or(has_passed)
+            }
             Finding::Leftover => *self.note()? == Note::ServesLeftover { key: self.key()? },
             Finding::ExpiredByClock(write) => self.has_expired(write)?,
             Finding::ExpiredButKept(write) => {

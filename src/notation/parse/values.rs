@@ -4,13 +4,16 @@ use super::Parser;
 use crate::dynamo::quorum::level::Level;
 use crate::limits::RUN_US_MAX;
 use crate::notation::tokens::{Kind, Token, joined};
-use crate::scenario::{read_signed_us, spelled_number};
+use crate::scenario::{DriftRate, read_signed_us, spelled_number};
 use crate::text::forms::{Form, Slot, is_reserved};
+use crate::text::log;
 use crate::text::notation as words;
 use crate::time::SimDuration;
 
 /// Enough for "1 hour 5 min 30 s".
 const LENGTH_WORDS_MAX: usize = 6;
+/// Enough for "1 min 30 s every 2 days".
+const RATE_WORDS_MAX: usize = 7;
 
 fn is_value(token: &Token) -> bool {
     token.kind == Kind::Quoted
@@ -34,6 +37,15 @@ pub(in crate::notation) fn length_in(tokens: &[Token]) -> Option<(i64, usize)> {
         let text = own.join(" ").replace("milliseconds", "ms").replace("millisecond", "ms");
         Some((read_signed_us(&text).filter(|_| !has_gap)?, count))
     })
+}
+
+/// Reads tokens that are a rate and nothing else, in microseconds a day.
+fn rate_of(tokens: &[Token]) -> Option<i64> {
+    let text = match length_in(tokens) {
+        Some((us, count)) if us != 0 => format!("{us}us {}", joined(&tokens[count..])),
+        _ => joined(tokens),
+    };
+    DriftRate::read(&text).map(|it| it.us_per_day)
 }
 
 impl Parser<'_> {
@@ -140,6 +152,25 @@ impl Parser<'_> {
             Slot::Behind => self.parsed.number = Some(-us),
             _ => self.parsed.number = Some(us),
         }
+        Some(())
+    }
+
+    pub(super) fn rate(&mut self, slot: Slot) -> Option<()> {
+        let most = self.rest.len().min(RATE_WORDS_MAX);
+        let read = |count: usize| Some((rate_of(&self.rest[..count])?, count));
+        let Some((us_per_day, count)) = (1..=most).rev().find_map(read) else {
+            // "Runs 5 s fast" is an offset, which a later form reads.
+            let is_offset = self.rest.last()?.is("fast/slow/ahead/behind");
+            (!is_offset && most == self.rest.len()).then_some(())?;
+            self.complain(log::no_rate(&joined(self.rest)));
+            self.skip(most);
+            return Some(());
+        };
+        if us_per_day < 0 && slot == Slot::Loss {
+            self.complain(words::bad_length(&joined(&self.rest[..count])));
+        }
+        self.skip(count);
+        self.parsed.number = Some(if slot == Slot::Loss { -us_per_day } else { us_per_day });
         Some(())
     }
 

@@ -131,6 +131,8 @@ impl Writer<'_> {
         let (one, other) = (first.first(), second.first());
         let us = parsed.number.unwrap_or(0);
         let length = format!("{}{}", if us < 0 { "-" } else { "" }, write_us(us.unsigned_abs()));
+        let is_client = self.names.clients.iter().any(|it| one.is_some_and(|one| **one == **it));
+        let owner = if is_client { "client" } else { "node" };
         let step = match form {
             F::Kill => json!({"kill": first}),
             F::Crash => json!({"crash": first}),
@@ -154,10 +156,9 @@ impl Writer<'_> {
             F::ResetLink => json!({"link": {"from": one, "to": other, "clear": true}}),
             F::Suspect => json!({"suspect": {"node": one, "peer": other}}),
             F::Trust => json!({"trust": {"node": one, "peer": other}}),
-            F::SetClock | F::CorrectClock => {
-                let is_client =
-                    self.names.clients.iter().any(|it| one.is_some_and(|one| **one == **it));
-                json!({"skew": {(if is_client { "client" } else { "node" }): one, "offset": length}})
+            F::SetClock | F::CorrectClock => json!({"skew": {(owner): one, "offset": length}}),
+            F::Gain | F::Lose | F::StopDrift => {
+                json!({"drift": {(owner): one, "rate": format!("{length}/day")}})
             }
             F::Join | F::JoinNext => json!({"join": first}),
             F::Leave => json!({"leave": first}),

@@ -299,17 +299,16 @@ impl<'a> Headlines<'a> {
         let winner =
             self.index.ledger.iter().rfind(|op| op.key == loser.key && has_stamp(op, stamp_us));
         let clock = |write: &OpRecord| {
-            let client = world.clients().get(usize::from(write.client.0));
-            let (name, offset_us, read_at) = match client.map_or(0, |client| client.skew_us) {
-                0 => {
-                    let node = write.coordinator?;
-                    (world.names().node(node), world.node(node)?.skew_us(), write.made?.0)
-                }
-                offset_us => (world.names().client(write.client), offset_us, write.invoked_at),
+            let client = Endpoint::Client(write.client);
+            let (of, read_at) = if world.clock(client).is_some_and(|it| !it.is_correct()) {
+                (client, write.invoked_at)
+            } else {
+                (Endpoint::Node(write.coordinator?), write.made?.0)
             };
+            let clock = world.clock(of)?;
             // The clock may have been set since, or the client may have chosen the timestamp.
-            let shown_us = i64::try_from(read_at.as_us()).ok()?.saturating_add(offset_us);
-            has_stamp(write, shown_us).then_some((&**name, offset_us))
+            has_stamp(write, clock.read_us(read_at))
+                .then(|| (&**world.names().endpoint(of), clock.rounded_offset_us(read_at)))
         };
         let fast = winner.and_then(clock).filter(|(_, offset_us)| *offset_us > 0);
         fast.or(clock(loser).filter(|(_, offset_us)| *offset_us < 0))

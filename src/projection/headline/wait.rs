@@ -13,6 +13,7 @@ use crate::sim::world::World;
 use crate::text::log::{self, Lapses};
 use crate::time::SimTime;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// Counts what went away during a wait's `events`.
 fn lapses(history: &History, world: &World, events: &[TraceEvent], end: &TraceEvent) -> Lapses {
@@ -38,7 +39,12 @@ fn lapses(history: &History, world: &World, events: &[TraceEvent], end: &TraceEv
         let expiries = versions.filter_map(|it| world.tombstone_expiry(node.id(), it));
         lapses.tombstones += expiries.filter(|at| since < *at && *at <= end.at).count();
     }
-    Lapses { values: values.len(), ..lapses }
+    let gains = world.clocks().map(|(of, clock)| {
+        let gained_us =
+            clock.rounded_offset_us(end.at).saturating_sub(clock.rounded_offset_us(since));
+        (Rc::clone(world.names().endpoint(of)), gained_us)
+    });
+    Lapses { values: values.len(), drifts: gains.filter(|it| it.1 != 0).collect(), ..lapses }
 }
 
 /// Counts what went away during the wait whose command is at this place of the trace, once it has ended.

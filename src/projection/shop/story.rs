@@ -289,6 +289,7 @@ impl Story<'_> {
                         | Command::Restore(_)
                         | Command::Promote(..)
                         | Command::Skew(..)
+                        | Command::Drift(..)
                 )
         })
     }

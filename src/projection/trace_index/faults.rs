@@ -99,6 +99,7 @@ impl TraceIndex {
             }
             Command::Wipe(..) | Command::Restore(_) => fault(disk(context, command)),
             Command::Skew(of, offset) => fault(log::skewed(context.names.endpoint(*of), *offset)),
+            Command::Drift(of, rate) => fault(log::drifts(context.names.endpoint(*of), *rate)),
             _ => match self
                 .network_change(context, command)
                 .or_else(|| self.manual_action(context, command))
@@ -220,7 +221,8 @@ impl TraceIndex {
             | Command::ClearLink(..)
             | Command::HoldAll
             | Command::ReleaseAll
-            | Command::Skew(..) => return None,
+            | Command::Skew(..)
+            | Command::Drift(..) => return None,
         })
     }
 

@@ -6,7 +6,7 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::limits::GROUPS_MAX;
 use crate::scenario::compiled::Task;
-use crate::scenario::format::{Belief, Heal, Link, OneWay, Partition, Restore, Skew, Wipe};
+use crate::scenario::format::{Belief, Drift, Heal, Link, OneWay, Partition, Restore, Skew, Wipe};
 use crate::scenario::place::Place;
 use crate::scenario::wording::unknown_word;
 use crate::sim::command::Command;
@@ -67,22 +67,37 @@ pub(super) fn heal(scope: &mut Scope<'_>, heal: &Heal, place: &Place<'_>) -> Com
 pub(super) fn belief(
     scope: &mut Scope<'_>,
     belief: &Belief,
+    command: fn(NodeId, NodeId) -> Command,
     place: &Place<'_>,
-) -> (NodeId, NodeId) {
+) -> Command {
     let node = scope.node(&belief.node, &place.field("node"));
-    (node, scope.node(&belief.peer, &place.field("peer")))
+    command(node, scope.node(&belief.peer, &place.field("peer")))
 }
 
 pub(super) fn skew(scope: &mut Scope<'_>, skew: &Skew, place: &Place<'_>) -> Option<Command> {
-    let of = match (&skew.node, &skew.client) {
-        (Some(node), None) => Endpoint::Node(scope.node(node, &place.field("node"))),
-        (None, Some(client)) => Endpoint::Client(scope.client(Some(client), place)),
+    let of = clock_owner(scope, skew.node.as_ref(), skew.client.as_ref(), place)?;
+    Some(Command::Skew(of, skew.offset.us))
+}
+
+pub(super) fn drift(scope: &mut Scope<'_>, drift: &Drift, place: &Place<'_>) -> Option<Command> {
+    let of = clock_owner(scope, drift.node.as_ref(), drift.client.as_ref(), place)?;
+    Some(Command::Drift(of, drift.rate.us_per_day))
+}
+
+fn clock_owner(
+    scope: &mut Scope<'_>,
+    node: Option<&String>,
+    client: Option<&String>,
+    place: &Place<'_>,
+) -> Option<Endpoint> {
+    match (node, client) {
+        (Some(node), None) => Some(Endpoint::Node(scope.node(node, &place.field("node")))),
+        (None, Some(client)) => Some(Endpoint::Client(scope.client(Some(client), place))),
         _ => {
             scope.error(place, "use exactly one of \"node\" and \"client\"");
-            return None;
+            None
         }
-    };
-    Some(Command::Skew(of, skew.offset.us))
+    }
 }
 
 pub(super) fn link(scope: &mut Scope<'_>, link: &Link, place: &Place<'_>) -> Option<Command> {

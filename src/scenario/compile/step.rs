@@ -89,15 +89,10 @@ pub(super) fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) ->
         Action::Heal(heal) => fault::heal(scope, heal, place),
         Action::Network(given) => network::change(scope, given, place)?,
         Action::Link(link) => fault::link(scope, link, place)?,
-        Action::Suspect(belief) => {
-            let (node, peer) = fault::belief(scope, belief, place);
-            Command::Suspect(node, peer)
-        }
-        Action::Trust(belief) => {
-            let (node, peer) = fault::belief(scope, belief, place);
-            Command::Trust(node, peer)
-        }
+        Action::Suspect(belief) => fault::belief(scope, belief, Command::Suspect, place),
+        Action::Trust(belief) => fault::belief(scope, belief, Command::Trust, place),
         Action::Skew(skew) => fault::skew(scope, skew, place)?,
+        Action::Drift(drift) => fault::drift(scope, drift, place)?,
         Action::Join(names) => Command::Join(scope.join(names, place)),
         Action::Leave(names) => Command::Leave(scope.leave(names, place)),
         Action::Replace(replace) => {

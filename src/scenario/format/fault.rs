@@ -3,6 +3,7 @@
 use super::given::given;
 use super::network::Latency;
 use crate::dynamo::message::MessageKind;
+use crate::scenario::DriftRate;
 use crate::scenario::duration::SignedDuration;
 use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::{given_word, is_one_name};
@@ -209,6 +210,23 @@ pub struct Skew {
     pub client: Option<String>,
     /// The offset from true time, such as `5ms` or `-2s`.
     pub offset: SignedDuration,
+}
+
+/// The rate at which a node's or a client's clock gains time.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(
+    deny_unknown_fields,
+    expecting = "an object such as {\"node\": \"A\", \"rate\": \"4s/day\"}"
+)]
+#[non_exhaustive]
+pub struct Drift {
+    /// The node whose clock drifts.
+    pub node: Option<String>,
+    /// The client whose clock drifts. Use instead of `node`.
+    pub client: Option<String>,
+    /// What the clock gains, such as `4s/day` or `50ppm`. It loses time at `-4s/day`, and stops drifting at `0ppm`.
+    pub rate: DriftRate,
 }
 
 fn kind<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {

@@ -3,7 +3,7 @@
 use super::capacity::NodeCapacity;
 use super::cluster::Cluster;
 use super::expect::Expect;
-use super::fault::{Belief, Heal, Link, Partition, Replace, Restore, Skew, Wipe};
+use super::fault::{Belief, Drift, Heal, Link, Partition, Replace, Restore, Skew, Wipe};
 use super::forms::variant;
 use super::given::given;
 use super::manual::{
@@ -97,6 +97,8 @@ pub enum Action {
     Trust(Belief),
     /// Skews the wall clock of a node or client.
     Skew(Skew),
+    /// Makes the wall clock of a node or client gain or lose time.
+    Drift(Drift),
     /// Adds new nodes with these names to the ring.
     Join(Vec<String>),
     /// Removes these nodes from the ring permanently.

@@ -4,12 +4,13 @@ use super::operations::name_of;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::value::Value;
+use crate::scenario::DriftRate;
 use crate::scenario::duration::SignedDuration;
 use crate::scenario::format::{
     self, Action, AllMessages, AmongCount, AntiEntropy, Belief, Clock, Cluster, Delay, Deliver,
-    Drop, Finish, Follow, Get, Handoff, Heal, HeldMessages, Link, Merge, MergeWord, OfMessage,
-    OfOperation, OneWay, Partition, Promote, Put, ReadCount, Replace, Restore, Skew, Switch, Wipe,
-    WriteCount,
+    Drift, Drop, Finish, Follow, Get, Handoff, Heal, HeldMessages, Link, Merge, MergeWord,
+    OfMessage, OfOperation, OneWay, Partition, Promote, Put, ReadCount, Replace, Restore, Skew,
+    Switch, Wipe, WriteCount,
 };
 use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
@@ -75,6 +76,7 @@ fn action(names: &Names, command: &Command) -> Action {
         Command::Suspect(node, peer) => Action::Suspect(write.belief(*node, *peer)),
         Command::Trust(node, peer) => Action::Trust(write.belief(*node, *peer)),
         Command::Skew(of, us) => Action::Skew(write.skew(*of, *us)),
+        Command::Drift(of, us_per_day) => Action::Drift(write.drift(*of, *us_per_day)),
         Command::Join(names) => Action::Join(texts(names)),
         Command::Leave(nodes) => Action::Leave(write.nodes(nodes)),
         Command::Replace(node, name) => {
@@ -158,6 +160,11 @@ impl Writer<'_> {
             Endpoint::Client(_) => (None, name),
         };
         Skew { node, client, offset: SignedDuration { us } }
+    }
+
+    fn drift(&self, of: Endpoint, us_per_day: i64) -> Drift {
+        let Skew { node, client, .. } = self.skew(of, 0);
+        Drift { node, client, rate: DriftRate { us_per_day } }
     }
 
     fn belief(self, node: NodeId, peer: NodeId) -> Belief {

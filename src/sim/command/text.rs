@@ -53,6 +53,7 @@ impl Display for Command {
             Self::Suspect(node, peer) => write!(formatter, "suspect {node} {peer}"),
             Self::Trust(node, peer) => write!(formatter, "trust {node} {peer}"),
             Self::Skew(of, offset_us) => write!(formatter, "skew {of} {offset_us}us"),
+            Self::Drift(of, us_per_day) => write!(formatter, "drift {of} {us_per_day}us/day"),
             Self::Join(names) => write!(formatter, "join {names:?}"),
             Self::Leave(nodes) => write!(formatter, "leave {}", List(nodes)),
             Self::Replace(node, name) => write!(formatter, "replace {node} by {name:?}"),

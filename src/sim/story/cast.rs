@@ -155,7 +155,7 @@ impl<'a> Cast<'a> {
             C::HealEnds(ends) => self.ends(ends),
             C::Link(rule) => self.endpoint(&mut rule.from).and(self.endpoint(&mut rule.to)),
             C::ClearLink(from, to) => self.endpoint(from).and(self.endpoint(to)),
-            C::Skew(clock, _) => self.endpoint(clock),
+            C::Skew(clock, _) | C::Drift(clock, _) => self.endpoint(clock),
             C::Suspect(one, other)
             | C::Trust(one, other)
             | C::HandOff(one, other)

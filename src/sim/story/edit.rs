@@ -35,6 +35,8 @@ pub(crate) enum Revision {
     Length(SimDuration),
     /// A clock's offset, in microseconds.
     Offset(i64),
+    /// A clock's drift, in microseconds a day.
+    Rate(i64),
     /// A partition's sides, numbered as in the run that the user sees.
     Sides(Vec<Vec<Endpoint>>),
 }
@@ -77,6 +79,7 @@ impl Step {
             (Command::Wait(length), Revision::Length(new)) => *length = new,
             (Command::Link(rule), Revision::Length(new)) => rule.effect = LinkEffect::Delay(new),
             (Command::Skew(_, offset_us), Revision::Offset(new)) => *offset_us = new,
+            (Command::Drift(_, us_per_day), Revision::Rate(new)) => *us_per_day = new,
             _ => return None,
         }
         if command != *self.command {

@@ -67,8 +67,10 @@ impl WhatIf {
                 nodes.iter().map(|node| usize::from(node.0) + 1).max().unwrap_or(0)
             }
             Command::Set(policy) => all.min(policy.quorum.n.into()),
-            Command::Skew(Endpoint::Node(node), _) => usize::from(node.0) + 1,
-            Command::Network(_) | Command::Traffic(_) | Command::Skew(..) => 0,
+            Command::Skew(Endpoint::Node(node), _) | Command::Drift(Endpoint::Node(node), _) => {
+                usize::from(node.0) + 1
+            }
+            Command::Network(_) | Command::Traffic(_) | Command::Skew(..) | Command::Drift(..) => 0,
             _ => all,
         };
         Self { cue, command: Rc::clone(&logged.command), nodes }

@@ -79,7 +79,7 @@ impl World {
                 self.run_node(*node, Input::Suspect(*peer), cause, trace);
             }
             Command::Trust(node, peer) => self.run_node(*node, Input::Trust(*peer), cause, trace),
-            Command::Skew(of, offset_us) => self.skew(*of, *offset_us, cause, trace),
+            Command::Skew(..) | Command::Drift(..) => self.set_clock(command, cause, trace),
             Command::Set(policy) => {
                 self.set(policy, cause);
                 self.reconfigure_leaders(cause, trace);
@@ -294,23 +294,6 @@ impl World {
                 && let Some(backup) = backup
             {
                 Rc::make_mut(&mut host.node).restore(backup, key, policy);
-            }
-        }
-    }
-
-    fn skew(&mut self, of: Endpoint, offset_us: i64, cause: u32, trace: &mut Trace) {
-        match of {
-            Endpoint::Node(node) => {
-                let Some(host) = self.hosts.get_mut(usize::from(node.0)) else { return };
-                Rc::make_mut(&mut host.node).set_skew_us(offset_us);
-                if host.health == Health::Up {
-                    self.run_node(node, Input::ClockSet, cause, trace);
-                }
-            }
-            Endpoint::Client(client) => {
-                if let Some(client) = self.clients.get_mut(usize::from(client.0)) {
-                    Rc::make_mut(client).skew_us = offset_us;
-                }
             }
         }
     }

@@ -96,7 +96,7 @@ impl World {
         let expires = policy.tombstones_expire && version.value.is_tombstone();
         let last = version.written_at + policy.tombstone_grace.filter(|_| expires)?;
         let shown_us = saturate::<i64>(last.as_us()).saturating_add(1);
-        Some(SimTime(saturate(shown_us.saturating_sub(self.node(node)?.skew_us()))))
+        Some(self.node(node)?.clock().time_of(shown_us))
     }
 
     /// Returns true if the version is a tombstone that the node's reads ignore by now.

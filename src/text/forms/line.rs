@@ -328,6 +328,15 @@ impl<'a> Context<'a> {
             .with(Slot::Remark, format!("{by} {way}"))
     }
 
+    fn drift(&self, of: Endpoint, us_per_day: i64) -> Line {
+        let line = match us_per_day {
+            0 => Line::new(Form::StopDrift),
+            ..0 => Line::new(Form::Lose).with(Slot::Loss, log::rate(us_per_day)),
+            _ => Line::new(Form::Gain).with(Slot::Gain, log::rate(us_per_day)),
+        };
+        line.with(Slot::End, self.end(of))
+    }
+
     fn rules(&self, after: &Policy) -> Line {
         let mut all = self.policy.map(|it| values::settings(it, after)).unwrap_or_default();
         if all.is_empty() {
@@ -383,6 +392,7 @@ impl<'a> Context<'a> {
             C::Suspect(one, peer) => pair(Form::Suspect, one, peer),
             C::Trust(one, peer) => pair(Form::Trust, one, peer),
             C::Skew(of, us) => self.clock(*of, *us),
+            C::Drift(of, us_per_day) => self.drift(*of, *us_per_day),
             C::Join(names) => Line::new(Form::Join)
                 .with(Slot::NewNodes, list(names.iter().map(|it| self.style.word(it)).collect())),
             C::Leave(all) => nodes(Form::Leave, all),

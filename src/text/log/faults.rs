@@ -3,6 +3,7 @@
 use super::list;
 use crate::dynamo::policy::{Knob, KnobValue, Quorum};
 use crate::dynamo::quorum::level::Level;
+use crate::dynamo::wall_clock::whole_ppm;
 use crate::text::page;
 use crate::time::SimTime;
 
@@ -95,6 +96,34 @@ pub fn skewed(of: &str, offset_us: i64) -> String {
     let ahead = if offset_us < 0 { "behind" } else { "ahead" };
     let by = super::length(crate::time::SimDuration::from_us(offset_us.unsigned_abs()));
     format!("{of}'s clock is {by} {ahead}.")
+}
+
+/// Formats the size of a rate exactly, as in "4 s a day" or "50 ppm".
+pub(crate) fn rate(us_per_day: i64) -> String {
+    let daily = crate::time::SimDuration::from_us(us_per_day.unsigned_abs());
+    match whole_ppm(us_per_day) {
+        Some(parts) => format!("{parts} ppm"),
+        None => format!("{} a day", crate::text::forms::length(daily)),
+    }
+}
+
+/// Says what a clock does from now on, as in "gains 4 s a day".
+pub(crate) fn drift(us_per_day: i64) -> String {
+    match us_per_day {
+        0 => "stops drifting".to_owned(),
+        ..0 => format!("loses {}", rate(us_per_day)),
+        _ => format!("gains {}", rate(us_per_day)),
+    }
+}
+
+pub(crate) fn drifts(of: &str, us_per_day: i64) -> String {
+    format!("{of}'s clock {}.", drift(us_per_day))
+}
+
+pub(crate) fn no_rate(text: &str) -> String {
+    format!(
+        "“{text}” isn't a rate. Write “4 s a day”, “−4 s a day” or “50 ppm”, up to 12 hours a day."
+    )
 }
 
 pub fn told_to_suspect(node: &str, peer: &str) -> String {

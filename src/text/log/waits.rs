@@ -3,15 +3,18 @@
 use super::{length, list, nothing_to_play};
 use crate::check::forecast::Forecast;
 use crate::time::SimDuration;
+use std::rc::Rc;
 
-/// What went away during a wait.
-#[derive(Clone, Copy, Debug, Default)]
+/// What went away during a wait, and how clocks drifted.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Lapses {
     pub tombstones: usize,
     pub hints: usize,
     pub values: usize,
     /// The tombstones that nodes removed from their disks.
     pub reaped: usize,
+    /// Each drifting clock's owner, and the microseconds that it gained.
+    pub drifts: Vec<(Rc<str>, i64)>,
 }
 
 pub(crate) const NOTHING_LAPSED: &str = "nothing expired, and nothing was repaired.";
@@ -45,8 +48,25 @@ pub(crate) fn later(passed: SimDuration) -> String {
     format!("{} later:", rounded(passed))
 }
 
-/// Continues [`later`], unless nothing went away.
-pub(crate) fn lapsed(Lapses { tombstones, hints, values, reaped }: Lapses) -> Option<String> {
+fn drifted(drifts: &[(Rc<str>, i64)]) -> Option<String> {
+    let change = |us: i64| {
+        let verb = if us < 0 { "lost" } else { "gained" };
+        format!("{verb} {}", length(SimDuration::from_us(us.unsigned_abs())))
+    };
+    let (name, us) = drifts.iter().max_by_key(|it| it.1.unsigned_abs())?;
+    Some(match drifts {
+        [_] => format!("{name}'s clock {}", change(*us)),
+        [(one, first), (other, second)] => {
+            format!("{one}'s clock {}, and {other}'s {}", change(*first), change(*second))
+        }
+        _ => format!("{} clocks drifted, {name}'s the most: it {}", drifts.len(), change(*us)),
+    })
+}
+
+/// Continues [`later`], unless nothing went away or drifted.
+pub(crate) fn lapsed(
+    Lapses { tombstones, hints, values, reaped, drifts }: Lapses,
+) -> Option<String> {
     let some = |(count, noun): (usize, &str)| {
         (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }))
     };
@@ -55,7 +75,7 @@ pub(crate) fn lapsed(Lapses { tombstones, hints, values, reaped }: Lapses) -> Op
     let expired = (!expired.is_empty()).then(|| format!("{} expired", list(&expired)));
     let verb = if reaped == 1 { "was" } else { "were" };
     let removed = some((reaped, "tombstone")).map(|what| format!("{what} {verb} removed"));
-    let clauses = Vec::from_iter(expired.into_iter().chain(removed));
+    let clauses = Vec::from_iter(drifted(&drifts).into_iter().chain(expired).chain(removed));
     (!clauses.is_empty()).then(|| clauses.join(", and ") + ".")
 }
 

@@ -35,9 +35,14 @@ fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     shown.join(", ") + if kept < items.len() { rest } else { "" }
 }
 
-/// Rounds a timestamp in microseconds to a whole millisecond, as the Versions view does.
+/// Rounds a timestamp in microseconds to a whole millisecond, as the Versions view does. Smaller ones, which
+/// textbooks use, stay as they are.
 pub(crate) fn in_whole_ms(us: i64) -> i64 {
-    if us == i64::MIN { us } else { us.saturating_add(500).div_euclid(1_000) * 1_000 }
+    if us == i64::MIN || us.unsigned_abs() < 1_000 {
+        us
+    } else {
+        us.saturating_add(500).div_euclid(1_000) * 1_000
+    }
 }
 
 /// Describes a version in full, for screen readers and tooltips.

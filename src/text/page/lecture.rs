@@ -36,6 +36,11 @@ pub(crate) const FAST_CLOCK: DemoWords = (
     &["Bob puts bread, jam"],
     "Still milk. Bob hears “Saved”, but his put has the lower timestamp. Ask: would W = ALL help?",
 );
+pub(crate) const DRIFT: DemoWords = (
+    "Clocks drift apart",
+    &["Wait 10 days", "Alice puts, then Bob"],
+    "No. A is 40 s ahead by then, so Bob's later put loses. Ask: how often must NTP correct A to prevent that?",
+);
 pub(crate) const FAILOVER: DemoWords = (
     "The leader dies",
     &["Kill the leader", "Promote B"],

@@ -85,7 +85,7 @@ pub(crate) fn sorted_terms() -> Vec<(&'static str, &'static str)> {
 }
 
 /// A test compares these with `docs/reference/terms.md`.
-pub(crate) const TERMS: [(&str, &str); 44] = [
+pub(crate) const TERMS: [(&str, &str); 47] = [
     ("token", "one of a node's positions on the hash ring"),
     ("replica", "one of the N nodes that should hold a key"),
     ("preference list", "the nodes for a key, in ring order"),
@@ -98,6 +98,9 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("context", "the clock of what a client has read or written; its put replaces only that"),
     ("siblings", "concurrent versions of one key"),
     ("timestamp", "the wall-clock time that orders writes under last write wins"),
+    ("clock skew", "how far a wall clock is off at one moment"),
+    ("clock drift", "the rate at which a wall clock gains or loses time; it makes the skew grow"),
+    ("NTP", "the protocol that sets a clock by a time server; the clock drifts again afterward"),
     ("tombstone", "the marker that a delete writes"),
     ("hint", "a write kept for a replica that missed it"),
     ("hinted handoff", "delivering hints once the replica is back"),

@@ -48,6 +48,8 @@ pub(crate) enum Incident {
     CannotReach(NodeId),
     /// A clock's new offset, in microseconds.
     Clock(i64),
+    /// A clock's new rate, in microseconds a day.
+    Drift(i64),
     Wiped,
     Purged,
     Leads,
@@ -115,6 +117,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
         Incident::Clock(0) => "clock corrected".to_owned(),
         Incident::Clock(offset_us) => super::clock_badge(offset_us),
+        Incident::Drift(us_per_day) => format!("clock {}", crate::text::log::drift(us_per_day)),
         Incident::Leads => "new leader".to_owned(),
         Incident::Rebuilt(leader) => format!("rebuilt from {}", names.node(leader)),
         Incident::Wiped => "disk wiped".to_owned(),

@@ -335,7 +335,7 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
             Command::Heal | Command::HealEnds(_) => "heal",
             Command::Link(_) | Command::ClearLink(..) => "link",
             Command::HoldAll | Command::ReleaseAll => "delivery",
-            Command::Skew(..) => "clock",
+            Command::Skew(..) | Command::Drift(..) => "clock",
             Command::Traffic(Some(_)) => "traffic",
             _ => return None,
         }

@@ -142,3 +142,15 @@ pub(crate) fn skipped(hindrance: Hindrance, preset: &str, own: &Names, names: &N
         Hindrance::Unfit(misfit) => other_system::reason(preset, misfit),
     }
 }
+
+pub(crate) const DRIFT: &str = "Drift";
+
+/// Formats a rate for its field.
+pub(crate) fn rate_field(us_per_day: i64) -> String {
+    let sign = if us_per_day < 0 { "\u{2212}" } else { "" };
+    if us_per_day == 0 {
+        "0 s a day".to_owned()
+    } else {
+        format!("{sign}{}", log::rate(us_per_day))
+    }
+}

@@ -37,6 +37,10 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
         "Values",
         &["Alice puts 1 via A", "Alice puts y = 2", "Bob gets via C", "Bob gets y", "Bob deletes"],
     ),
+    (
+        "Without waiting for hints and repairs",
+        &["Right after: Bob gets", "Meanwhile: Bob puts 2", "Meanwhile, 15 ms later: Kill A"],
+    ),
     ("Carts", &["Alice puts milk, eggs", "Alice adds jam", "Bob removes milk", "Bob merges"]),
     (
         "A request's details",
@@ -65,10 +69,14 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
         ],
     ),
     ("The network", &["Split: A, B, Alice | C, Bob", "Cut off C", "Heal", "Network: rain"]),
-    ("Time and rules", &["Wait 11 days", "Set Alice's clock to +5 s", "From now on: W = 3"]),
     (
-        "Without waiting until all is quiet",
-        &["Right after: Bob gets", "Meanwhile: Bob puts 2", "Meanwhile, 15 ms later: Kill A"],
+        "Time and rules",
+        &[
+            "Wait 11 days",
+            "Set Alice's clock to +5 s",
+            "A's clock gains 4 s a day",
+            "From now on: W = 3",
+        ],
     ),
 ];
 

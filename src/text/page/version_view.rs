@@ -350,9 +350,23 @@ pub(crate) fn outcomes(value: &str, writer: &str, state: Fate) -> [String; 3] {
     }
 }
 
-/// Says how far off a timestamp is. `is_skew` is false if the current clock doesn't explain it.
-pub(crate) fn offset(name: &str, us: i64, is_skew: bool) -> String {
-    format!("{name}'s {}: {}", if is_skew { "clock" } else { "timestamp" }, clock_offset(us))
+/// What explains a wrong timestamp.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OffsetCause {
+    Skew,
+    Drift,
+    /// The clock has been set since, or the client chose the timestamp.
+    Unknown,
+}
+
+/// Says how far off a timestamp is.
+pub(crate) fn offset(name: &str, us: i64, cause: OffsetCause) -> String {
+    let what = match cause {
+        OffsetCause::Skew => "clock:",
+        OffsetCause::Drift => "clock drifted to",
+        OffsetCause::Unknown => "timestamp:",
+    };
+    format!("{name}'s {what} {}", clock_offset(us))
 }
 
 /// Returns the fewest decimals of a second that keep different times apart.
@@ -371,12 +385,8 @@ fn rounded(us: i64, decimals: u32) -> i64 {
 }
 
 pub(crate) fn seconds(us: i64, decimals: u32) -> String {
-    if us == i64::MIN {
-        return time_stamp(us);
-    }
-    let (count, unit, width) = (rounded(us, decimals), 10_u64.pow(decimals), decimals as usize);
-    let sign = if count < 0 { "\u{2212}" } else { "" };
-    format!("{sign}{}.{:0width$} s", count.unsigned_abs() / unit, count.unsigned_abs() % unit)
+    let rounded = rounded(us, decimals).saturating_mul(10_i64.pow(6 - decimals));
+    super::versions::time_with_decimals(if us == i64::MIN { us } else { rounded }, decimals)
 }
 
 /// Describes a version for screen readers.
@@ -413,6 +423,6 @@ mod tests {
         assert_eq!(shown([110_000, 5_010_000]), ["0.1 s", "5.0 s"]);
         assert_eq!(shown([10_000, 22_000]), ["0.01 s", "0.02 s"]);
         assert_eq!(shown([-190_000, 0]), ["\u{2212}0.2 s", "0.0 s"]);
-        assert_eq!(shown([7, 8]), ["0.000007 s", "0.000008 s"]);
+        assert_eq!(shown([7, 8]), ["7 µs", "8 µs"]);
     }
 }

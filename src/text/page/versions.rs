@@ -5,6 +5,7 @@ use crate::scene::{ClockEntry, LostTo, LostWrite, Replaces, VersionClock, Versio
 use crate::sim::command::Seed;
 use crate::sim::fill;
 use crate::sim::names::Names;
+use crate::text::log::LONG_US;
 use crate::text::log::{length, seed_author};
 use crate::text::width::wrap;
 use crate::time::SimDuration;
@@ -40,17 +41,50 @@ pub fn lost_write(lost: &LostWrite) -> String {
     }
 }
 
-/// Formats microseconds as seconds with three decimals, or six if needed.
+/// Formats a timestamp exactly, in units that fit it: "1 µs", "0.012 s" or "10 d + 40.012 s".
 pub fn time_stamp(us: i64) -> String {
-    if us == i64::MIN {
-        return "earliest".to_string();
+    time_with_decimals(us, if us % 1_000 == 0 { 3 } else { 6 })
+}
+
+/// Formats a time that has been rounded to this many decimals of a second.
+pub(super) fn time_with_decimals(us: i64, decimals: u32) -> String {
+    let (sign, size) = (if us < 0 { "\u{2212}" } else { "" }, us.unsigned_abs());
+    let seconds = |us: u64| {
+        let fraction = us % 1_000_000 / 10_u64.pow(6 - decimals);
+        format!("{}.{fraction:0width$} s", us / 1_000_000, width = decimals as usize)
+    };
+    match size {
+        _ if us == i64::MIN => "earliest".to_owned(),
+        ..1_000 if decimals == 6 => format!("{sign}{size} µs"),
+        ..LONG_US => format!("{sign}{}", seconds(size)),
+        _ => {
+            let (whole_us, whole) = round_time(size);
+            match size.abs_diff(whole_us) {
+                0 => format!("{sign}{whole}"),
+                rest if (size < whole_us) == (us < 0) => {
+                    format!("{sign}{whole} + {}", seconds(rest))
+                }
+                rest => format!("{sign}{whole} \u{2212} {}", seconds(rest)),
+            }
+        }
     }
-    let sign = if us < 0 { "\u{2212}" } else { "" };
-    let (seconds, rest) = (us.unsigned_abs() / 1_000_000, us.unsigned_abs() % 1_000_000);
-    match rest % 1_000 {
-        0 => format!("{sign}{seconds}.{:03} s", rest / 1_000),
-        _ => format!("{sign}{seconds}.{rest:06} s"),
+}
+
+/// Returns the whole day or hour that is less than two minutes from `us`, or else its whole minutes, with their words.
+fn round_time(us: u64) -> (u64, String) {
+    const MINUTE_US: u64 = 60_000_000;
+    const UNITS: [(u64, &str); 3] = [(1_440, "d"), (60, "h"), (1, "min")];
+    let nearest = |minutes: u64| (us + minutes * MINUTE_US / 2) / (minutes * MINUTE_US) * minutes;
+    let mut near = UNITS[..2].iter().map(|it| nearest(it.0));
+    let minutes = near.find(|it| us.abs_diff(it * MINUTE_US) < LONG_US).unwrap_or(us / MINUTE_US);
+    let (mut left, mut parts) = (minutes, Vec::new());
+    for (size, unit) in UNITS {
+        if left >= size {
+            parts.push(format!("{} {unit}", left / size));
+        }
+        left %= size;
     }
+    (minutes * MINUTE_US, parts.join(" "))
 }
 
 pub fn clock_offset(us: i64) -> String {
@@ -196,4 +230,28 @@ pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> 
     Some(format!(
         "{client}'s write is lost: {other} has a later timestamp. {why}{client} was still told “saved”."
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::time_stamp;
+
+    #[test]
+    fn timestamps_are_exact_in_fitting_units() {
+        const DAY: i64 = 86_400_000_000;
+        for (us, text) in [
+            (1, "1 µs"),
+            (12_000, "0.012 s"),
+            (5_010_001, "5.010001 s"),
+            (30 * DAY, "30 d"),
+            (10 * DAY + 40_012_000, "10 d + 40.012 s"),
+            (10 * DAY - 39_988_000, "10 d − 39.988 s"),
+            (DAY + 3_900_000_001, "1 d 1 h 5 min + 0.000001 s"),
+            (-3_599_000_000, "−1 h + 1.000 s"),
+            (150_000_000, "2 min + 30.000 s"),
+        ] {
+            assert_eq!(time_stamp(us), text);
+        }
+        assert_ne!(time_stamp(i64::MAX), time_stamp(i64::MAX - 1));
+    }
 }

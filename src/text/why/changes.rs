@@ -85,7 +85,7 @@ impl Wording<'_> {
                 }
                 _ => format!("{} is promoted instead", self.names.node(*node)),
             },
-            Change::CorrectClocks if trace.iter().any(is_skew) => "Correct clocks".to_owned(),
+            Change::CorrectClocks if trace.iter().any(sets_clock) => "Correct clocks".to_owned(),
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),
             Change::Internal(undo) => self.undone(undo),
@@ -269,6 +269,6 @@ impl Wording<'_> {
     }
 }
 
-fn is_skew(event: &TraceEvent) -> bool {
-    matches!(&event.kind, TraceKind::Commanded(command) if matches!(**command, Command::Skew(..)))
+fn sets_clock(event: &TraceEvent) -> bool {
+    matches!(&event.kind, TraceKind::Commanded(command) if command.clock_owner().is_some())
 }

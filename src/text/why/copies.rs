@@ -112,6 +112,7 @@ impl Wording<'_> {
                     if us < 0 { "slow" } else { "fast" }
                 )
             }
+            Command::Drift(_, us_per_day) => log::drifts(&who, us_per_day),
             Command::Follow(_, leader) => format!(
                 "{who} was rebuilt from {}, which discarded {who}'s own data.",
                 self.names.node(leader)

@@ -149,6 +149,15 @@ impl Wording<'_> {
             Finding::FromFollower => {
                 format!("The {} heard only from {who}, not the leader.", self.terms().reads[1])
             }
+            Finding::Drifted { write, offset_us, wait } => format!(
+                "{} {who}'s clock had drifted to {} when it stamped {}.",
+                wait.map_or("By then,".to_owned(), |it| format!(
+                    "After the wait of {},",
+                    log::length(it)
+                )),
+                crate::text::page::clock_offset(*offset_us),
+                self.written(*write)
+            ),
             Finding::ReusedCount(op) => format!(
                 "{who} had forgotten its counter, so it gave {} a count that was already used.",
                 self.written(*op)

@@ -136,10 +136,10 @@ impl Wording<'_> {
                     }
                     _ => false,
                 };
-                let is_skew =
-                    action.scripted().is_some_and(|it| matches!(*it.command, Command::Skew(..)));
+                let sets_clock =
+                    action.scripted().is_some_and(|it| it.command.clock_owner().is_some());
                 let rank = match action.role() {
-                    Role::Fault if is_skew => Some(Origin::Root),
+                    Role::Fault if sets_clock => Some(Origin::Root),
                     Role::Work | Role::Recovery => None,
                     Role::Setting => Some(Origin::Setting),
                     Role::Fault | Role::Operation => Some(Origin::Action),
@@ -179,6 +179,12 @@ impl Wording<'_> {
                 )
             }
             Fact::Internal(Finding::HintCounted) => format!("ANY counts the hint that {who} kept"),
+            Fact::Internal(Finding::Drifted { offset_us, .. }) => {
+                format!(
+                    "{who}'s clock had drifted to {}",
+                    crate::text::page::clock_offset(*offset_us)
+                )
+            }
             Fact::Internal(Finding::ReusedCount(_)) => format!("{who} had forgotten its counter"),
             Fact::Internal(Finding::ExpiredButKept(_)) => {
                 "an expired value stays until it's deleted".to_owned()

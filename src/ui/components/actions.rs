@@ -2,12 +2,12 @@
 
 use super::choice::choice_of;
 use super::clock_offset::ClockOffset;
-use super::steps::help;
-use crate::app::story::{Offered, TextMsg, find};
-use crate::app::{Msg, Panel, TypedSteps};
-use crate::scene::{Action, End, Knob};
+use super::steps::{help, typed};
+use crate::app::story::{ClockChoice, Offered, TextMsg, find};
+use crate::app::{ClusterMsg, Msg, NodeMsg, Panel, TypedSteps};
+use crate::scene::{Action, Knob};
 use crate::text::page::actions::{self as words, Rule};
-use crate::text::page::story_text;
+use crate::text::page::{steps, story_text};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -192,19 +192,23 @@ fn item(action: Action, offered: &Offered, props: &ActionsProps, on_act: &Callba
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClockFormProps {
-    /// Each clock's owner, its name and its offset in microseconds.
-    pub clocks: Vec<(End, Rc<str>, i64)>,
+    pub clocks: Vec<ClockChoice>,
 }
 
 #[component]
 pub(crate) fn ClockForm(props: &ClockFormProps) -> Html {
     let chosen = use_state_eq(|| 0);
-    let Some((of, name, offset_us)) = props.clocks.get(*chosen).or(props.clocks.first()).cloned()
+    let link = use_link();
+    let Some(ClockChoice { of, name, offset_us, us_per_day }) =
+        props.clocks.get(*chosen).or(props.clocks.first()).cloned()
     else {
         return Html::default();
     };
-    let options = props.clocks.iter().enumerate().map(|(at, it)| (it.1.to_string(), at)).collect();
+    let options =
+        props.clocks.iter().enumerate().map(|(at, it)| (it.name.to_string(), at)).collect();
     let choose = chosen.setter();
+    let on_type =
+        link.reads(move |text| Some(ClusterMsg::Internal(NodeMsg::TypeDrift(of, text)).into()));
     html! {
         <>
             <label class="step-field">
@@ -212,6 +216,7 @@ pub(crate) fn ClockForm(props: &ClockFormProps) -> Html {
                 { choice_of(words::WHOSE_CLOCK, "clock-owner", options, &*chosen, Callback::from(move |at| choose.set(at))) }
             </label>
             <ClockOffset key={*chosen} {of} {name} {offset_us} />
+            { typed(steps::DRIFT, "clock-drift", steps::rate_field(us_per_day), &on_type) }
         </>
     }
 }

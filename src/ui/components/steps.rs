@@ -4,6 +4,7 @@ mod editor;
 mod row;
 mod text;
 
+pub(super) use editor::typed;
 pub(crate) use text::{StoryText, help};
 
 use super::icons::{Icon, icon};

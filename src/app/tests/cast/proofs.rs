@@ -129,7 +129,7 @@ fn no_step_speaks_of_cassandra_over_vector_clocks() {
 #[test]
 fn a_clocks_label_covers_no_lost_writes_line() {
     let model = played(at("clock-skew", 5, LAPTOP));
-    let text = words::offset("A", 5_000_000, false);
+    let text = words::offset("A", 5_000_000, words::OffsetCause::Unknown);
     let (offsets, others): (Vec<_>, Vec<_>) =
         labels(&model).into_iter().partition(|it| *it.text == *text);
     // Bob's clock is right, so his lines run straight up from these.

@@ -4,7 +4,6 @@ use super::{Condition, Ledger, SEEDS, Value, play, scenario};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::planted::Fault;
 use crate::effort;
-use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
@@ -68,7 +67,7 @@ fn second_opinion(ledger: &Ledger) -> Option<bool> {
 
 /// Returns the swarm's verdict and stateright's.
 fn opinions(seed: u64) -> (bool, Option<bool>) {
-    let (_, harness, outcome) = play(seed, Command::Crash);
+    let (_, harness, outcome) = play(seed, crate::lab::swarm::Variation::None);
     (outcome.is_ok(), second_opinion(&Ledger::of(harness.trace.events())))
 }
 
@@ -83,7 +82,9 @@ fn an_independent_checker_agrees_on_small_histories() {
 
 /// Returns true if the swarm fails with a fault, and stateright doesn't contradict it.
 fn is_caught(fault: Fault) -> bool {
-    let is_found = |seed| play(seed, Command::Crash).2.is_err() && opinions(seed).1 != Some(true);
+    let is_found = |seed| {
+        play(seed, crate::lab::swarm::Variation::None).2.is_err() && opinions(seed).1 != Some(true)
+    };
     fault.during(|| SEEDS.take(20_000).any(is_found))
 }
 

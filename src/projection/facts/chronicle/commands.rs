@@ -13,6 +13,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;
 use crate::text::page::cast::BETWEEN_NOTES;
 use crate::text::page::sequence::{self as words, Incident, Intervention, remarks};
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// If more nodes join at once, only those that get a copy have a lane.
@@ -64,10 +65,8 @@ impl Reader {
                 tell(&disks.nodes(), Intervention::Restore);
             }
             Command::Wipe(..) | Command::Restore(_) => {}
-            Command::Skew(Endpoint::Node(node), offset_us) => {
-                self.tell(moment, &[*node], Incident::Clock(*offset_us));
-            }
-            Command::Skew(client, offset_us) => self.report(*client, Incident::Clock(*offset_us)),
+            Command::Skew(of, offset_us) => self.tell_of(moment, *of, Incident::Clock(*offset_us)),
+            Command::Drift(of, rate) => self.tell_of(moment, *of, Incident::Drift(*rate)),
             Command::Suspect(node, peer) => tell(&[*node], Intervention::Suspect(*peer)),
             Command::Trust(node, peer) => tell(&[*node], Intervention::Trust(*peer)),
             Command::HandOff(node, peer) => tell(&[*node], Intervention::HandOff(*peer)),
@@ -174,6 +173,24 @@ impl Reader {
         for &node in nodes {
             if self.has_lane(moment, node.into()) {
                 self.report(node.into(), incident);
+            }
+        }
+    }
+
+    fn tell_of(&mut self, moment: Moment<'_>, end: Endpoint, incident: Incident) {
+        match end {
+            Endpoint::Node(node) => self.tell(moment, &[node], incident),
+            Endpoint::Client(_) => self.report(end, incident),
+        }
+    }
+
+    /// Notes how far each drifting clock is off.
+    pub(super) fn tell_drifted(&mut self, moment: Moment<'_>, now: SimTime) {
+        let world = Rc::clone(&self.world);
+        for (of, clock) in world.clocks() {
+            let offset_us = clock.rounded_offset_us(now);
+            if clock.drifts() && offset_us != 0 {
+                self.tell_of(moment, of, Incident::Clock(offset_us));
             }
         }
     }

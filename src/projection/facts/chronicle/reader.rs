@@ -160,7 +160,10 @@ impl Reader {
             TraceKind::Commanded(command) => {
                 before.iter().for_each(|before| self.read_command(moment, command, before));
             }
-            TraceKind::Waited(passed) => self.end_wait(*passed),
+            TraceKind::Waited(passed) => {
+                self.end_wait(*passed);
+                self.tell_drifted(moment, event.at);
+            }
             TraceKind::Invoked(request, _) if request.key.id == self.key => {
                 self.call(request, event.cause.and_then(|it| find(history.trace(), it)));
             }

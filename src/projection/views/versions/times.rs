@@ -11,7 +11,7 @@ use crate::projection::cast::{TEXT, TEXT_SMALL};
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, HeldValue, Hue, Role};
 use crate::sort::Sorted;
-use crate::text::page::version_view as words;
+use crate::text::page::version_view::{self as words, OffsetCause};
 use crate::time::SimTime;
 
 const WIDTH_MAX: f64 = 760.0;
@@ -26,6 +26,7 @@ const LINE: (f64, f64) = (15.0, 26.0);
 /// The greatest distance between the axes.
 const BETWEEN_MAX: f64 = 190.0;
 const PILL: f64 = 18.0;
+const PILL_PADDING: f64 = 14.0;
 const TITLE_INDENT: f64 = 10.0;
 const PADDING: f64 = 4.0;
 /// Smaller offsets come from timestamps that were bumped to keep them increasing.
@@ -45,18 +46,20 @@ pub(super) fn real_time_us(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<i
 fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
     let (world, request) = (lineage.world, lineage.request(entry)?);
     let ask = &lineage.moment.index.operations.get(&request.op)?.request.ask;
-    let (by, at, skew_us) = if matches!(ask, RequestBody::Put { timestamp_us: Some(_), .. }) {
-        let client = world.clients().get(usize::from(request.client.0))?;
-        (Endpoint::Client(client.id), microseconds(request.invoked_at), client.skew_us)
+    let (by, at) = if matches!(ask, RequestBody::Put { timestamp_us: Some(_), .. }) {
+        (Endpoint::Client(request.client), request.invoked_at)
     } else {
-        let node = request.coordinator?;
-        (Endpoint::Node(node), real_time_us(lineage, entry)?, world.node(node)?.skew_us())
+        (Endpoint::Node(request.coordinator?), made_at(request))
     };
-    let offset_us = entry.version.timestamp_us.checked_sub(at)?;
-    let is_skew = offset_us.abs_diff(skew_us) < OFFSET_LEAST_US;
-    let (name, shown) = (world.names().endpoint(by), if is_skew { skew_us } else { offset_us });
+    let clock = world.clock(by)?;
+    let offset_us = entry.version.timestamp_us.checked_sub(microseconds(at))?;
+    let (cause, shown) = match offset_us.abs_diff(clock.offset_us(at)) {
+        OFFSET_LEAST_US.. => (OffsetCause::Unknown, offset_us),
+        _ if clock.drifts() => (OffsetCause::Drift, clock.rounded_offset_us(at)),
+        _ => (OffsetCause::Skew, clock.skew_us),
+    };
     (shown.unsigned_abs() >= OFFSET_LEAST_US)
-        .then(|| (words::offset(name, shown, is_skew), offset_us))
+        .then(|| (words::offset(world.names().endpoint(by), shown, cause), offset_us))
 }
 
 /// A write and its place on both axes.
@@ -82,7 +85,11 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
         let is_crowded = |axis: usize| {
             times.iter().any(|one| times.iter().filter(|it| it[axis] == one[axis]).count() > 2)
         };
-        distinct(&times).len() as f64 * COLUMN <= width && !is_crowded(0) && !is_crowded(1)
+        let all = distinct(&times);
+        let decimals = words::decimals(&all);
+        let pills =
+            all.iter().map(|us| sheet.width(NAME, &words::seconds(*us, decimals)) + PILL_PADDING);
+        all.len() as f64 * pills.fold(COLUMN, f64::max) <= width && !is_crowded(0) && !is_crowded(1)
     };
     let entries = (3..=SHOWN_MAX)
         .rev()
@@ -227,7 +234,7 @@ impl Write<'_> {
             let y = axes[axis];
             let text =
                 times[axis].map_or(words::AT_START.to_owned(), |us| words::seconds(us, decimals));
-            let width = (sheet.width(NAME, &text) + 14.0).min(column.width);
+            let width = (sheet.width(NAME, &text) + PILL_PADDING).min(column.width);
             let pill = Slot::around((column.middle().0, y), width, PILL);
             sheet.boxed(pill, PILL / 2.0, Role::Panel, Hue::Neutral);
             sheet.text(pill.inset(3.0, 0.0), Anchor::Middle, NAME, &[text]);

@@ -78,7 +78,7 @@ fn labelled(label: &'static str, control: Html) -> Html {
     html! { <label class="step-field"><span>{ label }</span>{ control }</label> }
 }
 
-fn typed(
+pub(in crate::ui::components) fn typed(
     label: &'static str,
     name: &'static str,
     value: String,
@@ -141,6 +141,12 @@ fn field(field: &StepField, on_edit: &Callback<RowEdit>) -> Html {
             "step-link-delay",
             page::delay_field(*delay),
             &on_edit.reform(RowEdit::TypeLength),
+        ),
+        StepField::Rate(us_per_day) => typed(
+            words::DRIFT,
+            "step-drift",
+            words::rate_field(*us_per_day),
+            &on_edit.reform(RowEdit::TypeRate),
         ),
         StepField::Sides(all) => sides(all, on_edit),
         StepField::Offset(us) => typed(
