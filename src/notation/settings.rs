@@ -167,13 +167,23 @@ fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
         }
         _ => None,
     };
-    counted(tokens)
+    chained(tokens)
+        .or_else(|| counted(tokens))
         .or_else(|| listed(tokens))
         .or_else(phrase)
         .or_else(system)
         .or_else(|| named(tokens))
         .or_else(of_network)
         .or_else(other)
+}
+
+/// Reads "R = W = 1" or "N = R = W = 3".
+fn chained(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    let is_link = |pair: &&[Token; 2]| pair[0].is("n/r/w") && pair[1].is("=");
+    let names = Vec::from_iter(tokens.as_chunks().0.iter().take(3).take_while(is_link));
+    let value = tokens.get(2 * names.len()).filter(|_| names.len() > 1)?.text.to_lowercase();
+    let all = names.iter().flat_map(|it| rule(&it[0].text.to_lowercase(), &value));
+    Some((all.collect(), 2 * names.len() + 1))
 }
 
 /// Reads "5 nodes" or "3 nodes (Sx, Sy, Sz)".

@@ -14,8 +14,11 @@ pub(super) fn unread(tokens: &[Token], known: &Known, has_time: bool) -> String 
     let works = |tokens: &Vec<Token>| parse::step(tokens, known).is_some_and(|it| it.is_ok());
     let near =
         if has_time && tokens.len() <= TOKENS_MAX { neighbors(tokens, known) } else { Vec::new() };
-    let line =
-        near.into_iter().find(works).map_or_else(|| example(tokens, known), |it| joined(&it));
+    // Without "halfway" or "at the same time", a line would work but mean something else.
+    let meant = likest_example(tokens);
+    let keeps_sense = |it: &Vec<Token>| it.len() >= tokens.len() || likest_example(it) == meant;
+    let line = near.into_iter().filter(keeps_sense).find(works);
+    let line = line.map_or_else(|| with_names(meant, tokens, known), |it| joined(&it));
     words::unread(&joined(&tokens[..tokens.len().min(TOKENS_MAX)]), &line)
 }
 
@@ -66,16 +69,23 @@ fn neighbors(tokens: &[Token], known: &Known) -> Vec<Vec<Token>> {
 }
 
 /// Picks the example that shares the most words with the line.
-fn example(tokens: &[Token], known: &Known) -> String {
+fn likest_example(tokens: &[Token]) -> &'static str {
     let typed = Vec::from_iter(tokens.iter().map(|it| it.text.to_lowercase()));
     let score = |cues: &str| {
         cues.split(' ').filter(|cue| typed.iter().any(|it| it.starts_with(cue))).count()
     };
-    let best = words::EXAMPLES.iter().rev().max_by_key(|it| score(it.1)).map_or("", |it| it.0);
+    words::EXAMPLES.iter().rev().max_by_key(|it| score(it.1)).map_or("", |it| it.0)
+}
+
+/// Fills an example with the names that the line has.
+fn with_names(example: &str, tokens: &[Token], known: &Known) -> String {
     let named = |all: &[String], usual: &str| {
-        let own = all.iter().find(|name| typed.contains(&name.to_lowercase()));
+        let own = all
+            .iter()
+            .find(|name| tokens.iter().any(|it| it.text.to_lowercase() == name.to_lowercase()));
         quoted(own.or(all.last()).map_or(usual, String::as_str))
     };
-    best.replace("{node}", &named(known.nodes(), "C"))
+    example
+        .replace("{node}", &named(known.nodes(), "C"))
         .replace("{client}", &named(known.clients(), "Alice"))
 }

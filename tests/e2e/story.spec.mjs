@@ -86,6 +86,13 @@ test('what the field finds or opens comes into view', async ({ page }) => {
   await expect(page.getByTestId('choose-tombstone_grace')).toBeInViewport({ ratio: 1 });
 });
 
+test('a bad line is reported where the text has little room, or none', async ({ page }) => {
+  await open(page, { calm: true, viewport: 'sideways', fragment: `story=${encodeURIComponent(`${STALE}\nKill Z`)}` });
+  await expect(page.getByTestId('text-error')).toBeInViewport({ ratio: 1 });
+  await open(page, { calm: true, fragment: 'present=1&story=Alice puts 1; Kill Zed' });
+  await expect(page.locator('.notices')).toContainText('Zed');
+});
+
 test('a hand-written link opens a story in an embed', async ({ page }) => {
   await open(page, { calm: true, fragment: 'embed=1&story=W=3, strict; Kill C; Alice puts 1 via A' });
   await expect(page.locator('.sequence-window')).toBeVisible();

@@ -88,7 +88,7 @@ impl Model {
             self.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
         if let Some((text, remarks)) = story.filter(|_| !has_failed) {
-            self.keep_opened_text(text, &remarks);
+            self.keep_opened_text(text, &remarks, link.presents);
         }
         let presents = link.presents.then_some(Request::Present);
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()

@@ -121,10 +121,17 @@ impl Model {
         self.steps.text = Some(Box::new(own));
     }
 
-    /// Keeps the text that a link or a file has opened, and shows it if a line is bad.
-    pub(in crate::app) fn keep_opened_text(&mut self, text: String, remarks: &Remarks) {
+    /// Keeps the text that a link or a file has opened, and shows it if a line is bad. The presenter view and a
+    /// figure open without panels, so they get a notice.
+    pub(in crate::app) fn keep_opened_text(
+        &mut self,
+        text: String,
+        remarks: &Remarks,
+        presents: bool,
+    ) {
         let error = remarks.first_error();
-        let shows_text = error.is_some() && !self.selection.is_figure && !self.is_opening();
+        let shows_text =
+            error.is_some() && !presents && !self.selection.is_figure && !self.is_opening();
         if !self.is_opening() {
             self.set_text(text.replace("\r\n", "\n").replace('\r', "\n").into(), Vec::new());
         }

@@ -27,6 +27,14 @@ const SAME: &[(&str, &[&str])] = &[
             "Alice puts 1\nBob gets via B with CL=all",
         ],
     ),
+    ("R = 1, W = 1\nAlice puts 1", &["R = W = 1\nAlice puts 1", "N=3, W=R=1\nAlice puts 1"]),
+    (
+        "Cut off C\nAlice puts 1",
+        &[
+            "Cut C off from the others\nAlice puts 1",
+            "isolate C from the rest of the cluster\nAlice puts 1",
+        ],
+    ),
     (
         "Kill B and C",
         &[
@@ -65,6 +73,15 @@ const SAME: &[(&str, &[&str])] = &[
             "C is cut off\nAlice gets",
         ],
     ),
+    (
+        "A's clock gains 4 s a day",
+        &[
+            "a's clock drifts by four seconds per day",
+            "A's clock runs 4s/day fast",
+            "A's clock gains 2 s every 12 hours",
+        ],
+    ),
+    ("B's clock loses 50 ppm", &["B's clock is 50ppm slow", "B's clock drifts -4.32 s a day"]),
     (
         "Set A's clock to -5 s",
         &[
@@ -156,6 +173,11 @@ fn other_wordings_play_the_same() {
 const BAD: &[(&str, &str)] = &[
     ("Kill Z", "Z"),
     ("Kill Alice", "client"),
+    ("B dies halfway through the write", "later: Kill B”"),
+    ("Alice puts milk and Bob puts bread at the same time", "“Meanwhile: "),
+    ("The message from A to C is slow", "“Delay the write"),
+    ("A's clock gains 4 s", "4 s a day"),
+    ("A's clock loses 2 days a day", "12 hours"),
     ("B puts 2", "node"),
     ("Alice pust 2", "“Alice puts 2”"),
     ("Alice puts orange juice", "“orange juice”"),

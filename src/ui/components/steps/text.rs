@@ -123,7 +123,7 @@ pub(crate) fn help() -> Html {
         html! { <><dt>{ *title }</dt>{ for lines.iter().map(|line| html! { <dd translate="no">{ *line }</dd> }) }</> }
     };
     html! {
-        <details class="story-help" ontoggle={|event: Event| browser::reveal_target(&event)}>
+        <details class="story-help">
             <summary data-testid="text-help">{ words::HELP_TITLE }</summary>
             <dl>{ for words::HELP.iter().map(topic) }</dl>
             <p class="steps-note">{ words::MORE_HELP }</p>
