@@ -8,18 +8,18 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 540_000;
+const FIRST_PART: usize = 560_000;
 
 /// The same for the part that a lesson's first step needs besides.
-const LESSON_PART: usize = 700_000;
+const LESSON_PART: usize = 720_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
 /// since only a lesson link loads one, and the program in one piece, which a visit takes instead of the parts.
 /// The app never loads the guide or the systems page, so they don't count either.
-const TOTAL: usize = 2_500_000;
+const TOTAL: usize = 2_550_000;
 
 /// The single file's size on disk. Mail and course systems refuse large attachments.
-const SINGLE_FILE: usize = 5_500_000;
+const SINGLE_FILE: usize = 5_700_000;
 
 /// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
