@@ -52,6 +52,10 @@ impl Model {
             self.notify(Tone::Warning, words::NEEDS_NETWORK);
             return false;
         }
+        if world.cluster().policy.clients_ask_replicas() {
+            self.notify(Tone::Warning, crate::text::log::not_changed(crate::scenario::NO_TRAFFIC));
+            return false;
+        }
         let has_changed = self.act(Command::Traffic(Some(traffic)));
         if has_changed && !was_open {
             self.playback.mode = Playback::Following;

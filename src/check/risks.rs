@@ -11,6 +11,7 @@ mod roles;
 mod rules;
 mod safeguards;
 mod search;
+mod steering;
 #[cfg(test)]
 mod tests;
 

@@ -7,6 +7,23 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u16);
 
+impl NodeId {
+    /// A client that coordinates runs a node that is no member. Such nodes have the ids from here on.
+    const FIRST_OF_CLIENTS: u16 = 1 << 15;
+
+    pub(crate) const fn of_client(client: ClientId) -> Self {
+        Self(Self::FIRST_OF_CLIENTS | client.0)
+    }
+
+    /// Returns the client, if this id stands for one that coordinates its own requests.
+    pub const fn client(self) -> Option<ClientId> {
+        match self.0.checked_sub(Self::FIRST_OF_CLIENTS) {
+            Some(client) => Some(ClientId(client)),
+            None => None,
+        }
+    }
+}
+
 /// Sorts nodes by id and removes duplicates.
 pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes.order();
@@ -49,13 +66,16 @@ pub enum Endpoint {
 
 impl From<NodeId> for Endpoint {
     fn from(node: NodeId) -> Self {
-        Self::Node(node)
+        node.client().map_or(Self::Node(node), Self::Client)
     }
 }
 
 impl fmt::Display for NodeId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "n{}", self.0)
+        match self.client() {
+ Some(client) => client.fmt(formatter),
+ None => write!(formatter, "n{}", self.0),
+}
     }
 }
 

@@ -164,6 +164,14 @@ impl Node {
         &self.view
     }
 
+    /// Gives a client's node the newest view. Returns false if a request under way must [learn](Input::Learn) it.
+    pub(crate) fn adopt_view_if_idle(&mut self, view: &Rc<MembershipView>) -> bool {
+        if self.volatile.work.is_empty() {
+            self.view = Rc::clone(view);
+        }
+        !view.is_newer_than(&self.view)
+    }
+
     /// Returns the progress of range transfers.
     pub fn moves(&self) -> &Moves {
         &self.volatile.moves

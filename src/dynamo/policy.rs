@@ -2,6 +2,7 @@
 //! The paper, Riak and Cassandra all make different choices. A policy is plain data, and only this module
 //! knows the presets by name.
 
+mod clients;
 mod counts;
 mod fields;
 mod knobs;
@@ -208,7 +209,7 @@ impl Policy {
     }
 
     pub fn has_leaders(&self) -> bool {
-        self.topology != Topology::Masterless
+        matches!(self.topology, Topology::SingleLeader | Topology::LeaderPerPartition)
     }
 
     /// Returns true if anti-entropy is allowed. With a single leader it isn't, because it could bring a

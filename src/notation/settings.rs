@@ -40,7 +40,7 @@ impl Given {
 /// Words that hold a list together, and set nothing.
 const GLUE: &str = ",/:/(/)/-/and/with/on/using/cluster/setup/settings/steps/story";
 /// Settings that are said without a value.
-const PHRASES: [(&str, &str, &str); 12] = [
+const PHRASES: [(&str, &str, &str); 15] = [
     ("last write/writer wins", "versioning", "last-write-wins"),
     ("last-write-wins/lww", "versioning", "last-write-wins"),
     ("vector clocks", "versioning", "dotted-version-vector"),
@@ -50,6 +50,9 @@ const PHRASES: [(&str, &str, &str); 12] = [
     ("sloppy", "quorum_mode", "sloppy"),
     ("blocking read repair", "read_repair", "blocking"),
     ("async read repair", "read_repair", "async"),
+    ("clients ask/contact the replicas directly/themselves", "topology", "client-coordinated"),
+    ("clients ask/contact the replicas", "topology", "client-coordinated"),
+    ("clients coordinate", "topology", "client-coordinated"),
     ("carts", "values", "carts"),
     ("numbers", "values", "numbers"),
     ("plain values", "values", "numbers"),

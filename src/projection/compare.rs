@@ -157,7 +157,7 @@ fn finding(sweep: &Sweep) -> String {
 fn notes(sweep: &Sweep, preset: &str) -> Vec<String> {
     let (plan, policy) = (&sweep.plan, &sweep.plan.end.cluster().policy);
     let quorum = policy.quorum;
-    let is_masterless = policy.topology == Topology::Masterless;
+    let is_masterless = !policy.has_leaders();
     let is_extended = plan.own_visits < plan.visits();
     let remarks = [
         (sweep.tallies.iter().any(|it| it.lost.count > 0), words::LOSSES),

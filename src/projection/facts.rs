@@ -226,8 +226,9 @@ impl Facts {
         if let Some(request) = &self.request {
             if let Some(node) = request.coordinator
                 && request.result != QuorumResult::NotLeader
+                && let Some(row) = self.nodes.get_mut(usize::from(node.0))
             {
-                self.nodes[usize::from(node.0)].coordinates = true;
+                row.coordinates = true;
             }
             for stand_in in &request.stand_ins {
                 self.nodes[usize::from(stand_in.holder.0)].asked_for.push(stand_in.primary);
@@ -257,8 +258,9 @@ impl Facts {
                 .filter(|it| it.key == moment.key.id && it.result != QuorumResult::NotLeader);
             if self.has_rival
                 && let Some(node) = rival.and_then(|it| it.coordinator)
+                && let Some(row) = self.nodes.get_mut(usize::from(node.0))
             {
-                self.nodes[usize::from(node.0)].coordinates = true;
+                row.coordinates = true;
             }
         }
     }

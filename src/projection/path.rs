@@ -41,7 +41,7 @@ impl RequestPath {
                 self.leave_out(Endpoint::Client(request.client), None);
             }
             TraceKind::Noted(node, Note::Unheard { peer, .. }) => {
-                self.leave_out(Endpoint::Node(*node), Some(*peer));
+                self.leave_out((*node).into(), Some(*peer));
             }
             TraceKind::Noted(node, Note::Coordinates { part, .. }) => self.begin(*node, *part),
             TraceKind::Connects(Connection { from, to, .. }) => {

@@ -2,7 +2,7 @@
 
 use super::nodes::state;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::node::{Coordination, RequestInFlight, Timer};
+use crate::dynamo::node::{Node, Coordination, RequestInFlight, Timer};
 use crate::dynamo::quorum::put::Asked;
 use crate::scene::{AfterWait, NodeState, Wait};
 use crate::sim::traffic::shopper_behind;
@@ -36,13 +36,16 @@ pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let clients = clients.filter_map(|client| of_client(world, ahead, client, op));
     let handing = world.hosts().iter().filter_map(|host| of_forwarder(world, ahead, host, op));
     let leading = world.hosts().iter().filter_map(|host| of_tenure(world, host, op));
-    let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, host, op));
+    let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, &host.node, op));
     let deciding = world.hosts().iter().filter_map(|host| of_transaction(world, host, op));
     clients.chain(handing).chain(leading).chain(deciding).chain(nodes).collect()
 }
 
 fn of_client(world: &World, ahead: &Ahead, client: ClientId, op: OpId) -> Option<Wait> {
     let pending = world.pending(client, op)?;
+    if pending.asked.client().is_some() {
+        return of_coordinator(world, ahead, world.node(pending.asked)?, op);
+    }
     let then = match world.asks_another_next(ahead, client, op) {
         true => AfterWait::TriesAnother,
         false => AfterWait::GivesUp,
@@ -95,9 +98,9 @@ fn of_transaction(world: &World, host: &Host, op: OpId) -> Option<Wait> {
     })
 }
 
-fn of_coordinator(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<Wait> {
-    let work = host.node.work().get(&op).filter(|work| !work.replied)?;
-    let id = host.node.id();
+fn of_coordinator(world: &World, ahead: &Ahead, node: &Node, op: OpId) -> Option<Wait> {
+    let work = node.work().get(&op).filter(|work| !work.replied)?;
+    let id = node.id();
     let suspects_at = ahead.fires_at(id, Timer::Replicas(op)).filter(|_| work.awaits_replicas());
     let (until, then) = match suspects_at.filter(|at| *at < work.deadline) {
         Some(at) if world.cluster().policy.judges_by_heartbeats() => {
@@ -108,7 +111,7 @@ fn of_coordinator(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option
     };
     let mut whom = awaited(work);
     let n = work.request.counts_by(&world.cluster().policy).n;
-    whom.extend(host.node.unconfirmed(op, work.request.key, n));
+    whom.extend(node.unconfirmed(op, work.request.key, n));
     whom.order();
     whom.dedup();
     Some(Wait {

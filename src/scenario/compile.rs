@@ -7,6 +7,7 @@ mod cluster;
 mod condition;
 mod count;
 mod data_centers;
+mod direct;
 mod expect;
 mod fault;
 mod lesson;
@@ -29,6 +30,7 @@ mod value;
 
 pub use crate::sim::letters::letter_name;
 pub(crate) use data_centers::allow_for_distance;
+pub(crate) use direct::{NO_TRAFFIC, why_clients_conflict};
 pub use scope::Scope;
 pub(super) use so_far::SoFar;
 pub(super) use step::changed_policy;

@@ -8,7 +8,7 @@ use crate::limits::NODES_MAX;
 use serde_json::Value;
 
 /// The settings that aren't knobs, in the order to apply them. Each limits the ones after it.
-const BASICS: [&str; 10] = ["preset", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
+const BASICS: [&str; 11] = ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
 
 /// One named value, as someone typed it.
 pub(crate) struct Setting<'a> {
@@ -30,6 +30,8 @@ impl<'a> Setting<'a> {
             ("system", _) => ("preset", value),
             ("rf" | "replicas" | "replication_factor", _) => ("n", value),
             ("tokens" | "vnodes", _) => ("virtual_nodes", value),
+            ("coordinator", _) if value.eq_ignore_ascii_case("client") => ("topology", "client-coordinated"),
+            ("coordinator", _) if value.eq_ignore_ascii_case("node") => ("topology", "masterless"),
             ("sloppy", Some(true)) => ("quorum_mode", "sloppy"),
             ("sloppy", Some(false)) => ("quorum_mode", "strict"),
             ("sloppy", None) => ("quorum_mode", value),
@@ -66,6 +68,12 @@ impl<'a> Setting<'a> {
                 let policy = Policy::of_new_cluster(preset);
                 changed(scenario, Changes { preset: Some(preset), policy: Some(&policy), ..same })
             }
+            "topology" if self.value == "client-coordinated" => {
+                let mut policy = Policy { topology: Topology::ClientCoordinated, ..policy.clone() };
+                policy.fit_to_clients();
+                changed(scenario, Changes { policy: Some(&policy), ..same })
+            }
+            "coordinator" => Err("the coordinator must be client or node".to_owned()),
             "n" => self.apply_n(scenario),
             "nodes" => {
                 let new = changed(scenario, Changes { nodes: Some(self.nodes()?), ..same })?;
@@ -166,7 +174,7 @@ impl<'a> Setting<'a> {
 fn names() -> impl Iterator<Item = &'static str> {
     BASICS
         .into_iter()
-        .chain(["virtual_nodes", "capacity"])
+        .chain(["virtual_nodes", "capacity", "coordinator"])
         .chain(Knob::ALL.iter().map(|knob| knob.name()))
 }
 

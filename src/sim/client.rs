@@ -11,6 +11,7 @@ use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, RequestBody};
 use crate::dynamo::op_set::OpSet;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::dynamo::node::Node;
 use crate::dynamo::wall_clock::{Drift, WallClock};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
@@ -109,6 +110,8 @@ pub struct Client {
     /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
     drift: Drift,
+    /// The empty node that coordinates its requests, once it has asked the replicas itself.
+    pub(super) coordinator: Option<Rc<Node>>,
     /// The random stream for picking coordinators.
     pub stream: Stream,
 }
@@ -127,6 +130,7 @@ impl Client {
             connection: None,
             skew_us: 0,
             drift: Drift::default(),
+            coordinator: None,
             stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
         }
     }

@@ -110,6 +110,15 @@ pub struct Invocation {
     pub needed: Needed,
 }
 
+impl Invocation {
+    /// Drops `via` if the client coordinates this request itself. Returns true if there was one.
+    pub(crate) fn drop_unused_via(&mut self, policy: &Policy) -> bool {
+        let is_direct = policy.client_coordinates(self.operation.is_read());
+        self.fails_over &= !is_direct;
+        self.via.take_if(|_| is_direct).is_some()
+    }
+}
+
 /// A version stored directly on nodes, as initial data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seed {

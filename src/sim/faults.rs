@@ -112,7 +112,7 @@ pub struct Faults {
 impl Faults {
     /// Returns true if a message of this kind on this link should be held.
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
-        self.holds_with(from, to, self.effect(from, to, kind))
+        self.holds_with(from, to, kind, self.effect(from, to, kind))
     }
 
     /// Like [`Self::holds`], for a caller that already has the message's [`Self::effect`].
@@ -120,10 +120,13 @@ impl Faults {
         &self,
         from: Endpoint,
         to: Endpoint,
+        kind: MessageKind,
         effect: Option<&LinkEffect>,
     ) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
-        (self.holds_all && is_between_nodes && from != to)
+        // A client that coordinates takes a node's part.
+        let is_internal = is_between_nodes || !matches!(kind, MessageKind::Request | MessageKind::Reply);
+        (self.holds_all && is_internal && from != to)
             || matches!(effect, Some(LinkEffect::Hold))
     }
 

@@ -310,6 +310,7 @@ impl Ledger {
             TraceKind::Invoked(request, node) => {
                 let mut record = begin(request, number, event.at);
                 record.asked.push(*node);
+                record.sent = node.client().map(|_| (event.at, number));
                 record.is_partial |= self.initial.note_request(request.op);
                 if record.kind != OpKind::Get {
                     self.frontiers.entry(record.key).or_default().push(record.op);

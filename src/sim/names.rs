@@ -84,7 +84,8 @@ impl Names {
     }
 
     pub fn node(&self, node: NodeId) -> &Rc<str> {
-        self.nodes.get(usize::from(node.0)).unwrap_or(&self.unknown)
+        let other = || node.client().map_or(&self.unknown, |client| self.client(client));
+        self.nodes.get(usize::from(node.0)).unwrap_or_else(other)
     }
 
     /// Adds a node. Returns `None` if the name is taken or the node limit is reached.

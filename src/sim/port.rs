@@ -55,6 +55,8 @@ pub(crate) enum Misfit {
     NoHint,
     NoAntiEntropy,
     TooFewNodes,
+    /// The shop, where clients ask the replicas.
+    NoTraffic,
 }
 
 #[derive(Debug)]
@@ -118,6 +120,7 @@ impl Port {
             {
                 return Err(Misfit::NoSingleLeader);
             }
+            Command::Traffic(_) if policy.clients_ask_replicas() => return Err(Misfit::NoTraffic),
             Command::AntiEntropy(..) if !policy.compares_copies() => {
                 return Err(Misfit::NoAntiEntropy);
             }
@@ -166,10 +169,12 @@ impl Port {
     ) -> Result<Policy, Misfit> {
         let (before, now) = (&*step.origin.policy, &world.cluster().policy);
         let (nodes, known) = (world.cluster().view.members.len(), misfits.len());
-        let policy = match self.rules(step) {
+        let mut policy = match self.rules(step) {
             Some(rules) => rules.carry(before, after, (now.clone(), nodes), misfits),
             None => carry_changes((before, step.origin.members), after, world.cluster()),
         };
+        misfits.extend(policy.conflict_with_clients().map(|it| Misfit::Rule(it, it.value(&policy))));
+        policy.fit_to_clients();
         match misfits.get(known) {
             Some(misfit) if policy == *now => Err(*misfit),
             _ => Ok(policy),

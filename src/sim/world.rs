@@ -7,6 +7,7 @@ mod arrive;
 mod ask;
 mod back_off;
 mod beginning;
+mod client_coordinator;
 mod clocks;
 mod connections;
 mod copies;
@@ -22,6 +23,7 @@ mod queue;
 mod quiet;
 mod record;
 mod send;
+mod step;
 mod visits;
 mod wait;
 mod weight;
@@ -35,22 +37,21 @@ use super::client::Client;
 use super::faults::Faults;
 use super::fill::Filled;
 use super::flight::{Flight, FlightId};
-use super::job::{JobQueue, Work};
+use super::job::JobQueue;
 use super::names::Names;
 use super::random::Stream;
 use super::setup::{Network, Setup};
-use super::trace::{Connection, Trace, TraceKind};
+use super::trace::Connection;
 use super::traffic::Shop;
 use super::usage::Usage;
 use crate::checked::narrow;
-use crate::dynamo::capacity::JobKind;
-use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
+use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView};
-use crate::dynamo::node::{Cluster, Effect, Input, Node, Timer};
+use crate::dynamo::node::{Cluster, Node, Timer};
 use crate::dynamo::store::Hint;
 use crate::time::{SimDuration, SimTime};
 use placement::BeforeChange;
-use queue::{Due, Queue};
+use queue::Queue;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wait::Wait;
@@ -269,7 +270,8 @@ impl World {
 
     /// Returns a node's state, including its [store](Node::store), even while it's down.
     pub fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
-        self.hosts.get(usize::from(node.0)).map(|host| &host.node)
+        let own = || self.coordinator_of(node.client()?);
+        self.hosts.get(usize::from(node.0)).map(|host| &host.node).or_else(own)
     }
 
     /// Returns the most recently promoted node, other than `node`, that believes it's the single leader.
@@ -333,142 +335,17 @@ impl World {
 
     /// Returns true if the node is down or doesn't exist.
     pub(crate) fn is_down(&self, node: NodeId) -> bool {
-        self.hosts.get(usize::from(node.0)).is_none_or(|host| host.health == Health::Down)
+        let host = self.hosts.get(usize::from(node.0));
+        host.map_or(node.client().is_none(), |host| host.health == Health::Down)
     }
 
     /// Returns true if `to` is up and neither direction is partitioned.
     pub(crate) fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let host = self.hosts.get(usize::from(to.0));
-        let (from, to) = (Endpoint::Node(from), Endpoint::Node(to));
+        let (from, to) = (from.into(), to.into());
         host.is_some_and(|host| host.health == Health::Up)
             && !self.faults.blocks(from, to)
             && !self.faults.blocks(to, from)
-    }
-
-    /// Processes the next event and returns its time, or `None` if no events are left.
-    pub fn step(&mut self, trace: &mut Trace) -> Option<SimTime> {
-        loop {
-            let Due { at, event } = self.queue.pop()?;
-            if self.is_canceled(&event) {
-                continue;
-            }
-            self.now = self.now.max(at);
-            self.steps += 1;
-            match self.wait {
-                Some(_) => self.process_in_wait(event, trace),
-                None => self.process(event, trace),
-            }
-            self.count_losses();
-            return Some(self.now);
-        }
-    }
-
-    /// Returns true if `event` is a timer or time-out that is no longer needed.
-    fn is_canceled(&self, event: &Event) -> bool {
-        match event {
-            Event::Flight(_) | Event::Reload { .. } | Event::JobDone(_) => false,
-            Event::Wake | Event::WaitEnds => false,
-            Event::Visit { opening } => self.shop().and_then(Shop::opening) != Some(*opening),
-            Event::Timer { node, incarnation, timer, .. } => {
-                self.hosts.get(usize::from(node.0)).is_none_or(|host| {
-                    host.incarnation != *incarnation
-                        || host.health == Health::Down
-                        || !host.node.awaits(*timer)
-                })
-            }
-            Event::ClientTimeout { client, op, attempt, .. } => {
-                !self.is_trying(*client, *op, u32::from(*attempt))
-            }
-            Event::Unconnected { connection, count, .. } => match connection.from {
-                Endpoint::Client(client) => !self.is_trying(client, connection.op, *count),
-                Endpoint::Node(node) => self
-                    .hosts
-                    .get(usize::from(node.0))
-                    .is_none_or(|host| host.incarnation != *count),
-            },
-        }
-    }
-
-    /// Returns true if the client is still on this attempt.
-    fn is_trying(&self, client: ClientId, op: OpId, attempt: u32) -> bool {
-        let pending = self.pending(client, op);
-        pending.is_some_and(|pending| u32::from(pending.request.attempt) == attempt)
-    }
-
-    fn process(&mut self, event: Event, trace: &mut Trace) {
-        match event {
-            Event::Flight(flight) => self.arrive(&flight, trace),
-            Event::Visit { opening } => self.begin_visit(opening, trace),
-            Event::Reload { visit, event } => self.reload(visit, event, trace),
-            Event::JobDone(node) => self.end_job(node, trace),
-            Event::Wake => self.wait.iter_mut().for_each(|wait| wait.stir(self.now)),
-            Event::WaitEnds => self.end_wait(trace),
-            Event::Timer { node, event: cause, timer, .. } => {
-                let at = usize::from(node.0);
-                if self.hosts[at].health == Health::Paused {
-                    let incarnation = self.hosts[at].incarnation;
-                    let waiting = Event::Timer { node, incarnation, timer, event: cause };
-                    return Rc::make_mut(&mut self.hosts[at].backlog).push(waiting);
-                }
-                let fired = self.record(cause, TraceKind::Fired(node, timer), trace);
-                let input = match timer {
-                    Timer::Gossip => Input::Gossip(self.hosts[at].gossip_stream.next_u128()),
-                    _ => Input::Fired(timer),
-                };
-                self.run_node(node, input, fired, trace);
-                if timer == Timer::Gossip {
-                    self.drop_silent_joiners(node, fired, trace);
-                }
-            }
-            Event::ClientTimeout { client, op, event: cause, .. } => {
-                self.attempt_timed_out(client, op, cause, trace);
-            }
-            Event::Unconnected { connection, count, event } => {
-                if let Endpoint::Node(node) = connection.from
-                    && self.hosts[usize::from(node.0)].health == Health::Paused
-                {
-                    let backlog = &mut self.hosts[usize::from(node.0)].backlog;
-                    let waiting = Event::Unconnected { connection, count, event };
-                    return Rc::make_mut(backlog).push(waiting);
-                }
-                self.not_connected(*connection, event, trace);
-            }
-        }
-    }
-
-    /// Runs a node on one input and executes its effects.
-    fn run_node(&mut self, node: NodeId, input: Input<'_>, cause: u32, trace: &mut Trace) {
-        let Some(host) = self.hosts.get_mut(usize::from(node.0)) else { return };
-        let mut effects = std::mem::take(&mut trace.effects);
-        Rc::make_mut(&mut host.node).step(self.now, &self.cluster, input, &mut effects);
-        let (incarnation, mut published) = (host.incarnation, Vec::new());
-        for effect in effects.0.drain(..) {
-            match effect {
-                Effect::Send(envelope) => self.send(envelope, cause, trace),
-                Effect::HandOn(request, to, patience) => {
-                    self.forward(node, request, to, patience, cause, trace);
-                }
-                Effect::SetTimer(timer, after) => {
-                    let event = Event::Timer { node, incarnation, timer, event: Some(cause) };
-                    self.schedule(after, event);
-                }
-                Effect::BackOff(op) => self.back_off(node, op, cause),
-                Effect::Queue(write) => {
-                    self.enqueue(node, (Work::Own(write), JobKind::Write), cause, trace);
-                }
-                Effect::Because(reason) => trace.give_reason(self.next_event - 1, reason),
-                Effect::Publish(view) => published.push(view),
-                Effect::Note(note) => {
-                    self.record(Some(cause), TraceKind::Noted(node, note), trace);
-                }
-            }
-        }
-        trace.effects = effects;
-        // Publishing can re-enter this node, so finish its other effects first.
-        for view in &published {
-            self.publish(view, cause, trace);
-        }
-        self.notice_view(node, cause, trace);
     }
 
     /// Schedules each node's first anti-entropy round, at least one period from now. The rounds are staggered

@@ -227,6 +227,9 @@ pub const fn seed_author() -> &'static str {
 /// Describes a client's request. `cells` is empty unless it asks for specific cells.
 pub fn invoked<T: AsRef<str>>(ask: RequestSubject<'_>, node: &str, cells: &[T]) -> String {
     let only = if cells.is_empty() { String::new() } else { format!(", only {}", list(cells)) };
+    if node == ask.client {
+        return format!("{node} begins to {} {}{only}.", verb(ask.kind), ask.key);
+    }
     format!("{} asks {node} to {} {}{only}.", ask.client, verb(ask.kind), ask.key)
 }
 
@@ -245,6 +248,10 @@ pub fn coordinates<T: AsRef<str>>(
     let letter = quorum_letter(ask.kind);
     let whom = list(asked);
     match (stores_first, asked.is_empty()) {
+        _ if node == ask.client => format!(
+            "{node} sends the {} straight to {whom}. {letter} = {needed} of N = {n}.",
+            verb(ask.kind)
+        ),
         (true, false) => format!(
             "{node} coordinates {}: it stores a copy, then asks {whom}. {letter} = {needed} of N = {n}.",
             ask.of()
@@ -345,6 +352,9 @@ pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
         return format!("At level ANY, a hint is enough: {node} can answer {}.", ask.client);
     }
     let count = if filled > needed { filled.to_string() } else { format!("{filled} of {needed}") };
+    if node == ask.client {
+        return format!("{count} {done} ({letter} = {needed}), so {node} stops waiting.");
+    }
     format!("{count} {done} ({letter} = {needed}): {node} can answer {}.", ask.client)
 }
 

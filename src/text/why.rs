@@ -385,7 +385,7 @@ impl<'a> Wording<'a> {
     }
 
     fn nodes(self, nodes: &[NodeId]) -> String {
-        self.ends(&nodes.iter().copied().map(Endpoint::Node).collect::<Vec<_>>())
+        self.ends(&nodes.iter().copied().map(Endpoint::from).collect::<Vec<_>>())
     }
 }
 

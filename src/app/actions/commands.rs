@@ -12,6 +12,7 @@ use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
+use crate::scenario::why_clients_conflict;
 use crate::scene::StageView;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::story::cut_off_sides;
@@ -122,7 +123,7 @@ impl Model {
             via.is_some() && self.editor.coordinator_override.is_none() && !self.is_in_lesson();
         let op = self.history.world().next_op();
         let is_delete = matches!(operation, ClientOp::Put { value: Value::Tombstone, .. });
-        let invocation = Invocation {
+        let mut invocation = Invocation {
             client: ClientId(client),
             key,
             via,
@@ -130,6 +131,7 @@ impl Model {
             operation,
             needed: Needed::default(),
         };
+        invocation.drop_unused_via(&self.history.world().cluster().policy);
         // Make the inspector show the new request.
         self.selection.request = None;
         self.selection.blind_clients.retain(|blind| *blind != client);
@@ -464,6 +466,10 @@ impl Model {
                 self.notify(Tone::Warning, log::CENTERS_FIX_N);
                 return false;
             }
+        }
+        if let Some(why) = why_clients_conflict(&policy) {
+            self.notify(Tone::Warning, log::not_changed(why));
+            return false;
         }
         policy != *now && self.act(Command::Set(Box::new(policy)))
     }

@@ -99,6 +99,7 @@ impl Model {
         knob.set(&mut policy, value);
         if knob == Knob::Topology {
             policy = policy.watchable();
+            policy.fit_to_clients();
         }
         // Asking for tokens by number replaces a given ring, which would override the placement.
         let places_anew = knob == Knob::Placement
@@ -121,6 +122,7 @@ impl Model {
             for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {
                 knob.set(policy, knob.value(&usual));
             }
+            policy.fit_to_clients();
             if usual.quorum.n <= nodes {
                 policy.quorum = usual.quorum;
             }

@@ -9,7 +9,7 @@ use crate::app::update::dispatch;
 use crate::app::{ClusterMsg, FileMsg, Model, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
-use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
+use crate::dynamo::policy::{Topology, Knob, KnobValue, Policy, System};
 use crate::projection;
 use crate::scenario::{self, Scenario};
 use crate::scene::End;
@@ -35,6 +35,15 @@ fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
     let on = usual.into_iter().find(|it| *it != off).filter(|_| !policy.has_leaders())?;
     let is_on = knob.value(policy) != off;
     Some((knob, is_on, if is_on { off } else { on }))
+}
+
+/// Returns the switch that lets clients ask the replicas, which only Dynamo has.
+fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
+    let is_on = policy.clients_ask_replicas();
+    let topology = if is_on { Topology::Masterless } else { Topology::ClientCoordinated };
+    let next = Knob::Topology.value(&Policy { topology, ..Policy::default() });
+    let is_offered = System::named(preset) == Some(System::Dynamo) && !policy.has_leaders();
+    is_offered.then_some((Knob::Topology, is_on, next))
 }
 
 impl ClusterMsg {
@@ -129,7 +138,7 @@ impl Model {
         system.knobs.iter_mut().for_each(|row| row.begins_anew &= lock.is_some());
         SetupPanel {
             system: Rc::new(system),
-            switches: SWITCHES.iter().filter_map(|knob| switch(*knob, preset, policy)).collect(),
+            switches: SWITCHES.iter().filter_map(|knob| switch(*knob, preset, policy)).chain(coordinator_switch(preset, policy)).collect(),
             nodes: [-1, 1].map(|change| self.header.resized(change)),
             quorum: Rc::new(projection::quorum_panel(world)),
             network: Rc::new(projection::network_panel(world, Rc::default())),

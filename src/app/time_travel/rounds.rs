@@ -24,9 +24,8 @@ impl Model {
         let world = self.history.world();
         let is_asked = world.clients().iter().any(|client| !client.pending.is_empty())
             || world
-                .hosts()
-                .iter()
-                .any(|host| !host.node.work().is_empty() || host.node.undecided().next().is_some());
+                .all_nodes()
+                .any(|node| !node.work().is_empty() || node.undecided().next().is_some());
         let is_announced =
             world.flights().any(|flight| flight.envelope.message.kind() == MessageKind::Ring);
         let (round, ms) = match news::detector(world) {

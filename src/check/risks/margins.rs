@@ -96,7 +96,7 @@ fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
     };
     let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
     let leader = match policy.topology {
-        Topology::Masterless => {
+        Topology::Masterless | Topology::ClientCoordinated => {
             let missing = not_found_limit(policy).map(|needed| {
                 (spare(needed, is_sloppy, None).0, Cause::TooFewNotFound(needed.into()))
             });

@@ -1,6 +1,7 @@
 //! A plot is a few steps that might show a risk. It doesn't know which links must be slow. It names the nodes that
 //! should keep a put to themselves, and learns from a run which messages gave it away.
 
+use super::steering::steered;
 use super::roles::Roles;
 use super::{Cause, Fault};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
@@ -104,7 +105,7 @@ impl Plot {
             let rule = LinkRule { from, to, kind, effect: LinkEffect::Delay(delay) };
             (Command::Link(rule), Pace::RightAfter)
         };
-        let mut steps = self.steps.clone();
+        let mut steps = steered(&self.steps, &self.insiders, delay, roles);
         let first = steps.iter().position(|it| it.0.request().is_some()).unwrap_or(0);
         steps.splice(first..first, self.slow_links.iter().map(slow));
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
@@ -147,7 +148,12 @@ impl Plot {
 
     fn leak(&self, Envelope { from, to, message }: &Envelope) -> Option<SlowLink> {
         use MessageKind as K;
-        let (Endpoint::Node(sender), Endpoint::Node(receiver)) = (from, to) else { return None };
+        let Endpoint::Node(receiver) = to else { return None };
+        let knows = match from {
+            Endpoint::Node(sender) => self.insiders.contains(sender),
+            // A client that coordinates sends the copies itself.
+            Endpoint::Client(_) => message.kind() != K::Request,
+        };
         let tells = match message.kind() {
             K::Put => true,
             _ if self.slows_only_writes => false,
@@ -156,7 +162,7 @@ impl Plot {
             K::GetReply => !matches!(message, Message::ReplicaGetDone { record: None, .. }),
             _ => false,
         };
-        let is_outward = self.insiders.contains(sender) && !self.insiders.contains(receiver);
+        let is_outward = knows && !self.insiders.contains(receiver);
         (tells && is_outward).then(|| SlowLink { ends: [*from, *to], kind: Some(message.kind()) })
     }
 

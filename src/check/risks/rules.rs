@@ -22,11 +22,11 @@ impl Conflicts {
     fn of(topology: Topology, versioning: Versioning) -> Self {
         match (topology, versioning) {
             (Topology::SingleLeader | Topology::LeaderPerPartition, _) => Self::Leader,
-            (Topology::Masterless, Versioning::VectorClock | Versioning::DottedVersionVector) => {
+            (Topology::Masterless | Topology::ClientCoordinated, Versioning::VectorClock | Versioning::DottedVersionVector) => {
                 Self::Siblings
             }
-            (Topology::Masterless, Versioning::LastWriteWins) => Self::WallClock,
-            (Topology::Masterless, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
+            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastWriteWins) => Self::WallClock,
+            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
                 Self::Arbitrary
             }
         }

@@ -165,7 +165,7 @@ impl Candidates<'_> {
                 matches!(request.ask, RequestBody::Put { timestamp_us: Some(_), .. })
             });
         let clock =
-            if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::Node) };
+            if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::from) };
         let stamped = if is_from_client { write.invoked_event } else { write.made_event() };
         let set = self.run.commands_until(stamped).find_map(|one| match *one.command {
             Command::Skew(of, offset_us) if Some(of) == clock => Some((one, of, offset_us)),

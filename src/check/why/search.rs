@@ -196,7 +196,7 @@ impl Candidates<'_> {
                 let (origin, events) = (Origin::Preset, event..u32::MAX);
                 let kind =
                     ActionKind::Setting(Adjustment { parameter, origin, events, before, after });
-                let places = nodes.into_iter().map(Endpoint::Node).collect();
+                let places = nodes.into_iter().map(Endpoint::from).collect();
                 all.push(self.action(event, self.time_of(event), places, kind));
             }
         }

@@ -137,7 +137,7 @@ pub struct Effects(pub Vec<Effect>);
 
 impl Effects {
     pub(super) fn send(&mut self, from: NodeId, to: Endpoint, message: Message) {
-        self.0.push(Effect::Send(Envelope { from: Endpoint::Node(from), to, message }));
+        self.0.push(Effect::Send(Envelope { from: from.into(), to, message }));
     }
 
     pub(super) fn timer(&mut self, timer: Timer, after: SimDuration) {

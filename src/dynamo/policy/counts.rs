@@ -1,6 +1,6 @@
 //! Generic access to the quorum settings, for the UI.
 
-use super::{Policy, Quorum, Topology};
+use super::{Policy, Quorum};
 use crate::dynamo::quorum::level::Level;
 
 /// A quorum setting other than N.
@@ -38,7 +38,7 @@ impl QuorumCount {
         let (quorum, now) = (policy.quorum, self.level(policy.quorum));
         let is_own = |level: Level| match (self, level) {
             (Self::W, Level::Any) => true,
-            (Self::R, Level::Leader) => policy.topology != Topology::Masterless,
+            (Self::R, Level::Leader) => policy.has_leaders(),
             (_, Level::Any | Level::Leader) => false,
             _ => true,
         };

@@ -280,6 +280,8 @@ words! {
         SingleLeader,
         /// The first node of the preference list that is up.
         LeaderPerPartition,
+        /// Any replica, and clients ask the replicas themselves (section 6.4 of the Dynamo paper).
+        ClientCoordinated,
     }
 
     /// How versions are ordered and conflicts are resolved.

@@ -33,14 +33,14 @@ impl Policy {
         match self.topology {
             Topology::Masterless => Some(rule).filter(|rule| *rule != CounterRule::Leader),
             Topology::LeaderPerPartition => Some(CounterRule::Leader),
-            Topology::SingleLeader => None,
+            Topology::SingleLeader | Topology::ClientCoordinated => None,
         }
     }
 
     pub(crate) fn offers_type(&self, data_type: DataType) -> bool {
         match data_type {
             DataType::Plain => true,
-            DataType::Set => self.offers.sets && !self.has_leaders(),
+            DataType::Set => self.offers.sets && self.topology == Topology::Masterless,
             DataType::Counter => self.counter_rule().is_some(),
         }
     }
@@ -50,7 +50,7 @@ impl Policy {
     pub(crate) fn runs_paxos(&self) -> bool {
         self.offers.paxos
             && self.versioning == Versioning::LastWriteWins
-            && !self.has_leaders()
+            && self.topology == Topology::Masterless
             && !self.uses_stand_ins()
     }
 

@@ -283,7 +283,7 @@ fn replace(world: &World, dice: &mut Dice) -> Option<Command> {
 /// Changes N, R and W.
 fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
     let cluster = world.cluster();
-    if cluster.policy.topology != Topology::Masterless || cluster.data_centers.is_some() {
+    if cluster.policy.has_leaders() || cluster.data_centers.is_some() {
         return None;
     }
     let serving = world.hosts().iter().filter(|host| cluster.view.serves(host.node.id())).count();

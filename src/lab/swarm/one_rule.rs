@@ -46,7 +46,7 @@ impl OneRule {
     pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         // In other topologies, requests go to a leader and N doesn't change.
-        if policy.topology != Topology::Masterless {
+        if policy.has_leaders() {
             return Ok(());
         }
         for event in news {

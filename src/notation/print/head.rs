@@ -63,6 +63,12 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         } else if own.policy.virtual_nodes != policy.virtual_nodes {
             first.push(words::tokens(own.policy.virtual_nodes));
         }
+        if own.policy.clients_ask_replicas() {
+            // The rules that follow from this choice go without saying.
+            let topology = std::mem::replace(&mut policy.topology, own.policy.topology);
+            policy.fit_to_clients();
+            policy.topology = topology;
+        }
         first.extend(settings(&policy, &own.policy));
         others.extend(cluster.leader.as_deref().map(words::leader));
         let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);

@@ -303,7 +303,7 @@ impl<'a> Headlines<'a> {
             let (of, read_at) = if world.clock(client).is_some_and(|it| !it.is_correct()) {
                 (client, write.invoked_at)
             } else {
-                (Endpoint::Node(write.coordinator?), write.made?.0)
+                (write.coordinator?.into(), write.made?.0)
             };
             let clock = world.clock(of)?;
             // The clock may have been set since, or the client may have chosen the timestamp.

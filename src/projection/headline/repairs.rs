@@ -1,7 +1,9 @@
 //! Adds the repairs since a request to its result, which stays the headline.
 
 use super::Headlines;
-use crate::dynamo::ids::by_number;
+use crate::dynamo::ids::{OpId, by_number};
+use crate::dynamo::note::Note;
+use crate::sim::trace::{TraceKind, find};
 use crate::projection::trace_index::{Pin, Repair, Subject};
 use crate::text::log;
 
@@ -12,10 +14,22 @@ impl Headlines<'_> {
         let world = self.history.world();
         let request = self.index.ledger.get(op)?;
         let since = self.index.pins.repairs_during(request.invoked_event..world.trace_length());
-        self.with_latest_repair(
-            text,
-            &Vec::from_iter(since.iter().filter(|it| it.key == request.key)),
-        )
+        let repairs = Vec::from_iter(since.iter().filter(|it| it.key == request.key));
+        let own = Vec::from_iter(repairs.iter().filter(|it| self.is_read_repair_of(op, it)));
+        if request.coordinator.is_some_and(|it| it.client().is_some())
+            && !own.is_empty()
+            && own.len() == repairs.len()
+        {
+            let nodes = by_number(own.iter().map(|it| it.node).collect());
+            let names = Vec::from_iter(nodes.into_iter().map(|node| world.names().node(node)));
+            return Some(log::with_own_repair(text, world.names().client(request.client), &names));
+        }
+        self.with_latest_repair(text, &repairs)
+    }
+
+    fn is_read_repair_of(self, get: OpId, repair: &Repair) -> bool {
+        let event = find(self.history.trace(), repair.event).map(|it| &it.kind);
+        matches!(event, Some(TraceKind::Noted(_, Note::Stored { op, .. })) if *op == Some(get))
     }
 
     pub(super) fn with_latest_repair(self, text: &str, repairs: &[&Repair]) -> Option<String> {

@@ -90,6 +90,11 @@ impl TraceIndex {
                 None => log::ended(named.ask, outcome(Outcome::Ok), tally),
             },
         };
+        let counting_node = write.coordinator.filter(|it| it.client().is_none());
+        let text = match counting_node.filter(|_| self.policy.clients_ask_replicas()) {
+            Some(node) => log::with_counting_node(&text, context.node(node)),
+            None => text,
+        };
         write.told_by.iter().filter(|replica| replica.is_stand_in()).fold(text, |text, replica| {
             log::with_stand_in(&text, context.node(replica.holder), context.node(replica.primary))
         })

@@ -6,6 +6,7 @@ use super::data_centers::{self, data_centers, is_keyspace};
 use super::network::network;
 use super::ring::given_ring;
 use super::scope::checked_name;
+use super::direct;
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, PRESETS, Placement, Policy, Topology, policy_fields};
@@ -162,6 +163,8 @@ fn placement(cluster: &Cluster, policy: &mut Policy, nodes: u16, problems: &mut 
         }
     }
     set(&mut policy.topology, cluster.topology);
+    policy.fit_to_clients();
+    direct::check_system(cluster, policy, &CLUSTER, problems);
     set(&mut policy.hash, cluster.hash);
     set(&mut policy.boundary, cluster.boundary);
     if let Some(tokens) = cluster.virtual_nodes {
@@ -261,6 +264,7 @@ pub(super) fn rules(
         }
     }
     data_centers::check_rules(policy, place, problems);
+    direct::check_rules(policy, place, problems);
 }
 
 /// Warns if the quorum of the cluster at `place` has more replicas than there are nodes.

@@ -81,7 +81,7 @@ pub(super) fn quorum(
             _ => {}
         }
     }
-    if r == Level::Leader && policy.topology == Topology::Masterless {
+    if r == Level::Leader && !policy.has_leaders() {
         problems.error(&place.field("r"), NO_LEADER);
     }
     policy.quorum = Quorum { n, r, w, pr, pw, dw, centers };
@@ -94,7 +94,7 @@ pub(super) fn of_read(
     pr: Option<AmongCount>,
     place: &Place<'_>,
 ) -> Needed {
-    if r.is_some_and(|r| r.level == Level::Leader) && scope.policy.topology == Topology::Masterless
+    if r.is_some_and(|r| r.level == Level::Leader) && !scope.policy.has_leaders()
     {
         scope.cluster_error(&place.field("r"), NO_LEADER);
     }

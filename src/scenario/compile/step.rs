@@ -22,7 +22,8 @@ use crate::time::{SimDuration, SimTime};
 pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Option<PlannedStep> {
     let when = when(scope, step, place);
     let name: &'static str = (&step.action).into();
-    let task = task(scope, &step.action, &place.field(name))?;
+    let mut task = task(scope, &step.action, &place.field(name))?;
+    super::direct::check_step(scope, &mut task, &place.field(name));
     update::check_type(scope, &task, &place.field(name));
     Some(PlannedStep { when, task })
 }

@@ -69,6 +69,9 @@ fn not_offered(policy: &Policy, wanted: DataType) -> String {
         DataType::Counter => ("counters", "\"riak\", \"cassandra\" or \"dynamodb\""),
         DataType::Set | DataType::Plain => ("sets that merge themselves", "\"riak\""),
     };
+    if policy.clients_ask_replicas() {
+        return format!("a client can't coordinate {what}; let nodes coordinate, and use the preset {presets}");
+    }
     let advice = match (wanted, policy.topology, policy.counter_rule()) {
         (DataType::Counter, Topology::SingleLeader, _) => {
             "n = n + 1 isn't simulated, so get the value and put the next one with \"if\""

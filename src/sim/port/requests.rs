@@ -77,6 +77,7 @@ impl Port {
         let world = other.world();
         let (then, policy) = (&*step.origin.policy, &world.cluster().policy);
         self.follow_read(asked, step, world)?;
+        asked.drop_unused_via(policy);
         let is_same = self.has_same_rules(step, policy);
         if !is_same {
             Self::intent(asked, policy, misfits);

@@ -4,7 +4,7 @@ use super::{Event, Health, Host, World};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::Part;
-use crate::dynamo::node::{Input, Timer};
+use crate::dynamo::node::{Node, Input, Timer};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::command::{Command, Restoration};
 use crate::sim::flight::{Flight, FlightId, Loss};
@@ -347,8 +347,8 @@ impl World {
     }
 
     fn at_coordinator(&mut self, op: OpId, input: Input<'_>, cause: u32, trace: &mut Trace) {
-        let found = self.hosts.iter().find(|host| host.node.awaits(Timer::Request(op)));
-        if let Some(node) = found.map(|host| host.node.id()) {
+        let found = self.all_nodes().find(|node| node.awaits(Timer::Request(op)));
+        if let Some(node) = found.map(|node| node.id()) {
             self.run_node(node, input, cause, trace);
         }
     }
@@ -356,11 +356,11 @@ impl World {
     /// Times the request out at its coordinator. If there is no coordinator, or its reply never arrived, the
     /// client times out instead.
     fn time_out(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
-        let works = |host: &Host| {
-            host.node.work().get(&op).is_some_and(|work| !work.replied)
-                || host.node.undecided().any(|other| other == op)
+        let works = |node: &Rc<Node>| {
+            node.work().get(&op).is_some_and(|work| !work.replied)
+                || node.undecided().any(|other| other == op)
         };
-        let is_told = self.hosts.iter().any(works);
+        let is_told = self.all_nodes().any(works);
         self.at_coordinator(op, Input::Fired(Timer::Request(op)), cause, trace);
         if is_told {
             return;
@@ -375,7 +375,7 @@ impl World {
     /// to finish its read-back.
     fn finish(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let reads_back = |world: &Self| {
-            let mut works = world.hosts.iter().filter_map(|host| host.node.work().get(&op));
+            let mut works = world.all_nodes().filter_map(|node| node.work().get(&op));
             works.any(|work| work.part == Part::ReadsBack)
         };
         let had_read = reads_back(self);

@@ -56,11 +56,13 @@ impl World {
     fn arrive_at_client(&mut self, client: ClientId, flight: &Rc<Flight>, trace: &mut Trace) {
         let kind = TraceKind::Delivered(Rc::clone(flight));
         let cause = self.record(Some(flight.event), kind, trace);
-        let Message::Reply(reply) = &flight.envelope.message else { return };
-        self.answer(client, reply, cause, trace);
+        match &flight.envelope.message {
+            Message::Reply(reply) => self.answer(client, reply, cause, trace),
+            _ => self.run_node(NodeId::of_client(client), Input::Delivered(&flight.envelope), cause, trace),
+        }
     }
 
-    fn answer(&mut self, client: ClientId, reply: &Rc<ClientReply>, cause: u32, trace: &mut Trace) {
+    pub(super) fn answer(&mut self, client: ClientId, reply: &Rc<ClientReply>, cause: u32, trace: &mut Trace) {
         let Some(state) = self.client_mut(client) else { return };
         let asked = is_shopper(client).then(|| Some(state.pending.get(&reply.op)?.asked));
         let awaited = state.take(reply);

@@ -34,7 +34,12 @@ impl World {
         let Some(state) = self.clients.get(usize::from(client.0)) else { return };
         let (op, body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
+        let policy = &self.cluster.policy;
         let target = match *via {
+            _ if policy.client_coordinates(operation.is_read()) => Target::Only(NodeId::of_client(*client)),
+            None if policy.clients_ask_replicas() => {
+                self.usual_coordinator(*client, key).map_or(Target::Any, Target::First)
+            }
             None => Target::Any,
             Some(node) if *fails_over => Target::First(node),
             Some(node) => Target::Only(node),
@@ -154,6 +159,9 @@ impl World {
     fn ask(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) {
         let Some(pending) = self.pending(client, op) else { return };
         let (request, to) = (Rc::clone(&pending.request), pending.asked);
+        if to.client().is_some() {
+            return self.coordinate_at_client(request, cause, trace);
+        }
         let from = Endpoint::Client(client);
         if !self.connects(from, to) {
             return self.fail_to_connect(from, to, op, u32::from(request.attempt), cause, trace);

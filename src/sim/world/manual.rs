@@ -38,8 +38,7 @@ impl World {
         if !self.is_manual() {
             return;
         }
-        for at in 0..self.hosts.len() {
-            let peer = self.hosts[at].node.id();
+        for peer in Vec::from_iter(self.all_nodes().map(|it| it.id())) {
             if peer != node {
                 self.run_node(peer, input, cause, trace);
             }
@@ -51,9 +50,9 @@ impl World {
         if !self.is_manual() {
             return;
         }
-        let ids: Vec<NodeId> = self.hosts.iter().map(|host| host.node.id()).collect();
+        let ids: Vec<NodeId> = self.all_nodes().map(|node| node.id()).collect();
         for node in &ids {
-            for peer in ids.iter().filter(|peer| *peer != node) {
+            for peer in ids.iter().filter(|peer| *peer != node && peer.client().is_none()) {
                 let input = match self.is_out_of_reach(*node, *peer) {
                     true => Input::Suspect(*peer),
                     false => Input::Trust(*peer),
@@ -81,7 +80,7 @@ impl World {
     }
 
     fn is_out_of_reach(&self, one: NodeId, other: NodeId) -> bool {
-        let (from, to) = (Endpoint::Node(one), Endpoint::Node(other));
+        let (from, to) = (Endpoint::from(one), Endpoint::from(other));
         self.is_down(other) || self.faults.blocks(from, to) || self.faults.blocks(to, from)
     }
 
@@ -93,7 +92,7 @@ impl World {
         let peers: Vec<NodeId> = self.hosts.iter().map(|host| host.node.id()).collect();
         for peer in peers.into_iter().filter(|peer| *peer != node) {
             for (one, other) in [(node, peer), (peer, node)] {
-                if self.is_out_of_reach(one, other) {
+                if other.client().is_none() && self.is_out_of_reach(one, other) {
                     self.run_node(one, Input::Suspect(other), cause, trace);
                 }
             }

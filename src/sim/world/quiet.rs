@@ -18,7 +18,9 @@ impl World {
     pub fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
         let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
+        let repairs = !self.is_manual() && self.client_coordinators().any(|it| !it.work().is_empty());
         if asked
+            || repairs
             || self.shop().is_some_and(Shop::is_busy)
             || self.flights().any(|flight| !is_gossip(flight))
         {
@@ -50,10 +52,9 @@ impl World {
                 && self.can_reach(node.id(), peer)
         };
         let members = &self.cluster.view.members;
-        self.hosts.iter().filter(|host| host.health == Health::Up).any(|host| {
-            let is_member = members.binary_search(&host.node.id()).is_ok();
-            (is_member && members.iter().any(|peer| doubts(&host.node, *peer)))
-                || self.can_hand_off(&host.node)
+        self.running_nodes().any(|node| {
+            let asks = members.binary_search(&node.id()).is_ok() || node.id().client().is_some();
+            (asks && members.iter().any(|peer| doubts(node, *peer))) || self.can_hand_off(node)
         })
     }
 
@@ -77,7 +78,7 @@ impl World {
 
     /// Returns when the next suspicion runs out. No event marks that moment.
     pub(crate) fn next_trial(&self, now: SimTime) -> Option<SimTime> {
-        self.hosts.iter().filter_map(|host| host.node.failure_detector().next_trial(now)).min()
+        self.all_nodes().filter_map(|node| node.failure_detector().next_trial(now)).min()
     }
 
     /// Returns when the next suspicion of a running, reachable node runs out. Until then, one lost message would get
@@ -85,10 +86,9 @@ impl World {
     pub(crate) fn next_lapse(&self, now: SimTime) -> Option<SimTime> {
         let has_hint =
             |peer| self.hosts.iter().any(|it| it.node.store().hint_targets().any(|to| to == peer));
-        let running = self.hosts.iter().filter(|it| it.health == Health::Up && !it.node.has_left());
-        let lapses = running.flat_map(|host| {
-            let own = host.node.failure_detector().trials(now);
-            own.filter(|(peer, _)| self.can_reach(host.node.id(), *peer) && !has_hint(*peer))
+        let lapses = self.running_nodes().filter(|it| !it.has_left()).flat_map(|node| {
+            let own = node.failure_detector().trials(now);
+            own.filter(|(peer, _)| self.can_reach(node.id(), *peer) && !has_hint(*peer))
         });
         lapses.map(|it| it.1).min().filter(|_| self.may_wait_for_recovery())
     }

@@ -87,7 +87,7 @@ impl World {
             return if kind.is_immediate_if_manual() { now } else { Dispatch::Waits };
         };
         let effect = self.faults.effect(from, to, kind);
-        if self.faults.holds_with(from, to, effect) {
+        if self.faults.holds_with(from, to, kind, effect) {
             return Dispatch::Waits;
         }
         if from == to {

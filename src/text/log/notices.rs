@@ -10,6 +10,10 @@ pub fn not_begun(why: &str) -> String {
     format!("Couldn't start a new run: {why}")
 }
 
+pub(crate) fn not_changed(why: &str) -> String {
+    format!("Nothing changed: {why}.")
+}
+
 pub const fn begun_anew() -> &'static str {
     "This needs a new cluster, so a new run has started. Undo brings the old one back."
 }

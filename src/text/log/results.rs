@@ -15,7 +15,21 @@ pub(crate) fn put_invoked(
     ttl: Option<SimDuration>,
 ) -> String {
     let ttl = ttl.map(|ttl| format!(", with a TTL of {}", length(ttl))).unwrap_or_default();
+    if node == ask.client {
+        return format!("{node} begins to put {} in {}{ttl}.", quoted(value), ask.key);
+    }
     format!("{} asks {node} to put {} in {}{ttl}.", ask.client, quoted(value), ask.key)
+}
+
+/// Says why a client that asks the replicas sent a write to just one.
+pub(crate) fn with_counting_node(text: &str, node: &str) -> String {
+    format!("{text} It went to {node} first, because a node must count it.")
+}
+
+/// Adds the read repair that a client did itself to its result.
+pub(crate) fn with_own_repair<T: AsRef<str>>(result: &str, client: &str, nodes: &[T]) -> String {
+    let answers = if nodes.len() == 1 { "answer was" } else { "answers were" };
+    format!("{result} {client} repaired {}, whose {answers} old.", list(nodes))
 }
 
 pub(crate) fn with_timestamp(text: &str, us: i64) -> String {

@@ -132,7 +132,7 @@ impl Rule {
                 (super::knob(knob).0, "phi accrual failure heartbeats net_ticktime")
             }
             Self::Knob(knob @ Knob::Topology) => {
-                (super::knob(knob).0, "leaderless masterless single leader")
+                (super::knob(knob).0, "leaderless masterless single leader client coordinator directly ask replicas")
             }
             Self::Knob(knob) => (super::knob(knob).0, ""),
         }

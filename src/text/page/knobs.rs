@@ -189,6 +189,7 @@ fn choice(knob: Knob, word: &str) -> Option<&'static str> {
     Some(match (knob, word) {
         (Knob::Versioning, "vector-clock") => "one clock for all siblings",
         (Knob::Versioning, "clock-per-version") => "a clock per version",
+        (Knob::Topology, "client-coordinated") => "any replica, asked by clients",
         (Knob::ReadContacts, "needed") => "as many as needed",
         (Knob::HintHolder, "stand-in") => "on a stand-in",
         (Knob::HintHolder, "coordinator") => "on the coordinator",

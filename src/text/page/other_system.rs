@@ -130,6 +130,7 @@ pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
         }
         (Misfit::NoSingleLeader, Topology::Masterless) => "has no leader. Skipped",
         (Misfit::NoSingleLeader, _) => "elects its leaders by itself. Skipped",
+        (Misfit::NoTraffic, _) => "has no shoppers while clients ask the replicas. Skipped",
         (Misfit::Condition, _) => "has no conditional puts, so this is a plain put",
         (Misfit::Serial { has_leader: true }, _) => {
             "has no serial reads, so the client reads from the leader"

@@ -102,6 +102,10 @@ pub(crate) fn nodes(count: usize) -> String {
     format!("{count} node{}", if count == 1 { "" } else { "s" })
 }
 
+pub(crate) const CLIENTS_ASK: &str = "Clients ask the replicas";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const CLIENTS_ASK_ABOUT: &str = "As textbooks draw it: no node in between. The quorum is strict, and nobody keeps hints.";
+
 /// Returns the two lines above the steps.
 pub(crate) fn summary(
     name: &str,
@@ -122,8 +126,12 @@ pub(crate) fn summary(
         (_, Some(QuorumMode::Strict)) if policy.topology != Topology::SingleLeader => ", strict",
         _ => "",
     };
-    let usual = Policy::named(name).unwrap_or_default();
+    let mut usual = Policy::named(name).unwrap_or_default();
     let mut rule = rule.to_owned();
+    if policy.clients_ask_replicas() {
+        rule = format!("{rule}, {}", CLIENTS_ASK.to_lowercase());
+        usual.hinted_handoff = false;
+    }
     for knob in [Knob::ReadRepair, Knob::HintedHandoff] {
         if knob.value(policy) == off(knob) && knob.value(&usual) != off(knob) {
             rule = format!("{rule}, {}", self::rule(knob, knob.value(&usual), off(knob)));
@@ -151,6 +159,9 @@ fn rule(changed: Knob, before: KnobValue, now: KnobValue) -> String {
         Knob::AntiEntropy => "anti-entropy",
         Knob::Gossip => "gossip",
         Knob::Versioning => return knob_value(changed, now).into_owned(),
+        Knob::Topology if now == KnobValue::Word("client-coordinated") => {
+            return "clients that ask the replicas".to_owned();
+        }
         Knob::QuorumMode => return format!("{} quorums", knob_value(changed, now)),
         _ => return format!("“{}: {}”", knob(changed).0, knob_value(changed, now)),
     };

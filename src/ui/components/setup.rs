@@ -255,8 +255,11 @@ fn rule_rows(panel: &SetupPanel, link: &AppLink) -> Html {
         )
     });
     let switches = panel.switches.iter().map(|&(knob, is_on, next)| {
-        let (title, about) = page::knob(knob);
-        let title = if knob == Knob::AntiEntropy { words::ANTI_ENTROPY } else { title };
+        let (title, about) = match knob {
+            Knob::AntiEntropy => (words::ANTI_ENTROPY, page::knob(knob).1),
+            Knob::Topology => (words::CLIENTS_ASK, words::CLIENTS_ASK_ABOUT),
+            _ => page::knob(knob),
+        };
         row(
             title,
             about,

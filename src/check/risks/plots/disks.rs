@@ -3,7 +3,7 @@
 use crate::check::risks::plot::Plot;
 use crate::check::risks::roles::{NUMBER_KEY, Roles, get, put};
 use crate::check::risks::{Cause, Fault};
-use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Repeats, Topology};
 use crate::sim::command::Command;
@@ -104,8 +104,12 @@ pub(super) fn lost(roles: &Roles) -> Vec<Plot> {
 fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, kind) = (holders[0], Some(MessageKind::Put));
+    let sender = match roles.policy().client_coordinates(false) {
+        true => Endpoint::Client(roles.clients([via, via])[0]),
+        false => via.into(),
+    };
     let drop = |to: &NodeId| {
-        let (from, to) = (via.into(), (*to).into());
+        let (from, to) = (sender, (*to).into());
         Command::Link(LinkRule { from, to, kind, effect: LinkEffect::Drop })
     };
     (1..=LOST_COPIES_MAX).contains(&others.len()).then(|| {

@@ -4,7 +4,8 @@ use super::gaps::Gaps;
 use super::holdings::needs_world;
 use super::{Call, Chronicle, Column, Custody, Entry, Span, ToldFlight};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
-use crate::dynamo::message::{ClientRequest, MessageKind, RequestBody};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::message::{Message, ClientRequest, MessageKind, RequestBody};
 use crate::dynamo::note::{DecisionStep, HintFate, Note};
 use crate::projection::clocks;
 use crate::projection::facts::stored;
@@ -228,6 +229,7 @@ impl Reader {
             {
                 self.report(node.into(), Incident::GivesUpOn(replica.primary));
             }
+            Note::Repairs { op, replicas, .. } => self.mark_old_answers(*op, replicas),
             Note::Leads { .. } => self.report(node.into(), Incident::Leads),
             Note::LeadsKey { key, .. } if *key == self.key => {
                 let key = self.world.names().key_or_unused(&moment.selection.key);
@@ -258,6 +260,20 @@ impl Reader {
                 self.report(node.into(), Incident::Purged)
             }
             _ => {}
+        }
+    }
+
+    /// Makes the exchanges with the replicas that a get repairs matter, even if they answered too late to count.
+    fn mark_old_answers(&mut self, op: OpId, stale: &[Replica]) {
+        let (now, Some(call)) = (self.now(), self.chronicle.call_of(op)) else { return };
+        let start = self.chronicle.calls[call].span.start;
+        for told in self.chronicle.flights.iter_mut().rev().take_while(|it| it.appears >= start) {
+            if let Message::ReplicaGet { op: of, replica, .. } | Message::ReplicaGetDone { op: of, replica, .. } = &told.flight.envelope.message
+                && *of == op
+                && stale.contains(replica)
+            {
+                told.answered.get_or_insert(now);
+            }
         }
     }
 

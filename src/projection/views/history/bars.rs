@@ -205,7 +205,7 @@ impl Bars {
                 end: end.or(is_awaited.then(|| world.trace_length())).map(u64::from),
                 is_void: is_void || is_awaited,
                 action: can_ask.then_some(HistoryAction::Ask(op.op.0)),
-                side: asked.and_then(|node| groups.number(Endpoint::Node(*node))),
+                side: asked.and_then(|node| groups.number((*node).into())),
                 ..described(names, op, has_keys)
             }
         };

@@ -49,7 +49,7 @@ fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
     let (by, at) = if matches!(ask, RequestBody::Put { timestamp_us: Some(_), .. }) {
         (Endpoint::Client(request.client), request.invoked_at)
     } else {
-        (Endpoint::Node(request.coordinator?), made_at(request))
+        (request.coordinator?.into(), made_at(request))
     };
     let clock = world.clock(by)?;
     let offset_us = entry.version.timestamp_us.checked_sub(microseconds(at))?;

@@ -180,5 +180,5 @@ impl Replicas {
 /// A node reads its copy when it first sends something for the request.
 fn is_sent_for(event: &TraceEvent, node: NodeId, read: &OpRecord) -> bool {
     let TraceKind::Sent(flight) = &event.kind else { return false };
-    flight.envelope.from == Endpoint::Node(node) && flight.envelope.message.op() == Some(read.op)
+    flight.envelope.from == node.into() && flight.envelope.message.op() == Some(read.op)
 }

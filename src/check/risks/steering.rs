@@ -1,0 +1,54 @@
+//! A plot sends a get through a node so that it hears from that node's side. A client that asks the replicas itself
+//! has no such choice, so slow answers from the other side take its place.
+
+use super::roles::Roles;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::MessageKind;
+use crate::sim::command::{Command, Invocation};
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::story::Pace;
+use crate::time::SimDuration;
+
+/// Returns the replicas whose answers must be slow, for a get to hear from the side of the node that it names.
+fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> {
+    let (inside, outside): (Vec<NodeId>, _) =
+        roles.replicas().iter().partition(|it| insiders.contains(it));
+    match get.via.is_some_and(|it| insiders.contains(&it)) {
+        // The others alone must not fill the quorum.
+        true => outside.into_iter().skip(usize::from(roles.policy().quorum.reads()).saturating_sub(1)).collect(),
+        false => inside,
+    }
+}
+
+/// Returns the steps as they are, unless clients ask the replicas. `insiders` are the nodes that have the put.
+pub(super) fn steered(
+    steps: &[(Command, Pace)],
+    insiders: &[NodeId],
+    delay: SimDuration,
+    roles: &Roles,
+) -> Vec<(Command, Pace)> {
+    let (mut all, mut slow) = (Vec::new(), Vec::<(Endpoint, Endpoint)>::new());
+    for (mut command, mut pace) in steps.iter().cloned() {
+        let mut before = Vec::new();
+        if let Command::Invoke(request) = &mut command {
+            if roles.policy().clients_ask_replicas() && request.operation.is_read() && !insiders.is_empty() {
+                let to = Endpoint::Client(request.client);
+                before.extend(slow.drain(..).map(|(from, to)| Command::ClearLink(from, to)));
+                slow.extend(unheard(request, insiders, roles).into_iter().map(|it| (it.into(), to)));
+                before.extend(slow.iter().map(|&(from, to)| {
+                    let (kind, effect) = (Some(MessageKind::GetReply), LinkEffect::Delay(delay));
+                    Command::Link(LinkRule { from, to, kind, effect })
+                }));
+            }
+            request.drop_unused_via(roles.policy());
+        }
+        for command in before.into_iter().chain([command]) {
+            all.push((command, pace));
+            pace = match pace {
+                Pace::DuringPut(_) => Pace::DuringPut(SimDuration::ZERO),
+                _ => Pace::RightAfter,
+            };
+        }
+    }
+    all
+}

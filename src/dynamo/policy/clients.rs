@@ -1,0 +1,33 @@
+//! The rules under which clients coordinate their own requests (section 6.4 of the Dynamo paper).
+
+use super::{ClientRetry, Detector, Knob, Policy, QuorumMode, Topology};
+
+impl Policy {
+    pub(crate) fn clients_ask_replicas(&self) -> bool {
+        self.topology == Topology::ClientCoordinated
+    }
+
+    /// Returns true if a client coordinates such a request. A write that a replica must count or order first goes to
+    /// that replica instead.
+    pub(crate) fn client_coordinates(&self, is_read: bool) -> bool {
+        self.clients_ask_replicas() && (is_read || !self.stores_first())
+    }
+
+    /// Switches off what clients can't do, if they ask the replicas: they keep no hints, hear no heartbeats, and have
+    /// no other coordinator to try.
+    pub(crate) fn fit_to_clients(&mut self) {
+        if self.clients_ask_replicas() {
+            self.quorum_mode = QuorumMode::Strict;
+            self.hinted_handoff = false;
+            self.detector = Detector::Lazy;
+            self.client_retry = ClientRetry::None;
+        }
+    }
+
+    /// Returns the first rule that [`Self::fit_to_clients`] would change.
+    pub(crate) fn conflict_with_clients(&self) -> Option<Knob> {
+        let mut fitting = self.clone();
+        fitting.fit_to_clients();
+        Knob::ALL.iter().copied().find(|knob| knob.value(self) != knob.value(&fitting))
+    }
+}
