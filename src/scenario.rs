@@ -37,8 +37,10 @@ mod written;
 pub use blank::blank_from as anew;
 pub use blank::{Changes, blank_from};
 pub(crate) use blank::{blank_on_ring, blank_on_system};
+pub(crate) use compile::{
+    NO_TRAFFIC, StepCompiler, allow_for_distance, read_step, why_clients_conflict,
+};
 pub use compile::{Scope, letter_name};
-pub(crate) use compile::{NO_TRAFFIC, StepCompiler, allow_for_distance, read_step, why_clients_conflict};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};
 pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};

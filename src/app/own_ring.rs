@@ -114,9 +114,7 @@ impl Model {
     /// Keeps the current rules, unless they have leaders.
     fn scenario_of(&self, typed: TypedRing) -> Result<Scenario, Problem> {
         let (preset, policy) = match &self.history.world().cluster().policy {
-            policy if !policy.has_leaders() => {
-                (self.header.preset, policy.clone())
-            }
+            policy if !policy.has_leaders() => (self.header.preset, policy.clone()),
             _ => (System::default().name(), Policy::default()),
         };
         let quorum = quorum(&typed, policy.quorum);

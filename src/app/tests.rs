@@ -14,6 +14,7 @@ mod conflicts;
 mod coordinators;
 mod copies;
 mod course;
+mod direct;
 mod focus;
 mod guide;
 mod history;

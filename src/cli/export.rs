@@ -184,6 +184,7 @@ fn advice(refusal: Refusal) -> String {
         Refusal::NoSteps => program::NO_STEPS.to_owned(),
         Refusal::NoRequest => program::NO_REQUEST.to_owned(),
         Refusal::TooManySteps { most } => program::too_many_steps(most),
+        Refusal::TooManyRounds { most } => program::too_many_rounds(most),
         Refusal::LongRequest => program::LONG_REQUEST.to_owned(),
         Refusal::LongRun => program::LONG_RUN.to_owned(),
     }

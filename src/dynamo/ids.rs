@@ -64,6 +64,16 @@ pub enum Endpoint {
     Client(ClientId),
 }
 
+impl Endpoint {
+    /// Returns the node that coordinates at this end. A client's is its own.
+    pub(crate) const fn acting_node(self) -> NodeId {
+        match self {
+            Self::Node(node) => node,
+            Self::Client(client) => NodeId::of_client(client),
+        }
+    }
+}
+
 impl From<NodeId> for Endpoint {
     fn from(node: NodeId) -> Self {
         node.client().map_or(Self::Node(node), Self::Client)
@@ -73,9 +83,9 @@ impl From<NodeId> for Endpoint {
 impl fmt::Display for NodeId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.client() {
- Some(client) => client.fmt(formatter),
- None => write!(formatter, "n{}", self.0),
-}
+            Some(client) => client.fmt(formatter),
+            None => write!(formatter, "n{}", self.0),
+        }
     }
 }
 

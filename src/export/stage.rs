@@ -11,6 +11,7 @@ use crate::scene::{
     Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
     Point, Purpose, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds, StageView,
 };
+use crate::sim::flight::FlightId;
 use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
@@ -165,6 +166,10 @@ impl Slide {
     pub fn scene(&mut self, view: &View<'_>) -> Scene {
         let selection = self.selection(view);
         self.cache.scene(&View { selection: &selection, ..*view })
+    }
+
+    pub fn hide_messages(&mut self, messages: &[FlightId]) {
+        self.cache.hide_messages(messages);
     }
 
     /// `step` is the trace event of the command that the caption names.

@@ -8,7 +8,7 @@
 //! Seeds from 1,000,000,000 on have racks and data centers. Each further billion has something else:
 //! capacities (a fifth of them with data centers), conditional puts, sets and counters, and then all of
 //! these together. Adding 10,000,000,000 to any of those seeds turns its crashes into kills, and adding
-//! 20,000,000,000 makes its wrong clocks drift.
+//! 20,000,000,000 makes its wrong clocks drift. From 30,000,000,000 on, clients ask the replicas.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
@@ -20,6 +20,7 @@ mod conditions;
 mod data_centers;
 mod deletes;
 mod dice;
+mod direct;
 #[cfg(test)]
 mod drift;
 mod failure;
@@ -74,6 +75,8 @@ pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 
 /// These repeat the seeds from 0 on with clocks that drift.
 pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
+/// These repeat the seeds from 0 on with clients that ask the replicas.
+pub(crate) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
 /// Turns a drawn offset of up to a second into a rate that shows within a run of seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 
@@ -85,6 +88,8 @@ enum Variation {
     Kills,
     /// Each clock that is set also drifts.
     Drift,
+    /// Clients ask the replicas, so a change of rules must fit that.
+    Direct,
 }
 
 /// A run together with its invariant checkers.
@@ -167,6 +172,7 @@ fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult
     let (seed, variation) = match seed {
         _ if KILL_SEEDS.contains(&seed) => (seed - KILL_SEEDS.start, Variation::Kills),
         _ if DRIFT_SEEDS.contains(&seed) => (seed - DRIFT_SEEDS.start, Variation::Drift),
+        _ if DIRECT_SEEDS.contains(&seed) => (seed - DIRECT_SEEDS.start, Variation::Direct),
         _ => (seed, Variation::None),
     };
     if conditions::SEEDS.contains(&seed) {
@@ -176,7 +182,10 @@ fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult
         return merging::play(seed, further, variation);
     }
     let mut dice = Dice::new(seed);
-    let drawn = cluster::draw(seed, further, &mut dice);
+    let drawn = match variation {
+        Variation::Direct => direct::draw(seed, &mut dice),
+        _ => cluster::draw(seed, further, &mut dice),
+    };
     play_drawn(seed, &drawn, further, variation, dice)
 }
 
@@ -293,8 +302,9 @@ impl Harness {
 
     /// Applies a command after all events due by `at`. Never restarts a retired node.
     fn act(&mut self, at: SimTime, mut command: Command) -> CheckResult {
-        match (self.variation, &command) {
+        match (self.variation, &mut command) {
             (Variation::Kills, Command::Crash(nodes)) => command = Command::Kill(nodes.clone()),
+            (Variation::Direct, Command::Set(policy)) => policy.fit_to_clients(),
             (Variation::Drift, Command::Skew(of, offset_us)) => {
                 self.act(at, Command::Drift(*of, offset_us.saturating_mul(RATE_PER_OFFSET)))?;
             }

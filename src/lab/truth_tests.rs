@@ -157,6 +157,15 @@ fn facts_hold_when_clocks_drift() {
 }
 
 #[test]
+fn facts_hold_when_clients_ask_the_replicas() {
+    let mut tally = Tally::default();
+    let count = std::env::var("SWARM_SEEDS")
+        .map_or(effort::small_or(4, 40), |it| it.parse().expect("a number"));
+    (0..count).for_each(|seed| tally.check_seed(swarm::DIRECT_SEEDS.start + seed, |_| ()));
+    assert!(tally.wrong.is_empty(), "{}", tally.wrong.join("\n\n"));
+}
+
+#[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_kind_of_fact_is_met_and_true() {
     let mut tally = Tally::default();

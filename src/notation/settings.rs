@@ -124,6 +124,11 @@ fn count(token: &Token) -> Option<usize> {
 fn rule(name: &str, value: &str) -> Vec<Given> {
     let kind = ValueKind::ALL.into_iter().find(|it| name == "values" && it.name() == value);
     match name {
+        "coordinator" => {
+            let text = format!("{name}={value}");
+            let meant = Setting::read(&text);
+            vec![Given::Rule(meant.name, meant.value.to_owned())]
+        }
         "cl" => [rule("w", value), rule("r", value)].concat(),
         _ => {
             vec![kind.map_or_else(|| Given::Rule(name.to_owned(), value.to_owned()), Given::Values)]

@@ -29,6 +29,7 @@ use crate::scene::{
     Area, Extras, FlightGlyph, FlightPath, LogLine, Omissions, Omit, Point, RequestPanel, Scene,
     Stage, StageView, Timeline,
 };
+use crate::sim::flight::FlightId;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
@@ -111,6 +112,13 @@ impl SceneCache {
             self.extras = extras;
             self.step = None;
         }
+    }
+
+    pub(crate) fn hide_messages(&mut self, messages: &[FlightId]) {
+        self.show(Extras {
+            hidden_messages: messages.iter().map(|it| it.0).collect(),
+            ..self.extras.clone()
+        });
     }
 
     /// Adds the strip, and the traffic's headline unless the stage is about something else.
@@ -200,6 +208,7 @@ impl SceneCache {
         }
         let names = view.history.world().names();
         Preparing {
+            hidden_messages: &[],
             index,
             names,
             layout,
@@ -251,6 +260,7 @@ impl SceneCache {
                 live,
                 ways,
                 omitted,
+                hidden_messages: &extras.hidden_messages,
                 deciding: extras.focus.deciding,
             }
             .all(history, selection);

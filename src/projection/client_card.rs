@@ -138,7 +138,9 @@ impl ClientCards<'_> {
             && !self.shows_failure(client)
         {
             let waiting = ClientResult::Waiting(request_kind(pending.kind));
-            let result = page::client_result(&waiting, self.world.names().node(pending.asked));
+            let node = Some(pending.asked).filter(|it| it.client().is_none());
+            let result =
+                page::client_result(&waiting, node.map_or("", |it| self.world.names().node(it)));
             let carts = self.written(pending.request.op).into_iter().collect();
             return CardText { carts, ..CardText::of(result, CardTone::Active) };
         }

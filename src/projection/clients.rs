@@ -46,6 +46,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         context,
         offset_us: client.clock().rounded_offset_us(world.now()),
         form: key_form(index, world, client.id.0, name),
+        asks_directly: world.cluster().policy.client_coordinates(false),
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
         stale: ended.and_then(|ended| stale_read(index, world, ended.op)),
         condition: world.cluster().policy.checks_conditions().then(|| ConditionPanel {

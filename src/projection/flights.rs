@@ -85,6 +85,7 @@ pub(super) struct Preparing<'a> {
     pub live: &'a LiveVersions,
     pub ways: &'a dyn Ways,
     pub omitted: Omissions,
+    pub hidden_messages: &'a [u64],
     pub deciding: Option<u64>,
 }
 
@@ -139,6 +140,7 @@ impl Preparing<'_> {
         history.shows(message)
             && (selection.show_background || !is_background(flight))
             && selection.hidden != Some(role(message))
+            && !self.hidden_messages.contains(&flight.id.0)
             && !(message.kind().is_read_repair() && self.omitted.has(Omit::RepairMessages))
     }
 

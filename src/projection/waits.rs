@@ -2,7 +2,7 @@
 
 use super::nodes::state;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::node::{Node, Coordination, RequestInFlight, Timer};
+use crate::dynamo::node::{Coordination, Node, RequestInFlight, Timer};
 use crate::dynamo::quorum::put::Asked;
 use crate::scene::{AfterWait, NodeState, Wait};
 use crate::sim::traffic::shopper_behind;
@@ -36,7 +36,8 @@ pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let clients = clients.filter_map(|client| of_client(world, ahead, client, op));
     let handing = world.hosts().iter().filter_map(|host| of_forwarder(world, ahead, host, op));
     let leading = world.hosts().iter().filter_map(|host| of_tenure(world, host, op));
-    let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, &host.node, op));
+    let nodes =
+        world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, &host.node, op));
     let deciding = world.hosts().iter().filter_map(|host| of_transaction(world, host, op));
     clients.chain(handing).chain(leading).chain(deciding).chain(nodes).collect()
 }

@@ -8,7 +8,8 @@ use crate::limits::NODES_MAX;
 use serde_json::Value;
 
 /// The settings that aren't knobs, in the order to apply them. Each limits the ones after it.
-const BASICS: [&str; 11] = ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
+const BASICS: [&str; 11] =
+    ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
 
 /// One named value, as someone typed it.
 pub(crate) struct Setting<'a> {
@@ -30,7 +31,9 @@ impl<'a> Setting<'a> {
             ("system", _) => ("preset", value),
             ("rf" | "replicas" | "replication_factor", _) => ("n", value),
             ("tokens" | "vnodes", _) => ("virtual_nodes", value),
-            ("coordinator", _) if value.eq_ignore_ascii_case("client") => ("topology", "client-coordinated"),
+            ("coordinator", _) if value.eq_ignore_ascii_case("client") => {
+                ("topology", "client-coordinated")
+            }
             ("coordinator", _) if value.eq_ignore_ascii_case("node") => ("topology", "masterless"),
             ("sloppy", Some(true)) => ("quorum_mode", "sloppy"),
             ("sloppy", Some(false)) => ("quorum_mode", "strict"),

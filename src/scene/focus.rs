@@ -10,6 +10,8 @@ use std::rc::Rc;
 /// What the stage shows besides the run and the selection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
+    /// The messages of later rounds, which a slide of this round leaves out.
+    pub hidden_messages: Vec<u64>,
     pub plot: Option<Rc<ScalePlot>>,
     /// The run's preset, and the same run's load on a cluster with one leader.
     pub twin: Option<(&'static str, Rc<Load>)>,

@@ -41,6 +41,8 @@ pub struct ClientPanel {
     pub offset_us: i64,
     /// Whether timestamps decide which write wins.
     pub clock_decides: bool,
+    /// Whether it coordinates all its requests, so that it has no node to choose.
+    pub(crate) asks_directly: bool,
     /// `None` if the system has no conditional puts.
     pub(crate) condition: Option<super::conditions::ConditionPanel>,
     pub(crate) form: KeyForm,

@@ -125,9 +125,9 @@ impl Faults {
     ) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
         // A client that coordinates takes a node's part.
-        let is_internal = is_between_nodes || !matches!(kind, MessageKind::Request | MessageKind::Reply);
-        (self.holds_all && is_internal && from != to)
-            || matches!(effect, Some(LinkEffect::Hold))
+        let is_internal =
+            is_between_nodes || !matches!(kind, MessageKind::Request | MessageKind::Reply);
+        (self.holds_all && is_internal && from != to) || matches!(effect, Some(LinkEffect::Hold))
     }
 
     /// Returns true if a partition blocks messages in this direction.

@@ -173,7 +173,8 @@ impl Port {
             Some(rules) => rules.carry(before, after, (now.clone(), nodes), misfits),
             None => carry_changes((before, step.origin.members), after, world.cluster()),
         };
-        misfits.extend(policy.conflict_with_clients().map(|it| Misfit::Rule(it, it.value(&policy))));
+        misfits
+            .extend(policy.conflict_with_clients().map(|it| Misfit::Rule(it, it.value(&policy))));
         policy.fit_to_clients();
         match misfits.get(known) {
             Some(misfit) if policy == *now => Err(*misfit),

@@ -130,6 +130,10 @@ pub(crate) fn too_many_steps(most: usize) -> String {
     format!("the run has over {most} steps; pick some with --steps 1-{most}")
 }
 
+pub(crate) fn too_many_rounds(most: usize) -> String {
+    format!("the run has over {most} rounds; pick some requests with --steps")
+}
+
 /// Reports a failure to write the output, for example because the disk is full.
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")

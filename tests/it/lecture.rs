@@ -27,6 +27,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Warning],
     &[Warning, Idle],
     &[Idle, Bad],
+    &[Idle, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

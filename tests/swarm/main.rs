@@ -2,6 +2,7 @@
 
 mod causes;
 mod contexts;
+mod direct;
 mod drift;
 #[path = "../shared/effort.rs"]
 mod effort;

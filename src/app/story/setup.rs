@@ -9,7 +9,7 @@ use crate::app::update::dispatch;
 use crate::app::{ClusterMsg, FileMsg, Model, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
-use crate::dynamo::policy::{Topology, Knob, KnobValue, Policy, System};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, System, Topology};
 use crate::projection;
 use crate::scenario::{self, Scenario};
 use crate::scene::End;
@@ -138,7 +138,11 @@ impl Model {
         system.knobs.iter_mut().for_each(|row| row.begins_anew &= lock.is_some());
         SetupPanel {
             system: Rc::new(system),
-            switches: SWITCHES.iter().filter_map(|knob| switch(*knob, preset, policy)).chain(coordinator_switch(preset, policy)).collect(),
+            switches: SWITCHES
+                .iter()
+                .filter_map(|knob| switch(*knob, preset, policy))
+                .chain(coordinator_switch(preset, policy))
+                .collect(),
             nodes: [-1, 1].map(|change| self.header.resized(change)),
             quorum: Rc::new(projection::quorum_panel(world)),
             network: Rc::new(projection::network_panel(world, Rc::default())),

@@ -1,8 +1,8 @@
 //! A plot is a few steps that might show a risk. It doesn't know which links must be slow. It names the nodes that
 //! should keep a put to themselves, and learns from a run which messages gave it away.
 
-use super::steering::steered;
 use super::roles::Roles;
+use super::steering::steered;
 use super::{Cause, Fault};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::{Envelope, Message, MessageKind};

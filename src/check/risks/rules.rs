@@ -22,13 +22,17 @@ impl Conflicts {
     fn of(topology: Topology, versioning: Versioning) -> Self {
         match (topology, versioning) {
             (Topology::SingleLeader | Topology::LeaderPerPartition, _) => Self::Leader,
-            (Topology::Masterless | Topology::ClientCoordinated, Versioning::VectorClock | Versioning::DottedVersionVector) => {
-                Self::Siblings
+            (
+                Topology::Masterless | Topology::ClientCoordinated,
+                Versioning::VectorClock | Versioning::DottedVersionVector,
+            ) => Self::Siblings,
+            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastWriteWins) => {
+                Self::WallClock
             }
-            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastWriteWins) => Self::WallClock,
-            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
-                Self::Arbitrary
-            }
+            (
+                Topology::Masterless | Topology::ClientCoordinated,
+                Versioning::LastArrivalWins | Versioning::ClockPerVersion,
+            ) => Self::Arbitrary,
         }
     }
 }

@@ -15,7 +15,10 @@ fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> 
         roles.replicas().iter().partition(|it| insiders.contains(it));
     match get.via.is_some_and(|it| insiders.contains(&it)) {
         // The others alone must not fill the quorum.
-        true => outside.into_iter().skip(usize::from(roles.policy().quorum.reads()).saturating_sub(1)).collect(),
+        true => outside
+            .into_iter()
+            .skip(usize::from(roles.policy().quorum.reads()).saturating_sub(1))
+            .collect(),
         false => inside,
     }
 }
@@ -31,10 +34,15 @@ pub(super) fn steered(
     for (mut command, mut pace) in steps.iter().cloned() {
         let mut before = Vec::new();
         if let Command::Invoke(request) = &mut command {
-            if roles.policy().clients_ask_replicas() && request.operation.is_read() && !insiders.is_empty() {
+            if roles.policy().clients_ask_replicas()
+                && request.operation.is_read()
+                && !insiders.is_empty()
+            {
                 let to = Endpoint::Client(request.client);
                 before.extend(slow.drain(..).map(|(from, to)| Command::ClearLink(from, to)));
-                slow.extend(unheard(request, insiders, roles).into_iter().map(|it| (it.into(), to)));
+                slow.extend(
+                    unheard(request, insiders, roles).into_iter().map(|it| (it.into(), to)),
+                );
                 before.extend(slow.iter().map(|&(from, to)| {
                     let (kind, effect) = (Some(MessageKind::GetReply), LinkEffect::Delay(delay));
                     Command::Link(LinkRule { from, to, kind, effect })

@@ -208,6 +208,7 @@ impl Candidates<'_> {
         (self.run.world.names().data_centers.is_none()
             || policy.conflict_with_data_centers().is_none()
                 && policy.quorum.n == self.policy.quorum.n)
+            && policy.conflict_with_clients().is_none()
             && self.ledger.iter().all(is_served)
     }
 

@@ -110,7 +110,7 @@ fn has_chance(history: &History, run: &Evidence) -> bool {
 /// Sends a request to the node that its client drew in the run, if the fork's client could reach it at once.
 pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World, at: SimTime) {
     let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
-    let (client, end) = (Endpoint::Client(request.client), Endpoint::Node(*node));
+    let (client, end) = (Endpoint::Client(request.client), Endpoint::from(*node));
     let is_up = world.hosts().get(usize::from(node.0)).is_some_and(|it| it.health == Health::Up);
     let is_cut = world.faults().blocks(client, end) || world.faults().blocks(end, client);
     let is_for_leader = in_run.is_write() && cluster.policy.has_leaders();

@@ -129,6 +129,11 @@ pub(crate) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy)
     usual.quorum = usual.quorum.at_most(start.quorum.n);
     usual.quorum.n = n;
     usual.topology = start.topology;
+    if start.clients_ask_replicas() {
+        // The rule for conflicts also decides who coordinates a put, so another one would be another story.
+        usual.versioning = start.versioning;
+        usual.fit_to_clients();
+    }
     usual.count_replicas(members);
     if start.capacity.is_some() {
         usual.allow_for_queues();

@@ -67,7 +67,7 @@ fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) 
             let request = first + Step::last_request(view, steps)?;
             (first < request).then(|| words::only_one_request(request))
         }
-        Target::Series(SeriesKind::Steps | SeriesKind::RunGif) => None,
+        Target::Series(SeriesKind::Steps | SeriesKind::Rounds | SeriesKind::RunGif) => None,
     }
 }
 

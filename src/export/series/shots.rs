@@ -98,6 +98,11 @@ impl Shot {
         Self { place, time, delay, step: None, key: None }
     }
 
+    /// Returns the moment at which an event and its effects are over.
+    pub fn after(event: &TraceEvent, key: KeyId) -> Self {
+        Self { key: Some(key), ..Self::new(Position::Event(event.number), event.at, REST) }
+    }
+
     /// Moves the run to this moment, and selects the request's key.
     pub fn view<'a>(&self, run: &'a mut History, selection: &'a mut Selection) -> View<'a> {
         if let Some(key) = self.key {

@@ -60,6 +60,9 @@ impl OneRule {
                         self.begun.entry(request.op).or_default().push(policy.quorum.at(local));
                     }
                 }
+                TraceKind::Invoked(request, node) if node.client().is_some() => {
+                    self.begun.entry(request.op).or_default().push(policy.quorum);
+                }
                 TraceKind::Noted(node, note) => self.read_note(*node, note, world)?,
                 _ => {}
             }

@@ -51,6 +51,7 @@ pub(super) fn faults(run: &Run<'_>, inquiry: &Inquiry) -> impl Iterator<Item = &
     let is_refused = move |command: &Command| {
         matches!(command, Command::Set(policy) if run.policies().all(|own| own != &**policy)
             && (has_conditions && !policy.checks_conditions()
+                || policy.conflict_with_clients().is_some()
                 || policy.quorum.centers.has_any() && policy.conflict_with_data_centers().is_some()))
     };
     inquiry.alternatives().filter_map(move |(_, trial)| {

@@ -179,7 +179,8 @@ impl<'a> Witness<'a> {
     }
 
     pub fn node(self) -> Option<NodeId> {
-        if let Endpoint::Node(node) = self.place { Some(node) } else { None }
+        Some(self.place.acting_node())
+            .filter(|it| it.client().is_none() || self.world().node(*it).is_some())
     }
 
     pub fn key(self) -> Option<KeyId> {

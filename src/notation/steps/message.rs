@@ -54,7 +54,20 @@ impl Composer<'_> {
         };
         let is_client = |end| matches!(end, Some(Endpoint::Client(_)));
         let is_coordinator = |end| asked().is_ok_and(|it| it.via.map(Endpoint::Node) == end);
+        let is_direct = asked()
+            .is_ok_and(|it| self.compiler.policy().client_coordinates(it.operation.is_read()));
         let kind = match message.noun {
+            Noun::Any | Noun::Kind(K::Request | K::Reply) if is_direct => {
+                let is_answer = match message.noun {
+                    Noun::Kind(kind) => kind == K::Reply,
+                    Noun::Any => is_client(to) || to.is_none() && !is_client(from),
+                };
+                if is_answer {
+                    by_request(K::GetReply, K::PutAck)?
+                } else {
+                    by_request(K::Get, K::Put)?
+                }
+            }
             Noun::Any if is_client(from) => K::Request,
             Noun::Any if is_client(to) => K::Reply,
             Noun::Any if to.is_none() || is_coordinator(to) => by_request(K::GetReply, K::PutAck)?,

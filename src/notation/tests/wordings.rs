@@ -27,6 +27,12 @@ const SAME: &[(&str, &[&str])] = &[
             "Alice puts 1\nBob gets via B with CL=all",
         ],
     ),
+    (
+        "clients ask the replicas, last write wins\nAlice puts 1\nDrop the write to C\nBob gets\nDelay the answer from A by 30 ms",
+        &[
+            "lww, coordinator = client\nAlice puts 1\nThe message from Alice to C is lost\nBob gets\nDelay the message from A to Bob by 30 ms",
+        ],
+    ),
     ("R = 1, W = 1\nAlice puts 1", &["R = W = 1\nAlice puts 1", "N=3, W=R=1\nAlice puts 1"]),
     (
         "Cut off C\nAlice puts 1",

@@ -3,8 +3,8 @@
 use super::Headlines;
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::note::Note;
-use crate::sim::trace::{TraceKind, find};
 use crate::projection::trace_index::{Pin, Repair, Subject};
+use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
 
 impl Headlines<'_> {

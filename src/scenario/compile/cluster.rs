@@ -3,10 +3,10 @@
 use super::capacity;
 use super::count::quorum;
 use super::data_centers::{self, data_centers, is_keyspace};
+use super::direct;
 use super::network::network;
 use super::ring::given_ring;
 use super::scope::checked_name;
-use super::direct;
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, PRESETS, Placement, Policy, Topology, policy_fields};

@@ -94,8 +94,7 @@ pub(super) fn of_read(
     pr: Option<AmongCount>,
     place: &Place<'_>,
 ) -> Needed {
-    if r.is_some_and(|r| r.level == Level::Leader) && !scope.policy.has_leaders()
-    {
+    if r.is_some_and(|r| r.level == Level::Leader) && !scope.policy.has_leaders() {
         scope.cluster_error(&place.field("r"), NO_LEADER);
     }
     let answers = checked(scope, ("r", 1), r, place);

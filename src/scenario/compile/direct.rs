@@ -4,16 +4,22 @@ use super::scope::Scope;
 use crate::dynamo::policy::{Knob, Policy, System};
 use crate::scenario::compiled::Task;
 use crate::scenario::error::Problems;
-use crate::scenario::place::Place;
 use crate::scenario::format::Cluster;
+use crate::scenario::place::Place;
 use crate::sim::command::Command;
 
 /// Says why clients that ask the replicas can't have a rule, or `None` if they can have them all.
 pub(crate) fn why_clients_conflict(policy: &Policy) -> Option<&'static str> {
     Some(match policy.conflict_with_clients()? {
-        Knob::QuorumMode => "clients that ask the replicas use no stand-ins, so the quorum must be strict",
-        Knob::Detector => "clients that ask the replicas hear no heartbeats, so the detector must be lazy",
-        Knob::ClientRetry => "clients that ask the replicas have no other coordinator to try, so retries must be off",
+        Knob::QuorumMode => {
+            "clients that ask the replicas use no stand-ins, so the quorum must be strict"
+        }
+        Knob::Detector => {
+            "clients that ask the replicas hear no heartbeats, so the detector must be lazy"
+        }
+        Knob::ClientRetry => {
+            "clients that ask the replicas have no other coordinator to try, so retries must be off"
+        }
         _ => "clients that ask the replicas keep no hints, so hinted handoff must be off",
     })
 }
@@ -21,10 +27,17 @@ pub(crate) fn why_clients_conflict(policy: &Policy) -> Option<&'static str> {
 pub(crate) const NO_TRAFFIC: &str =
     "shoppers always ask a node; to open the shop, let nodes coordinate";
 
-pub(super) fn check_system(cluster: &Cluster, policy: &Policy, place: &Place<'_>, problems: &mut Problems) {
-    let is_dynamo = cluster.preset.as_deref().is_none_or(|it| System::named(it) == Some(System::Dynamo));
+pub(super) fn check_system(
+    cluster: &Cluster,
+    policy: &Policy,
+    place: &Place<'_>,
+    problems: &mut Problems,
+) {
+    let is_dynamo =
+        cluster.preset.as_deref().is_none_or(|it| System::named(it) == Some(System::Dynamo));
     if policy.clients_ask_replicas() && !is_dynamo {
-        let sentence = "only Dynamo lets clients ask the replicas; choose Dynamo, or let nodes coordinate";
+        let sentence =
+            "only Dynamo lets clients ask the replicas; choose Dynamo, or let nodes coordinate";
         problems.error(&place.field("topology"), sentence);
     }
 }
@@ -42,7 +55,8 @@ pub(super) fn check_step(scope: &mut Scope<'_>, task: &mut Task, place: &Place<'
         }
         Task::Invoke { invocation, .. } => {
             if invocation.drop_unused_via(&scope.policy) {
-                let sentence = "this client asks the replicas itself, so \"via\" is ignored; remove it";
+                let sentence =
+                    "this client asks the replicas itself, so \"via\" is ignored; remove it";
                 scope.problems.warn(&place.field("via"), sentence);
             }
         }

@@ -70,7 +70,9 @@ fn not_offered(policy: &Policy, wanted: DataType) -> String {
         DataType::Set | DataType::Plain => ("sets that merge themselves", "\"riak\""),
     };
     if policy.clients_ask_replicas() {
-        return format!("a client can't coordinate {what}; let nodes coordinate, and use the preset {presets}");
+        return format!(
+            "a client can't coordinate {what}; let nodes coordinate, and use the preset {presets}"
+        );
     }
     let advice = match (wanted, policy.topology, policy.counter_rule()) {
         (DataType::Counter, Topology::SingleLeader, _) => {

@@ -60,7 +60,7 @@ macro_rules! cluster {
             pub repeats: Option<Repeats>,
             /// The number of tokens per node.
             pub virtual_nodes: Option<u16>,
-            /// Which nodes accept writes: any node, a single leader, or one leader per partition.
+            /// Which nodes accept writes: any node, a single leader, one leader per partition, or any replica that a client asks itself.
             pub topology: Option<Topology>,
             /// The initial leader of a single-leader cluster. Default: the first node of the `*` preference
             /// list, or else of the cluster.

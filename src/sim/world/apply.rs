@@ -4,7 +4,7 @@ use super::{Event, Health, Host, World};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::Part;
-use crate::dynamo::node::{Node, Input, Timer};
+use crate::dynamo::node::{Input, Node, Timer};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::command::{Command, Restoration};
 use crate::sim::flight::{Flight, FlightId, Loss};

@@ -58,11 +58,22 @@ impl World {
         let cause = self.record(Some(flight.event), kind, trace);
         match &flight.envelope.message {
             Message::Reply(reply) => self.answer(client, reply, cause, trace),
-            _ => self.run_node(NodeId::of_client(client), Input::Delivered(&flight.envelope), cause, trace),
+            _ => self.run_node(
+                NodeId::of_client(client),
+                Input::Delivered(&flight.envelope),
+                cause,
+                trace,
+            ),
         }
     }
 
-    pub(super) fn answer(&mut self, client: ClientId, reply: &Rc<ClientReply>, cause: u32, trace: &mut Trace) {
+    pub(super) fn answer(
+        &mut self,
+        client: ClientId,
+        reply: &Rc<ClientReply>,
+        cause: u32,
+        trace: &mut Trace,
+    ) {
         let Some(state) = self.client_mut(client) else { return };
         let asked = is_shopper(client).then(|| Some(state.pending.get(&reply.op)?.asked));
         let awaited = state.take(reply);

@@ -36,7 +36,9 @@ impl World {
         self.next_op += 1;
         let policy = &self.cluster.policy;
         let target = match *via {
-            _ if policy.client_coordinates(operation.is_read()) => Target::Only(NodeId::of_client(*client)),
+            _ if policy.client_coordinates(operation.is_read()) => {
+                Target::Only(NodeId::of_client(*client))
+            }
             None if policy.clients_ask_replicas() => {
                 self.usual_coordinator(*client, key).map_or(Target::Any, Target::First)
             }

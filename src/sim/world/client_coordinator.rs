@@ -46,7 +46,12 @@ impl World {
         self.run_node(node, Input::Delivered(&envelope), cause, trace);
     }
 
-    pub(super) fn step_client(&mut self, client: ClientId, input: Input<'_>, effects: &mut Effects) {
+    pub(super) fn step_client(
+        &mut self,
+        client: ClientId,
+        input: Input<'_>,
+        effects: &mut Effects,
+    ) {
         let Some(client) = self.clients.get_mut(usize::from(client.0)).map(Rc::make_mut) else {
             return;
         };

@@ -308,7 +308,9 @@ impl World {
 
     /// Updates the cluster's membership view if `node` has a newer one.
     pub(super) fn notice_view(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
-        let Some(seen) = self.hosts.get(usize::from(node.0)).map(|host| host.node.view()) else { return };
+        let Some(seen) = self.hosts.get(usize::from(node.0)).map(|host| host.node.view()) else {
+            return;
+        };
         if Rc::ptr_eq(seen, &self.cluster.view) || !seen.is_newer_than(&self.cluster.view) {
             return;
         }

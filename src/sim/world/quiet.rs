@@ -18,7 +18,8 @@ impl World {
     pub fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
         let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
-        let repairs = !self.is_manual() && self.client_coordinators().any(|it| !it.work().is_empty());
+        let repairs =
+            !self.is_manual() && self.client_coordinators().any(|it| !it.work().is_empty());
         if asked
             || repairs
             || self.shop().is_some_and(Shop::is_busy)

@@ -2,10 +2,10 @@
 
 use super::queue::Due;
 use super::{Event, Health, World};
+use crate::dynamo::capacity::JobKind;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{Envelope, Message};
 use crate::dynamo::node::{Effect, Input, Timer};
-use crate::dynamo::capacity::JobKind;
 use crate::sim::job::Work;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::sim::traffic::Shop;
@@ -108,7 +108,13 @@ impl World {
     }
 
     /// Runs a node on one input and executes its effects.
-    pub(super) fn run_node(&mut self, node: NodeId, input: Input<'_>, cause: u32, trace: &mut Trace) {
+    pub(super) fn run_node(
+        &mut self,
+        node: NodeId,
+        input: Input<'_>,
+        cause: u32,
+        trace: &mut Trace,
+    ) {
         let mut effects = std::mem::take(&mut trace.effects);
         let (mut incarnation, mut published) = (0, Vec::new());
         if let Some(host) = self.hosts.get_mut(usize::from(node.0)) {
@@ -120,7 +126,11 @@ impl World {
         for effect in effects.0.drain(..) {
             match effect {
                 // A client's own coordinator needs no message to reply.
-                Effect::Send(Envelope { from: Endpoint::Client(client), message: Message::Reply(reply), .. }) => {
+                Effect::Send(Envelope {
+                    from: Endpoint::Client(client),
+                    message: Message::Reply(reply),
+                    ..
+                }) => {
                     self.answer(client, &reply, cause, trace);
                 }
                 Effect::Send(envelope) => self.send(envelope, cause, trace),

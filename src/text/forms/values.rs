@@ -153,7 +153,9 @@ fn rule(knob: Knob, value: KnobValue) -> String {
     match (knob, value) {
         (Knob::QuorumMode, KnobValue::Word(mode)) => mode.to_owned(),
         (Knob::Versioning, KnobValue::Word("last-write-wins")) => "last write wins".to_owned(),
-        (Knob::Topology, KnobValue::Word("client-coordinated")) => setup::CLIENTS_ASK.to_lowercase(),
+        (Knob::Topology, KnobValue::Word("client-coordinated")) => {
+            setup::CLIENTS_ASK.to_lowercase()
+        }
         (Knob::ReadRepair, KnobValue::Word("none"))
         | (Knob::AntiEntropy | Knob::Gossip, KnobValue::Duration(None))
         | (_, KnobValue::Flag(false)) => format!("{name} off"),

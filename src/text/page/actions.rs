@@ -131,9 +131,10 @@ impl Rule {
             Self::Knob(knob @ Knob::Detector) => {
                 (super::knob(knob).0, "phi accrual failure heartbeats net_ticktime")
             }
-            Self::Knob(knob @ Knob::Topology) => {
-                (super::knob(knob).0, "leaderless masterless single leader client coordinator directly ask replicas")
-            }
+            Self::Knob(knob @ Knob::Topology) => (
+                super::knob(knob).0,
+                "leaderless masterless single leader client coordinator directly ask replicas",
+            ),
             Self::Knob(knob) => (super::knob(knob).0, ""),
         }
     }

@@ -57,6 +57,7 @@ pub(crate) const OPEN_COPY: &str = "Copy the picture…";
 pub(crate) const OPEN_STEPS: &str = "Steps for slides…";
 pub(crate) const OPEN_GIF: &str = "Animated GIF…";
 pub(crate) const STEPS: &str = "Steps (PNGs in a zip)";
+pub(crate) const ROUNDS: &str = "Rounds of messages (PNGs in a zip)";
 pub(crate) const REQUEST_GIF: &str = "Last request (GIF)";
 pub(crate) const RUN_GIF: &str = "Whole run (GIF)";
 pub(crate) const CAPTION: &str = "Caption";
@@ -76,6 +77,10 @@ pub(crate) const LONG_RUN: &str =
     "This GIF would last over a minute. Export the last request or the steps.";
 pub(crate) const NO_TRAFFIC: &str = "This view follows one cart, not the whole shop.";
 
+pub(crate) fn too_many_rounds(most: usize) -> String {
+    format!("This run has over {most} rounds. Rewind to export the first ones.")
+}
+
 pub(crate) fn too_many_steps(most: usize) -> String {
     format!("This run has over {most} steps. Rewind to export the first ones.")
 }
@@ -91,6 +96,10 @@ pub(crate) fn seconds(count: u16) -> String {
 /// Pads the number, so that the files sort in order.
 pub(crate) fn step_file(number: usize, last: usize) -> String {
     format!("step-{number:0digits$}.png", digits = last.to_string().len().max(2))
+}
+
+pub(crate) fn round_file(number: usize, last: usize) -> String {
+    format!("round-{number:0digits$}.png", digits = last.to_string().len().max(2))
 }
 
 /// Names the key of a picture.

@@ -23,7 +23,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Topology => (
             "Who takes writes",
-            "Any node (Cassandra), any replica (Dynamo, Riak), a leader for each partition (DynamoDB), or one leader for all (MySQL).",
+            "Any node (Cassandra), any replica (Dynamo, Riak), a leader for each partition (DynamoDB), or one leader for all (MySQL). Dynamo's clients can also ask the replicas themselves.",
         ),
         Knob::ReadRepair => (
             "Read repair",

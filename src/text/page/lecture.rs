@@ -41,6 +41,11 @@ pub(crate) const DRIFT: DemoWords = (
     &["Wait 10 days", "Alice puts, then Bob"],
     "No. A is 40 s ahead by then, so Bob's later put loses. Ask: how often must NTP correct A to prevent that?",
 );
+pub(crate) const TEXTBOOK: DemoWords = (
+    "The textbook's read repair",
+    &["Alice puts 2", "Restart C, Bob gets"],
+    "Bob reads 2, and sends it to C himself. Ask: what would he read with R = 1?",
+);
 pub(crate) const FAILOVER: DemoWords = (
     "The leader dies",
     &["Kill the leader", "Promote B"],

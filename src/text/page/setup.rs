@@ -104,7 +104,8 @@ pub(crate) fn nodes(count: usize) -> String {
 
 pub(crate) const CLIENTS_ASK: &str = "Clients ask the replicas";
 #[cfg(target_arch = "wasm32")]
-pub(crate) const CLIENTS_ASK_ABOUT: &str = "As textbooks draw it: no node in between. The quorum is strict, and nobody keeps hints.";
+pub(crate) const CLIENTS_ASK_ABOUT: &str =
+    "As textbooks draw it: no node in between. The quorum is strict, and nobody keeps hints.";
 
 /// Returns the two lines above the steps.
 pub(crate) fn summary(

@@ -182,7 +182,10 @@ pub enum ClientResult {
 /// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
 /// otherwise its cart or key.
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
-    let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
+    let with = |said: &str, short: &str| match what {
+        "" => texts([short]),
+        _ => texts([format!("{said} via {what}"), short.to_owned()]),
+    };
     match result {
         ClientResult::Idle => texts(["idle"]),
         ClientResult::Waiting(RequestKind::Put | Update(_)) => with("saving", "saving…"),

@@ -29,6 +29,7 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
             "Cassandra, 5 nodes, W = quorum, R = one",
             "nodes Sx, Sy, Sz",
             "last write wins, read repair off",
+            "clients ask the replicas",
             "x starts as 0",
             "Title: A stale read",
         ],

@@ -223,3 +223,5 @@ pub(crate) fn via(node: Option<&str>) -> String {
 pub(crate) fn switch_coordinator(via: &str, next: &str) -> String {
     format!("{via}. Switch to {next}")
 }
+
+pub(crate) const DIRECTLY: &str = "directly";

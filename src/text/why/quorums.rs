@@ -185,8 +185,8 @@ impl Wording<'_> {
     pub(super) fn had(self, step: &Step, filled: u8) -> String {
         let who = self.ends(&step.places);
         match (step.reason(), step.places[0]) {
-            (Some(Reason::Believed(roll)), Endpoint::Node(by)) => {
-                let belief = log::thinks_down(self.names, by, roll, log::Tense::Past);
+            (Some(Reason::Believed(roll)), by) => {
+                let belief = log::thinks_down(self.names, by.acting_node(), roll, log::Tense::Past);
                 belief.unwrap_or_else(|| format!("{who} couldn't use that many"))
                     + ". So it refused"
             }

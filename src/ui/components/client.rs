@@ -48,7 +48,8 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let has_fields = !props.bar.is_some_and(BarForm::has_value);
     let has_buttons = props.bar.is_none();
     let via = (!props.bar.is_some_and(BarForm::has_via)).then(|| {
-        html! { <CoordinatorChoice client={panel.id} chosen={draft.coordinator} coordinators={props.coordinators.clone()} /> }
+        html! { <CoordinatorChoice client={panel.id} chosen={draft.coordinator} coordinators={props.coordinators.clone()}
+            asks_directly={panel.asks_directly} /> }
     });
     let is_conditional = condition::is_on(panel, draft, &link);
     let data_type = draft.data_type(&panel.form);

@@ -5,7 +5,7 @@ use super::{assess, setup};
 use crate::check::risks::{Answer, Assessment, Risk};
 use crate::dynamo::data_centers::{DataCenter, DataCenters, Rack};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::policy::{Knob, PRESETS, Policy, Quorum, QuorumMode, Versioning};
+use crate::dynamo::policy::{Knob, PRESETS, Policy, Quorum, QuorumMode, Topology, Versioning};
 use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
@@ -102,6 +102,10 @@ fn random_setup(dice: &mut Dice, seed: u64) -> (&'static str, Setup) {
             knob.set(&mut policy, value);
         }
     }
+    if preset == "dynamo" && seed.is_multiple_of(3) {
+        policy.topology = Topology::ClientCoordinated;
+        policy.fit_to_clients();
+    }
     policy.virtual_nodes = dice.pick(&[1, 8]);
     (preset, setup(policy, nodes as u8, seed))
 }
@@ -154,9 +158,12 @@ impl<'a> Attack<'a> {
         let mut sides =
             Vec::from_iter(self.dice.nodes(self.nodes, self.nodes).into_iter().map(Endpoint::from));
         let delay = LinkEffect::Delay(SimDuration::from_ms(self.dice.pick(&[30, 70, 150, 400])));
-        let link = |effect| {
-            Command::Link(LinkRule { from: one.into(), to: other.into(), kind: None, effect })
-        };
+        let (mut from, mut to) = (Endpoint::from(one), Endpoint::from(other));
+        if self.run.world().cluster().policy.clients_ask_replicas() {
+            let client = Endpoint::Client(ClientId(self.dice.below(CLIENTS) as u16));
+            (from, to) = self.dice.pick(&[(from, to), (client, to), (from, client)]);
+        }
+        let link = |effect| Command::Link(LinkRule { from, to, kind: None, effect });
         let offset_us = self.dice.pick(&[-5_000_000, 100_000, 5_000_000]);
         let command = match self.dice.below(17) {
             0 => Command::Kill(vec![one]),

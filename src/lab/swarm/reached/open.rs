@@ -170,7 +170,7 @@ impl Open {
             return None;
         }
         let entry = self.asked[0];
-        let (client, entry_end) = (Endpoint::Client(client), Endpoint::Node(entry));
+        let (client, entry_end) = (Endpoint::Client(client), Endpoint::from(entry));
         if !self.is_good(client, entry_end) || !outwaits(policy, self.forwards) {
             return None;
         }
@@ -221,7 +221,7 @@ impl Open {
         };
         let phases = self.phases.iter().map(|(node, plan)| (node, plan));
         let all_could = self.plans.iter().chain(phases).all(|(node, plan)| {
-            let by = Endpoint::Node(*node);
+            let by = Endpoint::from(*node);
             let is_good = |replica: &&Replica| self.reaches(by, replica.holder);
             let replicas = &plan.replicas;
             let good = replicas.iter().filter(|it| counts(plan, it)).filter(is_good).count();

@@ -4,9 +4,9 @@ use super::gaps::Gaps;
 use super::holdings::needs_world;
 use super::{Call, Chronicle, Column, Custody, Entry, Span, ToldFlight};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
-use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::message::{Message, ClientRequest, MessageKind, RequestBody};
+use crate::dynamo::message::{ClientRequest, Message, MessageKind, RequestBody};
 use crate::dynamo::note::{DecisionStep, HintFate, Note};
+use crate::dynamo::quorum::plan::Replica;
 use crate::projection::clocks;
 use crate::projection::facts::stored;
 use crate::projection::request::RequestView;
@@ -54,9 +54,13 @@ pub(in crate::projection) struct Reader {
 
 /// Returns true if the event belongs to the column that begins with `first`. A request always begins a new one,
 /// even if a reply causes it.
-fn is_effect(event: &TraceEvent, first: u32) -> bool {
-    use TraceKind::{Answered, Noted, Sent};
-    matches!(event.kind, Answered(..) | Noted(..) | Sent(_)) && event.cause >= Some(first)
+fn is_effect(event: &TraceEvent, first: &TraceEvent) -> bool {
+    use TraceKind::{Answered, Invoked, Noted, Sent};
+    // A client that coordinates can refuse its own request at once, and the bar needs two ends.
+    let is_own_refusal = matches!((&first.kind, &event.kind), (Invoked(..), Answered(..)));
+    matches!(event.kind, Answered(..) | Noted(..) | Sent(_))
+        && event.cause >= Some(first.number)
+        && !is_own_refusal
 }
 
 /// Returns true for a message that shows from its sending on, whatever comes of it.
@@ -101,7 +105,7 @@ impl Reader {
         let trace = moment.history.trace();
         let mut rest = &trace[place(trace, self.next)..];
         while let [first, later @ ..] = rest {
-            let effects = later.iter().take_while(|it| is_effect(it, first.number)).count();
+            let effects = later.iter().take_while(|it| is_effect(it, first)).count();
             self.next = rest[effects].number + 1;
             self.column =
                 Column { events: first.number..self.next, at: first.at, entries: Vec::new() };
@@ -268,7 +272,8 @@ impl Reader {
         let (now, Some(call)) = (self.now(), self.chronicle.call_of(op)) else { return };
         let start = self.chronicle.calls[call].span.start;
         for told in self.chronicle.flights.iter_mut().rev().take_while(|it| it.appears >= start) {
-            if let Message::ReplicaGet { op: of, replica, .. } | Message::ReplicaGetDone { op: of, replica, .. } = &told.flight.envelope.message
+            if let Message::ReplicaGet { op: of, replica, .. }
+            | Message::ReplicaGetDone { op: of, replica, .. } = &told.flight.envelope.message
                 && *of == op
                 && stale.contains(replica)
             {

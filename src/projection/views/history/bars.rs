@@ -282,7 +282,12 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
         Some(Outcome::Ok) if !served.is_empty() => words::served_by(op.is_write(), &served),
         Some(Outcome::Unknown) => words::NO_REPLY.to_owned(),
         None => words::PENDING.to_owned(),
-        _ => op.asked.last().map(|node| words::via(names.node(*node))).unwrap_or_default(),
+        _ => op
+            .asked
+            .last()
+            .filter(|it| it.client().is_none())
+            .map(|node| words::via(names.node(*node)))
+            .unwrap_or_default(),
     };
     let (key, is_plain) = (has_keys.then(|| &**names.key(op.key)), op.is_write() && !has_failed);
     let words = match op.kind {

@@ -196,20 +196,27 @@ impl Painter<'_> {
         self.context.has_mattered(told, self.window.columns.end)
     }
 
+    fn call_has_ended(&self, told: &ToldFlight) -> Option<bool> {
+        let chronicle = self.context.chronicle;
+        let call = chronicle.call_of(told.flight.envelope.message.op()?)?;
+        Some(self.window.end_of(chronicle.calls[call].span).is_some())
+    }
+
     /// Returns true if a thin diagram leaves out a question whose answer came too late.
     fn omits(&self, told: &ToldFlight) -> bool {
-        let chronicle = self.context.chronicle;
-        let call = told.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
         self.context.is_thin
             && self.window.end_of(told.span).is_some()
-            && call.is_some_and(|at| self.window.end_of(chronicle.calls[at].span).is_some())
+            && self.call_has_ended(told) == Some(true)
             && !self.has_mattered(told)
     }
 
     fn weight(&self, told: &ToldFlight, hue: Hue) -> Weight {
         if !self.has_mattered(told) {
-            // Until quorums are taught, nothing explains why one answer is paler.
-            if self.context.moment.omitted.has(Omit::Quorum) {
+            // Until quorums are taught, nothing explains why one answer is paler. Nor can a round's slide know
+            // which of its questions will get an answer that counts.
+            let awaits_round = !self.context.moment.extras.hidden_messages.is_empty()
+                && self.call_has_ended(told) == Some(false);
+            if awaits_round || self.context.moment.omitted.has(Omit::Quorum) {
                 Weight::Plain
             } else {
                 Weight::Faint

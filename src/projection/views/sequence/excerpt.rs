@@ -55,6 +55,9 @@ impl DiagramContext<'_> {
     /// a faint answer in a thin diagram.
     pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
         let message = &told.flight.envelope.message;
+        if self.moment.extras.hidden_messages.contains(&told.flight.id.0) {
+            return true;
+        }
         if message.kind().is_read_repair() {
             return self.moment.omitted.has(Omit::RepairMessages);
         }

@@ -14,6 +14,7 @@ use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
 use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
+use crate::sim::command::Seed;
 use crate::text::page::sequence::Incident;
 use crate::text::page::{cast, sequence as words};
 use crate::text::{log, page};
@@ -140,13 +141,14 @@ impl DiagramContext<'_> {
     }
 
     fn stamp(self, version: &Version, order: Order) -> Option<(String, f64)> {
-        (order == Order::Time && !self.is_merging()).then(|| {
-            let text = words::stamped(&self.moment.live.timestamp(version));
-            let longest = words::stamped(&page::time_stamp(version.timestamp_us));
-            let room = if self.excerpt.is_some() { 0.0 } else { width(SMALL, &longest) };
-            let room = room.max(width(SMALL, &text));
-            (text, room)
-        })
+        (order == Order::Time && !self.is_merging() && version.timestamp_us != Seed::OLDEST_US)
+            .then(|| {
+                let text = words::stamped(&self.moment.live.timestamp(version));
+                let longest = words::stamped(&page::time_stamp(version.timestamp_us));
+                let room = if self.excerpt.is_some() { 0.0 } else { width(SMALL, &longest) };
+                let room = room.max(width(SMALL, &text));
+                (text, room)
+            })
     }
 
     /// Returns true for a set or a counter, whose versions have no order.

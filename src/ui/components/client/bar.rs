@@ -52,7 +52,8 @@ pub(crate) fn BarClient(props: &BarClientProps) -> Html {
         false => condition::try_again(panel, &link),
     };
     let via = form.has_via().then(|| {
-        html! { <CoordinatorChoice {client} chosen={draft.coordinator} coordinators={props.coordinators.clone()} /> }
+        html! { <CoordinatorChoice {client} chosen={draft.coordinator} coordinators={props.coordinators.clone()}
+            asks_directly={panel.asks_directly} /> }
     });
     html! {
         <div class={classes!("bar-client", (panel.can_merge && props.has_conflict).then_some("has-conflict"))}

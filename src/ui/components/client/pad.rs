@@ -28,7 +28,7 @@ pub(crate) fn ClientPad(props: &ClientPadProps) -> Html {
             if pad.names_key {
                 <span class="pad-key" data-testid={handle("key", panel.id)}>{ draft.key.clone() }</span>
             }
-            if pad.has_via {
+            if pad.has_via && !panel.asks_directly {
                 { super::target::next_coordinator(panel.id, draft.coordinator, coordinators, &link) }
             }
             { for pad.buttons.iter().map(|it| button(*it, panel, draft, &link)) }

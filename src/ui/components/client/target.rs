@@ -45,6 +45,7 @@ pub(super) struct CoordinatorChoiceProps {
     /// `None` lets the client pick a node.
     pub chosen: Option<u16>,
     pub coordinators: Rc<[NodeName]>,
+    pub asks_directly: bool,
 }
 
 /// Renders the coordinator selector. A node that has left appears unselected, but rewinding selects it again.
@@ -55,6 +56,9 @@ pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     let on_choose = use_callback((link, client), |value: String, (link, client)| {
         link.send(Msg::Client(*client, ClientMsg::ChooseCoordinator(value.parse().ok())));
     });
+    if props.asks_directly {
+        return html! { <span class="via" data-testid={handle("directly", client)}>{ workbench::DIRECTLY }</span> };
+    }
     let stays = |chosen: &u16| props.coordinators.iter().any(|node| node.id == *chosen);
     let chosen = props.chosen.filter(stays).map(|chosen| chosen.to_string()).unwrap_or_default();
     let any = SelectOption { value: "".into(), text: labels::COORDINATOR_AUTO.into() };

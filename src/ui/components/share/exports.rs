@@ -129,6 +129,7 @@ fn choices(preview: &ExportPreview, link: &AppLink) -> Html {
 fn series_label(kind: SeriesKind) -> &'static str {
     match kind {
         SeriesKind::Steps => export::STEPS,
+        SeriesKind::Rounds => export::ROUNDS,
         SeriesKind::RequestGif => export::REQUEST_GIF,
         SeriesKind::RunGif => export::RUN_GIF,
     }
@@ -139,6 +140,7 @@ fn advice(refusal: Refusal) -> String {
         Refusal::NoSteps => export::NO_STEPS.to_owned(),
         Refusal::NoRequest => export::NO_REQUEST.to_owned(),
         Refusal::TooManySteps { most } => export::too_many_steps(most),
+        Refusal::TooManyRounds { most } => export::too_many_rounds(most),
         Refusal::LongRequest => export::LONG_REQUEST.to_owned(),
         Refusal::LongRun => export::LONG_RUN.to_owned(),
     }

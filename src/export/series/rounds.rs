@@ -1,0 +1,125 @@
+//! Divides requests into rounds, as a lecturer reveals them: requests out, answers back, repair. A round is a
+//! request's messages at one depth of causes.
+
+use super::shots::{Shot, Step};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::MessageKind;
+use crate::sim::flight::FlightId;
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sort::Sorted;
+use std::collections::BTreeMap;
+
+/// The messages at one depth, each with the trace event that ended it.
+type Round = BTreeMap<FlightId, Option<u32>>;
+
+/// Returns true for a message that the diagram has no arrow for.
+fn is_unseen(event: &TraceEvent, request: &OpRecord) -> bool {
+    event.flight().is_some_and(|flight| {
+        let envelope = &flight.envelope;
+        match envelope.message.kind() {
+            MessageKind::ForwardAck => true,
+            // Only a blocking repair is waited for.
+            MessageKind::RepairAck => request.completed_event.is_some_and(|it| it < flight.event),
+            _ => envelope.from == envelope.to,
+        }
+    })
+}
+
+fn rounds_of_requests(trace: &[TraceEvent], ledger: &Ledger) -> BTreeMap<OpId, Vec<Round>> {
+    // For each event that a request led to: that request, and how many of its messages came in between.
+    let mut depths = BTreeMap::<u32, (OpId, usize)>::new();
+    let mut all = BTreeMap::<OpId, Vec<Round>>::new();
+    for event in trace {
+        let cause = match &event.kind {
+            TraceKind::Invoked(request, _) => Some((request.op, 0)),
+            TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
+                depths.get(&flight.event).copied()
+            }
+            _ => event.cause.and_then(|it| depths.get(&it).copied()),
+        };
+        let Some((op, mut depth)) = cause else { continue };
+        let rounds = all.entry(op).or_default();
+        let is_seen = ledger.get(op).is_some_and(|request| !is_unseen(event, request));
+        match &event.kind {
+            TraceKind::Sent(flight) if flight.envelope.message.op() != Some(op) => continue,
+            TraceKind::Sent(flight) if is_seen => {
+                depth += 1;
+                rounds.resize_with(rounds.len().max(depth), Round::new);
+                rounds[depth - 1].insert(flight.id, None);
+            }
+            TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) if is_seen => {
+                rounds[depth - 1].insert(flight.id, Some(event.number));
+            }
+            _ => {}
+        }
+        depths.insert(event.number, (op, depth));
+    }
+    all
+}
+
+/// Returns the last event of each round's picture, and the later rounds' messages, which it leaves out. A picture
+/// stops before any of those arrives, so a slow message of its own may still be on its way.
+fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
+    let cut = |at: usize| {
+        let later = rounds.iter().skip(at + 1).flatten();
+        let next = later.clone().filter_map(|it| *it.1).min().unwrap_or(u32::MAX);
+        let ends = rounds.iter().take(at + 1).flat_map(Round::values).flatten().copied();
+        let last = ends.chain(request.completed_event).filter(|it| *it < next).max();
+        (last.unwrap_or(request.invoked_event), later.map(|it| *it.0).collect())
+    };
+    // A request that is refused at once sends nothing, but has a result.
+    (0..rounds.len().max(1)).map(cut).collect()
+}
+
+/// Returns a picture for each round of the requests among `steps`, in the order of their moments.
+pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
+    let (trace, first_event) = (history.trace(), steps[0].event(history));
+    let ledger = Ledger::of(trace);
+    let mut all = Vec::new();
+    for (op, rounds) in rounds_of_requests(trace, &ledger) {
+        let Some(request) = ledger.get(op).filter(|it| it.invoked_event >= first_event) else {
+            continue;
+        };
+        all.extend(
+            cuts(&rounds, request).into_iter().map(|(event, later)| (event, request.key, later)),
+        );
+    }
+    all.order_by_key(|it| it.0);
+    let shot = |(event, key, later)| Some((Shot::after(find(trace, event)?, key), later));
+    all.into_iter().filter_map(shot).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Lists how many messages each round of each request has.
+    fn sizes(history: &History) -> Vec<Vec<usize>> {
+        let all = rounds_of_requests(history.trace(), &Ledger::of(history.trace()));
+        all.values().map(|rounds| rounds.iter().map(Round::len).collect()).collect()
+    }
+
+    fn played(story: &str) -> History {
+        crate::notation::read(story).play().0
+    }
+
+    #[test]
+    fn the_textbooks_put_has_two_rounds_and_its_get_three() {
+        let file = crate::scenario::parse(include_str!("../../../runs/textbook.json")).unwrap();
+        let history = crate::scenario::play(&file).history;
+        assert_eq!(sizes(&history), [vec![3, 2], vec![3, 3, 1]]);
+        let all = shots(&history, &Step::all(&history, history.world().now()));
+        assert_eq!(Vec::from_iter(all.iter().map(|it| it.1.len())), [2, 0, 4, 1, 0]);
+        assert!(all.windows(2).all(|pair| pair[0].0.time < pair[1].0.time));
+    }
+
+    #[test]
+    fn a_coordinator_adds_two_rounds_and_a_blocking_repair_one() {
+        assert_eq!(sizes(&played("Alice puts 1 via A")), [[1, 2, 2, 1]]);
+        let blocking = "clients ask the replicas, last write wins, blocking read repair, R = 3\n\
+            Alice puts 1\nDrop the write to C\nBob gets";
+        assert_eq!(sizes(&played(blocking)), [vec![3, 2], vec![3, 3, 1, 1]]);
+    }
+}
