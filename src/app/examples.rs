@@ -145,7 +145,8 @@ const IN_ORDER: &[LectureScene] = &[
     demo("figure-3", include_str!("../../runs/figure-3.json"), words::FIGURE_3, &[200, 340])
         .making(words::FIGURE_3_POINTS),
     demo("drift", include_str!("../../runs/drift.json"), words::DRIFT, &[100, 864_000_200]),
-    demo("textbook", include_str!("../../runs/textbook.json"), words::TEXTBOOK, &[100, 300]),
+    demo("textbook", include_str!("../../runs/textbook.json"), words::TEXTBOOK, &[100, 300])
+        .making(words::TEXTBOOK_POINTS),
 ];
 
 const NEW_THEN_OLD: LectureScene =

@@ -5,7 +5,7 @@ use super::forms::ring::{TypedRing, written_key, written_node};
 use super::model::Model;
 use crate::app::state::header::Header;
 use crate::checked::saturate;
-use crate::dynamo::policy::{Boundary, Policy, Quorum, System, Topology};
+use crate::dynamo::policy::{Boundary, Policy, Quorum, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::format::{Cluster, Nodes, Tokens};
 use crate::scenario::{self, Problem, Scenario};

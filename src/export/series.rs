@@ -1,19 +1,20 @@
 //! Exports with many pictures: a PNG for each step or round, or an animation. All pictures of a series share one layout.
 
+mod recording;
 mod rounds;
 mod shots;
 
+pub(crate) use recording::Recording;
 pub(crate) use shots::Step;
 
-use super::gif::Animation;
 use super::stage::Slide;
-use super::{Picture, SlideStyle, zip};
+use super::{Picture, SlideStyle};
 use crate::projection::{Selection, View};
 use crate::sim::flight::FlightId;
 use crate::sim::history::History;
+#[cfg(target_arch = "wasm32")]
 use crate::text::page::export as words;
 use shots::Shot;
-use std::rc::Rc;
 
 const PICTURES_MAX: usize = 200;
 
@@ -181,80 +182,255 @@ fn copy(history: &History) -> History {
     run
 }
 
-enum Output {
-    Files(Vec<(String, Vec<u8>)>),
-    Gif(Animation),
-}
-
-/// Makes a series' file a picture at a time, so that the page stays responsive. A first pass finds the slide's size.
-pub(crate) struct Recording {
-    series: Rc<Series>,
-    run: History,
-    selection: Selection,
-    slide: Slide,
-    measured: usize,
-    drawn: usize,
-    output: Output,
-}
-
-impl Recording {
-    pub fn new(series: Rc<Series>) -> Self {
-        let output = match series.kind {
-            SeriesKind::Steps | SeriesKind::Rounds => Output::Files(Vec::new()),
-            SeriesKind::RequestGif | SeriesKind::RunGif => Output::Gif(Animation::default()),
-        };
-        Self {
-            run: copy(&series.run),
-            selection: series.selection.clone(),
-            slide: series.slide(),
-            series,
-            measured: 0,
-            drawn: 0,
-            output,
-        }
-    }
-
-    pub fn percent(&self) -> usize {
-        (10 * self.measured + 90 * self.drawn) / self.series.shots.len()
-    }
-
-    pub fn is_done(&self) -> bool {
-        self.drawn == self.series.shots.len()
-    }
-
-    /// Measures or draws the next picture, if one is left.
-    pub fn advance(&mut self, rasterizer: &impl Rasterizer) -> Encoded<()> {
-        let Series { kind, shots, hidden, skipped, .. } = &*self.series;
-        if let Some(shot) = shots.get(self.measured) {
-            self.slide.make_room(&shot.view(&mut self.run, &mut self.selection));
-            self.measured += 1;
-            return Ok(());
-        }
-        let Some(shot) = shots.get(self.drawn) else { return Ok(()) };
-        self.slide.hide_messages(hidden.get(self.drawn).map_or(&[], Vec::as_slice));
-        let picture = self.slide.draw(&shot.view(&mut self.run, &mut self.selection), shot.step);
-        self.drawn += 1;
-        match &mut self.output {
-            Output::Files(files) => {
-                let name = match kind {
-                    SeriesKind::Rounds => words::round_file(self.drawn, shots.len()),
-                    _ => words::step_file(skipped + self.drawn, skipped + shots.len()),
-                };
-                files.push((name, rasterizer.png(&picture)?));
-                Ok(())
-            }
-            Output::Gif(animation) => animation.add(picture, shot.delay, rasterizer),
-        }
-    }
-
-    pub fn file(&self) -> Encoded {
-        match &self.output {
-            Output::Files(files) => zip::pack(files),
-            Output::Gif(animation) => animation.file(),
-        }
-    }
-}
-
 #[cfg(not(target_arch = "wasm32"))]
 #[cfg(test)]
-mod tests;
+mod tests {
+    use super::*;
+    use crate::export::{Figure, Look, Resvg, slide};
+    use crate::scenario;
+    use crate::scene::StageView;
+    use crate::sim::trace::TraceKind;
+    use crate::text::log;
+    use std::rc::Rc;
+
+    const PUT: &str = r#"{"put": {"client": "Alice", "key": "k", "value": ["milk"], "via": "A"}}, {"advance": "200ms"}"#;
+    const GET: &str = r#"{"get": {"client": "Bob", "key": "k", "via": "B"}}, {"advance": "200ms"}"#;
+    const KILL: &str = r#"{"kill": ["C"]}"#;
+
+    fn run(script: &[&str]) -> History {
+        let cluster = r#"{"nodes": 6, "ring": {"from": 0, "to": 119}, "positions": {"k": 110}}"#;
+        let script = script.join(",");
+        let file = format!(
+            r#"{{"version": 1, "cluster": {cluster}, "clients": ["Alice", "Bob"], "script": [{script}]}}"#
+        );
+        scenario::play(&scenario::parse(&file).unwrap()).history
+    }
+
+    fn viewed<T>(history: &History, view: StageView, read: impl FnOnce(&View<'_>) -> T) -> T {
+        let selection = Selection::of_key(history, "k".into(), view);
+        read(&View { history, time: history.world().now(), selection: &selection })
+    }
+
+    fn plan(kind: SeriesKind, history: &History, view: StageView) -> Result<Series, Refusal> {
+        viewed(history, view, |view| Series::plan(kind, view, 0, Look::White.into()))
+    }
+
+    /// Reads every moment on the slide that holds them all.
+    fn each_shot<T>(series: &Series, read: impl Fn(&mut Slide, &View<'_>, &Shot) -> T) -> Vec<T> {
+        let (mut run, mut slide) = (copy(&series.run), series.slide());
+        let mut selection = series.selection.clone();
+        series.shots.iter().for_each(|it| slide.make_room(&it.view(&mut run, &mut selection)));
+        series
+            .shots
+            .iter()
+            .map(|it| read(&mut slide, &it.view(&mut run, &mut selection), it))
+            .collect()
+    }
+
+    fn each<T>(series: &Series, read: impl Fn(&mut Slide, &View<'_>) -> T) -> Vec<T> {
+        each_shot(series, |slide, view, _| read(slide, view))
+    }
+
+    fn pictures(series: &Series) -> Vec<Picture> {
+        each_shot(series, |slide, view, shot| slide.draw(view, shot.step))
+    }
+
+    #[test]
+    fn each_slide_has_its_requests_key_and_a_fault_keeps_the_last() {
+        let other = PUT.replace(r#""k""#, r#""plums""#);
+        let history = run(&[KILL, &other, r#"{"restart": ["C"]}"#, PUT, &other]);
+        let keys = |series: &Series| each(series, |_, view| view.selection.key.to_string());
+        let series = plan(SeriesKind::Steps, &history, StageView::Sequence).unwrap();
+        assert_eq!(keys(&series), ["plums", "plums", "plums", "k", "plums"]);
+        assert!(pictures(&series).pop() == Some(series.last_picture()));
+        let chosen = Selection::of_key(&history, "k".into(), StageView::Sequence);
+        assert_eq!(keys(&series.of_key(&chosen)), ["k"; 5]);
+    }
+
+    #[test]
+    fn a_faults_slide_begins_its_caption_with_the_fault() {
+        let history = run(&[KILL, PUT, r#"{"restart": ["C"]}, {"advance": "30s"}"#]);
+        let titles = pictures(&plan(SeriesKind::Steps, &history, StageView::Ring).unwrap());
+        assert!(titles[0].title.contains(&log::crashed(&["C"])), "{}", titles[0].title);
+        assert!(titles[2].title.contains(&log::restarted(&["C"])), "{}", titles[2].title);
+    }
+
+    #[test]
+    fn in_every_view_the_nodes_keep_their_places_and_the_last_step_is_the_still() {
+        let history = run(&[PUT, KILL, GET]);
+        for &view in StageView::ALL {
+            let series = plan(SeriesKind::Steps, &history, view).unwrap();
+            let layouts = each(&series, |slide, view| {
+                (
+                    slide.draw(view, None).size,
+                    Vec::from_iter(slide.scene(view).stage.nodes.iter().map(|it| it.area)),
+                )
+            });
+            assert_eq!(layouts, vec![layouts[0].clone(); 3], "{view:?}");
+            assert!(pictures(&series).pop() == Some(viewed(&history, view, slide)), "{view:?}");
+        }
+    }
+
+    #[test]
+    fn a_long_sequence_turns_pages_without_moving_its_lanes() {
+        let join = r#"{"replace": {"node": "C"}}, {"advance": "5s"}"#;
+        let history = run(&[PUT, GET, PUT, GET, KILL, PUT, GET, join, PUT, GET]);
+        let series = plan(SeriesKind::Steps, &history, StageView::Sequence).unwrap();
+        let diagrams = each(&series, |slide, view| slide.scene(view).stage.sequence.unwrap());
+        assert!(diagrams[0].offset < diagrams[9].offset);
+        assert!(diagrams.windows(2).any(|pair| pair[0].offset == pair[1].offset));
+        for pair in diagrams.windows(2) {
+            assert!(pair[0].lanes.iter().all(|lane| pair[1].lanes.contains(lane)));
+            assert!(
+                pair[0].offset < pair[1].offset || pair[1].columns.starts_with(&pair[0].columns)
+            );
+        }
+    }
+
+    #[test]
+    fn the_history_leaves_room_for_later_requests_and_faults() {
+        let history = run(&[GET, PUT, KILL, GET, PUT, GET]);
+        let series = plan(SeriesKind::Steps, &history, StageView::History).unwrap();
+        let places = each(&series, |slide, view| {
+            slide.draw(view, None).figures.into_iter().find_map(|figure| match figure {
+                Figure::Text(label, _) if label.text.contains("milk") => Some(label.place),
+                _ => None,
+            })
+        });
+        assert!(places[0].is_none() && places[1].is_some());
+        assert_eq!(places[1..], [places[1]; 5]);
+    }
+
+    #[test]
+    fn no_picture_tells_its_reader_to_act() {
+        let verbs = [
+            "Pick ", "Press ", "Point ", "Tap ", "Drag ", "Add a", "Put a", "Save a", "Watch ",
+            "try the",
+        ];
+        let history = run(&[KILL, PUT, PUT, GET]);
+        for &view in StageView::ALL {
+            let drawn = pictures(&plan(SeriesKind::Steps, &history, view).unwrap());
+            for figure in drawn.iter().flat_map(|it| &it.figures) {
+                if let Figure::Text(label, _) = figure {
+                    assert!(!verbs.iter().any(|verb| label.text.contains(verb)), "{}", label.text);
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn only_an_empty_or_long_series_is_refused() {
+        let cases: [(&[&str], _, _); 6] = [
+            (&[], SeriesKind::Steps, Some(Refusal::NoSteps)),
+            (&[KILL], SeriesKind::RequestGif, Some(Refusal::NoRequest)),
+            (&[GET; 20], SeriesKind::RunGif, Some(Refusal::LongRun)),
+            (&[GET; 20], SeriesKind::RequestGif, None),
+            (&[KILL, PUT, r#"{"advance": "600s"}"#], SeriesKind::RunGif, None),
+            (&[GET; 201], SeriesKind::Steps, Some(Refusal::TooManySteps { most: 200 })),
+        ];
+        for (script, kind, refusal) in cases {
+            assert_eq!(plan(kind, &run(script), StageView::Ring).err(), refusal);
+        }
+    }
+
+    #[test]
+    fn the_last_request_plays_forward_through_a_fault_and_stops_before_a_later_one() {
+        let get = r#"{"get": {"client": "Bob", "key": "k", "via": "B"}}"#;
+        let history = run(&[PUT, get, KILL, r#"{"advance": "1s"}, {"restart": ["C"]}"#]);
+        let series = plan(SeriesKind::RequestGif, &history, StageView::Ring).unwrap();
+        let moments = each(&series, |_, view| (view.history.cursor(), view.history.done().len()));
+        assert!(moments.is_sorted() && series.shots.is_sorted_by_key(|it| it.time));
+        assert_eq!((moments[0].1, moments[moments.len() - 1].1), (2, 3));
+    }
+
+    #[test]
+    fn the_last_request_is_one_for_the_key_on_the_stage() {
+        let other = PUT.replace(r#""k""#, r#""other""#);
+        for (script, done) in [(&[GET, PUT, &other][..], 2), (&[KILL, &other, &other], 3)] {
+            let series = plan(SeriesKind::RequestGif, &run(script), StageView::Ring).unwrap();
+            assert!(
+                each(&series, |_, view| view.history.done().len()).iter().all(|it| *it == done)
+            );
+        }
+    }
+
+    /// `gift` shares no code with the encoder, not even LZW.
+    #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
+    fn the_gif_of_a_put_with_a_dead_node_is_small_and_ends_with_the_still() {
+        let (history, resvg) = (run(&[KILL, PUT]), Resvg::new().unwrap());
+        let mut recording = Recording::new(Rc::new(
+            plan(SeriesKind::RequestGif, &history, StageView::Ring).unwrap(),
+        ));
+        while !recording.is_done() {
+            recording.advance(&resvg).unwrap();
+        }
+        let file = recording.file().unwrap();
+        assert!(file.len() < 2_000_000, "{}", file.len());
+        let (mut count, mut screen) = (0, vec![[0_u8; 4]; 1_280 * 720]);
+        for frame in gift::Decoder::new(&file[..]).into_steps().map(Result::unwrap) {
+            let frame = frame.raster();
+            assert_eq!((frame.width(), frame.height()), (1_280, 720));
+            // `gift` leaves it to the caller to keep what is behind a transparent pixel.
+            let pixels = screen.iter_mut().zip(frame.as_u8_slice().as_chunks::<4>().0);
+            pixels.filter(|(_, new)| new[3] > 0).for_each(|(old, new)| *old = *new);
+            count += 1;
+        }
+        assert!(count > 20);
+        let still = viewed(&history, StageView::Ring, |view| {
+            let mut film = Slide::new(Look::White.into(), None, 0);
+            film.is_film = true;
+            film.make_room(view);
+            film.draw(view, None)
+        });
+        assert_eq!(still.title, viewed(&history, StageView::Ring, slide).title);
+        let still = resvg.rgba(&still, [1_280, 720]).unwrap();
+        let error =
+            screen.as_flattened().iter().zip(still).map(|(it, exact)| it.abs_diff(exact)).max();
+        assert!(error <= Some(15), "{error:?}");
+    }
+
+    #[test]
+    fn an_animations_ring_fills_most_of_the_stages_height() {
+        let series = plan(SeriesKind::RunGif, &run(&[PUT]), StageView::Ring).unwrap();
+        for stage in each(&series, |slide, view| slide.scene(view).stage) {
+            let middles = Vec::from_iter(stage.nodes.iter().map(|node| node.area.middle()));
+            // Of six evenly spaced nodes, the first and the fourth are opposite.
+            let across = f64::from(middles[0].x - middles[3].x)
+                .hypot(f64::from(middles[0].y - middles[3].y));
+            assert!(across > 0.75 * f64::from(stage.size.height), "{across} of {:?}", stage.size);
+        }
+    }
+
+    #[test]
+    fn a_captions_small_print_keeps_away_from_the_bottom_edge() {
+        let other = PUT.replace(r#""k""#, r#""plums""#);
+        for history in [run(&[PUT]), run(&[&other, PUT])] {
+            let picture =
+                plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
+            for figure in &picture.figures {
+                let Figure::Text(label, _) = figure else { continue };
+                let is_small_print = label.anchor == crate::scene::Anchor::End;
+                let gap = picture.size.height - label.area.bottom();
+                assert!(!is_small_print || gap > label.size * 3 / 4, "{}", label.text);
+            }
+        }
+    }
+
+    #[test]
+    fn a_caption_names_a_dropped_message_once() {
+        let rule = r#"{"link": {"from": "A", "to": "C", "drop": true}}"#;
+        let history = run(&[rule, PUT]);
+        let mut losses = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Lost(..)));
+        let event = losses.next().expect("a drop").number;
+        let lines = crate::projection::whole_log(&history);
+        let line = &lines.iter().find(|line| line.event == event).expect("its line").text;
+        let step = plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
+        let still = viewed(&history, StageView::Ring, |view| {
+            crate::export::stage::for_slide(view, Look::White.into())
+        });
+        for picture in [step, still] {
+            assert_eq!(picture.title.matches(&**line).count(), 1, "{}", picture.title);
+        }
+    }
+}

@@ -76,7 +76,7 @@ pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 /// These repeat the seeds from 0 on with clocks that drift.
 pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
 /// These repeat the seeds from 0 on with clients that ask the replicas.
-pub(crate) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
+pub(super) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
 /// Turns a drawn offset of up to a second into a rate that shows within a run of seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 

@@ -46,7 +46,7 @@ test("a phone keeps the picture and the caret's line above its keyboard", async 
   await page.keyboard.press('Backspace');
   await page.keyboard.type('A');
   await expect(page.getByTestId('text-error')).toHaveCount(0);
-  const [stage, line] = await Promise.all([page.locator('.middle'), page.locator('.story-line').last()].map((it) => it.boundingBox()));
+  const [stage, line] = await Promise.all([page.locator('.stage-room'), page.locator('.story-line').last()].map((it) => it.boundingBox()));
   expect(stage.y).toBeGreaterThanOrEqual(0);
   expect(line.y).toBeGreaterThanOrEqual(stage.y + stage.height);
   expect(line.y + line.height).toBeLessThanOrEqual(ABOVE_KEYBOARD + 8);

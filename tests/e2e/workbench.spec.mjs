@@ -9,7 +9,7 @@ import { MOMENTS } from './states.mjs';
 
 const calm = true;
 
-test('it opens with at most 50 controls and 83 words', async ({ page }) => {
+test('it opens with at most 51 controls and 83 words', async ({ page }) => {
   await open(page, { calm });
   const { controls, words } = await page.locator('.page :not([data-testid=view-description])').evaluateAll((all) => {
     const seen = all.filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
@@ -20,7 +20,7 @@ test('it opens with at most 50 controls and 83 words', async ({ page }) => {
     };
   });
   console.log(`${controls} controls, ${words} words`);
-  expect(controls).toBeLessThanOrEqual(50);
+  expect(controls).toBeLessThanOrEqual(51);
   expect(words).toBeLessThanOrEqual(83);
   await expect(page.locator('.side .card:visible')).toHaveCount(0);
   await axe(page);

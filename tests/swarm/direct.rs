@@ -3,15 +3,26 @@
 use crate::effort;
 use quorumscope::dynamo::ids::Endpoint;
 use quorumscope::dynamo::message::{MessageKind, Outcome};
+use quorumscope::lab::swarm;
+use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario::{self, Played};
+use quorumscope::scene::StageView;
+use quorumscope::sim::history::Cursor;
 use quorumscope::sim::ledger::{Ledger, OpRecord};
 use quorumscope::sim::random::{Stream, StreamPurpose};
 use quorumscope::sim::trace::TraceKind;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 const CLIENTS: [&str; 2] = ["Alice", "Bob"];
+/// The swarm's first seed with clients that ask the replicas.
+const FIRST_SEED: u64 = 30_000_000_000;
+const VIEWS: [StageView; 9] = {
+    use StageView::*;
+    [Ring, Sequence, Quorum, Versions, Keys, Repair, Gossip, Load, History]
+};
 const TIMEOUT_US: u64 = 250_000;
 
 fn file(mut cluster: Value, network: Value, script: &[Value]) -> String {
@@ -189,4 +200,26 @@ fn a_request_succeeds_exactly_if_enough_answers_reach_its_client_in_time() {
         }
     }
     assert!(results.iter().all(|count| *count > seeds), "{results:?}");
+}
+
+#[test]
+fn every_view_draws_random_runs_and_no_client_becomes_a_node() {
+    for seed in 0..effort::small_or(4, 20) {
+        let mut history = swarm::history_of(FIRST_SEED + seed);
+        let key = Rc::clone(history.world().names().keys().next().expect("a key").0);
+        let mut cache = SceneCache::default();
+        let end = history.edge().0;
+        for cursor in (0..=end).step_by(1 + end as usize / 40) {
+            history.seek(Cursor(cursor));
+            for view in VIEWS {
+                let selection = Selection { key: Rc::clone(&key), view, ..Selection::default() };
+                let time = history.world().now();
+                let scene = cache.scene(&View { history: &history, time, selection: &selection });
+                assert!(
+                    scene.stage.nodes.len() <= history.world().hosts().len(),
+                    "{seed} {view:?}"
+                );
+            }
+        }
+    }
 }

@@ -3,11 +3,6 @@
 use super::live::workbench;
 use crate::app::{ClusterMsg, Model, Msg, update};
 use crate::dynamo::policy::{Knob, KnobValue};
-use crate::lab::swarm;
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::StageView;
-use crate::sim::history::Cursor;
-use std::rc::Rc;
 
 fn coordinators(model: &Model) -> Vec<bool> {
     let ledger = crate::sim::ledger::Ledger::of(model.history.whole_trace());
@@ -39,26 +34,4 @@ fn a_link_chooses_it_and_the_page_refuses_what_does_not_fit() {
         assert!(model.history.commands().is_empty());
     }
     assert!(!model.open_shop(crate::sim::traffic::Traffic::default()));
-}
-
-#[test]
-fn every_view_draws_random_runs_and_no_client_becomes_a_node() {
-    for seed in 0..crate::effort::small_or(4, 20) {
-        let mut history = swarm::history_of(swarm::DIRECT_SEEDS.start + seed);
-        let key = Rc::clone(history.world().names().keys().next().expect("a key").0);
-        let mut cache = SceneCache::default();
-        let end = history.edge().0;
-        for cursor in (0..=end).step_by(1 + end as usize / 40) {
-            history.seek(Cursor(cursor));
-            for &view in StageView::ALL {
-                let selection = Selection::of_key(&history, Rc::clone(&key), view);
-                let time = history.world().now();
-                let scene = cache.scene(&View { history: &history, time, selection: &selection });
-                assert!(
-                    scene.stage.nodes.len() <= history.world().hosts().len(),
-                    "{seed} {view:?}"
-                );
-            }
-        }
-    }
 }

@@ -49,17 +49,15 @@ pub(super) fn check_rules(policy: &Policy, place: &Place<'_>, problems: &mut Pro
 }
 
 pub(super) fn check_step(scope: &mut Scope<'_>, task: &mut Task, place: &Place<'_>) {
-    match task {
-        Task::Command(Command::Traffic(Some(_))) if scope.policy.clients_ask_replicas() => {
-            scope.cluster_error(place, NO_TRAFFIC);
-        }
-        Task::Invoke { invocation, .. } => {
-            if invocation.drop_unused_via(&scope.policy) {
-                let sentence =
-                    "this client asks the replicas itself, so \"via\" is ignored; remove it";
-                scope.problems.warn(&place.field("via"), sentence);
-            }
-        }
-        _ => {}
+    if matches!(task, Task::Command(Command::Traffic(Some(_))))
+        && scope.policy.clients_ask_replicas()
+    {
+        scope.cluster_error(place, NO_TRAFFIC);
+    }
+    if let Task::Invoke { invocation, .. } = task
+        && invocation.drop_unused_via(&scope.policy)
+    {
+        let sentence = "this client asks the replicas itself, so \"via\" is ignored; remove it";
+        scope.problems.warn(&place.field("via"), sentence);
     }
 }

@@ -225,7 +225,7 @@ pub struct Drift {
     pub node: Option<String>,
     /// The client whose clock drifts. Use instead of `node`.
     pub client: Option<String>,
-    /// What the clock gains, such as `4s/day` or `50ppm`. It loses time at `-4s/day`, and stops drifting at `0ppm`.
+    /// What the clock gains, such as "4s/day" or "50ppm". It loses time at "-4s/day", and stops drifting at "0ppm".
     pub rate: DriftRate,
 }
 

@@ -132,6 +132,9 @@ pub(crate) const FIGURE_3_POINTS: Points = &[
     Some("D5 replaces both. Alice had read D3 and D4, so its clock covers theirs."),
 ];
 
+pub(crate) const TEXTBOOK_POINTS: Points =
+    &[Some("Alice sent her put to all three. A and B answered, so it's saved, but C missed it.")];
+
 pub(crate) const GROW_MEANWHILE: &[&str] = &[
     "The visits have doubled. Watch the queues above the bars.",
     "Three nodes join. Watch them take over carts.",

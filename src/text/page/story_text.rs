@@ -11,8 +11,7 @@ pub(crate) const SEE_BELOW: &str = "see below";
 pub(crate) const HELP_TITLE: &str = "What can I type?";
 pub(crate) const HINT: &str =
     "Type one step on each line, such as “Alice puts 1 via A”, “Kill B” or “Bob gets”.";
-pub(crate) const MORE_HELP: &str =
-    "Begin a comment with #. Put quotes around a value with a space.";
+pub(crate) const MORE_HELP: &str = "The first key is stored on the first N nodes. Begin a comment with #. Put quotes around a value with a space.";
 /// Names the edit for Undo and for its branch.
 pub(crate) const TYPING: &str = "the typed story";
 pub(crate) const NEW_SETUP: &str = "A new setup";
@@ -29,7 +28,7 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
             "Cassandra, 5 nodes, W = quorum, R = one",
             "nodes Sx, Sy, Sz",
             "last write wins, read repair off",
-            "clients ask the replicas",
+            "clients ask the replicas, last write wins",
             "x starts as 0",
             "Title: A stale read",
         ],

@@ -1,7 +1,7 @@
 //! Reads from the trace what each replica held, and when it answered a read. Times are event numbers.
 
 use crate::check::consistency::RunHistory;
-use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
 use crate::dynamo::reconcile;

@@ -1,0 +1,84 @@
+//! Draws and encodes a series' pictures.
+
+use super::{Encoded, Rasterizer, Series, SeriesKind, copy};
+use crate::export::gif::Animation;
+use crate::export::stage::Slide;
+use crate::export::zip;
+use crate::projection::Selection;
+use crate::sim::history::History;
+use crate::text::page::export as words;
+use std::rc::Rc;
+
+enum Output {
+    Files(Vec<(String, Vec<u8>)>),
+    Gif(Animation),
+}
+
+/// Makes a series' file a picture at a time, so that the page stays responsive. A first pass finds the slide's size.
+pub(crate) struct Recording {
+    series: Rc<Series>,
+    run: History,
+    selection: Selection,
+    slide: Slide,
+    measured: usize,
+    drawn: usize,
+    output: Output,
+}
+
+impl Recording {
+    pub fn new(series: Rc<Series>) -> Self {
+        let output = match series.kind {
+            SeriesKind::Steps | SeriesKind::Rounds => Output::Files(Vec::new()),
+            SeriesKind::RequestGif | SeriesKind::RunGif => Output::Gif(Animation::default()),
+        };
+        Self {
+            run: copy(&series.run),
+            selection: series.selection.clone(),
+            slide: series.slide(),
+            series,
+            measured: 0,
+            drawn: 0,
+            output,
+        }
+    }
+
+    pub fn percent(&self) -> usize {
+        (10 * self.measured + 90 * self.drawn) / self.series.shots.len()
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.drawn == self.series.shots.len()
+    }
+
+    /// Measures or draws the next picture, if one is left.
+    pub fn advance(&mut self, rasterizer: &impl Rasterizer) -> Encoded<()> {
+        let Series { kind, shots, hidden, skipped, .. } = &*self.series;
+        if let Some(shot) = shots.get(self.measured) {
+            self.slide.make_room(&shot.view(&mut self.run, &mut self.selection));
+            self.measured += 1;
+            return Ok(());
+        }
+        let Some(shot) = shots.get(self.drawn) else { return Ok(()) };
+        self.slide.hide_messages(hidden.get(self.drawn).map_or(&[], Vec::as_slice));
+        let picture = self.slide.draw(&shot.view(&mut self.run, &mut self.selection), shot.step);
+        self.drawn += 1;
+        match &mut self.output {
+            Output::Files(files) => {
+                let name = match kind {
+                    SeriesKind::Rounds => words::round_file(self.drawn, shots.len()),
+                    _ => words::step_file(skipped + self.drawn, skipped + shots.len()),
+                };
+                files.push((name, rasterizer.png(&picture)?));
+                Ok(())
+            }
+            Output::Gif(animation) => animation.add(picture, shot.delay, rasterizer),
+        }
+    }
+
+    pub fn file(&self) -> Encoded {
+        match &self.output {
+            Output::Files(files) => zip::pack(files),
+            Output::Gif(animation) => animation.file(),
+        }
+    }
+}
