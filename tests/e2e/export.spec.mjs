@@ -6,7 +6,7 @@ import { axe, open, targets } from './helpers.mjs';
 
 const RUN = { fragment: 'example=quorum&at=120000', calm: true };
 const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png', zip: 'application/zip', gif: 'image/gif' };
-const MARKS = { png: 'IDAT', zip: 'step-01.png', gif: 'GIF89a' };
+const MARKS = { png: 'IDAT', 'steps.zip': 'step-01.png', 'rounds.zip': 'round-01.png', gif: 'GIF89a' };
 
 async function download(page, press) {
   const [file] = await Promise.all([page.waitForEvent('download'), press('share-action')]);
@@ -62,7 +62,7 @@ test('every format downloads with its media type, and the dialog keeps its size 
   for (let index = 0; index < count; index += 1) {
     await formats.selectOption({ index });
     const { name, bytes } = await typedDownload('share-action');
-    expect(bytes.includes(MARKS[name.split('.').pop()] ?? 'Alice'), name).toBe(true);
+    expect(bytes.includes(MARKS[name.split('-').pop()] ?? MARKS[name.split('.').pop()] ?? 'Alice'), name).toBe(true);
     expect(await dialog.boundingBox()).toEqual(box);
   }
   expect([...endings].sort()).toEqual(Object.keys(TYPES).sort());

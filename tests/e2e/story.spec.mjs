@@ -93,6 +93,17 @@ test('a bad line is reported where the text has little room, or none', async ({ 
   await expect(page.locator('.notices')).toContainText('Zed');
 });
 
+test('clients that ask the replicas have no node to choose, and their messages can be dropped', async ({ page }) => {
+  await open(page, { calm: true, fragment: 'coordinator=client&versioning=last-write-wins&values=numbers' });
+  await expect(page.getByTestId('directly-0')).toBeVisible();
+  await expect(page.getByTestId('coordinator-0')).toHaveCount(0);
+  await page.getByTestId('open-text').click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.insertText('\nAlice puts 1\nDrop the write to A\nDrop the write to B');
+  await expect(page.getByTestId('text-result')).toHaveClass(/is-bad/);
+  await axe(page);
+});
+
 test('a hand-written link opens a story in an embed', async ({ page }) => {
   await open(page, { calm: true, fragment: 'embed=1&story=W=3, strict; Kill C; Alice puts 1 via A' });
   await expect(page.locator('.sequence-window')).toBeVisible();
