@@ -121,7 +121,9 @@ impl Lanes {
                 active.extend((0..).take(nodes).map(End::Node));
             }
         }
-        let is_finished = moment.extras.purpose.is_export() || moment.history.watched().is_some();
+        // Before the first request, even an export has the lanes that a scene's question is about.
+        let is_told = moment.extras.purpose.is_export() && !chronicle.calls.is_empty();
+        let is_finished = is_told || moment.history.watched().is_some();
         let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
         let mut clients =
