@@ -52,3 +52,18 @@ fn a_printed_file_plays_the_same_and_names_what_it_omits() {
         {"run_until": "idle"}, {"expect": {"op": "p", "outcome": "ok"}}]}"#;
     assert!(piped(&["story", "-"], expects).complaints.contains("1 expectation"));
 }
+
+#[test]
+fn only_blocking_repair_keeps_a_direct_get_from_going_back_in_time() {
+    for (repair, answer) in [("blocking", "no"), ("async", "yes")] {
+        let story = format!("clients ask the replicas, last write wins, {repair} read repair");
+        let output = piped(&["risks", "-", "--json"], &story).output;
+        let all: Value = serde_json::from_str(&output).expect("the answers");
+        let risks = all["risks"].as_array().expect("a list");
+        let risk = risks.iter().find(|it| it["id"] == "back-in-time").expect("the question");
+        assert_eq!(risk["answer"], answer);
+        let example = report("-", &risk["scenario"].to_string());
+        let requests = example["ops"].as_array().expect("the requests");
+        assert!(requests.len() > 2 && requests.iter().all(|it| it["coordinator"] == it["client"]));
+    }
+}
