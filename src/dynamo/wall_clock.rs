@@ -50,7 +50,7 @@ impl WallClock {
         self.skew_us.saturating_add(saturate(gained / i128::from(DAY_US)))
     }
 
-    /// Returns the offset to print. A drifting clock's is in whole milliseconds, because its last digits never rest.
+    /// Returns the offset to print. A drifting clock's is in whole milliseconds, because its last digits keep changing.
     pub fn rounded_offset_us(self, now: SimTime) -> i64 {
         let unit = if self.drifts() { 1_000 } else { 1 };
         self.offset_us(now).saturating_add(unit / 2).div_euclid(unit) * unit

@@ -38,7 +38,7 @@ impl Stamp {
 #[derive(Debug)]
 pub(in crate::app) struct StoryText {
     pub is_open: bool,
-    /// With every key that was pressed.
+    /// The text as it is now, including what was typed since the last pause.
     pub text: Rc<str>,
     /// The text at the last pause, which `reading` and `results` are of.
     pub read: Rc<str>,

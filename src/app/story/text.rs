@@ -40,7 +40,7 @@ impl Model {
         self.steps.text.as_ref().filter(|it| it.is_open || it.is_unfinished()).map(|it| &*it.text)
     }
 
-    /// Whoever typed a long story can still shorten it.
+    /// Returns why the text is read-only. A story that was typed too long stays editable, so that it can be shortened.
     fn text_lock(&self) -> Option<Lock> {
         let is_typed =
             self.steps.text.as_ref().is_some_and(|it| it.edition == Some(self.history.root()));
@@ -58,7 +58,7 @@ impl Model {
             }
             TextMsg::Type(text) => self.type_text(text),
             TextMsg::Pause => return self.replay_text(),
-            TextMsg::TypeSteps(text) => self.type_steps(text),
+            TextMsg::TypeSteps(text) => _ = self.type_steps(text),
             TextMsg::ClearSteps => self.steps.typed = TypedSteps::default(),
             TextMsg::AddSteps => return self.add_typed_steps().is_some(),
         }
@@ -100,7 +100,7 @@ impl Model {
     /// Makes this the text of the run as it is.
     fn set_text(&mut self, text: Rc<str>, omitted: Vec<String>) {
         let mut reading = notation::read(&text);
-        // A scene's results are a surprise, and another locked run's text plays differently.
+        // A scene must not give its results away, and the text of any other locked run may play differently.
         let played = self.lock().is_none().then(|| reading.play());
         let results =
             played.map(|(run, played)| notation::results(&run, &played)).unwrap_or_default();

@@ -37,7 +37,7 @@ impl Model {
         notation::read_sequel(text, &sequel)
     }
 
-    pub(super) fn type_steps(&mut self, text: Rc<str>) {
+    pub(super) fn type_steps(&mut self, text: Rc<str>) -> Reading {
         // The next line follows all that was added before.
         self.finish_step();
         let reading = self.read_steps(&text);
@@ -49,12 +49,12 @@ impl Model {
         let typed =
             TypedSteps::new(text, setup.into_iter().chain(rows).collect(), &reading.remarks);
         self.steps.typed = TypedSteps { is_nearly_read, ..typed };
+        reading
     }
 
     pub(super) fn add_typed_steps(&mut self) -> Option<()> {
         let text = Rc::clone(&self.steps.typed.text);
-        self.type_steps(Rc::clone(&text));
-        let mut reading = self.read_steps(&text);
+        let mut reading = self.type_steps(Rc::clone(&text));
         self.steps.typed.is_refused = self.steps.typed.rows.is_empty();
         let rows = Some(self.steps.typed.rows.clone()).filter(|it| !it.is_empty())?;
         let has_new_client =

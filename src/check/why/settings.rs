@@ -130,7 +130,7 @@ pub(crate) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy)
     usual.quorum.n = n;
     usual.topology = start.topology;
     if start.clients_ask_replicas() {
-        // The rule for conflicts also decides who coordinates a put, so another one would be another story.
+        // The rule for conflicts also decides who coordinates a put, so changing it would change the put's route too.
         usual.versioning = start.versioning;
         usual.fit_to_clients();
     }
