@@ -82,24 +82,94 @@ const wasDownloaded = (address) => {
  */
 const lessonName = () => location.hash.match(/^#lesson=([a-z-]+)(&step=1)?$/)?.[1];
 
+const meta = (name) => document.querySelector(`meta[name=${name}]`)?.content;
+
+/** Starts the names of this site's caches. www/service-worker.js builds the same names. */
+const cachePrefix = () => `quorumscope ${new URL('.', location.href)} `;
+
 /**
- * Chooses between the program in one piece and its three parts. One piece is smaller, so it suits a link that can't
- * start early. A browser that has been here before takes what it has cached.
- * @param {string} address of the one piece
+ * Returns the files that the service worker has stored, or nothing if none controls this page.
+ * @param {string[]} files
+ * @returns {Promise<string[] | undefined>}
+ */
+const findStored = async (files) => {
+  try {
+    if (!navigator.serviceWorker.controller) return undefined;
+    const copies = await Promise.all(files.map((file) => caches.match(file, { ignoreVary: true })));
+    return files.filter((_, place) => copies[place]);
+  } catch {
+    // Insecure origins and sandboxed frames have no service worker.
+    return undefined;
+  }
+};
+
+/**
+ * Chooses between the program's two forms. Three parts suit the first minute and a lesson, and two suit any other link.
+ * A browser that has been here before takes what it has cached.
+ * @param {string} workbench the address of the first of the two parts
+ * @param {string[] | undefined} stored the first parts that the service worker has
  * @returns {boolean}
  */
-const takesWhole = (address) => {
+const takesTwoParts = (workbench, stored) => {
+  if (stored?.length) return stored.includes(workbench);
   // The name lacks the prefix of the user's data, because it doesn't end a first visit.
-  const name = 'quorumscope-whole-program';
-  const isNewHere = !isFramed && wasDownloaded(ownAddress);
-  const startsEarly = !location.hash || Boolean(lessonName());
+  const name = 'quorumscope-two-parts';
+  const isNewHere = !isFramed && (Boolean(stored) || wasDownloaded(ownAddress));
+  const suitsThree = !location.hash || Boolean(lessonName());
   try {
-    if (isNewHere && startsEarly) localStorage.removeItem(name);
-    if (isNewHere && !startsEarly) localStorage.setItem(name, address);
-    return localStorage.getItem(name) === address;
+    if (isNewHere && suitsThree) localStorage.removeItem(name);
+    if (isNewHere && !suitsThree) localStorage.setItem(name, workbench);
+    return localStorage.getItem(name) === workbench;
   } catch {
     return false;
   }
+};
+
+/**
+ * Requests the first part of the program, or all of it if the build isn't split.
+ * @returns {Promise<{ response: Promise<Response>, parts: string[], hasTwoParts: boolean, stored?: string[] }>}
+ */
+const requestProgram = async () => {
+  const { content: first, dataset: { compression } } = document.querySelector('[name=program-wasm]');
+  const workbench = meta('program-workbench');
+  const stored = workbench && (await findStored([first, workbench]));
+  const hasTwoParts = Boolean(workbench) && takesTwoParts(workbench, stored);
+  const parts = hasTwoParts ? [workbench, meta('program-rest')] : [first, ...(meta('program-parts')?.split(' ') ?? [])];
+  // The browser compiles the wasm as it downloads, and caches the code for the next visit.
+  const inflate = ({ body }) =>
+    new Response(body.pipeThrough(new DecompressionStream(compression)), { headers: { 'Content-Type': 'application/wasm' } });
+  return { response: compression ? fetch(parts[0]).then(inflate) : fetch(parts[0]), parts, hasTwoParts, stored };
+};
+
+const isGuest = () => isFramed || /[#&]embed=1(&|$)/i.test(location.hash);
+
+/**
+ * Tells the service worker which release this tab runs, and holds a lock that keeps other tabs from deleting its cache.
+ * @returns {Promise<void>}
+ */
+const holdRelease = async () => {
+  const list = meta('offline')?.split(' ')[1];
+  try {
+    if (!list) return;
+    navigator.serviceWorker.addEventListener('message', ({ ports }) => ports[0]?.postMessage(cachePrefix() + list));
+    await navigator.locks.request(cachePrefix() + list, { mode: 'shared' }, () => new Promise(() => {}));
+  } catch {
+    // Insecure origins and sandboxed frames have neither.
+  }
+};
+
+/**
+ * Stores the release once the page is idle. Only a release build in dist/ has the tag.
+ * @param {string[]} program the parts that have loaded
+ * @returns {void}
+ */
+const storeWhenIdle = (program) => {
+  const [script, list] = meta('offline')?.split(' ') ?? [];
+  if (!script || isGuest() || !('serviceWorker' in navigator)) return;
+  const store = () => import(`./${script}`).then(({ storeRelease }) => storeRelease({ prefix: cachePrefix(), list, program })).catch(console.warn);
+  // Safari has no idle callback.
+  if (window.requestIdleCallback) requestIdleCallback(store, { timeout: 5_000 });
+  else setTimeout(store, 1_000);
 };
 
 const UNFINISHED = 'quorumscope-unfinished-download';
@@ -134,9 +204,6 @@ const boot = () => {
   const message = document.querySelector('[data-boot-message]');
   const glue = document.getElementById('program-glue');
   const progress = document.querySelector('[data-boot-progress]');
-  const whole = document.querySelector('[name=program-whole]');
-  const isWhole = Boolean(whole) && takesWhole(whole.content);
-  const wasm = isWhole ? whole : document.querySelector('[name=program-wasm]');
 
   const explain = (sentence, detail) => {
     progress.hidden = true;
@@ -194,7 +261,7 @@ const boot = () => {
   const linked = location.hash.slice(1).split('&').map((part) => part.split('=')[0]).find((name) => Object.hasOwn(LINKED, name));
   message.textContent = linked ? `Loading ${LINKED[linked]}…` : 'Loading…';
   // A split build shows the bar only when it counts, because the animation slows the start.
-  progress.hidden = Boolean(whole);
+  progress.hidden = Boolean(meta('program-workbench'));
 
   // Ignore errors from extensions and other scripts.
   const [glueFile] = (glue.href ?? location.href).split('#');
@@ -222,7 +289,7 @@ const boot = () => {
 
   // Each open tab holds a shared lock, which lets new tabs detect it. Frames and figures store no run.
   const tabs = async () => {
-    if (isFramed || /[#&]embed=1(&|$)/i.test(location.hash)) return;
+    if (isGuest()) return;
     try {
       const { held } = await navigator.locks.query();
       const isOther = held.some((lock) => lock.name === 'quorumscope.tab');
@@ -233,24 +300,27 @@ const boot = () => {
     }
   };
 
-  // The browser compiles the wasm as it downloads, and caches the code for the next visit.
-  const { compression } = wasm.dataset;
-  const inflate = ({ body }) =>
-    new Response(body.pipeThrough(new DecompressionStream(compression)), { headers: { 'Content-Type': 'application/wasm' } });
-  const response = compression ? fetch(wasm.content).then(inflate) : fetch(wasm.content);
+  const requested = requestProgram();
   const canDraw = Promise.all([tabs(), font]);
+  holdRelease();
   // Only a split build has `startInParts`, from www/split/loader.js.
-  const start = (program) =>
-    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached: checkCache(glue.href) }) ??
-    canDraw.then(() => program.default({ module_or_path: response }));
+  const start = async (program) => {
+    const { response, parts, hasTwoParts, stored } = await requested;
+    if (!program.startInParts) return canDraw.then(() => program.default({ module_or_path: response }));
+    const isCached = stored ? stored.length > 0 : checkCache(glue.href);
+    return program.startInParts({ response, later: parts.slice(1), hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached });
+  };
   // The single file has the module inline (build/assemble.rs).
   const inlined = async () => {
     if (!glue.program) await new Promise((resolve) => glue.addEventListener('quorumscope-evaluated', resolve));
     return glue.program;
   };
   const program = glue.href ? import(glue.href) : inlined();
-  Promise.all([program.then(start), response])
-    .then(noteLoaded)
+  Promise.all([requested, program.then(start), requested.then(({ response }) => response)])
+    .then(([{ parts }]) => {
+      noteLoaded();
+      storeWhenIdle(parts);
+    })
     .catch((error) => {
       console.error(error);
       if (window.lastRun || window.lastWords) return stopped(error);

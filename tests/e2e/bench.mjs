@@ -96,7 +96,7 @@ const WATCHED_MS = 10_000;
 // Fewer frames mean that the page wasn't playing during the measurement.
 const FRAMES_LEAST = 60;
 
-const SLOWLY = `${SLOW.cpu}x slower CPU, ${SLOW.bitsPerSecond / 1e6} Mbit/s, ${SLOW.latency} ms, brotli`;
+const SLOWLY = `${SLOW.cpu}x slower CPU, ${SLOW.bitsPerSecond / 1e6} Mbit/s, ${SLOW.latency} ms, ${process.env.QUORUMSCOPE_ENCODING}`;
 
 /** Opens the page with throttling. Returns it with the milliseconds from navigation to a mark: by default, usable controls. */
 async function visit(context, address, mark = READY_MARK) {
@@ -132,6 +132,8 @@ async function visits(address) {
   for (const skip of await page.getByTestId('skip').all()) await skip.click();
   await page.getByTestId('put-0').click();
   await page.waitForTimeout(VISIT_MS);
+  // The second visit goes through the service worker, if the build has one.
+  if (await page.locator('meta[name=offline]').count()) await page.locator('html[data-offline]').waitFor({ timeout: 120_000 });
   await first.close();
   const second = await open();
   const again = await visit(second, address);
@@ -228,24 +230,32 @@ function watchProgress() {
   }).observe(document, { subtree: true, attributeFilter: ['value'] });
 }
 
+const LINKS = [['a shared run', SIX_NODES.fragment], ["a scene's link", 'scene=1'], ['an empty workbench', 'workbench']];
+
 /** Measures a student's first visit from a lecturer's QR code. */
 async function measureSharedLink(browser) {
-  const measure = async (address) => {
+  const measure = (fragment) => async (address) => {
     const context = await browser.newContext({ viewport: VIEWPORTS.phone });
     await context.addInitScript(watchProgress);
-    const { page, ready } = await visit(context, `${address}#${SIX_NODES.fragment}`);
+    const { page, ready } = await visit(context, `${address}#${fragment}`);
     const moved = await page.evaluate(() => performance.getEntriesByName('progress')[0]?.startTime);
     await context.close();
     return { moved: Math.min(moved ?? ready, ready), ready };
   };
-  // This fills the server's compression cache.
-  const warm = await browser.newPage();
-  for (const address of ADDRESSES) await warm.goto(`${address}#workbench`, { waitUntil: 'networkidle', timeout: 120_000 });
-  await warm.close();
-  return (await inTurns(READY_RUNS, measure)).flatMap((measured, build) => [
-    byMedian(`a shared run shows progress, ms (${SLOWLY})`, build, measured.map((run) => run.moved), LESSON_SHOWN_BUDGET_MS),
-    byMedian('the shared run is usable', build, measured.map((run) => run.ready), LOADED_BUDGET_MS),
-  ]);
+  const rows = [];
+  for (const [what, fragment] of LINKS) {
+    // This fills the server's compression cache.
+    for (const address of ADDRESSES) {
+      const warm = await browser.newPage();
+      await warm.goto(`${address}#${fragment}`, { waitUntil: 'networkidle', timeout: 120_000 });
+      await warm.close();
+    }
+    rows.push(...(await inTurns(READY_RUNS, measure(fragment))).flatMap((measured, build) => [
+      byMedian(`${what} shows progress, ms (${SLOWLY})`, build, measured.map((run) => run.moved), LESSON_SHOWN_BUDGET_MS),
+      byMedian(`${what} is usable`, build, measured.map((run) => run.ready), LOADED_BUDGET_MS),
+    ]));
+  }
+  return rows;
 }
 
 async function measureVisits(browser) {

@@ -29,6 +29,8 @@ export default defineConfig({
     viewport: VIEWPORTS.desk,
     locale: 'en-GB',
     timezoneId: 'UTC',
+    // It would hide requests from `page.route`. offline.spec.mjs allows it.
+    serviceWorkers: 'block',
     screenshot: 'only-on-failure',
   },
 });

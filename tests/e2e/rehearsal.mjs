@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pageAddress, SCREENS } from './browser.mjs';
 import { firstPictures } from './first_pictures.mjs';
-import { rehearsalPage } from './rehearsal_page.mjs';
+import { readProfile, rehearsalPage } from './rehearsal_page.mjs';
 
 const CLICKS_MOST = 30;
 
@@ -35,15 +35,6 @@ async function clickThrough([start, ticks, most]) {
   }
   await window.advance(120);
   return choices;
-}
-
-async function readProfile() {
-  const wasm = (await import(document.getElementById('program-glue').href)).initSync();
-  const length = wasm.__write_profile(0, 0);
-  const start = wasm.memory.buffer.byteLength;
-  wasm.memory.grow(Math.ceil(length / 65_536));
-  wasm.__write_profile(start, length);
-  return new Uint8Array(wasm.memory.buffer, start, length).join();
 }
 
 const folder = process.argv[2];

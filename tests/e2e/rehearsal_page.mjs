@@ -5,7 +5,7 @@ import { chromium } from '@playwright/test';
 import { launchOptions } from './browser.mjs';
 
 /** Replaces the page's clock, so that the profile doesn't depend on this machine's speed. */
-function installClock() {
+export function installClock() {
   const timers = new Map();
   let [now, lastId] = [0, 0];
   const schedule = (callback, delay = 0, repeats = false) => {
@@ -19,6 +19,9 @@ function installClock() {
   window.advance = async (ticks, frames = 1) => {
     // Resize observers report between two real frames.
     await new Promise((resolve) => frame(() => frame(resolve)));
+    await window.tick(ticks, frames);
+  };
+  window.tick = async (ticks, frames = 1) => {
     for (let tick = 0; tick < ticks * frames; tick += 1) {
       now += 100 / frames;
       for (const [id, timer] of [...timers]) {
@@ -29,6 +32,16 @@ function installClock() {
       }
     }
   };
+}
+
+/** Returns which functions have run, as bytes with commas between. Runs in a page with the whole program instrumented. */
+export async function readProfile() {
+  const wasm = (await import(document.getElementById('program-glue').href)).initSync();
+  const length = wasm.__write_profile(0, 0);
+  const start = wasm.memory.buffer.byteLength;
+  wasm.memory.grow(Math.ceil(length / 65_536));
+  wasm.__write_profile(start, length);
+  return new Uint8Array(wasm.memory.buffer, start, length).join();
 }
 
 /** Opens a page whose time passes only in `window.advance`. An error in it fails the script. */

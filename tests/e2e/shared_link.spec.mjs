@@ -46,7 +46,7 @@ for (const [visit, fragment] of [['a shared scene', '#example=two-carts'], ['a r
   });
 }
 
-for (const [first, fragment, count] of [['a shared scene', '#example=two-carts', 1], ['the first minute', '', 3]]) {
+for (const [first, fragment, count] of [['a shared scene', '#example=two-carts', 2], ['the first minute', '', 3]]) {
   test(`after ${first}, other links use the same files @split`, async ({ context }) => {
     const files = new Set();
     context.on('request', (request) => request.url().endsWith('.wasm') && files.add(request.url()));
@@ -54,6 +54,7 @@ for (const [first, fragment, count] of [['a shared scene', '#example=two-carts',
       const page = await context.newPage();
       await page.goto(pageAddress() + link);
       await started(page);
+      await expect(page.locator('.loading-status')).toHaveCount(0);
       await page.close();
     }
     expect(files.size).toBe(count);

@@ -1,9 +1,7 @@
-// Starts a program that comes in three parts. `cargo xtask dist` appends the files of this folder to
+// Starts a program that comes in two or three parts. `cargo xtask dist` appends the files of this folder to
 // wasm-bindgen's module, which defines the `__wbg_` functions. See docs/contributing/performance.md.
 
 const RETRY_MS = 2_000;
-/** The parts after the first, in the order in which they have to be linked. */
-const LATER_PARTS = document.querySelector('meta[name=program-parts]').content.split(' ').map((name) => new URL(name, import.meta.url));
 
 async function compilePart(address, count) {
   const response = await fetch(address).then(count);
@@ -20,11 +18,17 @@ function compilePartBlocking(address) {
   // A blocking request returns only text. This encoding keeps each byte in a character's low bits.
   request.overrideMimeType('text/plain; charset=x-user-defined');
   request.send();
-  return new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0)));
+  const text = request.responseText;
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return new WebAssembly.Module(bytes);
 }
 
-/** Instantiates the first part. Returns functions that start it, and that link a list of the later parts. */
-async function instantiateFirstPart(response) {
+/**
+ * Instantiates the first part. Returns functions that start it, and that link a list of the later parts. `later` has
+ * their addresses, in the order in which they have to be linked.
+ */
+async function instantiateFirstPart(response, later) {
   const linked = [];
   // Each part imports from the one before it, and replaces placeholders in the function table.
   const link = (parts) => {
@@ -34,12 +38,12 @@ async function instantiateFirstPart(response) {
   };
   const placeholderFor = (_, slot) => (...values) => {
     performance.mark('quorumscope-blocked', { detail: slot });
-    link(LATER_PARTS.map((address, at) => linked[at] ?? compilePartBlocking(address)));
+    link(later.map((address, at) => linked[at] ?? compilePartBlocking(address)));
     return instance.exports.table.get(Number(slot))(...values);
   };
   const placeholder = new Proxy({}, { get: placeholderFor });
   const { instance, module } = await __wbg_load(await response, { ...__wbg_get_imports(), placeholder });
-  return { link, start: () => __wbg_finalize_init(instance, module) };
+  return { link, isComplete: () => linked.length === later.length, start: () => __wbg_finalize_init(instance, module) };
 }
 
 async function untilLoaded(address, onFailure) {
@@ -54,19 +58,19 @@ async function untilLoaded(address, onFailure) {
   }
 }
 
-/** Starts the program once `canDraw` resolves. `response` is the promise of its first part, or of the whole. */
-export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached }) {
+/** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
+export async function startInParts({ response, later, hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached }) {
   showPoster();
   // Counting would only slow down a load from the cache.
   const counter = (total) => (isCached ? undefined : showProgress(total));
-  if (isWhole) return startOnePiece(response.then(counter('whole-bytes')), canDraw);
-  const load = (part) => Promise.all([instantiateFirstPart(part), canDraw]).then(([first]) => first);
+  const load = (part) => Promise.all([instantiateFirstPart(part, later), canDraw]).then(([first]) => first);
   const lesson = linkedLesson(lessonName());
-  if (!isFirstVisit() && !lesson) {
-    const count = counter('parts-bytes');
-    return startWhole(load(response.then(count)), count);
+  const startsEarly = hasTwoParts ? !isCached && isRehearsedLink(location.hash) : isFirstVisit() || lesson;
+  if (!startsEarly) {
+    const count = counter(hasTwoParts ? 'two-parts-bytes' : 'parts-bytes');
+    return startWhole(load(response.then(count)), later, count);
   }
-  const loading = load(response);
+  const loading = load(hasTwoParts ? response.then(counter('workbench-bytes')) : response);
   const status = document.body.appendChild(document.createElement('p'));
   status.className = 'loading-status';
   status.setAttribute('role', 'status');
@@ -78,35 +82,44 @@ export async function startInParts({ response, isWhole, canDraw, isFirstVisit, h
   };
   const tell = { onWait, onFailure, clear: () => status.replaceChildren() };
   try {
-    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && lessonName() === lesson.name);
-    else await startEarly(loading, tell, isFirstVisit);
+    if (hasTwoParts) await startWorkbench(loading, later, tell);
+    else if (lesson) await startLesson(loading, later, tell, lesson, () => hasStoredNothing() && lessonName() === lesson.name);
+    else await startEarly(loading, later, tell, isFirstVisit);
   } finally {
     status.remove();
   }
 }
 
-async function startOnePiece(response, canDraw) {
-  const { instance, module } = await __wbg_load(await response, __wbg_get_imports());
-  await canDraw;
-  __wbg_finalize_init(instance, module);
-}
-
-async function startWhole(loading, count) {
-  const [first, ...later] = await Promise.all([loading, ...LATER_PARTS.map((address) => compilePart(address, count))]);
-  first.link(later);
+async function startWhole(loading, later, count) {
+  const [first, ...parts] = await Promise.all([loading, ...later.map((address) => compilePart(address, count))]);
+  first.link(parts);
   first.start();
 }
 
+/** Runs the workbench's part alone, then adds the rest. */
+async function startWorkbench(loading, later, { onWait, onFailure }) {
+  const first = await loading;
+  // The address may have changed while the first part loaded.
+  if (!isRehearsedLink(location.hash)) return startWhole(loading, later);
+  const releaseInput = holdInput(onWait, () => false, isRehearsedInput);
+  first.start();
+  // Yew draws in a microtask. If the run made a call that no rehearsal did, the rest has loaded by then.
+  await Promise.resolve();
+  if (!first.isComplete()) first.link([await untilLoaded(later[0], onFailure)]);
+  performance.mark('quorumscope-loaded');
+  await releaseInput();
+}
+
 /** Shows the picture, then runs the first part alone, then adds the others. */
-async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
+async function startEarly(loading, later, { onWait, onFailure, clear }, isFirstVisit) {
   const picture = showPicture(onWait);
   const first = await loading.finally(picture.remove);
   clear();
   // The address or the storage may have changed while the first part loaded.
-  if (!isFirstVisit()) return startWhole(loading);
+  if (!isFirstVisit()) return startWhole(loading, later);
   const releaseInput = holdInput(onWait, (control) => control.matches('[data-early] button'));
   // Request them now so that they download during the first render.
-  const [lesson, second] = LATER_PARTS.map((address) => untilLoaded(address, onFailure));
+  const [lesson, second] = later.map((address) => untilLoaded(address, onFailure));
   first.start();
   await picture.replay();
   // The lesson part is smaller, so it links while the second still downloads.
@@ -120,9 +133,9 @@ async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
  * Shows the lesson's card, then plays its first step with the lesson part, then adds the second. Stored data runs
  * code that no rehearsal did, so then the card stays until all parts are there.
  */
-async function startLesson(loading, { onWait, onFailure, clear }, lesson, isRehearsed) {
+async function startLesson(loading, later, { onWait, onFailure, clear }, lesson, isRehearsed) {
   const card = showLessonCard(lesson, onWait);
-  const request = (at) => untilLoaded(LATER_PARTS[at], onFailure);
+  const request = (at) => untilLoaded(later[at], onFailure);
   // A step that needn't wait for the second part gets the connection to itself.
   let second = isRehearsed() ? undefined : request(1);
   try {

@@ -4,7 +4,7 @@
 /**
  * Returns a function that counts a response's bytes toward the bar, and hands the response on. The build records the
  * total, because `Content-Length` counts compressed bytes and a body yields plain ones.
- * @param {'whole-bytes' | 'parts-bytes'} name of the tag with the total
+ * @param {'parts-bytes' | 'workbench-bytes' | 'two-parts-bytes'} name of the tag with the total
  * @returns {(response: Response) => Response}
  */
 function showProgress(name) {

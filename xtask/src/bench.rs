@@ -27,6 +27,9 @@ pub struct Options {
     /// With --page: measure only the load times
     #[arg(long, requires = "page")]
     load: bool,
+    /// With --page: send gzip, as GitHub Pages does, and not brotli
+    #[arg(long, requires = "page")]
+    gzip: bool,
     /// With --load: measure only the first picture of a lesson, the guide and a scene
     #[arg(long, requires = "load")]
     pictures: bool,
@@ -55,12 +58,14 @@ pub fn run(options: &Options) -> Result<()> {
             dist::run(&dist::Options::default())?;
         }
         let built = options.built.clone().unwrap_or_else(workspace::dist);
-        let site = |folder| Site { brotli: Some(budget::compress), ..Site::of(folder) };
+        let encoding = if options.gzip { budget::GZIP } else { budget::BROTLI };
+        let site = |folder| Site { encoding: Some(encoding), ..Site::of(folder) };
         let serve = |folder| Server::start(site(folder), 0..=0);
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
         let (command, _server) = e2e::script("bench.mjs", addresses, site(built))?;
         command
+            .env("QUORUMSCOPE_ENCODING", encoding.name)
             .env("QUORUMSCOPE_ONLY_LOAD", options.load.to_string())
             .env("QUORUMSCOPE_ONLY_PICTURES", options.pictures.to_string())
             .env("QUORUMSCOPE_ONLY_SEQUENCE", options.sequence.to_string())

@@ -1,6 +1,7 @@
 //! Checks the page's download size, using Brotli at maximum quality.
 
 use crate::node::Node;
+use crate::server::Encoding;
 use crate::{article, split};
 use anyhow::{Context, Result, bail};
 use std::fs;
@@ -13,8 +14,11 @@ const FIRST_PART: usize = 560_000;
 /// The same for the part that a lesson's first step needs besides.
 const LESSON_PART: usize = 720_000;
 
+/// The same for the part that a link to a scene or a run needs.
+const WORKBENCH_PART: usize = 1_420_000;
+
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
-/// since only a lesson link loads one, and the program in one piece, which a visit takes instead of the parts.
+/// since only a lesson link loads one, and the program in two parts, which a visit takes instead of the three.
 /// The app never loads the guide or the systems page, so they don't count either.
 const TOTAL: usize = 2_550_000;
 
@@ -35,7 +39,7 @@ struct Measured {
 /// # Errors
 /// Fails if the folder is unreadable, contains no page, or exceeds the budget.
 pub fn check(folder: &Path) -> Result<()> {
-    let files = measure(folder)?;
+    let files = measure(folder, |name| !is_left_out(name))?;
     println!("{:>10} {:>10}  file", "bytes", "brotli 11");
     for file in &files {
         println!("{:>10} {:>10}  {}", file.raw, file.compressed, file.name);
@@ -51,6 +55,10 @@ pub fn check(folder: &Path) -> Result<()> {
     let [first, lesson] = [split::PROGRAM, split::LESSON_PART].map(|start| part(&files, start));
     println!("{first:>21}  first part (budget {FIRST_PART})");
     println!("{lesson:>21}  lesson part (budget {LESSON_PART})");
+    let two_parts = measure(folder, |name| starts_with_any(name, &split::TWO_PARTS))?;
+    let [workbench, rest] = split::TWO_PARTS.map(|start| part(&two_parts, start));
+    println!("{workbench:>21}  workbench part (budget {WORKBENCH_PART}), and {rest} for the rest");
+    verdict("the workbench part", workbench, WORKBENCH_PART)?;
     verdict("the first part", first, FIRST_PART)?;
     verdict("the lesson part", lesson, LESSON_PART)
 }
@@ -62,9 +70,12 @@ pub fn check_single_file(file: &Path) -> Result<()> {
     verdict("the single file", size.try_into()?, SINGLE_FILE)
 }
 
-fn is_left_out(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    [split::CARD, split::WHOLE].iter().chain(&article::NAMES).any(|start| name.starts_with(start))
+fn is_left_out(name: &str) -> bool {
+    starts_with_any(name, &[&[split::CARD][..], &split::TWO_PARTS, &article::NAMES].concat())
+}
+
+fn starts_with_any(name: &str, starts: &[&str]) -> bool {
+    starts.iter().any(|start| name.starts_with(start))
 }
 
 fn part(files: &[Measured], start: &str) -> usize {
@@ -82,7 +93,7 @@ fn verdict(what: &str, size: usize, budget: usize) -> Result<()> {
     }
 }
 
-fn measure(folder: &Path) -> Result<Vec<Measured>> {
+fn measure(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<Measured>> {
     let cannot_read = || format!("cannot read {}", folder.display());
     let mut files = Vec::new();
     let mut folders = vec![folder.to_path_buf()];
@@ -94,13 +105,14 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
                 continue;
             }
             let ending = path.extension().unwrap_or_default();
-            if COUNTED.iter().any(|counted| ending == *counted) && !is_left_out(&path) {
+            let name = path.file_name().unwrap_or_default().to_string_lossy();
+            if COUNTED.iter().any(|counted| ending == *counted) && is_wanted(&name) {
                 let content = fs::read(&path).with_context(cannot_read)?;
                 let name = path.strip_prefix(folder).unwrap_or(&path);
                 files.push(Measured {
                     name: name.display().to_string(),
                     raw: content.len(),
-                    compressed: compress(&content)?.len(),
+                    compressed: (BROTLI.compress)(&content)?.len(),
                 });
             }
         }
@@ -109,13 +121,18 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
     Ok(files)
 }
 
-/// Compresses `content` with Node's Brotli, whose default is quality 11. The Rust crate would add half a minute
-/// to the first `cargo xtask`.
-///
-/// # Errors
-/// Fails if Node is missing.
-pub fn compress(content: &[u8]) -> Result<Vec<u8>> {
-    let script = "process.stdin.pipe(zlib.createBrotliCompress()).pipe(process.stdout)";
+/// Node's default is quality 11.
+pub const BROTLI: Encoding =
+    Encoding { name: "br", compress: |content| compress("createBrotliCompress", content) };
+
+/// What GitHub Pages sends. Node's default is level 6.
+pub const GZIP: Encoding =
+    Encoding { name: "gzip", compress: |content| compress("createGzip", content) };
+
+/// Compresses `content` with a stream from Node's zlib. The Brotli crate would add half a minute to the first
+/// `cargo xtask`.
+fn compress(stream: &str, content: &[u8]) -> Result<Vec<u8>> {
+    let script = format!("process.stdin.pipe(zlib.{stream}()).pipe(process.stdout)");
     let node = Node::find()?.script("--eval", vec![script.into()]);
     Ok(node.stdin_bytes(content).stdout_capture().run().context("cannot compress")?.stdout)
 }

@@ -4,7 +4,7 @@ use crate::process::joined;
 use crate::progress::Progress;
 use crate::split::{self, Splitter};
 use crate::tools::{self, Tool};
-use crate::{assemble, node, process, rust, sources, workspace};
+use crate::{assemble, node, offline, process, rust, sources, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
 use duct::{Expression, cmd};
@@ -66,7 +66,7 @@ pub fn write_schema(command: &Expression) -> Result<()> {
     fs::write(&file, schema + "\n").with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Installs missing tools and builds the page, split in three if possible.
+/// Installs missing tools and builds the page, split if possible.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
@@ -129,7 +129,11 @@ fn build_dist(build: Build, finish: impl FnOnce() -> Result<()>) -> Result<()> {
         run_trunk(&build, &workspace::dist())?;
         let page = assemble::page(&workspace::root(), &build.bindings()?)?;
         fs::write(single_file_for_tests()?, page)?;
-        finish()
+        finish()?;
+        match build {
+            Build::Preview => Ok(()),
+            Build::Release { .. } => offline::add(&workspace::dist()),
+        }
     })
 }
 

@@ -13,3 +13,10 @@ pub fn write(folder: &Path, stem: &str, ending: &str, content: &[u8]) -> Result<
     fs::write(folder.join(&name), content)?;
     Ok(name)
 }
+
+/// Returns true if this module or Trunk has named the file.
+pub fn has_hash(file: &Path) -> bool {
+    let name = file.file_stem().unwrap_or_default().to_string_lossy();
+    let hash = name.trim_end_matches("_bg").rsplit('-').next().unwrap_or_default();
+    hash.len() >= 12 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
+}

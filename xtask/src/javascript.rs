@@ -16,7 +16,7 @@ pub fn check() -> Result<()> {
         |script: &str, words: &[&str]| node.script_in_root(packages.join(script), words).run();
     let lint = ["--config", "tests/e2e/eslint.config.mjs", "--max-warnings", "0"];
     run("eslint/bin/eslint.js", &lint).context("ESLint found problems")?;
-    for project in ["www", "tests/e2e/tsconfig.build.json"] {
+    for project in ["www", "www/tsconfig.worker.json", "tests/e2e/tsconfig.build.json"] {
         run("typescript/bin/tsc", &["--project", project]).context("TypeScript found problems")?;
     }
     Ok(())

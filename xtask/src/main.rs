@@ -22,6 +22,7 @@ mod look;
 mod monkey;
 mod mutants;
 mod node;
+mod offline;
 mod pins;
 mod process;
 mod progress;

@@ -1,5 +1,6 @@
 //! Serves a folder on localhost, with the headers that docs/using/deploy.md asks of a host.
 
+use crate::hashed;
 use anyhow::{Context, Result, anyhow, bail};
 use percent_encoding::percent_decode_str;
 use std::collections::HashMap;
@@ -20,19 +21,24 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wa
 /// A second address of every site, to test serving the page from a subfolder.
 pub const SUB_PATH: &str = "/a/folder/below/";
 
-type Brotli = fn(&[u8]) -> Result<Vec<u8>>;
+/// A `Content-Encoding`, and the function that applies it.
+#[derive(Clone, Copy)]
+pub struct Encoding {
+    pub name: &'static str,
+    pub compress: fn(&[u8]) -> Result<Vec<u8>>,
+}
 
 pub struct Site {
     pub folder: PathBuf,
     /// Compresses responses, as public hosts do.
-    pub brotli: Option<Brotli>,
+    pub encoding: Option<Encoding>,
     /// True for the single-file page, which the strict policy would block.
     pub has_inline_scripts: bool,
 }
 
 impl Site {
     pub fn of(folder: PathBuf) -> Self {
-        Self { folder, brotli: None, has_inline_scripts: false }
+        Self { folder, encoding: None, has_inline_scripts: false }
     }
 
     /// Returns the file for a URL's path, unless that leads out of the folder.
@@ -147,17 +153,17 @@ impl Host {
         if !self.site.has_inline_scripts {
             headers.push(("content-security-policy", CONTENT_SECURITY_POLICY));
         }
-        if self.site.brotli.is_some() {
-            headers.push(("content-encoding", "br"));
+        if let Some(encoding) = self.site.encoding {
+            headers.push(("content-encoding", encoding.name));
         }
         headers.iter().flat_map(|(name, value)| [name, ": ", value, "\r\n"]).collect()
     }
 
     fn encoded(&self, file: &Path, content: Vec<u8>) -> Result<Vec<u8>> {
-        let Some(brotli) = self.site.brotli else { return Ok(content) };
+        let Some(Encoding { compress, .. }) = self.site.encoding else { return Ok(content) };
         let mut known = self.compressed.lock().map_err(|_| anyhow!("compressing has crashed"))?;
         if !known.contains_key(file) {
-            known.insert(file.to_owned(), brotli(&content)?);
+            known.insert(file.to_owned(), compress(&content)?);
         }
         Ok(known[file].clone())
     }
@@ -187,10 +193,7 @@ fn content_type(file: &Path) -> &'static str {
 /// Returns the `Cache-Control` value. Content-hashed files are immutable, which also lets browsers reuse
 /// compiled code.
 fn caching(file: &Path) -> &'static str {
-    let name = file.file_stem().unwrap_or_default().to_string_lossy();
-    let hash = name.trim_end_matches("_bg").rsplit('-').next().unwrap_or_default();
-    let is_hash = hash.len() >= 12 && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
-    if is_hash { "public, max-age=31536000, immutable" } else { "no-cache" }
+    if hashed::has_hash(file) { "public, max-age=31536000, immutable" } else { "no-cache" }
 }
 
 #[cfg(test)]
@@ -246,8 +249,9 @@ mod tests {
     #[test]
     fn compresses_and_allows_inline_scripts_if_asked() {
         let folder = folder("options");
-        let brotli: super::Brotli = |plain| Ok(plain[..3].to_vec());
-        let site = Site { folder: folder.clone(), brotli: Some(brotli), has_inline_scripts: true };
+        let encoding =
+            Some(super::Encoding { name: "br", compress: |plain| Ok(plain[..3].to_vec()) });
+        let site = Site { folder: folder.clone(), encoding, has_inline_scripts: true };
         let (head, body) = get(&Server::start(site, 0..=0).expect("starts"), "/");
         assert!(
             head.contains("content-encoding: br") && !head.contains("security-policy"),

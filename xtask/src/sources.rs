@@ -9,7 +9,7 @@ use std::time::SystemTime;
 use walkdir::WalkDir;
 
 /// Everything that ends up in `dist/`, or decides how it's built.
-const INPUTS: [&str; 26] = [
+const INPUTS: [&str; 29] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
@@ -28,10 +28,13 @@ const INPUTS: [&str; 26] = [
     "tests/e2e/minify.mjs",
     "tests/e2e/rehearsal.mjs",
     "tests/e2e/rehearsal_page.mjs",
+    "tests/e2e/workbench_rehearsal.mjs",
+    "tests/e2e/workbench_visitor.mjs",
     "www",
     "xtask/src/dist.rs",
     "xtask/src/finish.rs",
     "xtask/src/hashed.rs",
+    "xtask/src/offline.rs",
     "xtask/src/pins.rs",
     "xtask/src/split",
     "xtask/src/split.rs",

@@ -1,11 +1,12 @@
-//! Splits the Wasm binary in three: what the intro needs, what the lessons' first steps need, and the rest.
+//! Splits the Wasm binary in two ways. Three parts hold what the intro needs, what the lessons' first steps
+//! need, and the rest. Two parts hold what the workbench needs, and the rest.
 //! See docs/contributing/performance.md.
 
 mod binaryen;
 mod page;
 mod posters;
 
-pub use page::{CARD, LESSON_PART, PROGRAM, WHOLE, is_split};
+pub use page::{CARD, LESSON_PART, PROGRAM, TWO_PARTS, add_meta, is_split};
 pub use posters::add_posters;
 
 use crate::node::Node;
@@ -18,6 +19,21 @@ use std::path::{Path, PathBuf};
 
 /// The parts share one function table, so each has to declare its final size.
 const TABLE: &str = "--initial-table=12000";
+
+/// Code that runs only once a collection reaches some size, which no rehearsal can do for every collection.
+const COLLECTION_INTERNALS: [&str; 5] = [
+    "alloc::collections::btree::fix::",
+    "alloc::collections::btree::node::",
+    "alloc::collections::btree::remove::",
+    "alloc::raw_vec::",
+    "hashbrown::raw::",
+];
+
+/// Returns those among the functions of a placeholder map, whose lines are `SLOT:NAME`.
+fn collection_internals(placeholders: &str) -> impl Iterator<Item = &str> {
+    let names = placeholders.lines().filter_map(|line| Some(line.split_once(':')?.1));
+    names.filter(|name| COLLECTION_INTERNALS.iter().any(|start| name.starts_with(start)))
+}
 
 /// The tools for splitting, and a folder for intermediate files.
 pub struct Splitter {
@@ -49,12 +65,16 @@ impl Splitter {
         }
         fs::create_dir_all(&self.folder)?;
         let dist = workspace::dist();
-        println!("Rehearsing first visits in Chromium.");
         let served = page::wasm(&dist)?;
         fs::copy(&served, self.folder.join("whole.wasm"))?;
         // The instances of a generic function compress better as neighbors. `-g` keeps the names.
         let sort = ["--reorder-functions-by-name", "-g", "whole.wasm", "-o", "whole.wasm"];
         self.binaryen.run("wasm-opt", &self.folder, &sort)?;
+        println!("Rehearsing the workbench in Chromium.");
+        let two_parts = ["whole.wasm", "workbench.wasm", "beyond-workbench.wasm"];
+        self.split_by("workbench_rehearsal.mjs", &served, two_parts)?;
+        self.keep_collections_whole(two_parts)?;
+        println!("Rehearsing first visits.");
         self.split_by("rehearsal.mjs", &served, ["whole.wasm", "first.wasm", "rest.wasm"])?;
         println!("Rehearsing the lessons' first steps.");
         let served = page::install_first(&dist, &self.optimized("first.wasm")?)?;
@@ -68,7 +88,11 @@ impl Splitter {
             &self.optimized("lesson.wasm")?,
             &self.optimized("second.wasm")?,
         )?;
-        page::install_whole(&dist, &self.optimized("whole.wasm")?)?;
+        page::install_two_parts(
+            &dist,
+            &self.optimized("workbench.wasm")?,
+            &self.optimized("beyond-workbench.wasm")?,
+        )?;
         page::minify(&dist, &self.node)?;
         page::add_pictures(&dist, &self.folder)
     }
@@ -87,13 +111,34 @@ impl Splitter {
         let (rehearsal, _server) = e2e::script(script, arguments, Site::of(workspace::dist()))?;
         rehearsal.run()?;
         let (profiles, merged) =
-            (page::names(&self.folder, ".profile")?, format!("{whole}.merged"));
+            (page::names(&self.folder, ".profile")?, format!("{called}.merged"));
         let mut words = vec!["--merge-profiles", "--quiet", "-o", &merged];
         words.extend(profiles.iter().map(String::as_str));
         self.wasm_split(&words)?;
         profiles.iter().try_for_each(|name| fs::remove_file(self.folder.join(name)))?;
         let profile = format!("--profile={merged}");
         self.wasm_split(&[whole, &profile, TABLE, "--placeholdermap", "-o1", called, "-o2", rest])
+    }
+
+    /// Repeats the split until `called` has all of [`COLLECTION_INTERNALS`] that it calls.
+    fn keep_collections_whole(&self, [whole, called, rest]: [&str; 3]) -> Result<()> {
+        let print = [whole, &format!("--print-profile={called}.merged")];
+        let profile = self.binaryen.command("wasm-split", &self.folder, &print).read()?;
+        let mut kept = Vec::from_iter(
+            profile.lines().filter_map(|line| line.strip_prefix("+ ")).map(str::to_owned),
+        );
+        loop {
+            let placeholders =
+                fs::read_to_string(self.folder.join(format!("{called}.placeholders")))?;
+            let missing = Vec::from_iter(collection_internals(&placeholders).map(str::to_owned));
+            if missing.is_empty() {
+                return Ok(());
+            }
+            kept.extend(missing);
+            fs::write(self.folder.join("kept.txt"), kept.join("\n"))?;
+            let keep = "--keep-funcs=@kept.txt";
+            self.wasm_split(&[whole, keep, TABLE, "--placeholdermap", "-o1", called, "-o2", rest])?;
+        }
     }
 
     fn optimized(&self, part: &str) -> Result<Vec<u8>> {

@@ -19,6 +19,7 @@ pub const THEME_LIGHT: &str = "Light";
 pub const THEME_DARK: &str = "Dark";
 pub const THEME: &str = "Theme";
 pub const PROJECTOR: &str = "Projector: larger text, thicker lines";
+pub(crate) const AVAILABLE_OFFLINE: &str = "Available offline";
 pub const HELP: &str = "Help";
 pub const PRESENT: &str = "Presenter view (V)";
 pub const PRESENT_END: &str = "Exit presenter view (V)";

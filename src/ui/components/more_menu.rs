@@ -61,6 +61,7 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
                     <input type="checkbox" checked={settings.is_projected} {onchange} />
                     <span>{ labels::PROJECTOR }</span>
                 </label>
+                <p class="menu-offline" data-testid="available-offline">{ labels::AVAILABLE_OFFLINE }</p>
             </div>
             <input ref={field} id="open-field" type="file" hidden=true accept=".json,application/json,text/plain"
                 data-testid="open-field" onchange={on_file} />

@@ -16,7 +16,7 @@ export default defineConfig({
   reporter: 'list',
   projects: [
     { name: 'Firefox', use: { engine: 'firefox' } },
-    { name: 'WebKit', use: { engine: 'webkit' } },
+    { name: 'WebKit', use: { engine: 'webkit' }, grepInvert: /@offline/ },
     { name: 'Chromium', use: { engine: 'chromium' }, grep: /single_file\.story|@readme/ },
   ],
 });

@@ -3,7 +3,7 @@
 
 use crate::{cache, conda, pins, process};
 use anyhow::{Context, Result};
-use duct::cmd;
+use duct::{Expression, cmd};
 use std::path::{Path, PathBuf};
 
 /// The features that rustc uses for wasm32.
@@ -40,8 +40,12 @@ impl Binaryen {
     /// # Errors
     /// Fails if the tool does.
     pub fn run(&self, program: &str, folder: &Path, words: &[&str]) -> Result<()> {
-        cmd(self.programs.join(program), FEATURES.iter().chain(words)).dir(folder).run()?;
+        self.command(program, folder, words).run()?;
         Ok(())
+    }
+
+    pub fn command(&self, program: &str, folder: &Path, words: &[&str]) -> Expression {
+        cmd(self.programs.join(program), FEATURES.iter().chain(words)).dir(folder)
     }
 }
 

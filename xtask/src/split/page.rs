@@ -10,7 +10,8 @@ use std::path::{Path, PathBuf};
 pub const PROGRAM: &str = "quorumscope";
 pub const LESSON_PART: &str = "lesson-part";
 const SECOND_PART: &str = "second-part";
-pub const WHOLE: &str = "whole-program";
+/// The form for links: what the workbench runs, and the rest.
+pub const TWO_PARTS: [&str; 2] = ["workbench-part", "rest-part"];
 pub const CARD: &str = "card";
 
 /// A module with nothing in it.
@@ -29,8 +30,9 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
 /// Writes the first part and the loader, and leaves the other parts empty. Returns the lesson part's path.
 pub fn install_first(folder: &Path, first: &[u8]) -> Result<PathBuf> {
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
-    for name in ["gate.js", "picture.js", "lesson.js", "poster.js", "progress.js", "loader.js"] {
-        script += &fs::read_to_string(workspace::root().join("www/split").join(name))?;
+    let sources = workspace::root().join("www/split");
+    for name in names(&sources, ".js")? {
+        script += &fs::read_to_string(sources.join(name))?;
     }
     replace(folder, (PROGRAM, ".js"), script.as_bytes())?;
     replace(folder, (PROGRAM, "_bg.wasm"), first)?;
@@ -45,15 +47,21 @@ pub fn install_rest(folder: &Path, lesson: &[u8], second: &[u8]) -> Result<()> {
     replace(folder, (SECOND_PART, ".wasm"), second)
 }
 
-/// Adds the program in one piece, and the sizes that the progress bar counts toward.
-pub fn install_whole(folder: &Path, whole: &[u8]) -> Result<()> {
+/// Adds the program in two parts, and the sizes that the progress bar counts toward.
+pub fn install_two_parts(folder: &Path, workbench: &[u8], rest: &[u8]) -> Result<()> {
     let mut parts_bytes = 0;
     for part in [PROGRAM, LESSON_PART, SECOND_PART] {
         parts_bytes += fs::metadata(folder.join(find(folder, part, ".wasm")?))?.len();
     }
     add_meta(folder, "parts-bytes", &parts_bytes.to_string())?;
-    add_meta(folder, "whole-bytes", &whole.len().to_string())?;
-    add_meta(folder, "program-whole", &hashed::write(folder, WHOLE, ".wasm", whole)?)
+    add_meta(folder, "workbench-bytes", &workbench.len().to_string())?;
+    add_meta(folder, "two-parts-bytes", &(workbench.len() + rest.len()).to_string())?;
+    add_meta(
+        folder,
+        "program-workbench",
+        &hashed::write(folder, TWO_PARTS[0], ".wasm", workbench)?,
+    )?;
+    add_meta(folder, "program-rest", &hashed::write(folder, TWO_PARTS[1], ".wasm", rest)?)
 }
 
 /// Minifies the files that download before the first part.
