@@ -1,8 +1,11 @@
-//! The colors of exported pictures. They repeat `www/tokens.css`, because slide programs can't resolve CSS
-//! variables.
+//! The colors of exported pictures. Slide programs can't resolve CSS variables, so the compiler reads their
+//! values from `www/tokens.css`.
+
+mod tokens;
 
 use crate::scene::{FlightRole, NodeColor};
 use std::fmt;
+use tokens::Theme;
 
 /// The background that a picture is drawn for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -60,33 +63,12 @@ pub(super) struct Palette {
     versions: [u32; 4],
 }
 
-const WHITE: Palette = Palette {
-    ground: pure(0xffffff),
-    ink: pure(0x1a2130),
-    muted: pure(0x626c7d),
-    accent: pure(0x2457d6),
-    good: pure(0x00694f),
-    warn: pure(0x8a4f00),
-    warn_line: pure(0xc27a14),
-    bad: pure(0xb3261e),
-    repair: pure(0x8540a8),
-    nodes: [0x0072b2, 0xbf5700, 0x00755a, 0xa8487f, 0x806600, 0x3f4a5c, 0x5b3fc4, 0x8f5a1e],
-    versions: [0x007c89, 0x7a3cd6, 0x5f7d00, 0xb8288d],
-};
+const NODE_TOKENS: [&str; 8] =
+    ["node-0", "node-1", "node-2", "node-3", "node-4", "node-5", "node-6", "node-7"];
+const VERSION_TOKENS: [&str; 4] = ["version-a", "version-b", "version-c", "version-d"];
 
-const BLACK: Palette = Palette {
-    ground: pure(0),
-    ink: pure(0xeaeef6),
-    muted: pure(0x98a2b4),
-    accent: pure(0x8aabff),
-    good: pure(0x55d6aa),
-    warn: pure(0xf2bd60),
-    warn_line: pure(0xd9a040),
-    bad: pure(0xff8f85),
-    repair: pure(0xcf9bea),
-    nodes: [0x5ab2ee, 0xf2954a, 0x41cf9f, 0xe391c0, 0xe2c443, 0xc3cbda, 0xa996ff, 0xd9b07c],
-    versions: [0x52d0de, 0xb79bff, 0xb5d552, 0xff8fd0],
-};
+const WHITE: Palette = Palette::of(Theme::LIGHT, Theme::LIGHT.color("white"));
+const BLACK: Palette = Palette::of(Theme::DARK, Theme::LIGHT.color("black"));
 
 const PRINT: Palette = Palette {
     ground: pure(0xffffff),
@@ -103,6 +85,22 @@ const PRINT: Palette = Palette {
 };
 
 impl Palette {
+    const fn of(theme: Theme, ground: u32) -> Self {
+        Self {
+            ground: pure(ground),
+            ink: pure(theme.color("ink")),
+            muted: pure(theme.color("ink-3")),
+            accent: pure(theme.color("accent")),
+            good: pure(theme.color("good")),
+            warn: pure(theme.color("warn")),
+            warn_line: pure(theme.color("warn-line")),
+            bad: pure(theme.color("bad")),
+            repair: pure(theme.color("role-repair")),
+            nodes: theme.colors(NODE_TOKENS),
+            versions: theme.colors(VERSION_TOKENS),
+        }
+    }
+
     pub fn node(&self, color: NodeColor) -> Color {
         pure(self.nodes[usize::from(color.0) % self.nodes.len()])
     }
@@ -143,7 +141,7 @@ impl Palette {
 #[cfg(test)]
 impl Palette {
     /// Lists the colors by their names in `www/tokens.css`.
-    fn tokens(&self) -> Vec<(String, u32)> {
+    fn tokens(&self) -> Vec<(&'static str, u32)> {
         let roles = [
             ("ink", self.ink),
             ("ink-3", self.muted),
@@ -154,9 +152,9 @@ impl Palette {
             ("bad", self.bad),
             ("role-repair", self.repair),
         ];
-        let nodes = (0..).zip(self.nodes).map(|(at, hue)| (format!("node-{at}"), hue));
-        let versions = ('a'..).zip(self.versions).map(|(at, hue)| (format!("version-{at}"), hue));
-        let roles = roles.map(|(name, color)| (name.to_owned(), color.rgb));
+        let nodes = NODE_TOKENS.into_iter().zip(self.nodes);
+        let versions = VERSION_TOKENS.into_iter().zip(self.versions);
+        let roles = roles.map(|(name, color)| (name, color.rgb));
         nodes.chain(versions).chain(roles).collect()
     }
 }
@@ -193,7 +191,7 @@ mod tests {
         for palette in [WHITE, BLACK, BLACK] {
             let css = blocks.next().expect("a theme");
             for (name, color) in palette.tokens() {
-                assert_eq!(pure(color).to_string(), token(css, &name), "{name}");
+                assert_eq!(pure(color).to_string(), token(css, name), "{name}");
             }
         }
     }
