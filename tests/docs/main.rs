@@ -5,6 +5,7 @@ mod article;
 mod commands;
 mod examples;
 mod pages;
+mod readme;
 mod references;
 mod rendered;
 mod tables;
