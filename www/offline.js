@@ -107,19 +107,33 @@ function showAvailable(isAvailable) {
 }
 
 /**
+ * @param {Release} release
+ * @returns {Promise<Files>}
+ */
+async function readList({ list }) {
+  return (await download(list, REUSE)).json();
+}
+
+/**
+ * @param {Release} release
+ * @returns {Promise<boolean>}
+ */
+async function isComplete(release) {
+  const { prefix, list, program } = release;
+  const { hashed, unhashed } = await readList(release);
+  const wanted = [list, ...program, ...hashed, ...unhashed, INDEX];
+  const copies = await Promise.all(wanted.map((file) => caches.match(file, { cacheName: prefix + list, ignoreVary: true })));
+  return copies.every(Boolean);
+}
+
+/**
  * Stores the release, or with Save-Data the files that it uses.
  * @param {Release} release
  * @returns {Promise<void>}
  */
 export async function storeRelease(release) {
   const { prefix, list, program } = release;
-  const cacheName = prefix + list;
-  /** @type {Files} */
-  const { hashed, unhashed } = await (await download(list, REUSE)).json();
-  const needed = [list, ...program];
-  const wanted = [...needed, ...hashed, ...unhashed, INDEX];
-  const hasAll = async () => (await Promise.all(wanted.map((file) => caches.match(file, { cacheName, ignoreVary: true })))).every(Boolean);
-  showAvailable(Boolean(navigator.serviceWorker.controller) && (await hasAll()));
+  if (navigator.serviceWorker.controller) showAvailable(await isComplete(release));
   if (!navigator.onLine) return;
   if (await removeIfGone(prefix)) {
     showAvailable(false);
@@ -127,6 +141,8 @@ export async function storeRelease(release) {
   }
   await navigator.serviceWorker.register(WORKER);
   await navigator.serviceWorker.ready;
+  const { hashed, unhashed } = await readList(release);
+  const needed = [list, ...program];
   if (/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) {
     const storeUsed = () => store(release, { hashed: [...needed, ...usedOf(hashed)], unhashed: usedOf(unhashed) });
     let storing = storeUsed();
@@ -139,6 +155,6 @@ export async function storeRelease(release) {
   }
   // Each open tab holds a lock with the name of its cache.
   const { held = [] } = await navigator.locks.query();
-  await deleteCaches(prefix, [cacheName, ...held.map(({ name }) => name)]);
-  showAvailable(await hasAll());
+  await deleteCaches(prefix, [prefix + list, ...held.map(({ name }) => name)]);
+  showAvailable(await isComplete(release));
 }
