@@ -62,7 +62,8 @@ pub(crate) fn unknown_lesson(name: &str, meant: &str) -> String {
 }
 
 pub(crate) fn past_the_end(step: u32, steps: usize) -> String {
-    format!("The link asks for step {step}, but this lesson has {steps} steps. This is its end.")
+    let steps = super::log::many(steps, "step");
+    format!("The link asks for step {step}, but this lesson has {steps}. This is its end.")
 }
 
 pub(crate) fn repeated(name: &str) -> String {

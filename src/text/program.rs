@@ -7,6 +7,9 @@ pub(crate) mod story;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod traffic;
 
+use super::log::many;
+use crate::checked::saturate;
+
 pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-style cluster";
 pub const AFTER_HELP: &str = "\
 Exit codes: 0 success; 1 an expectation failed, or check --strict found a warning; \
@@ -115,7 +118,8 @@ pub fn expectations(held: usize, failed: usize) -> String {
 }
 
 pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
-    format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")
+    let steps = many(saturate(steps), "step");
+    format!("The run ended at {at} after {steps}; its fingerprint is {fingerprint:016x}.")
 }
 
 pub(crate) fn file_in_terminal(name: &str) -> String {

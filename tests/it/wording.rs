@@ -41,3 +41,19 @@ pub fn place(problem: &Problem) -> String {
     let (kind, line, column) = (problem.kind(), problem.line(), problem.column());
     format!("{kind:?} {line}:{column} {}", problem.place()).trim_end().to_owned()
 }
+
+#[test]
+fn a_count_of_one_has_a_singular_noun() {
+    const PLURALS: [&str; 8] =
+        ["steps", "days", "nodes", "replicas", "answers", "visits", "keys", "copies"];
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/sentences");
+    let files = folder.read_dir().expect("a folder").flatten();
+    let recorded = files.map(|file| crate::scenarios::read(&file.path()));
+    for text in recorded.chain([quorumscope::text::program::run_ended("0 s", 1, 0)]) {
+        for line in text.lines() {
+            // In "W = 1 nodes", the number belongs to the letter.
+            let line = line.replace("= 1", "");
+            assert!(!PLURALS.iter().any(|noun| line.contains(&format!(" 1 {noun}"))), "{line}");
+        }
+    }
+}

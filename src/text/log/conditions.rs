@@ -1,6 +1,6 @@
 //! Log lines for conditional puts and Paxos.
 
-use super::{RequestSubject, list, quoted};
+use super::{RequestSubject, list, many, quoted};
 use crate::dynamo::intent::Condition;
 use crate::dynamo::paxos::{Phase, Step};
 use crate::dynamo::value::Value;
@@ -142,7 +142,8 @@ pub(crate) fn can_answer(node: &str, ask: RequestSubject<'_>) -> String {
 }
 
 pub(crate) fn no_majority_up(node: &str, ask: RequestSubject<'_>, needed: u8) -> String {
-    format!("{node} refuses {}: Paxos needs {needed} replicas, and it sees fewer up.", ask.of())
+    let needed = many(needed.into(), "replica");
+    format!("{node} refuses {}: Paxos needs {needed}, and it sees fewer up.", ask.of())
 }
 
 pub(crate) fn gives_up(node: &str, ask: RequestSubject<'_>) -> String {

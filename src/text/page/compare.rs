@@ -230,7 +230,7 @@ pub(crate) fn visits(all: u32, own: u32) -> String {
         _ if own == 0 => "all added after the run's end".to_owned(),
         more => format!("{} from the run, and {} added", number(own), number(more)),
     };
-    format!("Each setting gets {} visits: {source}.", number(all))
+    format!("Each setting gets {}: {source}.", log::many(all as usize, "visit"))
 }
 
 pub(crate) fn not_counted(visits: u32, second: u64) -> String {

@@ -1,8 +1,9 @@
 //! Names, descriptions and value labels for policy knobs.
 
+use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount, QuorumMode, System};
 use crate::dynamo::quorum::level::Level;
-use crate::text::log::length;
+use crate::text::log::{length, many};
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
@@ -222,7 +223,7 @@ fn long(duration: SimDuration) -> String {
     let seconds = duration.as_us() / 1_000_000;
     let is_whole = |unit: u64| seconds > 0 && duration.as_us().is_multiple_of(unit * 1_000_000);
     if is_whole(86_400) {
-        format!("{} days", seconds / 86_400)
+        many(saturate(seconds / 86_400), "day")
     } else if is_whole(3_600) {
         format!("{} h", seconds / 3_600)
     } else if is_whole(60) {

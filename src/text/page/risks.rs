@@ -99,7 +99,10 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
             return format!("{} in one data center.", replicas(needed, of));
         }
         Cause::TooFewNodes { needed, of } => {
-            return format!("It needs any {needed} of {of} nodes: stand-ins fill {letter}.");
+            return format!(
+                "It needs any {needed} of {}: stand-ins fill {letter}.",
+                counted(of, "node")
+            );
         }
         Cause::NoHintHolder { replicas } => match policy.hint_window().map(log::length) {
             Some(window) => {
@@ -110,7 +113,10 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
             None => "Any node can keep a hint.",
         },
         Cause::TooFewNotFound(needed) => {
-            return format!("For a missing key, it needs {needed} answers of “not found”.");
+            return format!(
+                "For a missing key, it needs {} of “not found”.",
+                counted(needed, "answer")
+            );
         }
         Cause::OnlyNode => "The cluster has no other node.",
         Cause::OutOfReach => "These settings ask for more than the nodes can give.",

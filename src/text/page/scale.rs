@@ -95,8 +95,11 @@ pub(crate) fn finding(plot: &ScalePlot) -> Vec<String> {
 pub(crate) fn description(plot: &ScalePlot) -> String {
     let one = |of: &ScaleLine| {
         let measured = of.points.iter().filter_map(|it| Some((it.nodes, it.visits?)));
-        let all: Vec<String> =
-            measured.map(|(nodes, visits)| format!("{} on {nodes} nodes", rate(visits))).collect();
+        let all: Vec<String> = measured
+            .map(|(nodes, visits)| {
+                format!("{} on {}", rate(visits), log::many(nodes.into(), "node"))
+            })
+            .collect();
         (!all.is_empty()).then(|| format!(" {}: {}.", line(of), all.join(", ")))
     };
     criterion(plot.capacity) + &plot.lines.iter().filter_map(one).collect::<String>()

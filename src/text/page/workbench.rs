@@ -210,8 +210,10 @@ pub(crate) fn earlier_run(
     nodes: usize,
     actions: usize,
 ) -> String {
-    let name =
-        title.map_or_else(|| format!("{}, {nodes} nodes", super::preset(preset).0), str::to_owned);
+    let name = title.map_or_else(
+        || format!("{}, {}", super::preset(preset).0, log::many(nodes, "node")),
+        str::to_owned,
+    );
     format!("{name}, {actions} {}", if actions == 1 { "action" } else { "actions" })
 }
 

@@ -141,7 +141,8 @@ impl Wording<'_> {
                 "The read never asked {who}. It replaces at most one silent replica per round."
             ),
             Finding::Unrepaired { filled, needed } => format!(
-                "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."
+                "{who} needed {}, and had only {filled} at the time-out.",
+                log::many(usize::from(*needed), "up-to-date replica")
             ),
             Finding::PendingReplica(needed) => format!(
                 "While members change, a write also waits for the future replica. That raised W to {needed}."

@@ -262,7 +262,10 @@ impl Wording<'_> {
                 }
             }
             Fact::TooFewStandIns { op, needed } if question == Question::Reply(op) => {
-                format!("{who} couldn't find the {needed} nodes that it needed")
+                format!(
+                    "{who} couldn't find the {} that it needed",
+                    log::many(needed.into(), "node")
+                )
             }
             Fact::NoReply(op) if self.ledger.get(op)?.sent.is_none() => {
                 format!("{who} couldn't connect")
