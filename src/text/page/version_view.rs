@@ -247,9 +247,10 @@ pub(crate) fn after_others(writer: &str) -> Vec<String> {
     ]
 }
 
-/// Says whose counter a write raised.
+/// Names a write's client, and the actor whose counter it raised unless that's the client too.
 pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
-    vec![format!("{writer}: {actor} adds 1"), format!("{writer}: {actor} +1"), writer.to_owned()]
+    let via = (writer != actor).then(|| format!("{writer}, via {actor}"));
+    via.into_iter().chain([writer.to_owned()]).collect()
 }
 
 /// Captions a write whose clock lost these counters.
