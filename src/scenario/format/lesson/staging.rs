@@ -50,7 +50,7 @@ pub enum ShowWord {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
-    expecting = "an object such as {\"from\": \"A\", \"to\": \"C\", \"say\": \"C's copy is lost.\"}"
+    expecting = "an object such as {\"from\": \"A\", \"to\": \"C\", \"say\": \"The message is lost.\"}"
 )]
 pub struct Stop {
     /// The node or client that sends it. Default: any node.
