@@ -66,6 +66,8 @@ pub(super) struct NodeRow {
     pub hints_for: Vec<NodeId>,
     /// The hint window, if it lacks a write of the key because it was away for longer.
     pub missed_window: Option<SimDuration>,
+    /// For how many whole days it was away, if it has just returned and no headline says so.
+    pub days_away: Option<u64>,
     /// The replicas in whose place the shown request asked it.
     pub asked_for: Vec<NodeId>,
     pub coordinates: bool,
@@ -164,6 +166,7 @@ impl Facts {
             facts.add_answers(moment);
             for row in &mut facts.nodes {
                 row.missed_window = index.missed_window(world, key.id, NodeId(row.glyph.id));
+                row.days_away = days_away(moment, row.glyph.id);
             }
         }
         if selection.view == StageView::Versions {
@@ -280,6 +283,18 @@ impl Facts {
     pub fn names(&self, nodes: &[NodeId]) -> Vec<Rc<str>> {
         nodes.iter().map(|node| Rc::clone(self.name(*node))).collect()
     }
+}
+
+/// Returns the whole days of a node's last outage, from its return until the second request after that.
+fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> Option<u64> {
+    const DAY_US: u64 = 86_400_000_000;
+    let world = history.world();
+    let outages = index.outages.get(usize::from(node)).filter(|_| omitted.has(Omit::Panels))?;
+    let outage = outages.iter().rfind(|it| it.events.0 < world.trace_length())?;
+    let end = outage.events.1.filter(|it| *it < world.trace_length())?;
+    let last_but_one = world.next_op().0.checked_sub(2).and_then(|op| index.ledger.get(OpId(op)));
+    let days = outage.to?.since(outage.from).as_us() / DAY_US;
+    (days > 0 && last_but_one.is_none_or(|it| it.invoked_event < end)).then_some(days)
 }
 
 /// Returns true if the request is selected, or nobody has acted since it ended.

@@ -162,6 +162,7 @@ impl NodeReader<'_> {
         let has_load = self.shows_load && glyph.state == NodeState::Up;
         NodeRow {
             missed_window: None,
+            days_away: None,
             glyph,
             carts,
             answered: None,

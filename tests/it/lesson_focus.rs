@@ -1,8 +1,10 @@
 //! Every lesson step has a single visual focus.
 
+use crate::app_lessons::onward;
 use crate::effort;
 use crate::scenarios::{files_of, read};
-use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, update};
+use crate::stage_boxes::{stages, texts};
+use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
 
 #[test]
@@ -120,4 +122,20 @@ fn a_sibling_keeps_its_letter_when_the_other_one_is_replaced() {
     };
     assert_eq!(letters(7).len(), 2);
     assert_eq!(letters(7), letters(8));
+}
+
+#[test]
+fn a_node_that_was_away_for_days_says_how_many() {
+    for (size, is_large, needs) in stages(|row| vec![row.lesson[0]]) {
+        let mut model = opened("deleted-item", 5);
+        update(&mut model, ViewMsg::FitStage(size, needs));
+        update(&mut model, ViewMsg::Enlarge(is_large));
+        let has_days = |model: &Model| {
+            texts(&model.scene().stage.nodes[2].marks).any(|it| it.text.contains("11"))
+        };
+        assert!(!has_days(&model), "{size:?}");
+        update(&mut model, LessonMsg::Choose(0));
+        onward(&mut model);
+        assert!(has_days(&model), "{size:?}");
+    }
 }

@@ -66,6 +66,9 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         let texts = words::no_hint(window, node.state == NodeState::Down);
         remarks.push(Remark::essential(texts.into(), Role::StatusWarning));
     }
+    if let Some(days) = row.days_away {
+        remarks.push(Remark::essential(words::back_after(days).into(), Role::StatusWarning));
+    }
     if node.offset_us != 0 {
         remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));
     }

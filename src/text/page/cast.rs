@@ -194,6 +194,11 @@ pub(crate) fn no_hint(window: SimDuration, is_down: bool) -> [String; 2] {
     [format!("no hint: {state} over {window}"), "no hint".to_owned()]
 }
 
+pub(crate) fn back_after(days: u64) -> [String; 2] {
+    let days = log::many(crate::checked::saturate(days), "day");
+    [format!("back after {days}"), format!("{days} later")]
+}
+
 pub(crate) fn context(clock: &str) -> String {
     format!("context {clock}")
 }
