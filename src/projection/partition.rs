@@ -2,6 +2,7 @@
 
 mod cut;
 mod grounds;
+mod sectors;
 
 use super::nodes::coordinators;
 use crate::checked::narrow;

@@ -2,12 +2,13 @@
 //! it reads from the run.
 
 use crate::app_lessons::{onward, open};
-use crate::stage_boxes::{STAGES, texts};
+use crate::stage_boxes::{STAGES, faults, stages, texts};
+use crate::stage_data::is_inside;
 use quorumscope::app::{ClusterMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::dynamo::policy::PRESETS;
 use quorumscope::projection::{self, Selection, View};
 use quorumscope::scenario;
-use quorumscope::scene::{FlightShape, StageAction, StageView};
+use quorumscope::scene::{FlightShape, Hue, Point, Size, StageAction, StageNeeds, StageView};
 use quorumscope::time::SimTime;
 
 const FRAME_US: u64 = 50_000;
@@ -113,4 +114,47 @@ fn routine_gossip_has_no_labels() {
         shapes.extend(scene.stage.flights.iter().map(|flight| flight.shape));
     }
     assert!(!shapes.is_empty() && !shapes.contains(&FlightShape::Pill));
+}
+
+/// Returns the lesson at the end of a step, on each of its stages and on that of a 360 x 560 phone.
+fn lesson_after(step: u32) -> impl Iterator<Item = (Model, Size)> {
+    let small = (Size { width: 3_600, height: 2_350 }, false, StageNeeds::default());
+    stages(|row| vec![row.lesson[0]]).into_iter().chain([small]).map(
+        move |(size, is_large, needs)| {
+            let mut model = Model::new();
+            update(&mut model, ViewMsg::FitStage(size, needs));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            open(&mut model, &format!("lesson=gossip&step={step}"));
+            update(&mut model, LessonMsg::Choose(0));
+            onward(&mut model);
+            (model, size)
+        },
+    )
+}
+
+#[test]
+fn the_lesson_fits_its_stage_and_labels_the_node_that_suspects() {
+    for (model, size) in lesson_after(3) {
+        let stage = &model.scene().stage;
+        assert_eq!((stage.size, faults(stage)), (size, Vec::new()));
+        let disc = stage.nodes[0].area;
+        let warnings = stage.drawing.below.iter().filter(|it| it.hue == Hue::Warning);
+        let mut labels = warnings.flat_map(|shape| texts(&shape.marks));
+        assert!(labels.any(|it| it.area.meets(disc.grown(disc.width / 2))), "{size:?}");
+    }
+}
+
+#[test]
+fn the_sides_of_a_partition_fill_the_circle() {
+    for (model, size) in lesson_after(5) {
+        let stage = &model.scene().stage;
+        assert_eq!((stage.cuts.len(), faults(stage)), (1, Vec::new()), "{size:?}");
+        let center = stage.partition_tag.as_ref().expect("a tag").area.middle();
+        for node in stage.nodes.iter() {
+            let own = node.area.middle();
+            let halfway = Point { x: own.x.midpoint(center.x), y: own.y.midpoint(center.y) };
+            let ground = stage.groups.iter().find(|it| is_inside(&it.path, halfway));
+            assert_eq!(ground.map(|it| it.number), node.group, "{} on {size:?}", node.name);
+        }
+    }
 }

@@ -1,6 +1,8 @@
-//! Tints the ground under each node with its side's color. Neighbors on one side share a panel.
+//! Tints the ground under each node with its side's color. Neighbors on one side share a panel, and nodes on a
+//! circle get a sector each.
 
 use super::cut::{arrow, dashes, tag, tag_sizes};
+use super::sectors::Sectors;
 use crate::checked::narrow;
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, PointF, tenths};
@@ -35,10 +37,11 @@ impl Split {
         taken: &[Area],
     ) -> Self {
         let mut panels = panels(layout, facts);
-        let mut split = Self::default();
-        for (id, Panel { side, area }) in panels.iter().enumerate() {
-            split.grounds.push(ground(id, *side, *area, &rounded(layout, *area)));
-        }
+        let sectors = Sectors::of(layout, facts);
+        let boxes = panels.iter().enumerate();
+        let boxes = boxes.map(|(id, it)| ground(id, it.side, it.area, &rounded(layout, it.area)));
+        let grounds = sectors.as_ref().map_or_else(|| boxes.collect(), Sectors::grounds);
+        let mut split = Self { grounds, ..Self::default() };
         // A client's card has its own tint. It only stands for a side that has no nodes.
         for (row, area) in facts.clients.iter().zip(&layout.clients) {
             if let Some(side) = row.glyph.group
@@ -68,8 +71,11 @@ impl Split {
             }
             let along = |length: f64| gap.beside(gap.at(0.5), 0.0, length * layout.scale);
             let neighbors = pairs.filter(|(one, other)| one.grown(2).meets(*other));
-            let mut borders: Vec<Route> =
-                neighbors.map(|(one, other)| border(layout, across(one, other))).collect();
+            let mut borders: Vec<Route> = match &sectors {
+                Some(sectors) => sectors.borders([from, to]),
+                None => neighbors.map(|(one, other)| border(layout, across(one, other))).collect(),
+            };
+            let center = (sectors.is_some() && !borders.is_empty()).then(|| layout.center.point());
             if borders.is_empty() {
                 borders.push(border(layout, gap));
             }
@@ -80,17 +86,22 @@ impl Split {
             split.tag = split.tag.or_else(|| {
                 let places = (if is_mutual { 0 } else { 6 }..24)
                     .flat_map(|step| [-4, 4].map(|way| along(f64::from(way * step)).point()));
-                let mut areas = tag_sizes(layout).into_iter().flat_map(|(width, height)| {
-                    places.clone().map(move |it| Area::around(it, width, height))
-                });
-                let free = areas.find(|it| {
-                    layout.stage().contains(*it) && !taken.iter().any(|other| other.meets(*it))
-                })?;
-                Some(tag(layout, free))
+                free_tag(layout, center.as_slice(), taken)
+                    .or_else(|| free_tag(layout, &Vec::from_iter(places), taken))
             });
         }
         split
     }
+}
+
+/// Returns the largest tag that has room at one of the places.
+fn free_tag(layout: &Layout, places: &[Point], taken: &[Area]) -> Option<PartitionTag> {
+    let mut areas = tag_sizes(layout)
+        .into_iter()
+        .flat_map(|(width, height)| places.iter().map(move |it| Area::around(*it, width, height)));
+    let free = areas
+        .find(|it| layout.stage().contains(*it) && !taken.iter().any(|other| other.meets(*it)))?;
+    Some(tag(layout, free))
 }
 
 fn panels(layout: &Layout, facts: &Facts) -> Vec<Panel> {

@@ -13,7 +13,7 @@ use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::news::{Silence, Spread, Topic, period};
 use crate::projection::view::Selection;
-use crate::scene::{Role, StageView};
+use crate::scene::{Omit, Role, StageView};
 use crate::text::page::gossip as words;
 use crate::time::SimTime;
 use painter::Painter;
@@ -32,7 +32,8 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let world = history.world();
     // The picture mustn't depend on the frame in which it was drawn.
     let now = world.now().max(SimTime(now.as_us() / REDRAW_US * REDRAW_US));
-    let (layout, places) = place::place(stage, history.edge_world().hosts().len())?;
+    let has_rule = !moment.omitted.has(Omit::Sentences);
+    let (layout, places) = place::place(stage, history.edge_world().hosts().len(), has_rule)?;
     let mut painter = Painter::new(&layout, places, world, facts, moment.omitted);
     let topic = Topic::of(history);
     if selection.offers_settings {

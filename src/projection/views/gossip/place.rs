@@ -6,6 +6,8 @@ use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, PointF, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Area, Point};
+use crate::text::page::gossip as words;
+
 /// The view's smallest font size, and the height of a line in it. All sizes here are in unscaled CSS pixels.
 pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 16.0;
@@ -15,10 +17,14 @@ const RULE: f64 = 560.0;
 const HALO: f64 = 5.0;
 const DISC_MAX: f64 = 38.0;
 const CIRCLE_LEAST: f64 = 180.0;
+/// The circle's least height on a stage that is too low for that.
+const CIRCLE_LOW: f64 = 150.0;
 /// The panel keeps a readable row for this many nodes.
 const ROWS_MAX: usize = 12;
-/// The widths to try for the captions.
-const CAPTIONS: [f64; 3] = [68.0, 54.0, 44.0];
+/// The width of a caption that also names a node.
+const CAPTION: f64 = 68.0;
+/// How much of each side a narrow circle gives up to its captions.
+const INSET: f64 = 8.0;
 const PANEL_LEAST: (f64, f64) = (140.0, 130.0);
 const PANEL_MAX: (f64, f64) = (270.0, 290.0);
 
@@ -36,21 +42,36 @@ pub(super) fn caption_font(layout: &Layout) -> Font {
     layout.font(LETTERS, 650)
 }
 
-pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
+#[derive(Clone, Copy, PartialEq)]
+enum Detail {
+    LongRule,
+    ShortRule,
+    /// A smaller circle, and no room for a rule that isn't written.
+    Low,
+}
+
+pub(super) fn place(stage: &Layout, count: usize, has_rule: bool) -> Option<(Layout, Places)> {
     let is_wide = stage.size.height * 10 <= stage.size.width * 13;
-    let details = [(is_wide, true), (true, true), (true, false), (false, false)];
-    stage.fit(&details, 1, |layout, (is_beside, has_long_rule)| {
+    let details = [
+        (is_wide, Detail::LongRule),
+        (true, Detail::LongRule),
+        (true, Detail::ShortRule),
+        (false, Detail::ShortRule),
+        (true, Detail::Low),
+    ];
+    stage.fit(&details, 1, |layout, (is_beside, detail)| {
         layout.place_clients(ClientStyle::Line)?;
         let [mut title, mut rule, mut circle, mut panel] = [Area::default(); 4];
         let (units, room) = (|length| layout.units(length), layout.region);
-        let lines = if has_long_rule { units(RULE) / room.width + 1 } else { 1 };
+        let (lines, least) = match detail {
+            Detail::LongRule => (units(RULE) / room.width + 1, CIRCLE_LEAST),
+            Detail::ShortRule => (1, CIRCLE_LEAST),
+            Detail::Low => (has_rule.into(), CIRCLE_LOW),
+        };
         let rows = units(TITLE) + units(LETTERS + 2.0) * narrow::<i32>(count.min(ROWS_MAX));
         let both = vec![
-            Block::leaf(
-                units(CIRCLE_LEAST)..=room.height * 11 / 10,
-                units(CIRCLE_LEAST)..=room.width,
-            )
-            .at(&mut circle),
+            Block::leaf(units(CIRCLE_LEAST)..=room.height * 11 / 10, units(least)..=room.width)
+                .at(&mut circle),
             Block::leaf(
                 units(PANEL_LEAST.0)..=units(PANEL_MAX.0),
                 rows.max(units(PANEL_LEAST.1))..=units(PANEL_MAX.1),
@@ -76,7 +97,10 @@ pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
 
 /// Puts the nodes on a circle. Returns the width of their halos, and their captions.
 fn place_nodes(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
-    let with_captions = CAPTIONS.iter().find_map(|width| captioned(layout, circle, count, *width));
+    // Any narrower, the longest word would be the only one left out.
+    let word = caption_font(layout).width(words::SUSPECTS);
+    let tries = [(layout.units(CAPTION), 0), (word, 0), (word, layout.units(INSET))];
+    let with_captions = tries.iter().find_map(|sizes| captioned(layout, circle, count, *sizes));
     let halo = layout.units(HALO);
     let (discs, captions) = with_captions.unwrap_or_else(|| {
         (discs(circle.grown(-halo), count, DISC_MAX * layout.scale), Vec::new())
@@ -95,9 +119,18 @@ fn place_nodes(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Are
 }
 
 /// Places the discs with a caption outside each, or returns `None` if a caption would cover something.
-fn captioned(layout: &Layout, room: Area, count: usize, width: f64) -> Option<(Placed, Vec<Area>)> {
-    let (width, line, halo) = (layout.units(width), layout.units(LINE), layout.units(HALO));
-    let inner = Area::around(room.middle(), room.width - 2 * halo, room.height - 2 * (line + halo));
+fn captioned(
+    layout: &Layout,
+    room: Area,
+    count: usize,
+    (width, inset): (i32, i32),
+) -> Option<(Placed, Vec<Area>)> {
+    let (line, halo) = (layout.units(LINE), layout.units(HALO));
+    let inner = Area::around(
+        room.middle(),
+        room.width - 2 * (halo + inset),
+        room.height - 2 * (line + halo),
+    );
     let discs = discs(inner, count, DISC_MAX * layout.scale);
     let mut captions: Vec<Area> = Vec::new();
     for disc in &discs.areas {
@@ -105,13 +138,22 @@ fn captioned(layout: &Layout, room: Area, count: usize, width: f64) -> Option<(P
         let beyond = disc.height / 2 + halo + line / 2 + 1;
         let y = if middle.y <= center.y + 1 { middle.y - beyond } else { middle.y + beyond };
         let outward = (middle.x - center.x) * width / inner.height.min(inner.width).max(1) * 2 / 3;
-        let x = (middle.x + outward).min(room.right() - width / 2).max(room.left + width / 2);
-        let caption = Area::around(Point { x, y }, width, line);
-        let is_covered = discs.areas.iter().any(|other| other.grown(halo / 2).meets(caption))
-            || captions.iter().any(|other| other.meets(caption));
-        if is_covered || !room.grown(halo).contains(caption) {
-            return None;
-        }
+        let side = if (middle.x - center.x).abs() > 1 { (middle.x - center.x).signum() } else { 0 };
+        // It slides outward until it's clear, but stays over its disc.
+        let mut places = (0..=width / 4).step_by(10).map(|slide| {
+            let x = middle.x + outward + side * slide;
+            let x = x.min(room.right() - width / 2).max(room.left + width / 2);
+            Area::around(Point { x, y }, width, line)
+        });
+        let caption = places.find(|caption| {
+            // The other half of the circle has the same captions, mirrored.
+            let is_in_own_half =
+                side == 0 || side * (caption.middle().x - center.x) > width / 2 + halo / 2;
+            is_in_own_half
+                && room.grown(halo).contains(*caption)
+                && !discs.areas.iter().any(|other| other.grown(halo / 2).meets(*caption))
+                && !captions.iter().any(|other| other.meets(*caption))
+        })?;
         captions.push(caption);
     }
     Some((discs, captions))
