@@ -76,7 +76,9 @@ impl Bracket {
         let Self { spine, head, .. } = *self;
         let arm = |top| Slot { left: spine.left - ARM, top, width: ARM + STROKE, height: STROKE };
         let stem = arm(head.middle().1 - STROKE / 2.0);
-        let stem = if head.left > spine.left { Slot { left: spine.left, ..stem } } else { stem };
+        // It reaches into the head, so that rounding leaves no gap.
+        let left = if head.left > spine.left { spine.left } else { stem.left - STROKE };
+        let stem = Slot { left, width: stem.width + STROKE, ..stem };
         for stroke in [spine, arm(spine.top), arm(spine.bottom() - STROKE), stem] {
             sheet.boxed(stroke, 0.0, Role::Pin, Hue::Neutral);
             taken.push(stroke);
