@@ -142,10 +142,10 @@ pub fn policy_set(quorum: Quorum, stand_ins_count: bool) -> String {
         None => level.of(n).to_string(),
     };
     let (r, w) = (asked(quorum.r), asked(quorum.w));
-    let besides = [("PR", quorum.pr), ("PW", quorum.pw), ("DW", quorum.dw)].into_iter();
+    let besides = [("PW", quorum.pw), ("PR", quorum.pr), ("DW", quorum.dw)].into_iter();
     let besides: String =
         besides.filter_map(|(name, level)| Some(format!("{name} = {}, ", asked(level?)))).collect();
-    format!("From now on N = {n}, R = {r}, W = {w}, {besides}and {mode}.")
+    format!("From now on N = {n}, W = {w}, R = {r}, {besides}and {mode}.")
 }
 
 pub fn rule(knob: Knob, value: KnobValue) -> String {

@@ -141,12 +141,13 @@ pub fn delay_field(delay: SimDuration) -> String {
     exact_length(delay.as_us())
 }
 
-/// Formats microseconds in the largest unit that loses no precision.
+/// Formats microseconds exactly, as in "2 s", "14.165 ms" or "7 µs".
 pub(super) fn exact_length(us: u64) -> String {
     match us {
         _ if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
         _ if us.is_multiple_of(1_000) => format!("{} ms", us / 1_000),
-        _ => format!("{us} us"),
+        ..1_000 => format!("{us} µs"),
+        _ => format!("{}.{} ms", us / 1_000, format!("{:03}", us % 1_000).trim_end_matches('0')),
     }
 }
 

@@ -76,7 +76,7 @@ pub fn clock_of(name: &str) -> String {
     format!("{name}'s clock")
 }
 
-/// Formats a signed clock offset in the largest unit that loses no precision.
+/// Formats a signed clock offset exactly.
 pub fn clock_field(us: i64) -> String {
     let sign = match us {
         0 => "",
@@ -97,7 +97,9 @@ mod tests {
             (5_000_000, "+5 s"),
             (-200_000, "\u{2212}200 ms"),
             (1_500_000, "+1500 ms"),
-            (-7, "\u{2212}7 us"),
+            (14_165, "+14.165 ms"),
+            (1_050, "+1.05 ms"),
+            (-7, "\u{2212}7 µs"),
         ] {
             assert_eq!(clock_field(us), text);
         }
