@@ -1,4 +1,4 @@
-//! Preserves the playhead, drafts and view across a reload.
+//! Preserves the playhead, drafts and view across a reload, and how far Undo may go.
 
 use crate::app::Draft;
 use crate::app::model::Model;
@@ -13,6 +13,9 @@ struct Place {
     at_us: u64,
     drafts: Vec<Rc<Draft>>,
     view: Option<StageView>,
+    /// How many commands the run had at its last edit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    edited: Option<usize>,
 }
 
 impl Model {
@@ -22,7 +25,9 @@ impl Model {
             return place;
         }
         let view = Some(self.selection.view);
-        let place = Place { at_us: self.time.as_us(), drafts: self.editor.drafts().to_vec(), view };
+        let (drafts, edited) =
+            (self.editor.drafts().to_vec(), self.editions.commands_at_edit(&self.history));
+        let place = Place { at_us: self.time.as_us(), drafts, view, edited };
         json::or_panic(json::compact(&place))
     }
 
@@ -33,6 +38,7 @@ impl Model {
             return;
         }
         let Ok(mut place) = serde_json::from_str::<Place>(text) else { return };
+        self.editions.edited_before_reload = place.edited;
         self.show_view(place.view.unwrap_or(self.selection.view));
         self.run_on_to(SimTime(place.at_us));
         self.seek_to_cue();

@@ -103,6 +103,8 @@ pub(in crate::app) struct Editions {
     all: Vec<Edition>,
     /// What the run had when it came on the stage.
     pub opened: Option<KeptStory>,
+    /// How many commands the run had at its last edit before a reload. The run before that edit is gone.
+    pub edited_before_reload: Option<usize>,
 }
 
 impl Editions {
@@ -149,7 +151,15 @@ impl Editions {
         Rc::ptr_eq(&own.command, last).then_some(edit)
     }
 
-    /// Returns that edit, unless the playhead is past a later action.
+    /// Counts the commands that the last edit left. Only later ones can be undone one by one.
+    pub fn commands_at_edit(&self, run: &History) -> Option<usize> {
+        match self.of(run.root()).and_then(|it| it.edit.as_ref()) {
+            Some(_) => self.latest(run).map(|it| it.story.played.commands),
+            None => self.edited_before_reload,
+        }
+    }
+
+    /// Returns the latest edit, unless the playhead is past a later action.
     pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
         self.latest(run).filter(|it| run.done().len() <= it.story.played.commands)
     }

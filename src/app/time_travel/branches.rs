@@ -48,9 +48,15 @@ impl Model {
     /// With the list of steps, the playhead only says where the user looks, so Undo takes back the last step.
     fn command_to_undo(&self) -> Option<&Logged> {
         match self.adds_steps() && !self.has_replaced_run() {
-            true => self.history.commands().last(),
+            true => self.history.commands().last().filter(|_| !self.ends_with_lost_edit()),
             false => self.history.last_done().filter(|_| self.may_undo()),
         }
+    }
+
+    /// Returns true if the last action was an edit before a reload. Removing the last step wouldn't undo that.
+    fn ends_with_lost_edit(&self) -> bool {
+        self.editions.latest(&self.history).is_none()
+            && self.editions.commands_at_edit(&self.history) == Some(self.history.commands().len())
     }
 
     /// Undoes the last edit or command, and pauses there. Returns true on success.

@@ -165,3 +165,24 @@ fn the_library_plays_and_saves_a_story_unchanged() {
     assert_eq!(run.fingerprint(), model.history.fingerprint_when_over());
     assert_eq!(scenario::save(&read, &run), text);
 }
+
+#[test]
+fn undo_after_a_reload_stops_at_the_last_edit() {
+    let reloaded = |model: &Model| {
+        let mut copy = Model::new();
+        update(&mut copy, FileMsg::OpenText(model.snapshot().text()));
+        update(&mut copy, FileMsg::ReturnTo(model.place()));
+        copy
+    };
+    let mut model = merged_siblings();
+    edit(&mut model, 0, RowEdit::TypeValue("figs".to_owned()));
+    update(&mut model, TimeMsg::JumpToEnd);
+    let edited = listed(&model);
+    request(&mut model, BOB, ClientMsg::Get);
+    let mut model = reloaded(&reloaded(&model));
+    edit(&mut model, 1, RowEdit::TypeValue("plums".to_owned()));
+    for _ in 0..4 {
+        update(&mut model, BranchMsg::Undo);
+    }
+    assert_eq!((listed(&model), model.branches().undo), (edited, None));
+}
