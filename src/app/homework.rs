@@ -43,7 +43,8 @@ pub(crate) enum HomeworkView<'a> {
     Lecture {
         plan: &'a LecturePlan,
         listed: &'a [Listed],
-        can_restore: bool,
+        /// The index that a removed part had.
+        removed: Option<usize>,
     },
     Print(&'a Assignment, &'a Paper),
     /// Each lesson with its point.
@@ -95,9 +96,7 @@ impl Model {
         let draft = match desk.open.as_ref().filter(|_| page == Page::Draft) {
             // The lesson list shows this form.
             Some((_, Form::Lesson(_))) => return None,
-            Some((id, Form::Lecture(plan))) => {
-                Some((plan, desk.removed.as_ref().is_some_and(|it| it.id == *id)))
-            }
+            Some((_, Form::Lecture(plan))) => Some(plan),
             None => None,
         };
         let listed = match &self.lessons.catalog {
@@ -123,7 +122,7 @@ impl Model {
                 HomeworkView::Receipt(HandInReceipt::of(homework.received.as_ref()?, listed))
             }
             Page::Teach | Page::Lecture | Page::Draft => match draft {
-                Some((plan, can_restore)) => HomeworkView::Lecture { plan, listed, can_restore },
+                Some(plan) => HomeworkView::Lecture { plan, listed, removed: desk.removed_part() },
                 None => HomeworkView::Teach(desk, listed),
             },
             Page::Print => HomeworkView::Print(assignment, &homework.paper),

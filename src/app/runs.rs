@@ -5,6 +5,7 @@ pub(super) mod earlier;
 mod export;
 pub(super) mod figure;
 pub(super) mod hand_written;
+pub(super) mod labels;
 pub(super) mod open;
 mod place;
 mod shelf;

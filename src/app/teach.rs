@@ -4,7 +4,7 @@ pub(crate) mod desk;
 mod part;
 pub(super) mod record;
 
-use crate::app::lectures::plan::{LecturePlan, PlanPart, Source};
+use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
@@ -284,7 +284,7 @@ impl Model {
             desk.begin(Form::Lecture(LecturePlan::default()));
         }
         if let Some(plan) = desk.lecture() {
-            plan.parts.push(PlanPart::new(source, title));
+            plan.add(source, title);
         }
         self.notices.clear();
         self.show_page(TeachingPage::Draft);

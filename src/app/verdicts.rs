@@ -31,6 +31,14 @@ impl VerdictLine {
     pub(crate) const fn has_cure(&self) -> bool {
         matches!(self.question, Question::LostUpdate(_))
     }
+
+    /// Returns the title for the row of the verdict's request.
+    pub(crate) const fn remark(&self) -> &'static str {
+        match self.question {
+            Question::LostUpdate(_) => words::CAUSED_LOSS,
+            _ => self.title,
+        }
+    }
 }
 
 /// A request from start to reply. Positions are percentages that show order, not duration.

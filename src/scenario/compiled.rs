@@ -39,6 +39,11 @@ impl Scenario {
         self.head.about.as_deref().unwrap_or_default()
     }
 
+    /// Lists the script's commands, as far as they are known before the run.
+    pub(crate) fn commands(&self) -> Vec<Command> {
+        Script { steps: self.steps.as_slice().into(), begun: 0 }.commands()
+    }
+
     /// Returns the view that the file asks for.
     pub(crate) fn view(&self) -> Option<StageView> {
         self.head.view

@@ -328,3 +328,25 @@ test('a phone offers to use a new R from the start', async ({ page }) => {
   await reveal(page, 'steps');
   await expect(page.getByTestId('step')).toHaveCount(1);
 });
+
+test("a phone's open step leaves the graph of versions in sight", async ({ page }) => {
+  await open(page, { viewport: 'phone', calm: true, fragment: 'workbench&view=versions' });
+  await act(page, 'put-0', 'put-1', 'get-1');
+  await page.getByTestId('sheet-more').click();
+  await rowOf(page, 1).locator('.step-row').click();
+  await page.evaluate(() => scrollBy(0, innerHeight));
+  const top = (id) => page.getByTestId(id).evaluate((element) => element.getBoundingClientRect().top);
+  expect(await top('stage')).toBeGreaterThan(await top('caption'));
+  await expect(page.getByTestId('step-value')).toBeInViewport();
+});
+
+test('the bar names the items of a cart whose chips lack room', async ({ page }) => {
+  await open(page, { viewport: 'phone', calm: true });
+  for (const item of ['figs', 'tea']) {
+    await page.getByTestId('add-item-0').fill(item);
+    await page.keyboard.press('Enter');
+  }
+  await expect(page.getByTestId('whole-cart-0')).toContainText('figs, tea');
+  await page.getByTestId('whole-cart-0').click();
+  await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(3);
+});

@@ -6,6 +6,7 @@ mod check;
 use super::cues::own_cues;
 use crate::app::examples::{LECTURE, meant_example};
 use crate::app::lectures::state::Slot;
+use crate::app::runs::labels::distinct_label;
 use crate::app::state::run::played;
 use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
@@ -196,6 +197,10 @@ impl PlanPart {
         }
     }
 
+    fn run_file(&self) -> Option<&str> {
+        if let Source::Run(file) = &self.plays { Some(file.get()) } else { None }
+    }
+
     pub fn is_own_run(&self) -> bool {
         matches!(self.plays, Source::Run(_))
     }
@@ -290,6 +295,18 @@ impl LecturePlan {
             next: next.map(|_| link(at + 1)),
             next_title: next.map(|next| lecture::numbered(at + 1, next.title())),
         })
+    }
+
+    /// Appends a part. A run's default title names what sets it apart, if another part has that title.
+    pub(in crate::app) fn add(&mut self, plays: Source, title: &str) {
+        let read = |file: &str| scenario::parse(file).ok();
+        let mut part = PlanPart::new(plays, title);
+        if let Some(run) = part.run_file().filter(|_| words::is_default_title(title)).and_then(read)
+        {
+            let others = self.parts.iter().filter_map(|it| Some((it.title(), it.run_file()?)));
+            part.title = distinct_label(title, &run, &Vec::from_iter(others), read);
+        }
+        self.parts.push(part);
     }
 
     pub(in crate::app) fn edit(&mut self, at: usize, edit: PartEdit) {

@@ -1,9 +1,10 @@
 //! Keeps the runs that another has displaced from the browser's storage, which holds only the latest.
 
+use super::labels::distinct_label;
 use crate::app::Snapshot;
 use crate::app::state::header::Header;
 use crate::link::{self, Opens};
-use crate::scenario::{self, json};
+use crate::scenario::{self, Scenario, json};
 use crate::text::page::workbench as words;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -91,11 +92,15 @@ impl EarlierRuns {
         let is_other = |other: &&str| *other != text && Some(*other) != outdated.as_deref();
         let left = left.as_deref().filter(|left| Some(*left) != stored);
         let displaced = [stored, left].into_iter().flatten().filter(is_other);
-        let displaced = Vec::from_iter(displaced.filter_map(EarlierRun::of));
-        let is_displaced = |text: &str| displaced.iter().any(|it| *it.text == *text);
-        self.runs.retain(|it| is_other(&&*it.text) && !is_displaced(&it.text));
-        self.displaced = displaced.len();
-        self.runs.splice(..0, displaced);
+        let displaced = Vec::from_iter(displaced);
+        self.runs.retain(|it| is_other(&&*it.text) && !displaced.contains(&&*it.text));
+        self.displaced = 0;
+        for text in displaced {
+            if let Some(run) = EarlierRun::of(text, &self.runs) {
+                self.runs.insert(self.displaced, run);
+                self.displaced += 1;
+            }
+        }
         self.runs.truncate(RUNS_MAX);
         let is_opened = run.is_none_or(|run| run.header.is_opened);
         self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
@@ -113,16 +118,23 @@ fn file_in(text: &str) -> Option<String> {
     Some(file)
 }
 
+fn run_in(text: &str) -> Option<Scenario> {
+    scenario::parse(&file_in(text)?).ok()
+}
+
 impl EarlierRun {
     /// Returns `None` for a run in which nothing happened. One that can't be read stays, for a version that can.
-    fn of(text: &str) -> Option<Self> {
-        let label = match file_in(text).and_then(|file| scenario::parse(&file).ok()) {
+    fn of(text: &str, others: &[Self]) -> Option<Self> {
+        let label = match run_in(text) {
             Some(run) if run.is_blank() => return None,
             Some(run) => {
                 let header = Header::of(run);
                 let title = header.has_own_title.then_some(header.title.as_str());
                 let nodes = header.setup.names.nodes.len();
-                words::earlier_run(title, header.preset, nodes, header.scenario().actions())
+                let run = header.scenario();
+                let label = words::earlier_run(title, header.preset, nodes, run.actions());
+                let others = Vec::from_iter(others.iter().map(|it| (&*it.label, &*it.text)));
+                distinct_label(&label, run, &others, run_in)
             }
             None if text.trim().is_empty() => return None,
             None => words::UNREADABLE_RUN.to_owned(),

@@ -59,6 +59,8 @@ pub(crate) struct Desk {
     pub(in crate::app) open: Option<(u32, Form)>,
     /// A draft as it was before it, or one of its parts, was removed.
     pub removed: Option<StoredDraft>,
+    /// The index of the part that was removed last.
+    removed_at: usize,
     /// The built-in lesson that is being fetched for editing.
     pub(super) awaited: Option<String>,
     /// What the browser held when it was last read.
@@ -150,10 +152,15 @@ impl Desk {
     }
 
     pub(super) fn remove_part(&mut self, at: usize) {
-        self.removed = self.current().cloned();
+        (self.removed, self.removed_at) = (self.current().cloned(), at);
         if let Some(plan) = self.lecture().filter(|plan| at < plan.parts.len()) {
             plan.parts.remove(at);
         }
+    }
+
+    /// Returns the index that the open lecture's removed part had, while the removal can be undone.
+    pub(in crate::app) fn removed_part(&self) -> Option<usize> {
+        (self.removed.as_ref()?.id == self.open.as_ref()?.0).then_some(self.removed_at)
     }
 
     pub(super) fn restore(&mut self) {

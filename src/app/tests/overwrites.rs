@@ -69,7 +69,10 @@ fn played(system: &str, seed: u64, rounds: &[Vec<Value>]) -> Model {
 fn shown_as_lost(model: &Model) -> BTreeSet<usize> {
     let rows = model.step_list().rows;
     let lost = rows.iter().filter_map(|it| it.verdict.as_ref()).map(|it| match it.question {
-        Question::LostUpdate(OpId(write)) => write as usize,
+        Question::LostUpdate(OpId(write)) => {
+            assert!(it.op != write && it.remark() != it.title, "the row's own put isn't lost");
+            write as usize
+        }
         other => panic!("unexpected verdict: {other:?}"),
     });
     lost.collect()

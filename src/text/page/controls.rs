@@ -33,9 +33,7 @@ pub(crate) fn turn_to(client: &str) -> String {
     format!("Switch to {client}")
 }
 
-pub(crate) fn items_left_out(count: usize) -> String {
-    format!("+{count}")
-}
+pub(crate) const WHOLE_CART: &str = "Edit the cart";
 
 /// Shows the item that a put adds unless the user types another.
 pub(crate) fn proposal(item: &str) -> String {

@@ -82,7 +82,8 @@ pub fn client_panel(name: &str) -> String {
     format!("{name}: key, coordinator and context")
 }
 
-/// Returns the accessible name of the button that reveals items that don't fit on a client's card.
+// A released name.
+#[doc(hidden)]
 pub fn more_items(count: usize) -> String {
     format!("Show the whole cart: {count} more")
 }
@@ -120,6 +121,9 @@ pub const VERDICTS: &str = "Verdicts";
 pub fn newest_finding(title: &str, others: usize) -> String {
     if others == 0 { title.to_owned() } else { format!("{title} +{others}") }
 }
+
+/// Marks the put that survived. "Lost update" alone would say that this put was lost.
+pub(crate) const CAUSED_LOSS: &str = "Caused a lost update";
 
 /// Returns a verdict's title and sentence.
 pub fn finding(
@@ -213,6 +217,11 @@ pub(crate) fn earlier_run(
     let name =
         title.map_or_else(|| format!("{}, {nodes} nodes", super::preset(preset).0), str::to_owned);
     format!("{name}, {actions} {}", if actions == 1 { "action" } else { "actions" })
+}
+
+/// Tells a run from another with the same label.
+pub(crate) fn with_detail(label: &str, detail: &str) -> String {
+    format!("{label} ({detail})")
 }
 
 /// Labels the button that shows a client's coordinator.

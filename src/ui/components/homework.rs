@@ -32,8 +32,8 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
         HomeworkView::Teach(desk, listed) => ("teach", teach::tools(desk, listed, link)),
-        HomeworkView::Lecture { plan, listed, can_restore } => {
-            ("lecture", lecture::form(plan, listed, *can_restore, link))
+        HomeworkView::Lecture { plan, listed, removed } => {
+            ("lecture", lecture::form(plan, listed, *removed, link))
         }
         HomeworkView::Receipt(receipt) => ("receipt", checklist::receipt(receipt, link)),
         HomeworkView::Marks(marking, grading) => {

@@ -133,3 +133,29 @@ fn overlapping_requests_are_pointed_out_until_they_are_apart() {
     let part = plan(&mut teacher).parts.remove(0);
     assert_eq!((part.cue_labels().len(), part.has_overlapping_requests()), (2, false));
 }
+
+#[test]
+fn runs_with_the_same_ends_get_different_titles() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
+    teacher.send(TeachMsg::AddShown);
+    teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
+    let first = teacher.model.step_list().rows[0].id;
+    teacher.send(StoryMsg::Edit(first, RowEdit::TypeValue("figs".to_owned())));
+    teacher.send(TeachMsg::AddShown);
+    let titles = Vec::from_iter(plan(&mut teacher).parts.into_iter().map(|it| it.title));
+    assert!(titles[0] != titles[1] && titles[2].contains("figs"), "{titles:?}");
+    assert!(titles.iter().all(|it| crate::text::page::teach::is_default_title(it)));
+}
+
+#[test]
+fn a_removal_is_undone_where_the_part_was() {
+    let mut teacher = with_a_lecture();
+    for at in 0..3 {
+        teacher.send(TeachMsg::RemovePart(at));
+        assert_eq!(teacher.model.desk.removed_part(), Some(at));
+        teacher.send(TeachMsg::Restore);
+        assert_eq!((teacher.model.desk.removed_part(), plan(&mut teacher).parts.len()), (None, 3));
+    }
+}

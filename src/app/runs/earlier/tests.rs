@@ -2,6 +2,7 @@ use super::{EarlierRuns, RUNS_MAX};
 use crate::app::story::StoryMsg;
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::scene::StageView;
+use std::collections::BTreeSet;
 
 /// What all tabs share.
 #[derive(Default)]
@@ -189,4 +190,20 @@ fn full_storage_never_costs_the_run_that_is_being_displaced() {
     while last.earlier.drop_oldest() {}
     storage.earlier = last.earlier.write();
     assert_eq!((offered.len(), &offered_after_reload(storage)[..]), (2, &offered[..1]));
+}
+
+#[test]
+fn runs_of_one_size_are_named_by_what_differs() {
+    let storage = &mut Storage::default();
+    let runs = [("", "figs"), ("", "plums"), ("&w=3", "figs"), ("&w=3", "plums"), ("", "dates")];
+    for (setup, item) in runs {
+        let mut tab = Tab::at(&format!("nodes=5{setup}"));
+        update(&mut tab.model, Msg::Client(0, ClientMsg::AddItem(item.to_owned())));
+        tab.act(PUT, storage);
+    }
+    let mut earlier = EarlierRuns::default();
+    earlier.recall(&storage.earlier);
+    let labels = Vec::from_iter(earlier.others().into_iter().rev().map(|it| it.label));
+    assert_eq!(BTreeSet::from_iter(&labels).len(), 4, "{labels:?}");
+    assert!(labels[1].contains("plums") && labels[2].contains('W'), "{labels:?}");
 }

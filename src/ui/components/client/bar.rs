@@ -84,11 +84,14 @@ fn value(props: &BarClientProps, data_type: DataType, link: &AppLink) -> Html {
     let items = if is_plain { &draft.items } else { &panel.form.items };
     let chip = if is_plain { cart::chip } else { merging::chip };
     let room = props.room.saturating_sub(if panel.can_merge { MERGE } else { 0 });
-    let (left_out, shown) = items.split_at(items.len() - fitting(items, room));
-    let rest = (!left_out.is_empty()).then(|| {
+    let fits = items.iter().map(|item| item.chars().count() + CHIP).sum::<usize>() <= room;
+    // Plain text needs half the room of chips. The client's panel has the chips.
+    let list = (!fits).then(|| {
         html! {
-            <button class="chip" aria-label={workbench::more_items(left_out.len())} data-testid={handle("more-items", client)}
-                onclick={props.on_panel.reform(move |_| Panel::Client(client))}>{ words::items_left_out(left_out.len()) }</button>
+            <button class="chip" title={words::WHOLE_CART} data-testid={handle("whole-cart", client)}
+                onclick={props.on_panel.reform(move |_| Panel::Client(client))}>
+                <span class="chip-text" translate="no">{ items.join(", ") }</span>
+            </button>
         }
     });
     let field = match data_type {
@@ -96,22 +99,12 @@ fn value(props: &BarClientProps, data_type: DataType, link: &AppLink) -> Html {
         DataType::Set => Some(merging::item_field(client, draft, link)),
         DataType::Counter => None,
     };
-    let chips = shown.iter().map(|item| chip(client, item, link));
+    let chips = items.iter().filter(|_| fits).map(|item| chip(client, item, link));
     html! {
         <div class="bar-value" role="group" aria-label={draft.values.about_value(page::labels::CART)}>
-            <>{ for rest }</>
+            <>{ for list }</>
             <>{ for chips.chain(merging::last_seen(panel).filter(|_| !is_plain)) }</>
             <>{ for field }</>
         </div>
     }
-}
-
-/// Returns how many of the newest items fit.
-fn fitting(items: &[Rc<str>], room: usize) -> usize {
-    let width = |count: usize| {
-        let chips: usize =
-            items.iter().rev().take(count).map(|item| item.chars().count() + CHIP).sum();
-        chips + if count < items.len() { CHIP } else { 0 }
-    };
-    (1..=items.len().min(room / CHIP)).rfind(|count| width(*count) <= room).unwrap_or(0)
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub(super) fn form(
     plan: &LecturePlan,
     listed: &[Listed],
-    can_restore: bool,
+    removed: Option<usize>,
     link: &AppLink,
 ) -> Html {
     let demos = LECTURE
@@ -25,19 +25,29 @@ pub(super) fn form(
         let title = titles.iter().find(|it| it.value == name)?.text.to_string();
         Some(TeachMsg::AddLesson { name, title }.into())
     });
+    let count = plan.parts.len();
+    // The button takes the removed part's place, where the teacher is looking.
+    let restore = |at: usize| {
+        removed.filter(|it| at == count.min(*it)).map(|_| {
+            html! { <div class="row">{ button("restore", words::RESTORE, TeachMsg::Restore.into(), link) }</div> }
+        })
+    };
+    let parts = plan.parts.iter().enumerate().map(|(at, one)| {
+        html! { <>{ restore(at) }{ part(at, one, count, link) }</> }
+    });
     html! {
         <>
             { tool_head(words::FORM, words::FORM_ABOUT) }
             <div class="set-parts">
                 <TextField label={homework::TITLE} name="lecture-title" value={plan.title.clone()}
                     on_type={link.reads(|title| Some(TeachMsg::TypeTitle(title).into()))} />
-                { for plan.parts.iter().enumerate().map(|(at, one)| part(at, one, plan.parts.len(), link)) }
+                <>{ for parts }</>
+                { restore(count) }
                 <section class="card">
                     <h3>{ words::ADD }</h3>
                     <div class="row">
                         { picker("add-scene", words::ADD_DEMO, demos.collect(), link.reads(|name| Some(TeachMsg::AddDemo(name).into()))) }
                         { picker("add-lesson", words::ADD_LESSON, lessons(listed), on_lesson) }
-                        { can_restore.then(|| button("restore", words::RESTORE, TeachMsg::Restore.into(), link)) }
                     </div>
                     <p class="muted">{ words::ADD_RUN }</p>
                 </section>

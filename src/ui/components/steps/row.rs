@@ -90,7 +90,7 @@ fn result(row: &StepRow) -> Option<Html> {
 }
 
 fn verdict(line: &VerdictLine) -> Html {
-    html! { <span class="step-remark finding" data-testid="finding" data-kind={line.kind}>{ " " }{ line.title }</span> }
+    html! { <span class="step-remark finding" data-testid="finding" data-kind={line.kind}>{ " " }{ line.remark() }</span> }
 }
 
 /// Leads from a request to its details, and to the reason for its result.
