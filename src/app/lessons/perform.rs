@@ -205,8 +205,30 @@ impl Model {
                 return false;
             }
         }
+        if command.request().is_some_and(|it| it.operation.is_read()) {
+            self.finish_requests();
+        }
         self.finish_recovery();
         true
+    }
+
+    /// Skips to the replies that are on their way, so that a get doesn't depend on how soon it's pressed. A learner
+    /// who has paused means that very moment.
+    fn finish_requests(&mut self) {
+        let is_live = !self.playback.is_paused() && self.history.is_at_edge();
+        let Some(own) = self.lessons.awaited_by_get(&self.history).filter(|_| is_live) else {
+            return;
+        };
+        for _ in 0..JUMP_MAX {
+            let mut pending =
+                self.history.world().clients().iter().flat_map(|it| it.pending.keys());
+            if !pending.any(|op| own.contains(op)) || self.awaits_delivery() || !self.history.step()
+            {
+                break;
+            }
+        }
+        self.time = self.time.max(self.history.world().now());
+        self.apply_completed_reads();
     }
 
     /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.

@@ -4,6 +4,8 @@ use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part};
 use crate::app::state::editor::Editor;
+use crate::checked::narrow;
+use crate::dynamo::ids::OpId;
 use crate::dynamo::value::Value;
 use crate::lesson::{Judgment, Rule, move_of};
 use crate::scenario::format::ShowWord;
@@ -11,6 +13,7 @@ use crate::sim::command::{ClientOp, Command};
 use crate::sim::history::History;
 use crate::text::page::lesson as words;
 use crate::time::SimTime;
+use std::ops::RangeFrom;
 
 impl Lessons {
     /// Gives each client the cart that it first puts in the solution, so that a put changes something. The steps'
@@ -33,6 +36,16 @@ impl Lessons {
 
     pub(in crate::app) fn is_in_puzzle(&self) -> bool {
         self.shown().is_some_and(|open| open.phase.board().is_some())
+    }
+
+    /// Returns the requests whose replies a get waits for, which are the learner's own. Where the solution is
+    /// timed, or the puzzle is a teacher's, the overlap may be the point.
+    pub(super) fn awaited_by_get(&self, history: &History) -> Option<RangeFrom<OpId>> {
+        let open = self.shown().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
+        let Part::Puzzle(puzzle) = open.part() else { return None };
+        let given = history.done().iter().take(open.phase.board()?.before);
+        let first = OpId(narrow(given.filter(|it| it.command.takes_op()).count()));
+        (!puzzle.solution.has_timed_move()).then_some(first..)
     }
 
     /// Returns true if the learner's own moves wait for the cluster to recover from an outage. They don't where the

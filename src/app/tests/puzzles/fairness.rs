@@ -111,3 +111,14 @@ fn time_does_not_stop_before_a_read_repair_lands() {
     assert!(learner.model.history.world().is_quiet());
     assert_ne!(card(&learner.model).onward, Onward::PlayOn);
 }
+
+#[test]
+fn a_get_waits_for_the_requests_that_are_playing() {
+    for name in ["hinted-handoff", "cap", "how-consistent", "my-change", "stale-read"] {
+        let file: Value = serde_json::from_str(&read(name)).expect("JSON");
+        let solution = file["lesson"]["puzzle"]["solution"].as_array().expect("a solution");
+        let hasty = solution.iter().filter(|it| it["run_until"].is_null()).cloned().collect();
+        let mut learner = Learner::at_puzzle(name);
+        assert!(learner.solves_by(&hasty) && learner.gets_the_mark(), "{name}");
+    }
+}

@@ -71,13 +71,18 @@ fn a_slow_learner_solves_every_puzzle() {
 }
 
 #[test]
-fn a_hasty_get_has_its_own_reason_and_can_be_repeated() {
+fn a_get_during_a_paused_put_has_its_own_reason_and_can_be_repeated() {
     for name in ["hinted-handoff", "cap"] {
         let file: Value = serde_json::from_str(&read(name)).expect("JSON");
         let own = &file["lesson"]["puzzle"];
         let [prepare, put, _, get] = [0, 1, 2, 3].map(|at| &own["solution"][at]);
         let mut learner = Learner::at(name, card(&Learner::at(name, 1).model).steps as usize);
-        assert!(!learner.solves_by(&json!([prepare, put, get])), "{name}");
+        learner.take(prepare);
+        learner.take(put);
+        update(&mut learner.model, TimeMsg::Pause);
+        learner.take(get);
+        update(&mut learner.model, TimeMsg::Play);
+        assert!(!learner.solves_by(&json!([])), "{name}");
         let mut mistakes = own["mistakes"].as_array().expect("mistakes").iter();
         let too_early = mistakes.find(|it| it["if"].to_string().contains("order")).expect(name);
         assert_eq!(too_early["say"], *puzzle(&learner.model).still[0], "{name}");
