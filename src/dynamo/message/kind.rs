@@ -58,7 +58,7 @@ message_kinds! {
     Reply: Reply, "reply", "reply";
     /// A write to a replica.
     Put: Request, "put", "write", "put";
-    PutAck: Reply, "put-done", "acknowledgement", "stored";
+    PutAck: Reply, "put-done", "acknowledgement", "ack";
     /// A read from a replica.
     Get: Request, "get", "read", "get";
     GetReply: Reply, "get-done", "copy";
@@ -66,9 +66,9 @@ message_kinds! {
     DigestReply: Reply, "digest-done", "digest";
     /// A read repair.
     Repair: Repair, "repair", "repair";
-    RepairAck: Repair, "repair-done", "repair acknowledgement", "stored";
+    RepairAck: Repair, "repair-done", "repair acknowledgement", "ack";
     Handoff: Hint, "handoff", "hinted copy", "handoff";
-    HandoffAck: Hint, "handoff-done", "handoff acknowledgement", "stored";
+    HandoffAck: Hint, "handoff-done", "handoff acknowledgement", "ack";
     /// A request to remove a tombstone.
     Reap: Repair, "reap", "purge request", "purge";
     ForwardAck: Reply, "heard", "receipt";
@@ -87,7 +87,7 @@ message_kinds! {
     Confirmed: Reply, "confirmed", "leader confirmation", "still leader";
     /// A new leader's copy, sent to a replica that lacks it.
     CatchUp: Repair, "catch-up", "catch-up";
-    CatchUpAck: Repair, "catch-up-done", "catch-up acknowledgement", "stored";
+    CatchUpAck: Repair, "catch-up-done", "catch-up acknowledgement", "ack";
     TreeHash: Repair, "tree-hash", "hash request";
     TreeHashReply: Repair, "tree-hash-done", "hash";
     TreeKeys: Repair, "tree-keys", "key list request";
@@ -97,7 +97,7 @@ message_kinds! {
     AntiEntropyReply: Repair, "anti-entropy-done", "comparison reply";
     /// A key streamed to its new owner.
     Transfer: Repair, "transfer", "transfer";
-    TransferAck: Repair, "transfer-done", "transfer acknowledgement", "stored";
+    TransferAck: Repair, "transfer-done", "transfer acknowledgement", "ack";
     /// A coordinator's view of the ring is too old.
     StaleRing: Reply, "refused", "refusal";
     /// The ring has changed.
@@ -113,7 +113,7 @@ message_kinds! {
     ProposeReply: Reply, "propose-done", "answer to a proposal", "accepted";
     /// An update that a majority has accepted.
     Commit: Request, "commit", "commit";
-    CommitAck: Reply, "commit-done", "commit acknowledgement", "stored";
+    CommitAck: Reply, "commit-done", "commit acknowledgement", "ack";
 }
 
 impl MessageKind {

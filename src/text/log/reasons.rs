@@ -26,7 +26,7 @@ pub fn why_hinted_write(node: &str, to: &str, primary: &str) -> String {
 }
 
 pub fn why_stored(from: &str, to: &str) -> String {
-    format!("{from} has stored the copy that {to} sent.")
+    format!("{from} acknowledges the copy that {to} sent.")
 }
 
 pub fn why_read(node: &str, ask: RequestSubject<'_>, to: &str) -> String {

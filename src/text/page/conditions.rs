@@ -57,7 +57,7 @@ pub(crate) const fn done(phase: Phase) -> &'static str {
         Phase::Prepare => "promised",
         Phase::Read => "read",
         Phase::Propose => "accepted",
-        Phase::Commit => "stored",
+        Phase::Commit => "committed",
     }
 }
 
