@@ -2,6 +2,7 @@
 //! up to the cursor.
 
 mod announcement;
+mod copies;
 mod decisions;
 mod quorum;
 
@@ -60,6 +61,8 @@ struct Coordinated {
     /// The replicas behind `filled`, until the outcome.
     in_quorum: Vec<Replica>,
     seemed_up: Option<u8>,
+    /// The replicas that it suspected when it began. `None` once the ring has changed.
+    suspected: Option<Vec<NodeId>>,
 }
 
 /// A request's current or past coordinator.
@@ -87,7 +90,7 @@ pub struct RequestView<'a> {
     operation: &'a RequestRecord,
     path: RequestPath,
     coordinations: Vec<Coordinated>,
-    /// Replicas whose copy the request changed.
+    /// Replicas whose versions the request changed.
     stored: Vec<Replica>,
     /// The outcome as the client sees it.
     ended: RequestOutcome,
@@ -211,6 +214,7 @@ impl<'a> RequestView<'a> {
                 begun.began = at;
                 begun.only_reads = writes.is_none();
                 begun.primaries = Rc::clone(primaries);
+                begun.suspected = Some(copies::suspected(event));
                 begun.ask(plan, at);
                 self.coordinations.push(begun);
             }
@@ -231,7 +235,11 @@ impl<'a> RequestView<'a> {
                 }
             }
             Note::NoTerm { .. } => self.found_no_leader = true,
-            Note::Stored { replica, .. } => self.stored.push(*replica),
+            Note::Stored { replica, before, record, .. } => {
+                if !before.as_ref().is_some_and(|it| copies::only_clock_differs(it, record)) {
+                    self.stored.push(*replica);
+                }
+            }
             _ => {
                 let kind = self.operation.kind();
                 let Self { coordinations, stored, .. } = self;
@@ -311,6 +319,7 @@ impl Coordinated {
             began: SimTime::ZERO,
             in_quorum: Vec::new(),
             seemed_up: None,
+            suspected: None,
         }
     }
 
@@ -337,7 +346,7 @@ impl Coordinated {
             Note::GoesOn { asked, primaries, kept, filled, needed, .. } => {
                 (self.filled, self.needed) = (*filled, *needed);
                 self.counted = Counted::Answers;
-                self.primaries = Rc::clone(primaries);
+                (self.primaries, self.suspected) = (Rc::clone(primaries), None);
                 self.asked.retain(|one| kept.contains(&one.replica));
                 for one in &mut self.asked {
                     one.place = place(primaries, one.replica);
@@ -462,8 +471,8 @@ impl Coordinated {
                 is_late,
             }
         };
-        let is_skipped = |node: &&NodeId| self.asked.iter().all(|one| one.replica.holder != **node);
-        let named = |node: &NodeId| (node.0, Rc::clone(names.node(*node)), color(*node));
+        let named =
+            |(node, why): (NodeId, _)| (node.0, Rc::clone(names.node(node)), color(node), why);
         CoordinationPanel {
             node: Rc::clone(names.node(self.node)),
             color: color(self.node),
@@ -475,7 +484,7 @@ impl Coordinated {
             outcome: self.met,
             forgotten,
             replicas: self.asked.iter().map(row).collect(),
-            skipped: self.primaries.iter().filter(is_skipped).map(named).collect(),
+            skipped: self.skipped().map(named).collect(),
             phase: self.phase,
         }
     }

@@ -292,8 +292,8 @@ pub struct CoordinationPanel {
     pub forgotten: bool,
     /// The replicas contacted, in ring order.
     pub replicas: Vec<ReplicaProgress>,
-    /// The ID, name and color of each replica that wasn't contacted.
-    pub(crate) skipped: Vec<(u16, Rc<str>, NodeColor)>,
+    /// The ID, name and color of each replica that wasn't contacted, and the reason.
+    pub(crate) skipped: Vec<(u16, Rc<str>, NodeColor, &'static str)>,
     /// Set while Paxos counts a majority instead of R or W.
     pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }

@@ -18,8 +18,15 @@ pub(crate) const CLASSICS: &str = "Classic settings";
 pub(crate) const SLOPPY_IS_OFF: &str = "Turned Sloppy off: the classic settings are strict.";
 pub(crate) const RARE_COUNTS: &str = "PW, PR, DW";
 pub(crate) const SLOPPY: &str = "Sloppy";
-pub(crate) const NOT_ASKED: &str = "not asked";
 pub(crate) const LESS: &str = "Fewer controls";
+
+/// Why a coordinator skipped a replica.
+pub(crate) mod not_asked {
+    pub(crate) const SUSPECTED: &str = "not asked: seems down";
+    pub(crate) const NOT_NEEDED: &str = "not asked: the read doesn't need it";
+    pub(crate) const CATCHING_UP: &str = "not asked: still catching up";
+    pub(crate) const RING_CHANGED: &str = "not asked after the ring changed";
+}
 
 pub(crate) const fn classic(classic: Classic) -> &'static str {
     match classic {

@@ -123,9 +123,9 @@ fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
 
 /// Renders one coordinator's progress. `is_one` means it is the request's only coordinator.
 fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &AppLink) -> Html {
-    let skipped = |(id, name, color): &(u16, Rc<str>, NodeColor)| {
+    let skipped = |(id, name, color, why): &(u16, Rc<str>, NodeColor, &'static str)| {
         html! {
-            <li class="skipped-row">{ pip_button(*id, name, *color, link) }{ page::controls::NOT_ASKED }</li>
+            <li class="skipped-row">{ pip_button(*id, name, *color, link) }{ *why }</li>
         }
     };
     html! {
