@@ -44,7 +44,8 @@ pub(crate) enum Incident {
     /// A whole request has passed while a copy was on its way.
     Late,
     OlderTimestamp,
-    GivesUpOn(NodeId),
+    /// The node's reply is overdue. It can still count if it comes.
+    NoReplyFrom(NodeId),
     CannotReach(NodeId),
     /// A clock's new offset, in microseconds.
     Clock(i64),
@@ -94,13 +95,13 @@ pub(crate) enum Intervention {
 impl Incident {
     /// Returns true if it leads to what happens next, rather than following from an arrival.
     pub const fn is_cause(self) -> bool {
-        matches!(self, Self::GivesUpOn(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
+        matches!(self, Self::NoReplyFrom(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
     }
 
     /// Returns the node that its note ends with, if a lane can have several such notes at once.
     const fn peer(self) -> Option<NodeId> {
         match self {
-            Self::GivesUpOn(node) | Self::CannotReach(node) => Some(node),
+            Self::NoReplyFrom(node) | Self::CannotReach(node) => Some(node),
             _ => None,
         }
     }
@@ -113,7 +114,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::AntiEntropy => "anti-entropy".to_owned(),
         Incident::Late => "arrives late".to_owned(),
         Incident::OlderTimestamp => "ignored as older".to_owned(),
-        Incident::GivesUpOn(node) => format!("gives up on {}", names.node(node)),
+        Incident::NoReplyFrom(node) => format!("no reply from {}", names.node(node)),
         Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
         Incident::Clock(0) => "clock corrected".to_owned(),
         Incident::Clock(offset_us) => super::clock_badge(offset_us),
@@ -154,7 +155,7 @@ fn intervention(what: Intervention, names: &Names) -> String {
     }
 }
 
-/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "gives up on B, D".
+/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "no reply from B, D".
 pub(crate) fn incidents(all: &[Incident], names: &Names) -> String {
     let is_alike = |one: &Incident, other: &Incident| {
         one.peer().is_some() && std::mem::discriminant(one) == std::mem::discriminant(other)

@@ -38,6 +38,8 @@ pub(in crate::projection) struct Reader {
     latest_ended: Option<u32>,
     /// Whether the column's message has counted for a quorum.
     has_counted: bool,
+    /// The node that timed out in this column, after its request was decided. It gets a note only if it's replaced.
+    silent: Option<NodeId>,
     /// The world after the step being read, if its copies may differ from the trace's.
     outcome: Option<Rc<World>>,
     /// The world after the latest command, whose rules are in force.
@@ -87,6 +89,7 @@ impl Reader {
             pending_calls: Vec::new(),
             latest_ended: None,
             has_counted: false,
+            silent: None,
             outcome: None,
             world: Rc::clone(beginning),
             next_expiry: None,
@@ -109,7 +112,7 @@ impl Reader {
             self.next = rest[effects].number + 1;
             self.column =
                 Column { events: first.number..self.next, at: first.at, entries: Vec::new() };
-            self.has_counted = false;
+            (self.has_counted, self.silent) = (false, None);
             rest[..=effects].iter().for_each(|event| self.read(moment, event));
             rest = &later[effects..];
             let is_over = |world: &mut Rc<World>| {
@@ -226,12 +229,13 @@ impl Reader {
                 self.call_mut(*op).into_iter().for_each(|call| call.is_decided = true);
             }
             Note::Silent { op, replica } if self.is_undecided(*op) => {
-                self.report(node.into(), Incident::GivesUpOn(replica.holder));
+                self.report(node.into(), Incident::NoReplyFrom(replica.holder));
             }
-            Note::AsksStandIn { op, replica }
-                if self.call_mut(*op).is_some_and(|it| it.is_decided) =>
-            {
-                self.report(node.into(), Incident::GivesUpOn(replica.primary));
+            Note::Silent { replica, .. } => self.silent = Some(replica.holder),
+            Note::AsksStandIn { op, .. } if self.chronicle.call_of(*op).is_some() => {
+                if let Some(silent) = self.silent.take() {
+                    self.report(node.into(), Incident::NoReplyFrom(silent));
+                }
             }
             Note::Repairs { op, replicas, .. } => self.mark_old_answers(*op, replicas),
             Note::Leads { .. } => self.report(node.into(), Incident::Leads),

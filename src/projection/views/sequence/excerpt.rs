@@ -92,7 +92,7 @@ impl DiagramContext<'_> {
         !self.moment.omitted.has(match incident {
             Incident::ReadRepair | Incident::AntiEntropy | Incident::Purged => Omit::Repair,
             Incident::Handoff => Omit::Handoff,
-            Incident::GivesUpOn(_) | Incident::CannotReach(_) => Omit::Suspicion,
+            Incident::NoReplyFrom(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
             Incident::HintExpired
             | Incident::NoHint { .. }
