@@ -2,7 +2,7 @@
 //! Each pair of endpoints keeps only the one that says most.
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{Envelope, Message, Outcome, Purpose};
+use crate::dynamo::message::{Envelope, Message, Purpose};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
@@ -136,12 +136,12 @@ impl Story {
         }
     }
 
-    /// A reply takes its request's place only if it counted.
+    /// A replica's reply takes its request's place only if it counted. The result always does, even a failure.
     fn is_worth_keeping(&self, flight: &Flight, request: &QuorumProgress) -> bool {
         let hop = Hop::delivered(flight);
         match (&flight.envelope.message, hop.from) {
             (Message::ForwardAck { .. }, _) => false,
-            (Message::Reply(reply), _) => reply.outcome == Outcome::Ok,
+            (Message::Reply(_), _) => true,
             (_, Endpoint::Node(node)) if hop.role == FlightRole::Reply => {
                 let is_repaired = |it: &Hop| it.joins(&hop) && it.role == FlightRole::Repair;
                 request.conditions.iter().any(|it| it.counted.contains(&node))
