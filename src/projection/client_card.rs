@@ -141,6 +141,7 @@ impl ClientCards<'_> {
             let node = Some(pending.asked).filter(|it| it.client().is_none());
             let result =
                 page::client_result(&waiting, node.map_or("", |it| self.world.names().node(it)));
+            let result = page::cast::with_other_requests(result, client.pending.len() - 1);
             let carts = self.written(pending.request.op).into_iter().collect();
             return CardText { carts, ..CardText::of(result, CardTone::Active) };
         }

@@ -23,8 +23,8 @@ use super::shop;
 use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
-    Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, NodeStatus,
-    Omissions, Omit, QuorumResult, Size, StageView, Withheld,
+    Activity, Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState,
+    NodeStatus, Omissions, Omit, QuorumResult, Size, StageView, Withheld,
 };
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
@@ -86,7 +86,7 @@ pub(super) struct ClientRow {
     /// The context that its pending put has sent, or else the one that its next put would.
     pub context: Option<String>,
     pub latest: Option<OpId>,
-    /// Its pending request, unless that is the shown one.
+    /// The pending request that its card names, unless that is the shown one.
     pub waits_for: Option<QuorumProgress>,
 }
 
@@ -251,11 +251,11 @@ impl Facts {
             let other = client.pending.keys().rfind(|op| Some(**op) != shown);
             let view = other
                 .and_then(|op| RequestView::of(moment.index, moment.history.trace(), Some(op.0)));
-            row.waits_for = view.map(|it| it.quorum(moment.index, world));
-            let rival = row
-                .waits_for
-                .as_ref()
-                .filter(|it| it.key == moment.key.id && it.result != QuorumResult::NotLeader);
+            let other = view.map(|it| it.quorum(moment.index, world));
+            let is_on_card = matches!(row.glyph.activity, Activity::Waiting(_));
+            row.waits_for = other.clone().filter(|it| is_on_card && row.latest == Some(it.op));
+            let rival =
+                other.filter(|it| it.key == moment.key.id && it.result != QuorumResult::NotLeader);
             if self.has_rival
                 && let Some(node) = rival.and_then(|it| it.coordinator)
                 && let Some(row) = self.nodes.get_mut(usize::from(node.0))

@@ -223,3 +223,12 @@ pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
     let (named, counted) = (items.join(", "), log::many(items.len(), "item"));
     vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }
+
+/// Counts the requests of a client that waits for several. The last choice stays, for narrow cards.
+pub(crate) fn with_other_requests(result: Vec<String>, others: usize) -> Vec<String> {
+    if others == 0 {
+        return result;
+    }
+    let counted = result.iter().map(|text| format!("{text} · {} requests", others + 1));
+    counted.chain(result.last().cloned()).collect()
+}
