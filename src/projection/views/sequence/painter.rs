@@ -16,6 +16,8 @@ use std::rc::Rc;
 
 /// The height of a text's fill.
 pub(super) const LINE: f64 = 15.0;
+/// A value that is cut shorter says nothing.
+const VALUE_WIDTH_MIN: f64 = 36.0;
 
 pub(super) struct Painter<'a> {
     pub context: DiagramContext<'a>,
@@ -93,7 +95,7 @@ impl<'a> Painter<'a> {
         }
         let layout = self.context.layout;
         let (font, room) = (layout.font(LARGE.size, LARGE.weight), layout.units(room));
-        let mut value = value.clone();
+        let (listed, mut value) = (&value.items, value.clone());
         let peers = self
             .values
             .iter()
@@ -103,6 +105,11 @@ impl<'a> Painter<'a> {
         value
             .items
             .order_by_key(|item| self.values.iter().filter(|it| it.items.contains(item)).count());
+        let line = font.fitted_version(&value, room);
+        // The items that have room keep the order that they have in every other view.
+        let kept =
+            value.items.iter().zip(line.split(", ")).take_while(|(a, b)| ***a == **b).count();
+        value.items[..kept].order_by_key(|item| listed.iter().position(|it| it == item));
         let line = font.fitted_version(&value, room);
         clarified(&value, std::slice::from_ref(&line), &|it| font.width(it) <= room).unwrap_or(line)
     }
@@ -120,10 +127,12 @@ impl<'a> Painter<'a> {
             .chain(stamp)
     }
 
-    /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
-    /// left out.
+    /// Writes a label at the start of `room`, on the fill if it has one. Where the window's edge would cut it, the
+    /// value is shortened and the small print is left out.
     pub fn write(&mut self, label: &Label, room: Slot, style: Style, fill: Option<Role>) {
-        let value = label.value.as_ref().map(|it| self.shortened(it, label.value_width()));
+        let rest = room.width - PADDING - width(LARGE, &label.before) - width(LARGE, label.after);
+        let most = label.value_width().min(rest.max(VALUE_WIDTH_MIN));
+        let value = label.value.as_ref().map(|it| self.shortened(it, most));
         let text = format!("{}{}{}", label.before, value.unwrap_or_default(), label.after);
         let small = self.small_print(label).map(|it| (it, SMALL.hued(style.hue)));
         let line = Slot::around(room.middle(), room.width, LINE);

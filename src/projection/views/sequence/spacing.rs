@@ -278,7 +278,10 @@ impl Spacing {
             }
             Entry::Remark(_) if chronicle.restating.contains(&self.columns.len()) => last,
             Entry::Remark(_) if context.excerpt.is_none() => {
-                (last + PAUSE).max(self.free_from(Track::Remarks))
+                // Its line runs through every lane, so it waits for the results.
+                let crossed =
+                    self.free.iter().filter(|it| matches!(it.0, Track::Bars(..) | Track::Remarks));
+                crossed.map(|it| it.1).fold(last + PAUSE, f64::max)
             }
             Entry::Incident(..) | Entry::Remark(_) | Entry::Gap(_) => last,
         }
