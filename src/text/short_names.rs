@@ -32,6 +32,10 @@ impl ShortNames {
         Self { names: names.into_iter().map(Into::into).collect(), forms: OnceCell::new() }
     }
 
+    pub fn all(&self) -> &[Rc<str>] {
+        &self.names
+    }
+
     pub fn has(&self, name: &str) -> bool {
         self.names.iter().any(|it| **it == *name)
     }

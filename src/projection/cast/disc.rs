@@ -68,8 +68,9 @@ pub(crate) fn circle(role: Role, area: Area) -> Mark {
     role.boxed(area, area.height / 2)
 }
 
-/// Writes as much of a name as a disc has room for. A dot has room for nothing.
-pub(crate) fn name(layout: &Layout, name: &str, disc: Area, role: Role) -> Option<Label> {
+/// Writes as much of a name as a disc has room for, in a size that suits every node's name. A dot has room for
+/// nothing.
+pub(crate) fn name<'a>(layout: &'a Layout, name: &'a str, disc: Area, role: Role) -> Option<Label> {
     let least = layout.least_letters.max(LETTERS_LEAST);
     let diameter = f64::from(disc.width) / 10.0;
     if diameter < 1.25 * least {
@@ -77,11 +78,15 @@ pub(crate) fn name(layout: &Layout, name: &str, disc: Area, role: Role) -> Optio
     }
     let fonts =
         [0.46, 0.38, 0.0].map(|share| Font { size: least.max(share * diameter), weight: 700 });
-    let fitted = |text: &str| {
-        let font = fonts.iter().find(|font| font.width(text) <= disc.width * 4 / 5)?;
-        Some(font.label(text, disc.middle(), Anchor::Middle, role))
+    let names = &*layout.node_names;
+    let size = |text: &str| fonts.iter().position(|font| font.width(text) <= disc.width * 4 / 5);
+    let written = |name: &'a str| {
+        let with_size = |text: &'a str| Some((text, size(text)?));
+        with_size(name).or_else(|| names.forms(name).iter().find_map(|it| with_size(it)))
     };
-    fitted(name).or_else(|| layout.node_names.forms(name).iter().find_map(|text| fitted(text)))
+    let (text, own) = written(name)?;
+    let smallest = names.all().iter().filter_map(|it| Some(written(it)?.1)).fold(own, usize::max);
+    Some(fonts[smallest].label(text, disc.middle(), Anchor::Middle, role))
 }
 
 /// Returns the SVG path of the leader's crown.

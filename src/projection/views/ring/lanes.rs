@@ -22,6 +22,8 @@ use std::f64::consts::TAU;
 const PIECES: u8 = 48;
 /// The distance from a disc's edge to the middle of its carts, in unscaled CSS pixels.
 const SHELF_REACH: f64 = 34.0;
+/// How far a client's way heads away from its card before it bends, as a share of its length.
+const DOORWAY: f64 = 0.27;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Lane {
@@ -220,10 +222,19 @@ impl Geometry {
         let outside = PointF::from(bounds.nearest(layout.at(gate, layout.radius + reach).point()));
         let halfway = door.towards(outside, 0.5);
         let is_steep = (outside.y - door.y).abs() > 1.5 * (outside.x - door.x).abs();
-        let level = if is_steep { halfway } else { PointF { y: door.y, ..halfway } };
+        let card = layout.clients[client];
+        let level = if (card.top..card.bottom()).contains(&door.point().y) {
+            // It leaves the card's side at a right angle, so that a reply points at the card.
+            let outward = (door.x - PointF::from(card.middle()).x).signum();
+            let length = (outward * (halfway.x - door.x)).max(DOORWAY * door.distance(outside));
+            PointF { x: door.x + outward * length, y: door.y }
+        } else if is_steep {
+            halfway
+        } else {
+            PointF { y: door.y, ..halfway }
+        };
         let mut points = Vec::new();
         if self.client_forms[client] == ClientForm::Name {
-            let card = layout.clients[client];
             let top = PointF::from(Point { y: card.top, ..card.middle() });
             points.extend([top, PointF { y: door.y, ..top }]);
         }
