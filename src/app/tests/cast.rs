@@ -5,6 +5,7 @@ mod proofs;
 mod runs;
 mod sequence;
 mod shape;
+mod stills;
 mod tokens;
 mod truth;
 mod views;
