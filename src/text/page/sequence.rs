@@ -114,7 +114,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::AntiEntropy => "anti-entropy".to_owned(),
         Incident::Late => "arrives late".to_owned(),
         Incident::OlderTimestamp => "ignored as older".to_owned(),
-        Incident::NoReplyFrom(node) => format!("no reply from {}", names.node(node)),
+        Incident::NoReplyFrom(node) => format!("no reply: {}", names.node(node)),
         Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
         Incident::Clock(0) => "clock corrected".to_owned(),
         Incident::Clock(offset_us) => super::clock_badge(offset_us),
@@ -155,7 +155,7 @@ fn intervention(what: Intervention, names: &Names) -> String {
     }
 }
 
-/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "no reply from B, D".
+/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "no reply: B, D".
 pub(crate) fn incidents(all: &[Incident], names: &Names) -> String {
     let is_alike = |one: &Incident, other: &Incident| {
         one.peer().is_some() && std::mem::discriminant(one) == std::mem::discriminant(other)
