@@ -114,8 +114,9 @@ fn a_card_counts_its_requests_and_shows_no_slots_of_another() {
                 &page::ClientResult::Waiting(crate::scene::RequestKind::Get),
                 "C",
             );
-            let counted = page::cast::with_other_requests(waiting, 1);
-            assert!(texts.iter().any(|it| *it.text == *counted[0]), "{texts:?}");
+            let mut counted = page::cast::with_other_requests(waiting.clone(), 1);
+            counted.retain(|it| !waiting.contains(it));
+            assert!(texts.iter().any(|it| counted.contains(&it.text.to_string())), "{texts:?}");
             assert!(texts.iter().all(|it| it.text.len() > 1), "{texts:?}");
             seen += 1;
         }
