@@ -1,4 +1,5 @@
-//! The library's front door. Each action is a step of a scenario's script, so it has a file's rules and errors.
+//! The library's main entry point, for driving a simulated cluster from code. Each action is a step of a scenario's
+//! script, so it has a file's rules and errors.
 
 mod inspect;
 mod reply;

@@ -1,4 +1,4 @@
-//! Changes a message that has already arrived, or the clients, and says what the last edit did.
+//! Handles edits to a finished message or to the clients, and reports what the last edit changed.
 
 mod client;
 

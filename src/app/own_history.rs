@@ -1,4 +1,4 @@
-//! The History view's state: the chosen rung, and a typed history that the picture can edit.
+//! The History view's state: the selected guarantee, and a typed history that the user can also edit in the picture.
 
 use super::{Model, Msg, Panel, Request};
 use crate::check::consistency::notation::{self, TypedHistory};

@@ -1,4 +1,4 @@
-//! Offers the anti-entropy that we switched off, once a wait has ended without a repair.
+//! Offers to turn anti-entropy back on when a wait ends without a repair.
 
 use super::{Model, Msg, TimeMsg};
 use crate::dynamo::policy::Knob;

@@ -1,4 +1,4 @@
-//! Carts or numbers: the choice between them, and the put that replaces a value.
+//! Switches a run between carts and numbers, and sends puts of a number or text.
 
 use super::{Model, Tone};
 use crate::dynamo::value::Value;

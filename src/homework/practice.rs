@@ -1,5 +1,5 @@
-//! Endless practice. A kind and a seed give the file of a lesson with one question, which then opens like any
-//! other lesson. The file lists only wrong answers; the engine computes the right one.
+//! Generates practice questions. A kind and a seed give the file of a lesson with one question, which then opens like
+//! any other lesson. The file lists only wrong answers; the engine computes the right one.
 //!
 //! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order.
 

@@ -1,4 +1,4 @@
-//! Judging a fresh read costs the same, however long its key's history is.
+//! Checks that the cost of judging a fresh read doesn't grow with its key's history.
 
 use crate::scenario;
 use crate::sim::ledger::Ledger;

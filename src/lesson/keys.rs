@@ -1,4 +1,4 @@
-//! A step's choice in the Keys view. Its texts and its answer read the same [`Placed`] as the picture.
+//! What the Keys view shows during a lesson step. Its texts and its answer read the same [`Placed`] as the picture.
 
 use super::answer::{Answer, Measure};
 use super::estimate::Estimate;

@@ -1,4 +1,4 @@
-//! Reads stored answers without direction controls, like the names and items that they're compared with.
+//! Deserializes stored answers and strips Unicode direction controls, so that they match the run's names and items.
 
 use crate::scenario::format::{Clock, Value};
 use crate::sim::names::without_overrides;

@@ -1,4 +1,4 @@
-//! The names that a text has so far, and the words that its forms have.
+//! Tracks the names that a story's text has introduced so far, and lists the notation's keywords.
 
 use crate::sim::letters::letter_name;
 use crate::sort::Gather;

@@ -1,4 +1,4 @@
-//! Matches a statement against the forms. Every word must find its place.
+//! Matches a statement against the notation's sentence patterns (forms). Every word must match.
 
 mod message;
 mod names;

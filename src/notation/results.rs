@@ -1,4 +1,4 @@
-//! What became of each step, in the few words that stand beside its line.
+//! Summarizes each step's result in a few words, for display beside its line.
 
 use crate::check::findings::Verdicts;
 use crate::scene::CardTone;

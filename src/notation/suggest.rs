@@ -1,4 +1,4 @@
-//! Finds the nearest line that works.
+//! Suggests a similar valid line for one that doesn't parse.
 
 use super::known::{KEYWORDS, Known};
 use super::parse;

@@ -1,4 +1,4 @@
-//! Measured rows and columns. A view says how small and how large each part may be, and flexbox places them, so
+//! Lays out rows and columns. A view says how small and how large each part may be, and flexbox places them, so
 //! siblings never overlap. Lengths are tenths of a CSS pixel.
 
 use crate::checked::truncate;

@@ -1,4 +1,4 @@
-//! What a message carries, as texts for its pill and its arrow.
+//! Formats a message's payload for the labels on the message and its arrow.
 
 use super::cast::cart::CART_LINES_MAX;
 use super::cast::listing::clarified;

@@ -1,4 +1,4 @@
-//! A message's curved way, as evenly spaced points.
+//! A message's curved path, as evenly spaced points.
 
 use super::layout::PointF;
 use super::route::Route;

@@ -1,4 +1,4 @@
-//! What a policy's arithmetic says about reads, and where the real system differs.
+//! Says what a policy's N, R and W guarantee for reads, and where the real system differs.
 
 use crate::dynamo::policy::{Policy, System, Topology};
 use crate::dynamo::quorum::level::Level;

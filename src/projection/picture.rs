@@ -1,4 +1,4 @@
-//! One step's picture: a view's own shapes, and the cast on the places that the view gave it.
+//! One step's picture: a view's own shapes, and the cast at the positions that the view chose.
 
 use super::cast::note::Remark;
 use super::cast::shelf::{Flank, Shelves};

@@ -1,4 +1,5 @@
-//! Fills in the released parts of a scene that the page no longer draws. Only native builds have them.
+//! Fills in the scene fields that remain in the public API although the page no longer draws them. Only native builds
+//! have them.
 
 pub(super) mod tree;
 mod version_graph;

@@ -1,4 +1,4 @@
-//! Straight lines.
+//! Geometry for directed line segments.
 
 use super::layout::PointF;
 use crate::scene::Area;

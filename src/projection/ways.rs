@@ -1,5 +1,5 @@
-//! The ways of messages. The ring has lanes of its own. Elsewhere a message arcs above a row of discs, or bows from
-//! one disc to the other.
+//! Computes the paths that messages follow on the stage. The ring has lanes of its own. Elsewhere a message arcs above
+//! a row of discs, or bows from one disc to the other.
 
 use super::cast::arrow::CROSS;
 use super::cast::disc::HALO;

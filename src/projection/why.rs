@@ -1,4 +1,4 @@
-//! Turns an inquiry into its card, and compares a fork with its run.
+//! Builds the card for a **Why?** explanation, and compares a fork with its run.
 
 use crate::check::why::{Cargo, Fact, Inquiry, Question, Step, Trial};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};

@@ -1,4 +1,4 @@
-//! The methods of [`Run`] that only look.
+//! The read-only methods of [`Run`].
 
 use super::{Reply, Run, Sibling, position};
 use crate::check::Verdict;

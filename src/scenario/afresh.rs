@@ -1,4 +1,4 @@
-//! Turns the cluster that a run has come to into the start of a new run.
+//! Creates an empty run with another run's current members and settings.
 
 use super::blank::{Changes, blank_from};
 use super::compiled::Scenario;

@@ -1,4 +1,5 @@
-//! A story as a file holds it. The script alone decides how the file plays, and the story how edits treat it.
+//! Converts between a story and its saved form. The script alone decides how a file plays; the story decides how edits
+//! change it.
 
 use super::{LecturePart, Scenario};
 use crate::dynamo::policy::{Policy, Quorum};

@@ -1,4 +1,4 @@
-//! Practice questions, as far as they differ from lessons.
+//! The scene data specific to practice questions.
 
 /// A topic of practice questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

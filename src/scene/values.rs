@@ -1,4 +1,4 @@
-//! Tells carts from other values. A run needs no setting for that, because its writes show it.
+//! Detects whether a key holds carts or other values. A run needs no setting for that, because its writes show it.
 
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::value::Value;

@@ -1,4 +1,4 @@
-//! A trace's fingerprint and message counts, which survive thinning.
+//! A trace's fingerprint and message counts, which include the events later dropped from the trace.
 
 use super::trace::{TraceEvent, TraceKind, place};
 use super::traffic::Shop;

@@ -1,4 +1,4 @@
-//! Cuts a text down to the part that tells it from similar ones.
+//! Shortens a text to the part that distinguishes it from similar texts.
 
 mod row;
 

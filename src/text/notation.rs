@@ -1,4 +1,4 @@
-//! A story as text: what its reader says about a line or a setting, and the setup's words.
+//! Text for the story notation: the parser's errors and warnings, and the setup's keywords.
 
 use super::forms::quoted;
 use super::log;

@@ -1,4 +1,4 @@
-//! Each kind of system's own words. A sentence that can describe several systems takes its terms from here.
+//! The terminology of each kind of system. A sentence that can describe several systems takes its terms from here.
 
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::Policy;

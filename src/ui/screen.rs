@@ -1,4 +1,4 @@
-//! The kinds of screen that get other controls, and not only other styles.
+//! Detects the screen sizes that need different controls, not just different CSS.
 
 use super::browser;
 

@@ -1,5 +1,5 @@
-//! Tells a finger that slides along a time control from one that only starts there. On a phone, these controls
-//! lie right below the stage, and browsers snap a nearby touch to them.
+//! Distinguishes a swipe along a time control from one that only starts on it. On a phone, these controls lie right
+//! below the stage, and browsers snap a nearby touch to them.
 
 use super::browser;
 use web_sys::{PointerEvent, PointerEventInit};

@@ -1,4 +1,4 @@
-//! The Keys view's previews, and making one real.
+//! Handles the Keys view's controls: previews other key placements, applies a preview, and stores many carts.
 
 use crate::app::model::Model;
 use crate::checked::narrow;

@@ -1,4 +1,4 @@
-//! The Repair view's choices, and its ways to change a cart.
+//! Handles the Repair view's controls: picks two replicas, pins a hash, and changes or wipes a key.
 
 use crate::app::model::Model;
 use crate::dynamo::ids::NodeId;

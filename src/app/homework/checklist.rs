@@ -1,4 +1,4 @@
-//! A student's side of homework: the checklist, and keeping first answers in its lessons and questions.
+//! Builds a student's homework checklist, and records their first answer to each question.
 
 use super::state::Homework;
 use super::task::Task;

@@ -1,4 +1,4 @@
-//! What the pages for setting, doing, marking and printing homework remember.
+//! The state of the pages for setting, doing, marking and printing homework.
 
 use crate::homework::assignment::Assignment;
 use crate::homework::gradebook::Gradebook;

@@ -1,4 +1,4 @@
-//! Moves that no step asked for. They can change a step's result, which its text then no longer explains.
+//! Tracks a learner's off-script moves. They can change a step's result so that its text no longer fits.
 
 use super::state::Lessons;
 use super::state::hold::Hold;

@@ -1,4 +1,4 @@
-//! Begins a part of the open lesson, and knows the moment that its text describes.
+//! Starts a part of the open lesson, and finds the moment in the run that the part's text describes.
 
 use super::state::Lessons;
 use super::state::hold::Hold;

@@ -1,4 +1,4 @@
-//! What a practice question hides, and how its answer counts.
+//! Hides a practice question's answer on the stage, and adds the learner's first answer to the tally.
 
 use super::state::Lessons;
 use super::state::open::OpenLesson;

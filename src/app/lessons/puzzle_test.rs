@@ -1,4 +1,4 @@
-//! Follows a puzzle's tests. One plays only when the learner asks, and their moves wait aside meanwhile.
+//! Tracks a puzzle's tests. A test plays only when the learner asks, and their moves are set aside until it ends.
 
 use super::state::Lessons;
 use super::state::board::PuzzleStatus;

@@ -1,4 +1,4 @@
-//! "Why?" after a lesson's question.
+//! Chooses what **Why?** explains after a lesson's question.
 
 use super::state::open::{OpenLesson, Part};
 use crate::check::why::Question;

@@ -1,4 +1,4 @@
-//! Builds the messages whose released variants are all called `Internal`, under the names of their topics.
+//! Named constructors for the messages that the public enums wrap in their `Internal` variants.
 
 use super::{
     ClientMsg, ClocksMsg, ClusterMsg, FileMsg, HomeworkMsg, IntentMsg, LessonMsg, NodeMsg,

@@ -1,4 +1,4 @@
-//! Keeps the runs that another has displaced from the browser's storage, which holds only the latest.
+//! Keeps earlier runs when a new one overwrites the run in the browser's storage.
 
 use super::labels::distinct_label;
 use crate::app::Snapshot;
@@ -69,9 +69,9 @@ impl EarlierRuns {
         self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
-    /// Prepares to store `text` in the place of `stored` and of this tab's own run, and keeps those unless they're
-    /// earlier states of `run`. Without `run`, the text is one that is being opened. Returns true if the user may not
-    /// expect a run to be displaced.
+    /// Adds `stored` and this tab's previous run to the earlier runs, before `text` overwrites them. Skips this tab's
+    /// run if it's a demo or an older state of `run`. `run` is `None` if `text` is being opened. Returns true if a run
+    /// was displaced and the user may not expect that.
     pub(crate) fn make_room(
         &mut self,
         run: Option<&Snapshot>,

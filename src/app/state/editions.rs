@@ -1,4 +1,5 @@
-//! The editions of a run's story. Each edit plays a new one as a branch, and that branch's forks belong to it too.
+//! The versions of a run's story, called editions. Each edit plays a new edition as a branch, and that branch's forks
+//! belong to it too.
 
 use super::header::Header;
 use crate::app::Draft;

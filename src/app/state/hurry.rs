@@ -1,4 +1,4 @@
-//! Idle time that playback hurries through.
+//! The state of a fast-forward through idle time: its goal, start and time limit.
 
 use crate::time::SimTime;
 

@@ -1,4 +1,5 @@
-//! Two runs on one clock. Both are first played in slices, and then drawn at any time.
+//! The state for showing two runs side by side, with a shared playhead. Both are first played in slices, and then drawn
+//! at any time.
 
 use crate::dynamo::ids::OpId;
 use crate::projection::systems::Twins;

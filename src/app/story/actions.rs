@@ -1,4 +1,4 @@
-//! What each action under "Add a step" can be done to.
+//! Lists the possible targets of each action under "Add a step", such as nodes and clients.
 
 use crate::app::change::ChangeMsg;
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ShopMsg, WaitMsg};

@@ -1,4 +1,4 @@
-//! The story of the run on the stage. It begins as a file or an edit left it, and gains a step with each action.
+//! Maintains the current run's story. It begins as a file or an edit left it, and gains a step with each action.
 
 use super::EVENTS_MAX;
 use crate::app::state::editions::KeptStory;

@@ -1,4 +1,4 @@
-//! Acting in the past inserts a step there, and plays just that step.
+//! Inserts a step at the playhead when the user acts in the past, and plays only that step.
 
 use super::Description;
 use crate::app::state::steps::Progress;

@@ -1,4 +1,4 @@
-//! What the open row offers to change.
+//! Lists the editable fields of the step that is open in the list of steps.
 
 use crate::app::Model;
 use crate::app::state::steps::{NodeChoice, OpenStep, StepField};

@@ -1,4 +1,4 @@
-//! Finds actions and Setup's rules by everyday words, and by those of the real systems.
+//! Searches the actions and Setup's rules, using everyday words or the real systems' terms.
 
 use crate::scenario::other_names;
 use crate::scene::Action;

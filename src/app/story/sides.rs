@@ -1,4 +1,4 @@
-//! Changes a partition's sides: in its row, or in the form that shows today's.
+//! Changes a partition's sides, from its row in the list of steps or from the partition form.
 
 use super::insert::Place;
 use super::{Description, Original};

@@ -1,4 +1,5 @@
-//! **Text**: the story's lines in place of its list. Typing replays them, and any other change of the run prints them anew.
+//! The **Text** panel, which shows the story as editable text. Typing replays the story, and any other change to the
+//! run regenerates the text.
 
 use super::replay::Replayed;
 use crate::app::state::editions::Summary;

@@ -1,4 +1,4 @@
-//! Whole lines under **Add a step**. They go in at the playhead, as the bar's steps do.
+//! Adds the steps that the user types under **Add a step**. They go in at the playhead, as the bar's steps do.
 
 use super::Description;
 use crate::app::state::story_text::TypedSteps;

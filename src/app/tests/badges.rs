@@ -1,4 +1,4 @@
-//! An explanation's numbers cover no text, even on a phone.
+//! Checks that an explanation's numbered badges cover no text, even on a phone.
 
 use crate::app::examples::LECTURE;
 use crate::app::tests::run_forks;

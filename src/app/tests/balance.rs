@@ -1,4 +1,4 @@
-//! The Keys view's previews of random tokens compare like with like.
+//! Checks that the Keys view compares load fairly when it previews random tokens.
 
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::scenario;

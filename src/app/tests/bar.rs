@@ -1,4 +1,4 @@
-//! What the bar proposes, and what its switches do.
+//! Tests the control bar's suggested values and its switches.
 
 use crate::app::state::notices::Topic;
 use crate::app::{

@@ -1,4 +1,4 @@
-//! The built-in lessons keep one steady picture, stop at the message that decides, and resume.
+//! Checks that the built-in lessons keep their layout stable, pause at each step's deciding message, and can resume.
 
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, Model, Msg, Request, TimeMsg,

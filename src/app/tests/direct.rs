@@ -1,4 +1,4 @@
-//! Clients that ask the replicas, in the page.
+//! Tests the page with clients that send requests directly to the replicas.
 
 use super::live::workbench;
 use crate::app::{ClusterMsg, Model, Msg, update};

@@ -1,4 +1,4 @@
-//! **Kill** lets a node's messages arrive, and a plain crash doesn't.
+//! Checks that a node's in-flight messages still arrive after **Kill**, but not after a plain crash.
 
 use super::lecture::{after_cues, demo_named, open};
 use super::live::{ALICE, click, replicas, workbench};

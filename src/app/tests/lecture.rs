@@ -1,4 +1,4 @@
-//! Each demo makes its own point. A lecturer can leave any demo's script, and come back.
+//! Checks that each demo makes a different point, and that a lecturer can leave its script and come back.
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};

@@ -1,4 +1,4 @@
-//! A repair changes the copies, but the still keeps the request's result and its cause.
+//! Checks that the stage still shows a request's result and its cause after a repair changes the copies.
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, Model, Msg, ViewMsg, update};

@@ -1,4 +1,4 @@
-//! A seat holds one person, and Paxos shows who won it.
+//! Tests seat booking: a seat is never sold twice, and the Paxos picture shows who got it.
 
 use super::focus::{at_step, labels, played};
 use crate::app::{ClientMsg, FileMsg, Model, Msg, TimeMsg, update};

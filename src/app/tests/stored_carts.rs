@@ -1,4 +1,4 @@
-//! What **Store 300 carts** means for the clients and for a wiped node.
+//! Tests how **Store 300 carts** affects the clients, Undo and a wiped node.
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::dynamo::policy::PRESETS;

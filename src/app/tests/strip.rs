@@ -1,4 +1,4 @@
-//! What the page draws of the shop's traffic.
+//! Tests how the page displays the shop's traffic.
 
 use crate::projection::shop::Outage;
 use crate::projection::{SceneCache, Selection, View, scene};

@@ -1,4 +1,4 @@
-//! The strip and its export, for runs whose times or names make a poor picture.
+//! Tests the timeline and its export on runs with awkward timing or names.
 
 use crate::export::{Content, FORMATS, Figure, Look};
 use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, scene};

@@ -1,4 +1,4 @@
-//! A demo's what-if ends with what it changed.
+//! Checks that a demo's what-if ends by saying how the result changed.
 
 mod rules;
 

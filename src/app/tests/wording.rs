@@ -1,4 +1,4 @@
-//! Checks that labels follow the run, where one case is enough.
+//! Spot-checks that labels match the state of the run.
 
 use crate::app::tests::run_forks;
 use crate::app::{

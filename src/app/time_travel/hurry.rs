@@ -1,4 +1,4 @@
-//! Keeps the clock running where a real cluster's would: after an outage, and until the next repair. The time that
+//! Fast-forwards through idle time while the cluster recovers from an outage, or until the next repair. The time that
 //! passes is ordinary time in the run.
 
 use super::play::JUMP_MAX;

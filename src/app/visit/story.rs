@@ -1,4 +1,4 @@
-//! Which stretches of the run show how a visit met its fate.
+//! Picks the parts of the run that explain a visit's outcome.
 
 use crate::app::Speed;
 use crate::app::time_travel::play::WAITING;

@@ -1,4 +1,5 @@
-//! Causality depends on who read which write. Where several have the same value, this tries each.
+//! Checks causal consistency, which depends on which write each read saw. If several writes have the same value, it
+//! tries each of them.
 
 use super::order::{Budget, Precedence, Searched, find_for_each_client};
 use super::{Access, INITIAL, Order, Request, RequestSet};

@@ -1,4 +1,4 @@
-//! Finds the reason that a person would give for a clash.
+//! Explains why a small set of requests has no legal order.
 
 use super::order::Precedence;
 use super::{Access, Consistency, INITIAL, Request};

@@ -1,5 +1,5 @@
-//! Says which arguments for a No still hold under a policy. It names every field and every choice, so a new one doesn't
-//! compile until someone has decided that. `tests/attack.rs` tests the decision.
+//! Decides which reasons for answering "No" to a risk still hold under a policy. It matches on every field and choice,
+//! so a new one doesn't compile until it's handled here. `tests/attack.rs` tests these decisions.
 
 use crate::dynamo::policy::{
     ActorRule, ClientRetry, Detector, HintHolder, Policy, Quorum, QuorumMode, ReadContacts,

@@ -1,5 +1,5 @@
-//! The reasons for a No. Each assumes fixed members and settings, no lost disk, and no deletes or expiry.
-//! `tests/attack.rs` tries to beat them with random faults.
+//! The reasons why a risk can't happen, which justify the answer "No". Each assumes fixed members and settings, no lost
+//! disk, and no deletes or expiry. `tests/attack.rs` tries to beat them with random faults.
 
 use super::Risk;
 use super::margins::least_replicas;

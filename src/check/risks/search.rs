@@ -1,4 +1,4 @@
-//! Plays one risk's plots until the checkers convict one, and then makes it as simple as it can be.
+//! Plays a risk's plots until the checkers confirm the risk in one, and then simplifies that plot.
 
 use super::plot::{Plot, Simplification};
 use super::roles::Roles;

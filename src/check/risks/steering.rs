@@ -1,5 +1,5 @@
-//! A plot sends a get through a node so that it hears from that node's side. A client that asks the replicas itself
-//! has no such choice, so slow answers from the other side take its place.
+//! Adapts a plot for clients that ask the replicas directly. A plot normally picks a get's coordinator to control which
+//! replicas answer first. Without a coordinator node, it delays the other replicas' answers instead.
 
 use super::roles::Roles;
 use crate::dynamo::ids::{Endpoint, NodeId};

@@ -1,4 +1,4 @@
-//! The things that a user did in a run, and the change that undoes some of them.
+//! A user's actions in a run, and the change that undoes some of them in a fork.
 
 use super::evidence::Scripted;
 use super::settings::{Adjustment, Parameter};

@@ -1,5 +1,5 @@
-//! The commands that only make sense in the run, such as the promotion after a crash. A fork adapts them or
-//! leaves them out.
+//! Finds commands that depend on earlier events in the original run, such as a promotion after a crash. A fork adapts
+//! them or leaves them out.
 
 use super::Change;
 use super::evidence::{Evidence, Scripted};

@@ -1,4 +1,4 @@
-//! What an inquiry remembers of the run at the moment of the question.
+//! The data that **Why?** captures from the run when the question is asked.
 
 use super::{Answer, Question};
 use crate::check::merging::Updates;

@@ -1,4 +1,4 @@
-//! The facts that library users see only as text.
+//! The crate-private kinds of fact in an explanation. Library users see them only as text.
 
 use super::action::Action;
 use super::{Answer, Fact, Question};
@@ -146,7 +146,7 @@ pub(crate) enum ForkResult {
     Sooner(OpId, SimDuration),
 }
 
-/// What a step's place waited for.
+/// What a node or client was waiting for: a message, a connection or a time-out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Wait {
     Message {

@@ -1,4 +1,4 @@
-//! Replays a run with one change, from the last moment that the change leaves alone.
+//! Replays a run with one change, starting just before the change first has an effect.
 
 mod basis;
 mod reading;

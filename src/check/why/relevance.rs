@@ -1,4 +1,4 @@
-//! Says which facts count as causes without a fork's proof.
+//! Classifies facts by whether they count as causes on their own, or only after a fork confirms them.
 
 use super::{Deciding, Fact, Finding, Obstacle};
 

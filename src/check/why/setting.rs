@@ -1,4 +1,4 @@
-//! What an expert would look up first: the key's replicas, their leader, and which of them were in trouble.
+//! Collects the background for an explanation: the key's replicas, their leader, and which of them had faults.
 
 use super::candidates::Candidates;
 use super::{Fact, Obstacle, Question, Step};

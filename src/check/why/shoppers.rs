@@ -1,4 +1,4 @@
-//! What is different about a run with traffic.
+//! Adapts **Why?** to runs with shop traffic.
 //!
 //! A shopper's request has no command that a fork could edit, so the fork changes the cluster just before it.
 //! Any change also shifts the other shoppers' random draws. A fork can then end differently by luck, so it

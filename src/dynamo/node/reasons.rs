@@ -1,4 +1,4 @@
-//! Records what a coordinator believed or had heard when it decided.
+//! Records why a coordinator refused or gave up on a request, such as which nodes it thought were down.
 
 use super::{Coordination, Env, Node, RequestInFlight};
 use crate::dynamo::ids::{NodeId, by_number};

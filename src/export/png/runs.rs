@@ -1,5 +1,4 @@
-//! Gives the characters that the page's font lacks texts of their own. resvg would otherwise change the font of
-//! their whole line.
+//! Moves characters that the page's font lacks into separate text elements.
 
 use crate::checked::truncate;
 use crate::export::{Figure, Picture};

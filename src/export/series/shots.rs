@@ -25,7 +25,7 @@ const BUSY_FRAME_US: u64 = 250_000;
 /// A request or a fault, and all that happens until the next one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Step {
-    /// Just after its command.
+    /// The position in the run just after the step's command was applied.
     start: Cursor,
     pub end: Cursor,
     pub ends_at: SimTime,

@@ -206,7 +206,7 @@ impl<'a> Index<'a> {
         sender.name.is_empty() || records.any(|it| !it.is_empty() && it == letters(&sender.name))
     }
 
-    /// Returns true if the sheet has too little of a name to contradict the path.
+    /// Returns true if the row's name is empty, or is a single word that also appears in the sender's name.
     fn lacks_name(&self, sender: &Sender, at: usize) -> bool {
         match &words(&self.name(at))[..] {
             [] => true,

@@ -1,4 +1,4 @@
-//! Why something wasn't read.
+//! The reasons why a handed-in file or link couldn't be read.
 
 use crate::text::page::marks::notes;
 

@@ -1,4 +1,4 @@
-//! Holds everything that went in, and decides what takes more than one file to tell.
+//! Holds all submissions, and makes the decisions that require comparing several files.
 
 use crate::homework::inbox::{Cause, Content, Submission, has_several_names};
 use crate::homework::roster::{Issuer, Sender, names_agree};

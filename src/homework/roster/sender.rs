@@ -1,4 +1,4 @@
-//! Who handed something in, and where learning systems write that in their paths.
+//! Identifies who handed in a file, from the paths that learning systems generate.
 
 use super::is_number;
 use crate::homework::sheet::Encoding;

@@ -1,4 +1,4 @@
-//! Tells from a column's title whether it's about the row's student.
+//! Decides from a column's title whether it describes the row's student or someone else.
 
 use super::{Heading, words};
 

@@ -1,6 +1,6 @@
-//! Runs in which features meet: capacities, conditions, sets, counters, data centers and changes of members,
-//! as far as each preset has them. They keep every invariant of the plain runs. Each key has one use, and
-//! also gets the final checks of that use.
+//! Runs that combine features: capacities, conditions, sets, counters, data centers and membership changes, where the
+//! preset supports them. They keep every invariant of the plain runs. Each key has one use, and also gets the final
+//! checks of that use.
 
 use super::acts::{KEYS, Workload};
 use super::cluster::Drawn;

@@ -1,4 +1,4 @@
-//! What the replayed world and the raw trace say about one place at one moment.
+//! Looks up evidence for an explanation's step in the replayed world and the raw trace.
 
 use crate::check::why::{Inquiry, Step};
 use crate::dynamo::crdt::{Applied, Update};

@@ -1,4 +1,4 @@
-//! A node: one disc, whose fill and outline say what it is to the key.
+//! Draws a node as a disc, whose fill and outline show its role for the key.
 
 use crate::projection::facts::NodeRow;
 use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, sine_cosine, tenths};

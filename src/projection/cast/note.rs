@@ -1,4 +1,4 @@
-//! The short note beside a node, which gives each of the disc's states a word, and the words on its copies.
+//! Writes the short status note beside a node, and the status labels on its copies.
 
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::typeset::Font;

@@ -1,5 +1,5 @@
-//! One key's story, as far as it has been read: what each node held, the requests and the messages that matter.
-//! Reading on only adds to it, so every earlier moment is a prefix.
+//! One key's history, built from the trace read so far: what each node held, the requests and the relevant messages.
+//! Reading more only appends to it, so every earlier moment is a prefix.
 
 mod commands;
 mod gaps;

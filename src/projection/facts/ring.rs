@@ -1,4 +1,4 @@
-//! The facts that few steps change: the tokens, the key's place among them, and the sides of a partition.
+//! The facts that rarely change: the tokens, the key's position among them, and a partition's sides.
 
 use super::{Facts, NodeRow};
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};

@@ -1,4 +1,4 @@
-//! What only some views need from the nodes' stores and the ring. It's read on demand, and only here.
+//! Reads the store and ring data that only some views need. It's read on demand, and only here.
 
 use super::Facts;
 use crate::dynamo::ids::{Key, KeyId, NodeId};

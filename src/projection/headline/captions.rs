@@ -1,4 +1,4 @@
-//! Keeps a headline true to its picture: about the picture's key, and on a slide about that slide's step.
+//! Adapts a headline to its picture, so that it's about the displayed key or the slide's step.
 
 use super::Headlines;
 use crate::dynamo::ids::{KeyId, OpId};

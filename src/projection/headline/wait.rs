@@ -1,4 +1,4 @@
-//! Headlines about time that passed: what a wait changed, and the read that an expired tombstone let through.
+//! Headlines about elapsed time: what a wait changed, and reads that missed a delete because its tombstone expired.
 
 use super::Headlines;
 use crate::check::forecast::{REPAIR_TIME, awaits_anti_entropy};

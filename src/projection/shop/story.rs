@@ -1,5 +1,5 @@
-//! The headline under traffic: what is different, what that does to the visits, and why. A reason is given only
-//! if the cluster's state proves it, and a fault is named only if it's the cause.
+//! Writes the headline while the shop has traffic: the cluster's state, its effect on the visits, and the reason. A
+//! reason is given only if the cluster's state proves it, and a fault is named only if it's the cause.
 
 use super::Outage;
 use super::centers::Centers;

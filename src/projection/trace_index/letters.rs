@@ -1,4 +1,4 @@
-//! Gives each version the color that it keeps for life. It's its writer's color, unless a sibling has that.
+//! Assigns each version a permanent color: its writer's color, unless a sibling already has it.
 
 use crate::checked::saturate;
 use crate::dynamo::ids::ClientId;

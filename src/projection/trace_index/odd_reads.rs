@@ -1,4 +1,4 @@
-//! Finds the reads that aren't stale, but still have a verdict, such as one that goes back in time.
+//! Finds reads that aren't stale but show another anomaly, such as going back in time.
 
 use super::{EventContext, TraceIndex};
 use crate::check::findings::{Finding, check_read};

@@ -1,5 +1,5 @@
-//! Stands the cluster below a picture, so that no message crosses it: the clients, room for messages, and the nodes
-//! in a row. Sizes are in unscaled CSS pixels.
+//! Places the clients and a row of nodes below a picture, with room between them so that no message crosses the
+//! picture. Sizes are in unscaled CSS pixels.
 
 use super::Moment;
 use crate::projection::block::{ALL, Block};

@@ -1,5 +1,5 @@
-//! The Sequence view: a space-time diagram whose lanes carry the data. Its horizontal axis is the order of events.
-//! Lengths are in unscaled CSS pixels.
+//! The Sequence view: a space-time diagram whose lanes show what each node stores. Its horizontal axis is the order of
+//! events. Lengths are in unscaled CSS pixels.
 
 mod arrows;
 mod bands;

@@ -1,5 +1,5 @@
-//! A lesson's charts of visits: one panel for each of the shop's last openings, so that before and after stand
-//! above each other. Sizes are in unscaled CSS pixels.
+//! A lesson's charts of visits: one panel for each recent period of traffic, stacked to compare before and after. Sizes
+//! are in unscaled CSS pixels.
 
 mod fates;
 mod latency;

@@ -1,4 +1,4 @@
-//! Refuses what doesn't go with clients that ask the replicas themselves.
+//! Rejects the settings and steps that don't work when clients ask the replicas directly.
 
 use super::scope::Scope;
 use crate::dynamo::policy::{Knob, Policy, System};

@@ -1,4 +1,4 @@
-//! Objects that have one of several forms.
+//! Deserializes JSON objects whose single field names an enum variant.
 
 use crate::scenario::json;
 use crate::scenario::words::FieldName;

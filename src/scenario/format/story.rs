@@ -1,4 +1,4 @@
-//! What the user meant by a saved run's commands. Only the page writes and reads this.
+//! The file format of a story: the user's steps behind a saved run's commands. Only the page writes and reads this.
 
 use super::given::given;
 use super::{Cluster, Conditions, File, Step};

@@ -1,4 +1,4 @@
-//! Examples of the fields whose type says no more than "a list" or "an object".
+//! Example values for error messages that would otherwise only ask for "a list" or "an object".
 
 use crate::scenario::place::Segment;
 

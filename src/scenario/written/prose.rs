@@ -1,4 +1,4 @@
-//! Tells the fields that people only read from those that a run compares.
+//! Distinguishes prose fields, such as titles, from fields whose values a run compares.
 
 use super::super::place::{Place, Segment};
 use super::super::words::field_name;

@@ -1,4 +1,4 @@
-//! The visits between two commands that open the shop or change its settings, by whole seconds.
+//! Splits the shop's visits into periods, each starting at a command that opens the shop or changes its settings.
 
 use super::History;
 use crate::sim::command::Command;

@@ -1,5 +1,5 @@
-//! The writes that a clock per version loses: their coordinator gave a higher number to a write that didn't cover
-//! them.
+//! Finds writes that are lost when each version has its own clock: their coordinator gave a higher counter to a write
+//! that hadn't seen them.
 
 use super::{Ledger, OpRecord};
 use crate::dynamo::ids::OpId;

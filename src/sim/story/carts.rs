@@ -1,5 +1,5 @@
-//! The bar's put of a cart is recorded as what it added and removed. Otherwise, a put after a read that now finds more
-//! would drop those items, and a higher R would seem to lose data.
+//! Records a cart put from the control bar as the items that it added and removed. Otherwise, a put after a read that
+//! now finds more would drop those items, and a higher R would seem to lose data.
 
 use crate::dynamo::ids::{ClientId, KeyId};
 use crate::dynamo::value::{Value, seat_number};

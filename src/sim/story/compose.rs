@@ -1,4 +1,4 @@
-//! Writes a story that no run has played yet.
+//! Builds a story directly from steps, without recording a run.
 
 use super::timing::{Aftermath, End, Start};
 use super::{Basis, Recorder, Step, StepId, Story};

@@ -1,4 +1,4 @@
-//! What happened to a message, and the later events that it could have waited for.
+//! Describes a delivered or lost message, and lists the later events that an edit can delay it past.
 
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;

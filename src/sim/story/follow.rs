@@ -1,4 +1,4 @@
-//! Keeps a story in step with its run, as that gains and loses commands.
+//! Keeps a story in sync with its run as commands are added and removed.
 
 use super::timing::{Aftermath, End, Start};
 use super::{Author, Hindrance, Origin, PlayedStep, PlayedStory, Recorder, Step, Story, step_from};

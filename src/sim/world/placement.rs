@@ -1,4 +1,4 @@
-//! The rings that changes of members lead to, for the run and for previews.
+//! Computes the ring after a membership change, for the run and for previews.
 
 use super::World;
 use crate::checked::narrow;

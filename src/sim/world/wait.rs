@@ -1,5 +1,5 @@
-//! Waiting. Once the cluster has settled, its background rounds can change nothing, so a wait parks their timers
-//! until something happens. Messages, time-outs and expiries go on as usual.
+//! Simulates long waits efficiently. Once the cluster has settled, its background rounds can change nothing, so a wait
+//! parks their timers until something happens. Messages, time-outs and expiries go on as usual.
 
 use super::{Event, Health, World};
 use crate::checked::saturate;

@@ -1,4 +1,4 @@
-//! Cuts a row down to the cells that tell it from similar rows. An ellipsis never joins parts of two cells.
+//! Shortens a row to the cells that distinguish it from similar rows. An ellipsis never joins parts of two cells.
 
 use super::{REST, numbered, of_text};
 use crate::sort::Sorted;

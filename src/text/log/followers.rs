@@ -1,4 +1,4 @@
-//! Log lines that replace those about hints and the ring where there are leaders.
+//! Log lines for systems with leaders, used instead of the lines about hints and the ring.
 
 use super::list;
 

@@ -1,4 +1,5 @@
-//! Words a node's recorded reason. The headline, the log and "Why?" share these phrases.
+//! Phrases for why a node decided as it did, such as "A thinks B is down". The headline, the log and "Why?" share these
+//! phrases.
 
 use super::answers::counted;
 use super::{RequestSubject, list};

@@ -1,4 +1,4 @@
-//! Changing a message or the clients, and the line that compares an edit's results.
+//! Text for editing a message or the clients, and for the line that compares results before and after an edit.
 
 use super::contrast;
 use crate::check::contrast::{Contrast, Ending};

@@ -1,4 +1,4 @@
-//! The line that ends a what-if.
+//! Text for the line that says how a what-if changed the result.
 
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::{Answer, Question};

@@ -1,4 +1,4 @@
-//! The words of the bar, a phone's sheet and a node's short menu.
+//! Labels for the control bar, the bottom sheet on phones, and a node's pop-up menu.
 
 use crate::scene::{Classic, QuorumPanel, QuorumVerdict};
 

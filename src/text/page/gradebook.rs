@@ -1,4 +1,4 @@
-//! The words of filling in a gradebook, on the page and in `quorumscope marks`.
+//! Text for filling in a gradebook, on the page and in `quorumscope marks`.
 
 use super::homework::counted;
 

@@ -1,4 +1,4 @@
-//! The words of setting and doing homework.
+//! Text for setting and doing homework.
 
 use super::practice;
 use crate::scene::PracticeKind;

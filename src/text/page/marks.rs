@@ -1,4 +1,4 @@
-//! The words of marking, on the page and in `quorumscope marks`.
+//! Text for marking homework, on the page and in `quorumscope marks`.
 
 use super::homework::counted;
 use crate::sim::names::isolated;

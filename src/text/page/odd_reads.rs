@@ -1,4 +1,4 @@
-//! Text for a read that isn't stale, but still has a verdict.
+//! Text for a read that isn't stale but shows another anomaly.
 
 use super::Texts;
 use crate::check::findings::Finding;

@@ -1,4 +1,4 @@
-//! The words of practice. A question's texts become part of a lesson file, so they can use its placeholders.
+//! Text for practice questions. A question's texts become part of a lesson file, so they can use its placeholders.
 
 pub(crate) mod consistency;
 pub(crate) mod last_write;

@@ -1,4 +1,4 @@
-//! The words of a seat's picture.
+//! Text for the picture of a seat booking.
 
 use crate::dynamo::message::Outcome;
 

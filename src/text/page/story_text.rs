@@ -1,4 +1,4 @@
-//! Steps as text, the lines under "Add a step", and the help that both have.
+//! Labels, errors and help for typing steps, under **Text** and "Add a step".
 
 pub(crate) const OPEN: &str = "Text";
 pub(crate) const TITLE: &str = "Steps as text";

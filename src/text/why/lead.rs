@@ -1,5 +1,5 @@
-//! The sentence that answers the question before the steps do. It joins the gist of at most two steps: where the
-//! result began, and what decided it. It adds no claim of its own.
+//! Writes the one-sentence answer that comes before an explanation's steps. It joins the gist of at most two steps:
+//! where the result began, and what decided it. It adds no claim of its own.
 
 use super::quorums::write_quorum;
 use super::steps::outage;

@@ -1,4 +1,5 @@
-//! The bar: what the user can do now. Every view has it, in the workbench, the presenter view and a large figure.
+//! The control bar, with the actions that are currently available. Every view has it, in the workbench, the presenter
+//! view and a large figure.
 
 use super::{App, PageMsg};
 use crate::app::Panel;

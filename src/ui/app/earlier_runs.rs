@@ -1,4 +1,4 @@
-//! Stores the run without losing the one that was there, and opens those again.
+//! Stores the current run without losing the previously stored one, and reopens earlier runs.
 
 use super::{App, RUN};
 use crate::app::{FileMsg, Snapshot};

@@ -1,4 +1,5 @@
-//! Setup: the few settings that a course changes, and the others behind two folds. Each holds from the run's start.
+//! The Setup panel: the settings that courses often change, with the rest in two collapsible sections. Each holds from
+//! the run's start.
 
 use super::choice::choice_of;
 use super::cluster_form::ClusterForm;

@@ -1,4 +1,4 @@
-//! The lists of rules.
+//! Lists of controls for the policy's rules.
 
 use super::choice::choice_of;
 use crate::app::{ClusterMsg, Rule};

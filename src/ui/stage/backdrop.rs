@@ -1,4 +1,4 @@
-//! Holds a view's shapes back while its discs glide, so that no disc crosses a word or misses its column.
+//! Delays showing a view's shapes while its nodes move into place, so that nodes don't overlap text or look misaligned.
 
 use crate::scene::{NodeGlyph, Size};
 use std::rc::Rc;

@@ -1,4 +1,5 @@
-//! Changes a finished message from its arrow. All arrows share one invisible path for the pointer, and one tab stop.
+//! Lets the user edit a finished message by selecting its arrow. All arrows share one invisible path for the pointer,
+//! and one tab stop.
 
 mod drag;
 mod menu;

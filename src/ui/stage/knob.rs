@@ -1,4 +1,4 @@
-//! The end of a typed request's bar, which a pointer or the arrow keys move.
+//! The handle at the end of a request's bar in a typed history, moved by dragging or with the arrow keys.
 
 use super::node_button::over;
 use crate::app::HistoryMsg;

@@ -1,4 +1,5 @@
-//! What moves between two steps. It reaches its layers as a context, so a frame renders nothing else of the stage.
+//! The parts of the stage that move between two steps. Layers get them through a Yew context, so an animation frame
+//! re-renders nothing else.
 
 use crate::scene::{FlightGlyph, FlightPath, Point, Shape, Stage};
 use std::mem::take;

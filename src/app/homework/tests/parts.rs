@@ -1,4 +1,4 @@
-//! Revises the runs of a lecture.
+//! Tests editing the runs in a lecture.
 
 use super::Browser;
 use crate::app::lectures::plan::{LecturePlan, PartEdit, Source};

@@ -1,4 +1,4 @@
-//! What the open part of a lesson is, with the state that only such a part has.
+//! The kind of lesson part that is open, and the state specific to that kind.
 
 use super::board::Board;
 use crate::homework::answer::AnswerDraft;

@@ -1,4 +1,4 @@
-//! A picture shows what its lesson says, and no mark stands where it would say something else.
+//! Checks that each lesson's picture supports its text, and that no mark is misleading.
 
 use super::{KEY, play, shape, stage_of};
 use crate::app::tests::course::open;

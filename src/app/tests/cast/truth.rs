@@ -1,4 +1,5 @@
-//! Checks what the marks stand for. It reads the simulator's ledger, stores and faults, and not the table of facts.
+//! Checks that the stage's marks match the simulator's state. It reads the simulator's ledger, stores and faults, and
+//! not the table of facts.
 
 use super::KEY;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};

@@ -1,4 +1,4 @@
-//! What a user who leaves the script might do next.
+//! Generates random actions of a user who goes off script.
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, ShopMsg, TimeMsg, update};
 use crate::checked::narrow;

@@ -1,4 +1,5 @@
-//! Asks the engine, by trying things in copies of the run. Nothing here knows how a quorum is counted.
+//! Finds out what the cluster can really do, by trying requests in copies of the run. Nothing here knows how a quorum
+//! is counted.
 
 use crate::app::Model;
 use crate::dynamo::ids::{ClientId, NodeId};

@@ -1,4 +1,4 @@
-//! A puzzle never punishes the right idea.
+//! Checks that harmless extra moves don't make a correct puzzle solution fail.
 
 use super::{Learner, card, puzzle, read};
 use crate::app::{ClusterMsg, LessonMsg, Listed, TimeMsg, update};

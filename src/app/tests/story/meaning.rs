@@ -1,4 +1,4 @@
-//! A step holds what the user did, and playing decides the rest.
+//! Checks that a step records the user's intent, so that it still works after an edit or on another system.
 
 use super::saved::reopened;
 use super::{

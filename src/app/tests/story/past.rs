@@ -1,4 +1,4 @@
-//! Acting in the past, and the steps of a scene.
+//! Tests inserting steps in the past, and editing a demo's steps.
 
 use super::super::lecture::{after_cues, demo_named};
 use super::{

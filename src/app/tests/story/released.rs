@@ -1,4 +1,4 @@
-//! Files and links as stories.
+//! Checks that scenario files and links, including those from earlier releases, open as editable stories.
 
 use super::saved::listed;
 use super::{edit, rows, set_up};

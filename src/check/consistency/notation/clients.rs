@@ -1,4 +1,4 @@
-//! Decides whose each request is: by its name, by its number, or else by its line.
+//! Assigns each request to a client, using the client's name, the request's number, or else its line.
 
 use super::line::{Draft, Entry};
 use super::name::{has_title_word, is_title};

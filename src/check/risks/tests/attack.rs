@@ -1,5 +1,5 @@
-//! Attacks every No and every number with random faults, under random rules and data centers. The judge here knows only
-//! the clients' replies and the nodes' stores. `RISK_SEEDS=5000` tries more.
+//! Tries to disprove every "No" answer and fault-tolerance number, using random faults, rules and data centers. The
+//! judge here knows only the clients' replies and the nodes' stores. `RISK_SEEDS=5000` tries more.
 
 use super::{assess, setup};
 use crate::check::risks::{Answer, Assessment, Risk};

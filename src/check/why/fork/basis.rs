@@ -1,4 +1,4 @@
-//! What a write builds on in a fork.
+//! Finds the request that a write depends on, and updates the write's cart and context in a fork.
 
 use super::Fork;
 use crate::check::why::Change;

@@ -1,4 +1,4 @@
-//! Says where a fork has to begin, and whether it can.
+//! Finds the first event that a fork's change affects, and detects changes that can't be replayed.
 
 use crate::check::why::Change;
 use crate::check::why::evidence::{Evidence, Scripted};

@@ -1,4 +1,4 @@
-//! Matches the ids and names in a form or an email, and in a path whose own id found nobody.
+//! Matches a student by the ids and names in a form or an email, or in a file path whose id matched nobody.
 //!
 //! 1. An id given as the student's own fills the cell, unless the name is a classmate's. Another name gets a warning.
 //! 2. A guessed column never overrules a name.

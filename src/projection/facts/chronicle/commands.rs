@@ -1,4 +1,4 @@
-//! Gives everything that the user did its place: a note on a node's lane, or else a remark above all lanes.
+//! Records each user command as a note on a node's lane, or else as a remark above all lanes.
 
 use super::{Entry, Reader, Span};
 use crate::dynamo::ids::{Endpoint, NodeId};

@@ -1,4 +1,4 @@
-//! Finds where the diagram has a break: once for each wait, and wherever a long time passes without one.
+//! Puts a break in the diagram's time axis for each wait, and for any other long gap.
 
 use super::{Entry, Reader};
 use crate::text::page::sequence::remarks as words;

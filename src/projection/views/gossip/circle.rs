@@ -1,4 +1,4 @@
-//! Stands discs on one or more circles.
+//! Arranges the nodes' discs on one or more circles.
 
 use crate::projection::layout::{PointF, tenths};
 use crate::scene::Area;

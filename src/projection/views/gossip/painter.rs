@@ -1,4 +1,4 @@
-//! Draws the parts that every topic has. A text that doesn't fit is left out.
+//! Draws the parts of the Gossip view that membership changes and failures share. A text that doesn't fit is left out.
 
 use super::place::{LETTERS, LINE, Places, TITLE, caption_font};
 use crate::checked::narrow;

@@ -1,4 +1,5 @@
-//! The ladder: a column beside wide lanes, or stairs below narrow ones. Sizes are in unscaled CSS pixels.
+//! Draws the ladder of consistency guarantees: a column beside the lanes on a wide stage, or stairs below them on a
+//! narrow one. Sizes are in unscaled CSS pixels.
 
 use super::Subject;
 use super::proof::Row;

@@ -1,4 +1,4 @@
-//! Each rung's answer, with the requests and the sentence that prove it.
+//! The verdict for each consistency guarantee, with the requests and the sentence that prove it.
 
 use super::Moment;
 use super::bars::Bars;

@@ -1,4 +1,4 @@
-//! Draws the ring as arcs in their owners' colors, and letters the tokens while there are few.
+//! Draws the ring as arcs in their owners' colors, and labels the tokens if there are only a few.
 
 use super::place::{LETTERS, RIM};
 use super::story::Story;

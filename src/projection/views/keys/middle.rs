@@ -1,4 +1,4 @@
-//! Writes the picture's one number in the middle of the ring.
+//! Writes the Keys view's main statistic in the middle of the ring.
 
 use super::dots::{MIDDLE, marker};
 use super::place::LETTERS;

@@ -168,7 +168,7 @@ impl Arrangement {
             .map(|id| Some(all.center_of(Endpoint::Client(ClientId(narrow(id))))));
         named.chain([None]).collect()
     }
-    /// Returns the space below a band, if another follows.
+    /// Returns the gap for the link between this data center's band and the next, or `None` for the last band.
     pub fn link(&self, band: usize) -> Option<Area> {
         let (above, below) = (self.bands.get(band)?.area, self.bands.get(band + 1)?.area);
         Some(Area { top: above.bottom(), height: below.top - above.bottom(), ..above })

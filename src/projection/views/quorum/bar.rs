@@ -1,4 +1,4 @@
-//! Writes on a request's bar: whose it is, how it ended, and the same slots as in the ring's hub.
+//! Labels a request's bar with its client, its outcome and its quorum slots.
 
 use super::band::{Band, upcoming};
 use super::paint::{Painter, Side};

@@ -1,5 +1,5 @@
-//! The hub: the shown request's slots and its outcome. Between requests it names the replicas, and under traffic
-//! it gives the share of saved visits.
+//! Draws the hub (the middle of the ring), which shows a request's quorum slots and outcome. Between requests it names
+//! the replicas, and under traffic it gives the share of saved visits.
 
 use super::band::sector;
 use super::geometry::Geometry;

@@ -1,5 +1,6 @@
-//! The ways of messages. One moves evenly in angle while its radius dips toward the hub and back, so it can't leave
-//! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
+//! Computes message paths in the Ring view. A message moves evenly in angle while its radius dips toward the hub and
+//! back, so it can't leave the band between the hub and the discs. A client's messages enter that band through a gap
+//! between two nodes.
 
 use super::frame::Frame;
 use super::geometry::Geometry;

@@ -1,5 +1,5 @@
-//! Writes along the track: the key's name, and on a ring that was typed in numbers, the positions of the tokens and
-//! the key. A tiny ring shows all its positions.
+//! Labels the ring with the key's name and, if the ring was given in numbers, the positions of the tokens and the key.
+//! A tiny ring shows all its positions.
 
 use super::band::hash;
 use super::outside::{Outside, Reach};

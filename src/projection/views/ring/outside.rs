@@ -1,4 +1,5 @@
-//! Stands a block right outside a disc. If the stage's edge or a neighbor is in the way, it slides along the ring.
+//! Places a block just outside the ring, next to a node's disc. If the stage's edge or a neighbor is in the way, it
+//! slides along the ring.
 
 use super::geometry::Geometry;
 use crate::projection::cast::shelf::{Block, Flank, Spot};

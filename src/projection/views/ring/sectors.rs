@@ -1,4 +1,5 @@
-//! A partition. Each node owns a sector of the stage, and a cut runs where neighbors' sides differ.
+//! Draws a network partition in the Ring view. Each node owns a sector of the stage, and a cut runs where neighbors'
+//! sides differ.
 
 use super::geometry::Geometry;
 use super::placement::{Placement, clockwise};

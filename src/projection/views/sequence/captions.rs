@@ -1,4 +1,4 @@
-//! In an excerpt, a request's value and result stand outside its lane, so that they don't widen the diagram.
+//! Draws a request's value and result outside its lane in an excerpt, so that they don't widen the diagram.
 
 use super::context::DiagramContext;
 use super::labels::{LARGE, Label, PADDING};

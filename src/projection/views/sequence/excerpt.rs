@@ -1,5 +1,5 @@
-//! A lesson's diagram. It begins with the first request that the step speaks of, and is drawn tightly enough for a
-//! phone to show a put and two gets. So on a phone, a risk's example is drawn this way too.
+//! The shortened Sequence diagram that lessons show. It begins with the first request that the step speaks of, and is
+//! drawn tightly enough for a phone to show a put and two gets. So on a phone, a risk's example is drawn this way too.
 
 use super::context::DiagramContext;
 use super::labels::Label;

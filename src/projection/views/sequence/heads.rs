@@ -1,4 +1,5 @@
-//! The lanes' heads. On the page, the nodes without a lane stand below the diagram, so that they can be killed too.
+//! Draws the node or client at the start of each lane. On the page, the nodes without a lane stand below the diagram,
+//! so that they can be killed too.
 
 use super::labels::{LARGE, SMALL, WORD_GAP, width};
 use super::lanes::{Lanes, center_of};

@@ -1,4 +1,4 @@
-//! Which nodes and clients have a lane, and how high each lies.
+//! Decides which nodes and clients get a lane, and each lane's vertical position.
 
 use super::context::DiagramContext;
 use super::labels::ROWS_MAX;

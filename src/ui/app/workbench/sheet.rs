@@ -1,5 +1,5 @@
-//! A phone's bottom sheet, which has all that a desk's side column has. Folded, it leaves the screen to the stage and
-//! the bar.
+//! The bottom sheet on phones, with the same content as the desktop's side column. Folded, it leaves the screen to the
+//! stage and the bar.
 
 use crate::app::story::TextMsg;
 use crate::app::{Panel, ViewMsg};

@@ -1,4 +1,4 @@
-//! The quorum's part of the bar: N, W, R, the sloppy switch, their arithmetic and the way to their risks.
+//! The control bar's quorum section: N, W, R, the sloppy switch, R + W compared with N, and "What can go wrong?".
 
 use super::{answer_stepper, copies_stepper, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::{ClusterMsg, Panel};

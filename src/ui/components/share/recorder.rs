@@ -1,4 +1,4 @@
-//! Makes a zip or a GIF between the page's events, and shows the progress.
+//! Builds a zip or a GIF in slices so that the page stays responsive, and shows the progress.
 
 use super::Status;
 use crate::export::{Encoded, Recording, Series};

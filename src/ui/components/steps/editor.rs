@@ -1,4 +1,4 @@
-//! The controls of the open row.
+//! The controls for editing the open row in the list of steps.
 
 use super::STEPS_TITLE;
 use crate::app::story::{RowEdit, StoryMsg};

@@ -1,4 +1,4 @@
-//! On a desk and a projector, the Sequence view fills its width, then thins and shrinks, and only then scrolls.
+//! Checks that on large screens the Sequence view fills the width, and drops detail and shrinks before it scrolls.
 
 use super::super::{KEY, play, shape, stage_of};
 use crate::projection::{SceneCache, Selection};

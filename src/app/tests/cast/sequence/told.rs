@@ -1,4 +1,4 @@
-//! The Sequence view has a word for everything that the user did, and draws the past by the rules of its time.
+//! Checks that the Sequence view labels every user action, and that changing a rule leaves earlier labels unchanged.
 
 use super::super::{KEY, play, stage_of};
 use super::whole;
