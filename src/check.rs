@@ -18,6 +18,7 @@ pub mod findings;
 pub(crate) mod forecast;
 mod history;
 pub mod judge;
+pub(crate) mod leader_replay;
 mod linearizable;
 pub mod load;
 mod lost;
@@ -34,7 +35,6 @@ mod session;
 pub mod staleness;
 pub(crate) mod sweep;
 mod table;
-pub(crate) mod twin;
 pub mod why;
 mod zones;
 

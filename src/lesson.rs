@@ -75,8 +75,8 @@ pub struct Lesson {
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
     pub(crate) recap: Option<Recap>,
-    /// Whether the Load view shows the run's twin with one leader.
-    has_twin: bool,
+    /// Whether the Load view shows the run's replay on one leader.
+    has_leader_replay: bool,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
 }

@@ -7,7 +7,6 @@
 mod block;
 mod cache;
 mod cargo;
-mod cast;
 mod client_card;
 mod clients;
 mod clocks;
@@ -33,6 +32,7 @@ mod panels;
 mod partition;
 mod path;
 mod picture;
+mod pieces;
 mod ranges;
 #[cfg(not(target_arch = "wasm32"))]
 mod released;

@@ -8,7 +8,6 @@
 mod badges;
 mod branches;
 mod cards;
-mod cast;
 mod classic;
 mod compare;
 pub(crate) mod conditions;
@@ -26,6 +25,7 @@ mod omissions;
 mod pad;
 mod panels;
 mod partition;
+mod pieces;
 mod places;
 mod practice;
 mod repair;
@@ -45,13 +45,10 @@ mod values;
 mod why;
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use crate::check::risks::{Answer, Risk};
+pub(crate) use crate::check::risks::{Risk, RiskAnswer};
 pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
-pub(crate) use cast::{
-    Cast, NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, Subject, Unheard,
-};
 pub(crate) use classic::Classic;
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
 pub(crate) use css::{curved_line, polyline};
@@ -70,11 +67,14 @@ pub(crate) use omissions::{Omissions, Omit};
 pub(crate) use pad::{Pad, PadButton};
 pub use panels::*;
 pub use partition::*;
+pub(crate) use pieces::{
+    NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, StagePieces, Subject, Unheard,
+};
 pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
-pub(crate) use sequence::{Ghost, Sequence, SequenceArrow, SequenceBand, SequenceFocus};
+pub(crate) use sequence::{OldArrival, Sequence, SequenceArrow, SequenceBand, SequenceFocus};
 pub(crate) use shapes::RerunAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,

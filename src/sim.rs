@@ -19,7 +19,6 @@ pub mod ledger;
 pub(crate) mod letters;
 pub mod names;
 pub mod network_preset;
-pub(crate) mod port;
 pub(crate) mod preview;
 #[doc(hidden)]
 pub mod random;
@@ -31,6 +30,7 @@ pub mod summary;
 pub mod thin;
 pub mod trace;
 pub mod traffic;
+pub(crate) mod translator;
 pub(crate) mod usage;
 pub mod world;
 

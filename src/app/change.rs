@@ -6,7 +6,7 @@ use super::state::editions::Edit;
 use super::story::{Description, RowEdit, StoryMsg};
 use super::{Model, Msg};
 use crate::projection::Headlines;
-use crate::scene::{Ghost, Headline, LostWrite, Point, StageView};
+use crate::scene::{Headline, LostWrite, OldArrival, Point, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
 use crate::sim::story::{Fate, FinishedFlight, Milestone};
@@ -196,10 +196,11 @@ impl Model {
         };
         let original = self.original()?;
         let story = original.played.with_message(&original.run, &finished, &fate)?;
-        let ghost = (!finished.is_lost()).then_some(Ghost { message, arrived: finished.end.at });
+        let old_arrival =
+            (!finished.is_lost()).then_some(OldArrival { message, arrived: finished.end.at });
         let mut description =
             Description::new(words::action(original.run.world().names(), finished.flight, &fate));
-        description.message = Some((Rc::clone(finished.flight), fate, ghost));
+        description.message = Some((Rc::clone(finished.flight), fate, old_arrival));
         self.replay_story(&original, story, Rc::clone(&self.header), description)
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::app::model::Model;
 use crate::app::state::first_minute::FirstMinute;
-use crate::app::state::run::Shelved;
+use crate::app::state::run::InactiveRun;
 use crate::app::{FirstMinuteMsg, MergeChoice};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
@@ -109,7 +109,7 @@ impl Model {
     fn begin_first_minute(&mut self, is_replay: bool) {
         self.leave_first_minute();
         self.show_workbench();
-        let mut before = Box::new(Shelved::of_default_cluster());
+        let mut before = Box::new(InactiveRun::of_default_cluster());
         self.exchange(&mut before);
         self.selection.key_alias =
             Some(words::cart(&self.history.world().names().clients[0]).into());

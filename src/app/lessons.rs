@@ -1,5 +1,5 @@
 //! Switches between the lesson list, the open lesson and the workbench. The lesson and the workbench have
-//! separate runs; the inactive one is shelved unchanged.
+//! separate runs; the inactive one is kept unchanged.
 //!
 //! Only this file, `step` and `perform` change the `Model`. The others work on the lessons' own types.
 
@@ -31,7 +31,7 @@ pub use catalog::Listed;
 pub use state::offer::Offer;
 
 use super::{LessonMsg, Model, Request, Tone};
-use crate::app::state::run::Shelved;
+use crate::app::state::run::InactiveRun;
 use crate::app::teach::desk::Form;
 use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
@@ -101,7 +101,7 @@ impl Model {
         self.lessons.shown()
     }
 
-    pub(crate) fn has_shelved_lesson(&self) -> bool {
+    pub(crate) fn has_inactive_lesson(&self) -> bool {
         self.lessons.tab == Tab::Sandbox && self.lessons.current.open.is_some()
     }
 
@@ -145,7 +145,7 @@ impl Model {
 
     /// Returns from the workbench to the open lesson, or from there to its homework. Otherwise shows the list.
     pub(super) fn show_lessons(&mut self) {
-        if self.has_shelved_lesson() {
+        if self.has_inactive_lesson() {
             self.return_to_lesson();
         } else if !self.return_to_homework() {
             self.show_list();
@@ -169,7 +169,7 @@ impl Model {
 
     fn return_to_lesson(&mut self) {
         self.lessons.tab = Tab::Lessons;
-        self.exchange_shelf();
+        self.exchange_inactive();
         self.close_panels();
         self.show_step();
     }
@@ -268,7 +268,7 @@ impl Model {
     }
 
     /// Parses a custom lesson, or tells the user what is wrong with it.
-    pub(super) fn read_own_lesson(&mut self, text: &str) -> Option<(OpenLesson, Shelved)> {
+    pub(super) fn read_own_lesson(&mut self, text: &str) -> Option<(OpenLesson, InactiveRun)> {
         match OpenLesson::read("", text) {
             Ok(read) => Some(read),
             Err(problem) => {
@@ -279,7 +279,7 @@ impl Model {
     }
 
     /// Shows a lesson at this step, or its receipt's summary.
-    pub(super) fn show_opened(&mut self, open: OpenLesson, run: Shelved, step: u32) {
+    pub(super) fn show_opened(&mut self, open: OpenLesson, run: InactiveRun, step: u32) {
         let has_receipt = open.receipt.is_some();
         self.load_lesson(open, run, step);
         if has_receipt {
@@ -289,8 +289,8 @@ impl Model {
         }
     }
 
-    /// Puts a lesson's run on the stage, and shelves the workbench. The caller then begins `step`.
-    pub(super) fn load_lesson(&mut self, mut open: OpenLesson, run: Shelved, step: u32) {
+    /// Puts a lesson's run on the stage, and sets the workbench aside. The caller then begins `step`.
+    pub(super) fn load_lesson(&mut self, mut open: OpenLesson, run: InactiveRun, step: u32) {
         // From its first step, a lesson starts afresh.
         if step > 1 {
             self.lessons.kept.restore(&mut open);
@@ -303,8 +303,8 @@ impl Model {
             self.homework.page = None;
         }
         self.lessons.current.open = Some(Box::new(open));
-        self.lessons.current.shelf = Some(Box::new(run));
-        self.exchange_shelf();
+        self.lessons.current.inactive = Some(Box::new(run));
+        self.exchange_inactive();
         self.show_first_key();
     }
 
@@ -315,7 +315,7 @@ impl Model {
         if let Some(lesson) = &mut lesson {
             lesson.selection.view = self.selection.view;
         }
-        let workbench = std::mem::replace(&mut self.lessons.current.shelf, lesson);
+        let workbench = std::mem::replace(&mut self.lessons.current.inactive, lesson);
         self.show_workbench();
         self.bookmark = None;
         if let Some(workbench) = workbench {
@@ -324,20 +324,20 @@ impl Model {
         self.remember();
     }
 
-    /// Shelves the lesson and switches to the workbench.
+    /// Sets the lesson aside and switches to the workbench.
     pub(super) fn leave_lesson(&mut self) {
         if self.is_in_lesson() {
-            self.exchange_shelf();
+            self.exchange_inactive();
             self.notices.clear();
         }
         self.lessons.current.awaited = None;
         self.lessons.tab = Tab::Sandbox;
     }
 
-    fn exchange_shelf(&mut self) {
-        if let Some(mut shelf) = self.lessons.current.shelf.take() {
-            self.exchange(&mut shelf);
-            self.lessons.current.shelf = Some(shelf);
+    fn exchange_inactive(&mut self) {
+        if let Some(mut inactive) = self.lessons.current.inactive.take() {
+            self.exchange(&mut inactive);
+            self.lessons.current.inactive = Some(inactive);
         }
     }
 

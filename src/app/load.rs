@@ -100,22 +100,29 @@ impl Model {
             return Extras { focus, history: self.history_focus(), ..Extras::default() };
         } else if self.selection.view == StageView::Sequence {
             let offset = self.scroll.and_then(|it| it.offset(&self.history));
-            let ghost = self.editions.latest(&self.history).and_then(|it| it.summary.ghost);
+            let old_arrival =
+                self.editions.latest(&self.history).and_then(|it| it.summary.old_arrival);
             let is_example = self.is_on_risk_example();
-            let sequence = SequenceFocus { offset, ghost, is_example, ..SequenceFocus::default() };
+            let sequence =
+                SequenceFocus { offset, old_arrival, is_example, ..SequenceFocus::default() };
             return Extras { focus, sequence, ..Extras::default() };
         } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };
         }
         let measurement =
             if self.selection.offers_settings { self.load.measurement.as_ref() } else { None };
-        let twin = if self.lessons.shows_twin() {
-            let run = self.load.twin(&self.history, self.time, &focus);
+        let leader_replay = if self.lessons.shows_leader_replay() {
+            let run = self.load.leader_replay(&self.history, self.time, &focus);
             Some((self.header.preset, Rc::new(run)))
         } else {
             None
         };
-        Extras { plot: measurement.map(|it| Rc::clone(&it.plot)), twin, focus, ..Extras::default() }
+        Extras {
+            plot: measurement.map(|it| Rc::clone(&it.plot)),
+            leader_replay,
+            focus,
+            ..Extras::default()
+        }
     }
 
     /// Returns true if the run changed.

@@ -20,7 +20,7 @@ use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
 use crate::app::state::playback::PlaybackState;
-use crate::app::state::run::{Opening, ReplacedRun, Shelved, Undone};
+use crate::app::state::run::{InactiveRun, Opening, ReplacedRun, Undone};
 use crate::app::state::steps::Steps;
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
@@ -287,12 +287,12 @@ impl Model {
     }
 
     /// Shows another run at its start, and returns the one that it replaces.
-    pub(super) fn put_on_stage(&mut self, header: Header, history: History) -> Box<Shelved> {
+    pub(super) fn put_on_stage(&mut self, header: Header, history: History) -> Box<InactiveRun> {
         self.leave_lesson();
         self.opening = None;
         // Errors from earlier attempts to open a run no longer apply.
         self.notices.dismiss_errors();
-        let mut before = Box::new(Shelved::with_header(header, history, SimTime::ZERO));
+        let mut before = Box::new(InactiveRun::with_header(header, history, SimTime::ZERO));
         before.selection.view = self.selection.view;
         self.exchange(&mut before);
         self.note_script();

@@ -6,7 +6,7 @@ mod tests;
 use super::state::header::Header;
 use super::state::run::ReplacedRun;
 use super::{Model, Msg, Panel};
-use crate::check::risks::{Answer, Assessment, Risk, Survey};
+use crate::check::risks::{Assessment, Risk, RiskAnswer, Survey};
 use crate::dynamo::node::Cluster;
 use crate::projection::caveat;
 use crate::scenario::{Problem, Scenario};
@@ -40,7 +40,7 @@ pub(crate) struct RiskReport {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RiskRow {
     pub risk: Risk,
-    pub answer: Answer,
+    pub answer: RiskAnswer,
     pub verdict: String,
     pub reason: String,
 }

@@ -2,10 +2,10 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod earlier;
+mod exchange;
 mod export;
 pub(super) mod figure;
 pub(super) mod hand_written;
 pub(super) mod labels;
 pub(super) mod open;
 mod place;
-mod shelf;

@@ -98,8 +98,8 @@ pub(super) fn line(
     VerdictLine { op: op.0, kind: finding.into(), title, text, question, intervals }
 }
 
-fn intervals(ops: &[OpId], misfit: OpId, wording: Wording<'_>, world: &World) -> Vec<Interval> {
-    let last = wording.ledger.get(misfit).and_then(|read| read.completed_event);
+fn intervals(ops: &[OpId], violation: OpId, wording: Wording<'_>, world: &World) -> Vec<Interval> {
+    let last = wording.ledger.get(violation).and_then(|read| read.completed_event);
     let end = |op: &OpRecord| {
         op.completed_event.filter(|end| Some(*end) <= last && op.outcome == Some(Outcome::Ok))
     };

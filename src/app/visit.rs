@@ -1,6 +1,6 @@
 //! Goes back to one of the shop's visits, plays it alone in slow motion, and returns.
 
-mod story;
+mod clip;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -14,13 +14,13 @@ use crate::sim::trace::TraceEvent;
 use crate::sim::traffic::Second;
 use crate::text::page::visit as words;
 use crate::time::{SimDuration, SimTime};
+use clip::Clip;
 use std::rc::Rc;
-use story::Story;
 
 /// The visit being watched.
 #[derive(Debug)]
 pub(super) struct Visit {
-    story: Story,
+    clip: Clip,
     cart: Rc<str>,
     before: Before,
 }
@@ -47,9 +47,9 @@ pub(crate) struct WatchedVisit {
 
 impl Model {
     pub(crate) fn watched_visit(&self) -> Option<WatchedVisit> {
-        let Visit { story, cart, .. } = self.visit.as_deref()?;
-        let title = words::watching(story.fate, cart);
-        Some(WatchedVisit { second: Second::number_at(story.sample.began), title })
+        let Visit { clip, cart, .. } = self.visit.as_deref()?;
+        let title = words::watching(clip.fate, cart);
+        Some(WatchedVisit { second: Second::number_at(clip.sample.began), title })
     }
 
     /// Returns the position to which the end of a visit leads back.
@@ -71,7 +71,7 @@ impl Model {
         let sample = second.sample(fate)?;
         self.return_from_visit();
         self.history.watch(sample);
-        let Some(story) = Story::of(fate, sample, self.history.whole_trace()) else {
+        let Some(clip) = Clip::of(fate, sample, self.history.whole_trace()) else {
             self.history.unwatch();
             return None;
         };
@@ -85,7 +85,7 @@ impl Model {
             window: self.timeline.window_before.unwrap_or(self.selection.window),
         };
         self.clear_trace_caches();
-        self.seek_to_event(story.first_event);
+        self.seek_to_event(clip.first_event);
         let selection = &mut self.selection;
         selection.key = Rc::clone(self.history.world().names().key(sample.key));
         selection.window = TimeWindow::Around(self.time, sample.ended);
@@ -95,10 +95,10 @@ impl Model {
         if selection.view == PageView::Keys {
             selection.view = PageView::Ring;
         }
-        selection.request = Some(story.request_at(&self.history).0);
+        selection.request = Some(clip.request_at(&self.history).0);
         self.playback.set_speed(Speed::COMMON);
         self.playback.mode = Playback::Playing;
-        self.visit = Some(Box::new(Visit { story, cart: Rc::clone(&self.selection.key), before }));
+        self.visit = Some(Box::new(Visit { clip, cart: Rc::clone(&self.selection.key), before }));
         Some(())
     }
 
@@ -137,7 +137,7 @@ impl Model {
     /// Stops watching once the run has changed, or the playhead has left the part that was replayed.
     pub(super) fn follow_visit(&mut self) {
         let Some(visit) = &self.visit else { return };
-        let plays_on = !self.playback.is_paused() && self.time > visit.story.sample.ended;
+        let plays_on = !self.playback.is_paused() && self.time > visit.clip.sample.ended;
         if plays_on
             || self.playback.fast_forward_end().is_some()
             || !self.history.is_in_excerpt(self.time)
@@ -149,22 +149,22 @@ impl Model {
     /// Moves the playhead through a watched visit, past the hidden steps of all others. Returns false if the
     /// message needs no special care.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
-        let Some(story) = self.visit.as_ref().map(|visit| visit.story) else { return false };
+        let Some(clip) = self.visit.as_ref().map(|visit| visit.clip) else { return false };
         let is_playing = !self.playback.is_paused();
-        let request = story.request_at(&self.history);
-        let next_at = story.next_at(&self.history);
+        let request = clip.request_at(&self.history);
+        let next_at = clip.next_at(&self.history);
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
                 let us =
                     passed_us.min(GAP_US_MAX) * self.playback.speed().us_a_second() / 1_000_000;
                 let after = |pace| self.time + SimDuration::from_us(us * pace);
-                let to = match story.is_waiting(&self.history) {
-                    true => after(story.waiting_pace()).min(next_at).max(after(1)),
+                let to = match clip.is_waiting(&self.history) {
+                    true => after(clip.waiting_pace()).min(next_at).max(after(1)),
                     false => after(1),
                 };
-                self.play_visit_to(story, to);
+                self.play_visit_to(clip, to);
             }
-            TimeMsg::Tick if is_playing => self.play_visit_to(story, next_at),
+            TimeMsg::Tick if is_playing => self.play_visit_to(clip, next_at),
             TimeMsg::StepForward => match self.next_shown().map(|event| event.number) {
                 Some(event) => self.seek_to_event(event),
                 None => {
@@ -173,17 +173,17 @@ impl Model {
                 }
             },
             TimeMsg::Play | TimeMsg::TogglePlay if !is_playing => {
-                if self.history.has_passed(story.sample.ended) {
+                if self.history.has_passed(clip.sample.ended) {
                     self.stop_watching();
-                } else if self.time < story.start {
-                    self.seek_to_event(story.first_event);
+                } else if self.time < clip.start {
+                    self.seek_to_event(clip.first_event);
                 }
                 self.play();
             }
             TimeMsg::StepBack => self.step_back_in_visit(),
             _ => return false,
         }
-        let now = story.request_at(&self.history);
+        let now = clip.request_at(&self.history);
         if now != request && self.visit.is_some() {
             self.selection.request = Some(now.0);
         }
@@ -204,9 +204,9 @@ impl Model {
         }
     }
 
-    fn play_visit_to(&mut self, story: Story, to: SimTime) {
-        self.time = to.min(story.sample.ended);
-        if let Some((_, resumes)) = story.gap.filter(|gap| (gap.0..gap.1).contains(&self.time)) {
+    fn play_visit_to(&mut self, clip: Clip, to: SimTime) {
+        self.time = to.min(clip.sample.ended);
+        if let Some((_, resumes)) = clip.gap.filter(|gap| (gap.0..gap.1).contains(&self.time)) {
             self.time = resumes;
             self.history.seek_time(resumes);
         }
@@ -214,7 +214,7 @@ impl Model {
         while !self.history.is_at_edge() && self.history.next_at() <= Some(self.time) {
             self.history.step();
         }
-        if self.time == story.sample.ended {
+        if self.time == clip.sample.ended {
             self.pause();
         }
     }

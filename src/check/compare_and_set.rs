@@ -185,14 +185,14 @@ impl Search<'_> {
             || own.completed.is_none() && self.overlay.is_none() && !others.any(needs_it)
     }
 
-    fn result(&self, judgement: Judgement, misfit: Option<usize>) -> Linearizability {
+    fn result(&self, judgement: Judgement, violation: Option<usize>) -> Linearizability {
         let last = self.states.values().next().copied().flatten();
         let links = std::iter::successors(last, |link| self.links[*link].0);
         let mut order: Vec<_> = links.map(|link| self.accesses[self.links[link].1].id).collect();
         order.reverse();
         let mut listed = BTreeSet::new();
         order.retain(|id| listed.insert(*id));
-        Linearizability { judgement, order, cannot_fit: misfit.map(|at| self.accesses[at].id) }
+        Linearizability { judgement, order, cannot_fit: violation.map(|at| self.accesses[at].id) }
     }
 }
 

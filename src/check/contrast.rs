@@ -48,12 +48,12 @@ pub(crate) struct Ending<'a> {
     pub world: &'a World,
     pub ledger: Ledger,
     /// The varied run's number for each request whose step it kept. Without it, requests pair up by client and kind.
-    pub twins: Option<BTreeMap<OpId, Option<OpId>>>,
+    pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
 }
 
 impl<'a> Ending<'a> {
     pub fn of(run: &'a History) -> Self {
-        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()), twins: None }
+        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()), counterparts: None }
     }
 
     fn answer(&self, op: OpId) -> Answer {
@@ -77,9 +77,9 @@ impl<'a> Ending<'a> {
     }
 
     /// Returns the request that corresponds to one of `original`'s. A skipped step shifts the numbers.
-    fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
-        if let Some(twins) = &original.twins {
-            return self.ledger.get((*twins.get(&request.op)?)?);
+    fn counterpart_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
+        if let Some(counterparts) = &original.counterparts {
+            return self.ledger.get((*counterparts.get(&request.op)?)?);
         }
         let is_alike =
             |other: &&OpRecord| (other.client, other.kind) == (request.client, request.kind);
@@ -94,37 +94,41 @@ impl<'a> Ending<'a> {
         }
         let mut pairs = Vec::new();
         let is_kept =
-            |it: &&OpRecord| self.twins.as_ref().is_none_or(|all| all.contains_key(&it.op));
+            |it: &&OpRecord| self.counterparts.as_ref().is_none_or(|all| all.contains_key(&it.op));
         for request in self.ledger.iter().filter(is_kept) {
-            let twin = varied.twin_of(request, self);
-            let answers =
-                [self.answer(request.op), twin.map_or(Answer::Absent, |it| varied.answer(it.op))];
+            let counterpart = varied.counterpart_of(request, self);
+            let answers = [
+                self.answer(request.op),
+                counterpart.map_or(Answer::Absent, |it| varied.answer(it.op)),
+            ];
             if answers[0] != answers[1] {
                 return Contrast::Answer { op: request.op, answers };
             }
-            pairs.extend(twin.map(|twin| (request, twin)));
+            pairs.extend(counterpart.map(|counterpart| (request, counterpart)));
         }
-        if pairs.is_empty() && self.twins.is_none() {
+        if pairs.is_empty() && self.counterparts.is_none() {
             return self.placement(varied);
         }
-        for (request, twin) in pairs.iter().filter(|(request, _)| !request.is_write()) {
-            if let Some(before) = self.newest_read(request).and_then(|it| varied.twin_of(it, self))
-                && let Some(now) = varied.newest_read(twin).filter(|it| it.op != before.op)
+        for (request, counterpart) in pairs.iter().filter(|(request, _)| !request.is_write()) {
+            if let Some(before) =
+                self.newest_read(request).and_then(|it| varied.counterpart_of(it, self))
+                && let Some(now) = varied.newest_read(counterpart).filter(|it| it.op != before.op)
             {
                 return Contrast::Version { op: request.op, is_older: now.op < before.op };
             }
         }
         let lost = [self, varied].map(Self::lost);
-        for (request, twin) in pairs.iter().filter(|(request, _)| request.is_write()) {
-            let is_lost = lost[1].contains(&twin.op);
+        for (request, counterpart) in pairs.iter().filter(|(request, _)| request.is_write()) {
+            let is_lost = lost[1].contains(&counterpart.op);
             if is_lost != lost[0].contains(&request.op) {
                 return Contrast::Loss { op: request.op, is_lost };
             }
         }
         let took = |request: &OpRecord| Some(request.completed_at?.since(request.invoked_at));
         let gap = |took: &[SimDuration; 2]| took[0].as_us().abs_diff(took[1].as_us());
-        let durations =
-            pairs.iter().filter_map(|(one, twin)| Some((one.op, [took(one)?, took(twin)?])));
+        let durations = pairs
+            .iter()
+            .filter_map(|(one, counterpart)| Some((one.op, [took(one)?, took(counterpart)?])));
         match durations.max_by_key(|(_, took)| gap(took)) {
             Some((op, took)) if gap(&took) >= NOTICEABLE.as_us() => Contrast::Duration { op, took },
             _ => Contrast::Same,

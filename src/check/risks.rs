@@ -1,12 +1,13 @@
 //! Answers six questions about a cluster's settings, such as "Can a get miss a saved put?".
 //!
-//! A Yes needs a run that the checkers convict. `plots` builds a few short ones from the settings, and `search` plays
-//! and simplifies them. A No needs a reason from `safeguards`. The rest is unknown, because a search proves nothing.
+//! A Yes needs a run that the checkers convict. `candidates` builds a few short ones from the settings, and `search`
+//! plays and simplifies them. A No needs a reason from `safeguards`. The rest is unknown, because a search proves
+//! nothing.
 
+mod candidate;
+mod candidates;
 mod margins;
 mod places;
-mod plot;
-mod plots;
 mod roles;
 mod rules;
 mod safeguards;
@@ -43,7 +44,7 @@ pub(crate) enum Risk {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Answer {
+pub(crate) enum RiskAnswer {
     Yes(Fault, Cause),
     /// It assumes fixed members and settings, no lost disk, and no deletes or expiry.
     No(Safeguard),
@@ -126,7 +127,7 @@ pub(crate) enum Cause {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Assessment {
     pub risk: Risk,
-    pub answer: Answer,
+    pub answer: RiskAnswer,
     /// The fewest nodes down or disks lost. `None` unless the example gets by with that few.
     pub count: Option<usize>,
     /// The example of a Yes, or the best attempt against a No.

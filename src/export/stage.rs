@@ -209,9 +209,9 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     drawing.shapes(&stage.drawing.below);
     drawing.shapes(&stage.trips);
     drawing.links();
-    drawing.pieces(&stage.cast.arrows);
+    drawing.pieces(&stage.pieces.arrows);
     drawing.wires();
-    drawing.pieces(&stage.cast.hub);
+    drawing.pieces(&stage.pieces.hub);
     drawing.shapes(&stage.countdown);
     drawing.shapes(&stage.drawing.above);
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
@@ -295,7 +295,7 @@ impl Drawing<'_> {
         let color =
             flight.color.map_or(colors.message(flight.role).0, |it| colors.version(it.0.into()));
         let outline = match flight.status {
-            FlightStatus::Lost if stage.cast.has_cross_at(place) => return,
+            FlightStatus::Lost if stage.pieces.has_cross_at(place) => return,
             FlightStatus::Lost => return out.cross(place, colors.bad),
             FlightStatus::Flying | FlightStatus::Doomed => Paint::line(color, 13),
             FlightStatus::Held | FlightStatus::Waiting => Paint::line(color, 20).dashed(&[2, 3]),

@@ -35,8 +35,17 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody { question, minutes, needs, steps, puzzle, point, table, recap, has_twin } =
-            told;
+        let LessonBody {
+            question,
+            minutes,
+            needs,
+            steps,
+            puzzle,
+            point,
+            table,
+            recap,
+            has_leader_replay,
+        } = told;
         Lesson {
             scenario,
             question,
@@ -47,7 +56,7 @@ pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem
             point,
             table,
             recap,
-            has_twin,
+            has_leader_replay,
             is_reseeded: false,
         }
     });
@@ -64,7 +73,7 @@ struct LessonBody {
     point: Option<Text>,
     table: Option<table::Table>,
     recap: Option<Recap>,
-    has_twin: bool,
+    has_leader_replay: bool,
 }
 
 fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> {
@@ -102,7 +111,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         question: head.question,
         minutes: head.minutes,
         needs: head.needs.unwrap_or_default(),
-        has_twin: head.beside_one_leader == Some(true),
+        has_leader_replay: head.beside_one_leader == Some(true),
         steps,
         puzzle,
         point,

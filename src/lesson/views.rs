@@ -95,7 +95,7 @@ impl Lesson {
         let held = self.steps.iter().take(part + 1).rev().find_map(|step| step.chart);
         // One strip couldn't score two clusters.
         own.or(held)
-            .or(self.shows_twin(part).then_some(Chart::Load))
+            .or(self.shows_leader_replay(part).then_some(Chart::Load))
             .filter(|_| self.view(part) == StageView::Load)
     }
 
@@ -117,9 +117,9 @@ impl Lesson {
         })
     }
 
-    /// Returns true if the part at this index shows the run's twin with one leader.
-    pub(crate) fn shows_twin(&self, part: usize) -> bool {
-        self.has_twin && part < self.steps.len() && self.view(part) == StageView::Load
+    /// Returns true if the part at this index shows the run's replay on one leader.
+    pub(crate) fn shows_leader_replay(&self, part: usize) -> bool {
+        self.has_leader_replay && part < self.steps.len() && self.view(part) == StageView::Load
     }
 
     /// Returns true if the step at index `part` asks for the order of two versions that are already drawn.

@@ -25,9 +25,9 @@ pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepRes
     let judged = Verdicts::default().judge(run, &ledger, world, &requests);
     let wording = Wording { names: world.names(), ledger: &ledger };
     let result = |(step, own): (&Step, &PlayedStep)| {
-        if let (None, Some(hindrance)) = (own.command, own.hindrance) {
+        if let (None, Some(blocker)) = (own.command, own.blocker) {
             let reason =
-                steps::skipped(hindrance, played.story.preset, &step.origin.names, world.names());
+                steps::skipped(blocker, played.story.preset, &step.origin.names, world.names());
             return Some(StepResult {
                 text: steps::SKIPPED.to_owned(),
                 tone: CardTone::Idle,

@@ -130,7 +130,7 @@ impl<'a> Composer<'a> {
             source: None,
             basis: Basis::Nothing,
             expects_last_seen: false,
-            was_hindered: false,
+            was_blocked: false,
         }
     }
 
@@ -253,7 +253,7 @@ impl<'a> Composer<'a> {
         origin.source = compiled.source.and_then(|it| self.operations.get(it).copied());
         origin.expects_last_seen = parsed.details.contains(&Form::OnCondition);
         // These are done as written, whatever is in their way.
-        origin.was_hindered = parsed.form.is_none() || parsed.details.contains(&Form::OnlyVia);
+        origin.was_blocked = parsed.form.is_none() || parsed.details.contains(&Form::OnlyVia);
         self.operations.extend(command.request().map(|_| self.next_id()));
         // The row of a merge says if it has nothing to merge.
         let warnings = compiled.warnings.iter().filter(|_| parsed.form != Some(Form::Merge));

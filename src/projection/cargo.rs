@@ -1,9 +1,9 @@
 //! Formats a message's payload for the labels on the message and its arrow.
 
-use super::cast::cart::CART_LINES_MAX;
-use super::cast::listing::clarified;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::label;
+use super::pieces::cart::CART_LINES_MAX;
+use super::pieces::listing::clarified;
 use super::trace_index::TraceIndex;
 use crate::dynamo::message::{Envelope, ExchangeStep, Message, RequestBody};
 use crate::scene::{FlightLabel, HeldValue, RequestKind, RequestOutcome};

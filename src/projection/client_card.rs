@@ -141,7 +141,7 @@ impl ClientCards<'_> {
             let node = Some(pending.asked).filter(|it| it.client().is_none());
             let result =
                 page::client_result(&waiting, node.map_or("", |it| self.world.names().node(it)));
-            let result = page::cast::with_other_requests(result, client.pending.len() - 1);
+            let result = page::pieces::with_other_requests(result, client.pending.len() - 1);
             let carts = self.written(pending.request.op).into_iter().collect();
             return CardText { carts, ..CardText::of(result, CardTone::Active) };
         }
@@ -183,7 +183,7 @@ impl ClientCards<'_> {
             .filter(|_| tone == CardTone::Good && !self.purpose.is_lesson());
         let returned = saved.map(|it| returned_items(&self.index.ledger, it)).unwrap_or_default();
         if !returned.is_empty() {
-            let text = CardText::of(page::cast::came_back(&returned), CardTone::Warning);
+            let text = CardText::of(page::pieces::came_back(&returned), CardTone::Warning);
             return CardText { carts: cart.into_iter().collect(), ..text };
         }
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
@@ -240,7 +240,7 @@ impl ClientCards<'_> {
             }
             let result = match write.client == client.id {
                 true => page::client_result(&ClientResult::Lost(request_kind(write.kind)), ""),
-                false => page::cast::lacks_lost_write(self.world.names().client(write.client)),
+                false => page::pieces::lacks_lost_write(self.world.names().client(write.client)),
             };
             return CardText::of(result, CardTone::Warning);
         }
@@ -358,7 +358,7 @@ impl CardText {
             if self.needs_value {
                 // The last wording may be cut, so it's never the value.
                 if only.items.len() > 1 {
-                    result = vec![page::cast::reads_items(only.items.len())];
+                    result = vec![page::pieces::reads_items(only.items.len())];
                 }
                 result.insert(0, only.text.to_string());
             }

@@ -2,9 +2,9 @@
 //! disagree. Health and copies come from the world. Roles and counts come from the trace.
 
 mod answers;
-pub(super) mod chronicle;
 mod copies;
 mod hops;
+pub(super) mod key_trace;
 mod reading;
 mod ring;
 pub(super) mod stored;
@@ -205,24 +205,25 @@ impl Facts {
 
     fn add_roles(&mut self, moment: Moment<'_>) {
         let world = moment.history.world();
-        let story = hops::Story::read(moment, self.request.as_ref());
-        self.hops = story.hops;
-        for (node, errand) in story.errands {
+        let kept_hops = hops::KeptHops::read(moment, self.request.as_ref());
+        self.hops = kept_hops.hops;
+        for (node, errand) in kept_hops.errands {
             let errands = &mut self.nodes[usize::from(node.0)].errands;
             if !errands.contains(&errand) {
                 errands.push(errand);
             }
         }
         if moment.extras.purpose.is_lesson()
-            && story.arrivals.iter().any(|it| it.2 == Errand::Transfer)
+            && kept_hops.arrivals.iter().any(|it| it.2 == Errand::Transfer)
         {
             for node in &self.replicas {
                 let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
-                let moved = carts.filter(|cart| story.arrivals.iter().any(|it| it.1 == cart.write));
+                let moved =
+                    carts.filter(|cart| kept_hops.arrivals.iter().any(|it| it.1 == cart.write));
                 moved.for_each(|cart| cart.came_by = Some(Errand::Stay));
             }
         }
-        for (node, write, errand) in story.arrivals {
+        for (node, write, errand) in kept_hops.arrivals {
             let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
             carts.filter(|cart| cart.write == write).for_each(|cart| cart.came_by = Some(errand));
         }

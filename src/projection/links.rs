@@ -22,7 +22,7 @@ pub(super) fn marks(world: &World, picture: &Picture, taken: &mut Vec<Area>) -> 
     let ways = picture.ways();
     let layout = ways.layout();
     let hub = picture
-        .cast
+        .pieces
         .hub
         .iter()
         .find(|it| it.subject == Subject::Hub)

@@ -1,18 +1,19 @@
-//! One step's picture: a view's own shapes, and the cast at the positions that the view chose.
+//! One step's picture: a view's own shapes, and the pieces at the positions that the view chose.
 
-use super::cast::note::Remark;
-use super::cast::shelf::{Flank, Shelves};
-use super::cast::slots::Slots;
-use super::cast::{arrow, client, disc};
 use super::facts::{ClientRow, Facts, Hop};
 use super::layout::Layout;
 use super::partition::Split;
+use super::pieces::cart_stack::{CartStacks, Flank};
+use super::pieces::note::Remark;
+use super::pieces::slots::Slots;
+use super::pieces::{arrow, client, disc};
 use super::views::Backdrop;
 use super::ways::{Arcs, Ways};
 use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::scene::{
-    Area, Cast, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece, PowerButton,
+    Area, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece, PowerButton,
+    StagePieces,
 };
 use std::rc::Rc;
 
@@ -23,7 +24,7 @@ pub(super) struct Picture {
     pub key: Option<Rc<KeyMark>>,
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub clients: Rc<[Rc<ClientGlyph>]>,
-    pub cast: Rc<Cast>,
+    pub pieces: Rc<StagePieces>,
     /// The words around the slots.
     pub middle: Rc<Vec<Label>>,
     pub split: Split,
@@ -70,9 +71,9 @@ impl Picture {
         let Arranged { layout, drawing, slots, remarks, has_arrows, headline } = arranged;
         let arcs = Arcs { layout: Rc::new(layout), facts: Rc::clone(facts) };
         let layout = &*arcs.layout;
-        let shelves = Shelves { layout, facts, remarks: &remarks }.draw();
+        let cart_stacks = CartStacks { layout, facts, remarks: &remarks }.draw();
         let mut obstacles = solid_parts(&drawing);
-        obstacles.extend(shelves.iter().flatten().chain(&slots.pieces).map(|it| it.area));
+        obstacles.extend(cart_stacks.iter().flatten().chain(&slots.pieces).map(|it| it.area));
         obstacles.extend(slots.labels.iter().map(|it| it.area));
         obstacles.extend(&layout.clients);
         let power_buttons = power_buttons(layout, &obstacles);
@@ -87,7 +88,7 @@ impl Picture {
                     || matches!((hop.from, hop.to), (Endpoint::Node(_), Endpoint::Node(_))))
         };
         let hops: Vec<Hop> = facts.hops.iter().copied().filter(is_kept).collect();
-        let mut cast = Cast {
+        let mut all_pieces = StagePieces {
             nodes: Vec::new(),
             arrows: arrow::draw_all(&arcs, &hops).into(),
             hub: slots.pieces.into(),
@@ -96,9 +97,9 @@ impl Picture {
         Self {
             drawing: Rc::new(drawing),
             key: None,
-            nodes: add_nodes(&mut cast, layout, facts, shelves),
+            nodes: add_nodes(&mut all_pieces, layout, facts, cart_stacks),
             clients: clients(layout, facts),
-            cast: Rc::new(cast),
+            pieces: Rc::new(all_pieces),
             middle: Rc::new(slots.labels),
             split,
             obstacles,
@@ -124,19 +125,19 @@ impl Picture {
     }
 }
 
-/// Adds each disc and its shelf to the cast, and returns the nodes' glyphs.
+/// Adds each disc and its cart stack to the pieces, and returns the nodes' glyphs.
 pub(super) fn add_nodes(
-    cast: &mut Cast,
+    all_pieces: &mut StagePieces,
     layout: &Layout,
     facts: &Facts,
-    shelves: Vec<Vec<Piece>>,
+    cart_stacks: Vec<Vec<Piece>>,
 ) -> Rc<[Rc<NodeGlyph>]> {
     let mut nodes = Vec::new();
-    for ((row, area), shelf) in facts.nodes.iter().zip(&layout.nodes).zip(shelves) {
+    for ((row, area), cart_stack) in facts.nodes.iter().zip(&layout.nodes).zip(cart_stacks) {
         let mut pieces = disc::pieces(layout, *area, row);
-        pieces.extend(shelf);
+        pieces.extend(cart_stack);
         nodes.push(row.drawn(*area, pieces.iter().flat_map(|piece| piece.marks.clone()).collect()));
-        cast.nodes.push(pieces.into());
+        all_pieces.nodes.push(pieces.into());
     }
     nodes.into()
 }

@@ -1,9 +1,9 @@
 //! The shop's traffic on the page: dots and loads on the stage, the strip under it, and the headline.
 
 mod centers;
+mod headline;
 mod marks;
 mod quorum;
-mod story;
 mod strip;
 mod trips;
 

@@ -6,8 +6,8 @@ use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::port::Remark;
 use crate::sim::traffic::{Second, Shop, Totals};
+use crate::sim::translator::Remark;
 use crate::sim::world::World;
 use crate::text::page::{self, NOT_SENT, other_system as words};
 use crate::text::why::Wording;
@@ -30,12 +30,12 @@ pub(crate) struct Both<'a> {
     pub presets: [&'static str; 2],
     pub sides: [Side<'a>; 2],
     /// The other run's number for each request that it has too.
-    pub twins: &'a BTreeMap<OpId, OpId>,
+    pub counterparts: &'a BTreeMap<OpId, OpId>,
     pub remarks: &'a [Remark],
 }
 
 /// A request in the user's run, and in the other if that sent it.
-pub(crate) type Twins = [Option<OpId>; 2];
+pub(crate) type Counterparts = [Option<OpId>; 2];
 
 impl<'a> Side<'a> {
     fn words(self) -> Wording<'a> {
@@ -72,7 +72,7 @@ impl Both<'_> {
     pub fn outcomes(&self) -> Vec<OutcomeRow> {
         let [run, other] = self.sides;
         let row = |request: &OpRecord| {
-            let same = self.twins.get(&request.op);
+            let same = self.counterparts.get(&request.op);
             let answer = same.map_or_else(|| NOT_SENT.to_owned(), |op| other.outcome(*op));
             let subject = run.words().detailed(request.op);
             OutcomeRow {
@@ -80,8 +80,10 @@ impl Both<'_> {
                 answers: [run.outcome(request.op).into(), answer.into()],
             }
         };
-        let added =
-            other.ledger.iter().filter(|it| !self.twins.values().any(|twin| *twin == it.op));
+        let added = other
+            .ledger
+            .iter()
+            .filter(|it| !self.counterparts.values().any(|counterpart| *counterpart == it.op));
         let added = added.map(|request| OutcomeRow {
             subject: words::step_at(&other.words().detailed(request.op), request.invoked_at).into(),
             answers: [NOT_SENT.into(), other.outcome(request.op).into()],
@@ -97,7 +99,7 @@ impl Both<'_> {
         let (names, preset) = (self.sides[0].history.world().names(), self.presets[1]);
         let line = |remark: &Remark| SkippedStep {
             step: words::step(names, remark).into(),
-            reason: words::reason(preset, remark.misfit).into(),
+            reason: words::reason(preset, remark.incompatibility).into(),
         };
         self.remarks.iter().take(ROWS_MAX).map(line).collect()
     }
@@ -128,9 +130,9 @@ impl Both<'_> {
 
     /// Finds the first request whose results differ. Systems send other messages from the very start, so those
     /// don't count.
-    fn first_other_result(&self) -> Option<(Difference, Twins)> {
+    fn first_other_result(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides;
-        let same = |request: &OpRecord| other.ledger.get(*self.twins.get(&request.op)?);
+        let same = |request: &OpRecord| other.ledger.get(*self.counterparts.get(&request.op)?);
         let unlisted = self.unlisted_requests();
         // Finding out whether a write was lost is too slow for every request of a long run.
         let outcome = |side: Side<'_>, op, place| match place < unlisted {
@@ -164,7 +166,7 @@ impl Both<'_> {
     }
 
     /// Finds the first result that differs. Shoppers leave no events, so their counts stand in.
-    pub fn first_difference(&self) -> Option<(Difference, Twins)> {
+    pub fn first_difference(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides.map(|side| side.history);
         let [ours, theirs] =
             [run, other].map(|it| it.world().shop().map_or(&[][..], Shop::seconds));

@@ -1,4 +1,4 @@
-//! The stage's views. Each is one module whose `draw` gives the cast its places, and adds its own shapes.
+//! The stage's views. Each is one module whose `draw` places the pieces, and adds its own shapes.
 
 mod footer;
 mod gossip;
@@ -117,8 +117,8 @@ pub(super) fn draw(
             Some(notice::draw(stage, words::NOTHING_TO_COMPARE))
         }
         StageView::Repair => repair::draw(moment, stage),
-        StageView::Quorum => match transaction::stories(moment) {
-            Some(stories) => transaction::draw(moment, facts, stage, &stories),
+        StageView::Quorum => match transaction::shown(moment) {
+            Some(transactions) => transaction::draw(moment, facts, stage, &transactions),
             None => quorum::draw(moment, facts, stage),
         },
         StageView::Versions => versions::draw(moment, facts, stage),

@@ -1,12 +1,12 @@
 //! Computes the paths that messages follow on the stage. The ring has lanes of its own. Elsewhere a message arcs above
 //! a row of discs, or bows from one disc to the other.
 
-use super::cast::arrow::CROSS;
-use super::cast::disc::HALO;
 use super::curve::{Curve, bezier};
 use super::facts::Facts;
 use super::layout::clients::GUTTER;
 use super::layout::{Layout, PointF};
+use super::pieces::arrow::CROSS;
+use super::pieces::disc::HALO;
 use super::route::Route;
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Area, FlightRole, Point};

@@ -14,7 +14,7 @@ pub(crate) struct Extras {
     pub hidden_messages: Vec<u64>,
     pub plot: Option<Rc<ScalePlot>>,
     /// The run's preset, and the same run's load on a cluster with one leader.
-    pub twin: Option<(&'static str, Rc<Load>)>,
+    pub leader_replay: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
     /// What the clients would write to a key that has no value yet.
     pub values: super::ValueKind,

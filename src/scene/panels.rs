@@ -392,7 +392,7 @@ pub enum ReplicaAnswer {
     Internal(super::conditions::Vote),
     /// The coordinator stopped working on the request before an answer came.
     #[expect(private_interfaces, reason = "new answers are no promise")]
-    Unheard(super::cast::Unheard),
+    Unheard(super::pieces::Unheard),
     Awaited,
     Stored(u64),
     /// It already had the same version or a newer one.

@@ -1,4 +1,4 @@
-//! How a mark is painted. A new role needs a rule in `www/stage.css` or `www/cast.css`, and an arm in
+//! How a mark is painted. A new role needs a rule in `www/stage.css` or `www/pieces.css`, and an arm in
 //! `export/stage/roles.rs`.
 
 use super::{Area, CardTone, Mark};
@@ -43,7 +43,7 @@ pub(crate) enum Role {
     /// Text on a `Solid` box.
     OnSolid,
 
-    // The cast.
+    // The pieces.
     Crown,
     Person,
     ClientName,

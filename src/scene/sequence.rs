@@ -86,7 +86,7 @@ impl Sequence {
 pub(crate) struct SequenceFocus {
     /// Without one, the view follows the playhead.
     pub offset: Option<i32>,
-    pub ghost: Option<Ghost>,
+    pub old_arrival: Option<OldArrival>,
     /// The trace's length in the first picture of an exported series. From there to the branch's edge, all pictures
     /// share their scale and lanes.
     pub series_start: Option<u32>,
@@ -98,7 +98,7 @@ pub(crate) struct SequenceFocus {
 
 /// A changed message, as it was before the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ghost {
+pub(crate) struct OldArrival {
     pub message: u64,
     pub arrived: SimTime,
 }

@@ -1,8 +1,8 @@
 //! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
-    Anchor, Area, Cast, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea,
-    Label, LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StageView,
+    Anchor, Area, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label,
+    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StagePieces, StageView,
 };
 use crate::dynamo::ids::ClientId;
 use crate::sim::traffic::is_shopper;
@@ -51,7 +51,7 @@ pub struct Stage {
     pub cuts: Rc<Vec<CutLine>>,
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
-    pub(crate) cast: Rc<Cast>,
+    pub(crate) pieces: Rc<StagePieces>,
     /// Set in the Sequence view, which draws messages as arrows. There `flights` only lists them.
     pub(crate) sequence: Option<Rc<super::Sequence>>,
     /// False for the pictures of a leader and of data centers, which take its place.

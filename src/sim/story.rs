@@ -3,13 +3,13 @@
 //!
 //! [`PlayedStory::record`] records a run, the methods in `edit` change its story, and [`Story::play`] makes a new run.
 
+mod blocker;
 mod carts;
-mod cast;
 mod compose;
 mod edit;
 mod finished;
 mod follow;
-mod hindrance;
+mod name_lookup;
 mod play;
 mod press;
 mod record;
@@ -17,12 +17,12 @@ mod steer;
 mod timing;
 mod what_if;
 
+pub(crate) use blocker::Blocker;
 pub(crate) use carts::{CartChange, cart_of};
 pub(crate) use compose::{Pace, cut_off_sides};
 pub(crate) use edit::{Direction, Fate, Revision};
 pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use follow::LONG_GAP;
-pub(crate) use hindrance::Hindrance;
 pub(crate) use press::{commands_of_step, step_from};
 pub(crate) use record::{Author, Recorder};
 pub(crate) use timing::{Start, Timing, with_replies};
@@ -83,7 +83,7 @@ pub(crate) struct Origin {
     /// Whether a conditional put expected what its client last saw.
     pub expects_last_seen: bool,
     /// What was in the way even then is part of the story.
-    pub was_hindered: bool,
+    pub was_blocked: bool,
 }
 
 /// What a step holds besides its command, which is only what it came to in one run.
@@ -151,7 +151,7 @@ pub(crate) struct PlayedStep {
     /// Its index among the run's commands, unless it was skipped.
     pub command: Option<usize>,
     pub op: Option<OpId>,
-    pub hindrance: Option<Hindrance>,
+    pub blocker: Option<Blocker>,
     /// Whether a file's command alone gives this step again. False where in doubt.
     pub is_guessable: bool,
 }

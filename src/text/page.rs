@@ -10,7 +10,6 @@ use std::rc::Rc;
 pub(crate) mod actions;
 mod branches;
 pub(crate) mod carts;
-pub(crate) mod cast;
 pub(crate) mod change;
 pub(crate) mod compare;
 pub(crate) mod conditions;
@@ -45,6 +44,7 @@ pub(crate) mod own_clocks;
 pub(crate) mod own_ring;
 pub(crate) mod paper;
 mod partition;
+pub(crate) mod pieces;
 pub(crate) mod places;
 pub(crate) mod practice;
 #[cfg(target_arch = "wasm32")]

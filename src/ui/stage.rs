@@ -142,7 +142,7 @@ fn StillStage(props: &StageProps) -> Html {
             <span id={LEAST_LETTERS}></span>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} invitation={props.invitation.clone()} on_menu={props.on_menu.clone()} />
-            <PowerButtons buttons={props.stage.cast.power_buttons.clone()} nodes={props.stage.nodes.clone()} />
+            <PowerButtons buttons={props.stage.pieces.power_buttons.clone()} nodes={props.stage.nodes.clone()} />
             <StageButtons drawing={props.stage.drawing.clone()} />
             <div class="node-list">{ for list(props) }</div>
             <div class="partition-slot">
@@ -167,7 +167,7 @@ fn point_at_hash(event: PointerEvent) -> Option<Msg> {
 
 fn ring_targets(props: &StageProps) -> Option<Html> {
     let panel = props.change.clone()?;
-    Some(html! { <RingTargets arrows={Arrows::Ring(props.stage.cast.arrows.clone())} {panel} /> })
+    Some(html! { <RingTargets arrows={Arrows::Ring(props.stage.pieces.arrows.clone())} {panel} /> })
 }
 
 fn drag_layer(props: &StageProps) -> Option<Html> {
@@ -179,7 +179,7 @@ fn change_controls(props: &StageProps) -> Option<Html> {
     let panel = props.change.clone()?;
     let arrows = match &props.stage.sequence {
         Some(sequence) => Arrows::Sequence(sequence.clone()),
-        None => Arrows::Ring(props.stage.cast.arrows.clone()),
+        None => Arrows::Ring(props.stage.pieces.arrows.clone()),
     };
     Some(html! { <ChangeControls {arrows} {panel} /> })
 }
@@ -311,13 +311,13 @@ fn picture(
                             <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                             <TripLayer />
                             { targets.flatten().unwrap_or_default() }
-                            <ArrowLayer arrows={stage.cast.arrows.clone()} />
+                            <ArrowLayer arrows={stage.pieces.arrows.clone()} />
                             <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
                             <TrailLayer />
                             <LinkLayer links={stage.links.clone()} />
                             { shapes(Depth::Above) }
                             <g>if has_causes { { causes::arrows(stage, light) } }</g>
-                            <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
+                            <g class="ring-hub"><Pieces pieces={stage.pieces.hub.clone()} size={stage.size} /></g>
                             <Countdown />
                             <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
                         </g>
@@ -328,7 +328,7 @@ fn picture(
                 <g>if stage.sequence.is_none() { <FlightLayer letters={stage.letters} /> }</g>
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
-                <NodeLayer size={stage.size} nodes={stage.nodes.clone()} cast={stage.cast.clone()} />
+                <NodeLayer size={stage.size} nodes={stage.nodes.clone()} pieces={stage.pieces.clone()} />
                 <ClientLayer size={stage.size} clients={stage.clients.clone()} />
                 <g>if has_causes { { causes::numbers(stage, light) } }</g>
             </svg>

@@ -9,7 +9,7 @@ use serde_json::Value;
 use std::fmt::Write;
 
 use crate::notation::{history, ids, moment};
-use crate::oracle::{first_misfit, histories, is_legal_order};
+use crate::oracle::{first_violation, histories, is_legal_order};
 
 #[test]
 fn published_histories() {
@@ -170,15 +170,15 @@ fn hand_made_histories() {
 
 fn agrees_with_every_order(history: &KeyHistory) {
     let judged = linearizable(history);
-    let misfit = first_misfit(history);
-    assert_eq!(judged.cannot_fit, misfit, "{history:#?}");
-    assert_eq!(judged.holds(), misfit.is_none(), "{history:#?}");
+    let violation = first_violation(history);
+    assert_eq!(judged.cannot_fit, violation, "{history:#?}");
+    assert_eq!(judged.holds(), violation.is_none(), "{history:#?}");
     assert!(is_legal_order(history, &judged.order), "{:?} of {history:#?}", judged.order);
     // The order includes every operation that completed before the offending one, which is excluded.
     let until = history
         .operations()
         .iter()
-        .find(|operation| Some(operation.id) == misfit)
+        .find(|operation| Some(operation.id) == violation)
         .and_then(|operation| operation.completed)
         .map_or(u64::MAX, |moment| moment.sequence);
     for operation in history.operations() {
@@ -186,7 +186,7 @@ fn agrees_with_every_order(history: &KeyHistory) {
             && operation.completed.is_some_and(|moment| moment.sequence < until);
         let is_placed = judged.order.contains(&operation.id);
         assert!(is_placed || !is_answered, "{:?} is missing in {history:#?}", operation.id);
-        assert!(!is_placed || Some(operation.id) != misfit, "{history:#?}");
+        assert!(!is_placed || Some(operation.id) != violation, "{history:#?}");
     }
 }
 

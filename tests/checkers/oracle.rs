@@ -18,7 +18,7 @@ enum Part {
 }
 
 /// Returns the first operation whose reply breaks linearizability. Tries every order of every prefix.
-pub fn first_misfit(history: &KeyHistory) -> Option<OperationId> {
+pub fn first_violation(history: &KeyHistory) -> Option<OperationId> {
     let mut replies: Vec<(u64, bool, &Operation)> = history
         .operations()
         .iter()

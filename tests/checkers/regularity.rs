@@ -6,7 +6,7 @@ use quorumscope::check::{
 };
 
 use crate::notation::history;
-use crate::oracle::{first_misfit, histories, irregular_reads};
+use crate::oracle::{first_violation, histories, irregular_reads};
 
 use Irregularity::{NeverWritten, Overwritten, Siblings};
 
@@ -178,7 +178,7 @@ proptest! {
             judged.irregular_reads.iter().map(|irregular| irregular.read).collect();
         prop_assert_eq!(&found, &irregular_reads(&history));
         // Linearizable implies regular, and a stale read is never regular.
-        prop_assert!(judged.holds() || first_misfit(&history).is_some());
+        prop_assert!(judged.holds() || first_violation(&history).is_some());
         for stale in stale_reads(&history) {
             prop_assert!(found.contains(&stale.read));
         }

@@ -119,9 +119,9 @@ impl Case {
             let chips =
                 chips.filter(|it| !has_siblings || texts(it, "").next() != Some("answered"));
             let chips = Vec::from_iter(chips.map(|it| String::from_iter(texts(it, "value"))));
-            let twins = (0..chips.len())
+            let duplicates = (0..chips.len())
                 .filter(|at| !chips[*at].is_empty() && chips[..*at].contains(&chips[*at]));
-            faults.extend(twins.map(|at| format!("{name} has \"{}\" twice", chips[at])));
+            faults.extend(duplicates.map(|at| format!("{name} has \"{}\" twice", chips[at])));
             faults.extend(texts(marks, "").filter_map(|it| self.ambiguity(it)));
         }
         let shapes = stage.drawing.below.iter().chain(&stage.drawing.above);

@@ -1,4 +1,4 @@
-// The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/cast.rs.
+// The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/pieces.rs.
 
 import { nodeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';

@@ -129,8 +129,8 @@ impl Change {
                 items.remove(with % items.len());
             }
             (Kind::Repeat, Value::Array(items)) if !items.is_empty() => {
-                let twin = items[with % items.len()].clone();
-                items.insert(with / 7 % items.len(), twin);
+                let duplicate = items[with % items.len()].clone();
+                items.insert(with / 7 % items.len(), duplicate);
             }
             (Kind::Swap, Value::Array(items)) if !items.is_empty() => {
                 let count = items.len();

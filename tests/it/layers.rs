@@ -202,9 +202,9 @@ fn the_protocol_gains_no_branches_for_manual_delivery() {
 }
 
 #[test]
-fn the_ring_and_the_cast_draw_only_from_the_table_of_facts() {
+fn the_ring_and_the_pieces_draw_only_from_the_table_of_facts() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection");
-    let mut files = ["views/ring", "cast"].map(|folder| rust_files(&root.join(folder))).concat();
+    let mut files = ["views/ring", "pieces"].map(|folder| rust_files(&root.join(folder))).concat();
     files.push(root.join("views/ring.rs"));
     for file in files {
         let text = std::fs::read_to_string(&file).expect("a text");

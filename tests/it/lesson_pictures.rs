@@ -6,7 +6,7 @@
 use crate::app_lessons::{card, open};
 use crate::scenarios::{files_of, read};
 use crate::snapshot;
-use crate::stage_boxes::{is_disc, shelf};
+use crate::stage_boxes::{cart_stack, is_disc};
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{
@@ -73,9 +73,10 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
 }
 
 /// Returns a box of a card's proportions around a disc, its carts and its note.
-fn around_shelf(node: &NodeGlyph) -> Area {
-    let edge =
-        |of: fn(Area) -> i32| shelf(&node.marks).map(of).fold(of(node.area.grown(50)), i32::max);
+fn around_cart_stack(node: &NodeGlyph) -> Area {
+    let edge = |of: fn(Area) -> i32| {
+        cart_stack(&node.marks).map(of).fold(of(node.area.grown(50)), i32::max)
+    };
     let left = -edge(|it| -it.left);
     let top = -edge(|it| -it.top);
     let tight =
@@ -380,7 +381,7 @@ impl Recipes {
         let stage = &scene.stage;
         if let Some(node) = stage.nodes.iter().find(|node| *node.name == *name) {
             if is_disc(&node.marks) {
-                return (around_shelf(node), self.card("", &node.marks));
+                return (around_cart_stack(node), self.card("", &node.marks));
             }
             let attributes = match node.state {
                 NodeState::Up => format!("color='{}'", hue(node.color)),

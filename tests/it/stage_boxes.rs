@@ -115,7 +115,7 @@ pub fn is_disc(marks: &[Mark]) -> bool {
 }
 
 /// Returns the areas of the carts and the note beside a disc.
-pub fn shelf(marks: &[Mark]) -> impl Iterator<Item = Area> {
+pub fn cart_stack(marks: &[Mark]) -> impl Iterator<Item = Area> {
     marks.iter().filter_map(|mark| match mark {
         Mark::Box { area, role, .. } if role.starts_with("chip") => Some(*area),
         Mark::Text(Label { area, role, .. })
@@ -196,7 +196,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
         if is_disc(marks) {
             // Its carts and its note stand beside it.
             faults.extend(faults_of_card(name, whole, marks));
-            parts.extend(shelf(marks).map(|area| Part::new("a cart or note of", name, area)));
+            parts.extend(cart_stack(marks).map(|area| Part::new("a cart or note of", name, area)));
         } else {
             faults.extend(faults_of_card(name, area, marks));
         }

@@ -98,11 +98,11 @@ impl Model {
         let types = self.key_types();
         let fits = |key: &Rc<str>| types.of_key(key).is_none_or(|is| is == wanted);
         // A counter named "cart" would confuse, and so would a cart named "likes".
-        let misfit = key_name(
+        let confusing_name = key_name(
             if wanted == DataType::Counter { DataType::Plain } else { DataType::Counter },
             0,
         );
-        let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*misfit));
+        let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*confusing_name));
         let values = self.editor.draft(client)?.plain_values();
         let is_number = (wanted, values) == (DataType::Plain, ValueKind::Numbers);
         let usual = is_number.then(|| values.usual_key().into());

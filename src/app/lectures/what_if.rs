@@ -38,8 +38,8 @@ fn precedes_question(
     varied: &PlayedStory,
 ) -> bool {
     let Contrast::Answer { op, .. } = contrast else { return false };
-    let twin = before.twins.as_ref().and_then(|all| *all.get(op)?);
-    twin.is_some_and(|it| it < run.world_at(varied.stops[0].cursor).next_op())
+    let counterpart = before.counterparts.as_ref().and_then(|all| *all.get(op)?);
+    counterpart.is_some_and(|it| it < run.world_at(varied.stops[0].cursor).next_op())
 }
 
 impl Model {
@@ -110,9 +110,10 @@ impl Model {
         }
         let (history, varied) = story.play(RUN_STEPS_MAX);
         let (mut before, after) = (Ending::of(&original), Ending::of(&history));
-        let twins =
+        let counterparts =
             written.iter().filter_map(|(step, it)| Some((it.op?, varied.step(step.id)?.op)));
-        before.twins = Some(twins.gather()).filter(|it: &BTreeMap<_, _>| !it.is_empty());
+        before.counterparts =
+            Some(counterparts.gather()).filter(|it: &BTreeMap<_, _>| !it.is_empty());
         let contrast = before.contrast(&after);
         let line = contrast::line(&contrast, &before);
         let [old, new] = [&demo.written.setup.policy, &story.setup.policy];

@@ -19,10 +19,10 @@ impl Lessons {
         })
     }
 
-    /// Returns true if the lesson shows the run's twin with one leader.
-    pub(in crate::app) fn shows_twin(&self) -> bool {
+    /// Returns true if the lesson shows the run's replay on one leader.
+    pub(in crate::app) fn shows_leader_replay(&self) -> bool {
         let open = self.shown();
-        open.is_some_and(|open| open.lesson.shows_twin(open.at))
+        open.is_some_and(|open| open.lesson.shows_leader_replay(open.at))
     }
 
     /// Returns true if a view's verdict could give away this step's answer, or the next step's.

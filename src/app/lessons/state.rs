@@ -12,7 +12,7 @@ mod sitting;
 
 use super::catalog::{Catalog, Progress};
 use crate::app::lectures::state::Slot;
-use crate::app::state::run::Shelved;
+use crate::app::state::run::InactiveRun;
 use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
 use crate::scene::{LessonPath, LessonScene};
@@ -78,7 +78,7 @@ pub(in crate::app) struct CurrentLesson {
     pub awaited: Option<Awaited>,
     pub open: Option<Box<OpenLesson>>,
     /// The inactive run: the workbench during a lesson, and vice versa.
-    pub(super) shelf: Option<Box<Shelved>>,
+    pub(super) inactive: Option<Box<InactiveRun>>,
     /// Set if the open or awaited lesson is part of a lecture.
     pub slot: Option<Rc<Slot>>,
 }

@@ -7,7 +7,7 @@ use crate::effort;
 use crate::scenario::{self, Scenario};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
-use crate::sim::port::Misfit;
+use crate::sim::translator::Incompatibility;
 use crate::time::SimTime;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
@@ -126,8 +126,8 @@ fn a_context_comes_from_the_other_systems_own_reply() {
     assert_eq!(results(other(&model)), results(&expected));
 }
 
-fn misfit_cases() -> Vec<(Value, Value, &'static str, Vec<Misfit>)> {
-    use {Level::Count, Misfit as M, QuorumCount as Q};
+fn incompatibility_cases() -> Vec<(Value, Value, &'static str, Vec<Incompatibility>)> {
+    use {Incompatibility as M, Level::Count, QuorumCount as Q};
     let (none, dynamo) = (&Value::Null, || json!({}));
     let one = |more: Value| json!([put(0, "Alice", "milk", &more)]);
     let five = || json!({"quorum": {"n": 5, "r": 4, "w": 1}});
@@ -179,9 +179,10 @@ fn misfit_cases() -> Vec<(Value, Value, &'static str, Vec<Misfit>)> {
 
 #[test]
 fn steps_that_do_not_apply_are_named() {
-    for (cluster, script, preset, expected) in misfit_cases() {
+    for (cluster, script, preset, expected) in incompatibility_cases() {
         let model = replayed(&file(&cluster, &script), preset);
-        let found: Vec<_> = replay(&model).shadow.remarks.iter().map(|it| it.misfit).collect();
+        let found: Vec<_> =
+            replay(&model).command_feed.remarks.iter().map(|it| it.incompatibility).collect();
         assert_eq!(found, expected, "{cluster} {script} on {preset}");
         assert_eq!(model.system_replay().unwrap().skipped.len(), expected.len());
     }
@@ -339,8 +340,8 @@ fn an_n_above_the_number_of_nodes_is_left_out() {
     let text = std::fs::read_to_string(&path).expect("a file");
     replays_everywhere(&opened(&text), &path);
     let model = replayed(&text, "dynamo");
-    let misfit = replay(&model).shadow.remarks[0].misfit;
-    assert_eq!(misfit, crate::sim::port::Misfit::MoreReplicasThanNodes(3));
+    let incompatibility = replay(&model).command_feed.remarks[0].incompatibility;
+    assert_eq!(incompatibility, crate::sim::translator::Incompatibility::MoreReplicasThanNodes(3));
 }
 
 #[test]

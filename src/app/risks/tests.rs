@@ -7,7 +7,7 @@ use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, Model, Msg, Panel, TimeMsg, ViewMsg,
     WhyMsg, update,
 };
-use crate::check::risks::{Answer, Fault, Risk};
+use crate::check::risks::{Fault, Risk, RiskAnswer};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::{ClientReply, Outcome, RequestBody};
 use crate::dynamo::quorum::level::Level;
@@ -40,7 +40,7 @@ fn file(cluster: &Value, script: &Value) -> String {
     json!({"version": 1, "cluster": cluster, "clients": ["Zoë"], "script": script}).to_string()
 }
 
-fn answers(model: &mut Model) -> Vec<Answer> {
+fn answers(model: &mut Model) -> Vec<RiskAnswer> {
     update(model, ViewMsg::OpenPanel(Panel::Risks));
     while model.risk_panel().is_some_and(|it| it.is_searching) {
         update(model, CompareMsg::Work);
@@ -178,7 +178,7 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
             assert!(replayed.notices().is_empty(), "{case}: {:?}", replayed.notices());
             assert_eq!(
                 has_happened(risk, &replayed.history),
-                matches!(answer, Answer::Yes(..)),
+                matches!(answer, RiskAnswer::Yes(..)),
                 "{case}"
             );
             assert!(model.step_list().rows.len() <= 10 && model.lock().is_none(), "{case}");
@@ -189,7 +189,7 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
             assert_eq!(alone.offset_max, 0, "{case}");
             let is_preset = cluster.get("quorum").is_none();
             assert!(!is_preset || beside.hidden == [0, 0], "{case}");
-            if risk == Risk::BackInTime && matches!(answer, Answer::Yes(..)) {
+            if risk == Risk::BackInTime && matches!(answer, RiskAnswer::Yes(..)) {
                 let picture = crate::export::svg(&model.scene());
                 let marks = [sequence::WENT_BACK, sequence::read(true)[1]];
                 assert!(marks.iter().any(|it| picture.contains(it)), "{case}");
@@ -235,15 +235,15 @@ fn a_count_is_what_its_example_takes_away() {
 fn the_answers_follow_the_settings_and_a_closed_panel_keeps_none() {
     let mut model = Model::new();
     assert!(model.risks.known.is_none());
-    assert!(matches!(answers(&mut model)[2], Answer::Yes(Fault::Mild, _)));
+    assert!(matches!(answers(&mut model)[2], RiskAnswer::Yes(Fault::Mild, _)));
     update(&mut model, ClusterMsg::SetSloppy(false));
-    assert!(matches!(answers(&mut model)[2], Answer::No(_)));
+    assert!(matches!(answers(&mut model)[2], RiskAnswer::No(_)));
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
-    assert!(matches!(answers(&mut model)[2], Answer::Yes(..)));
+    assert!(matches!(answers(&mut model)[2], RiskAnswer::Yes(..)));
     update(&mut model, BranchMsg::Undo);
-    assert!(matches!(answers(&mut model)[2], Answer::No(_)));
+    assert!(matches!(answers(&mut model)[2], RiskAnswer::No(_)));
     update(&mut model, ViewMsg::OpenPanel(Panel::Home));
     assert!(model.risks.known.is_none());
 }

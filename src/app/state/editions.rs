@@ -4,7 +4,7 @@
 use super::header::Header;
 use crate::app::Draft;
 use crate::dynamo::ids::OpId;
-use crate::scene::Ghost;
+use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History, Logged, TakenBack};
 use crate::sim::story::{PlayedStory, StepId};
@@ -65,10 +65,10 @@ pub(in crate::app) struct Summary {
     pub request: Option<OpId>,
     /// Whether the replay loses a write that was kept before.
     pub has_new_loss: bool,
-    pub ghost: Option<Ghost>,
+    pub old_arrival: Option<OldArrival>,
     pub old_results: BTreeMap<StepId, Rc<str>>,
     /// The replay's number for each request that both runs have.
-    pub twins: BTreeMap<OpId, OpId>,
+    pub counterparts: BTreeMap<OpId, OpId>,
     /// Makes the same change to the setup at the old run's end instead.
     pub from_now: Option<Command>,
 }
@@ -83,9 +83,9 @@ impl Summary {
             ending: ends_at..=ends_at,
             request: None,
             has_new_loss: false,
-            ghost: None,
+            old_arrival: None,
             old_results: BTreeMap::new(),
-            twins: BTreeMap::new(),
+            counterparts: BTreeMap::new(),
             from_now: None,
         }
     }

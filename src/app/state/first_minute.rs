@@ -1,6 +1,6 @@
 //! The state of the first-minute intro.
 
-use crate::app::state::run::Shelved;
+use crate::app::state::run::InactiveRun;
 use crate::dynamo::ids::NodeId;
 use crate::scene::Beat;
 
@@ -13,6 +13,6 @@ pub(in crate::app) struct FirstMinute {
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
     /// The workbench state from before the first minute.
-    pub before: Box<Shelved>,
+    pub before: Box<InactiveRun>,
     pub is_replay: bool,
 }

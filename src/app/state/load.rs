@@ -1,7 +1,7 @@
-//! What the Load view computes besides the run: the plot of visits against nodes, and a lesson's twin.
+//! What the Load view computes besides the run: the plot of visits against nodes, and a lesson's replay on one leader.
 
+use crate::check::leader_replay::LeaderReplay;
 use crate::check::scale::Scaling;
-use crate::check::twin::LeaderTwin;
 use crate::dynamo::policy::Policy;
 use crate::projection::{load::scored, scale::plot};
 use crate::scenario::scale::ScalePlan;
@@ -17,14 +17,17 @@ const STEPS_IN_A_FRAME: u32 = 5_000;
 #[derive(Debug, Default)]
 pub(in crate::app) struct LoadTools {
     pub measurement: Option<Box<Measurement>>,
-    twin: RefCell<Option<Box<LeaderTwin>>>,
+    leader_replay: RefCell<Option<Box<LeaderReplay>>>,
 }
 
 impl LoadTools {
     /// Returns the load of `run` at time `at`, had it run with one leader.
-    pub fn twin(&self, run: &History, at: SimTime, focus: &Focus) -> Load {
-        let mut twin = self.twin.borrow_mut();
-        scored(twin.get_or_insert_with(|| Box::new(LeaderTwin::new(run))).follow(run, at), focus)
+    pub fn leader_replay(&self, run: &History, at: SimTime, focus: &Focus) -> Load {
+        let mut leader_replay = self.leader_replay.borrow_mut();
+        scored(
+            leader_replay.get_or_insert_with(|| Box::new(LeaderReplay::new(run))).follow(run, at),
+            focus,
+        )
     }
 }
 

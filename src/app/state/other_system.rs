@@ -6,8 +6,8 @@ use crate::projection::{Selection, systems};
 use crate::scenario::{self, Problem, Scenario};
 use crate::scene::SkippedStep;
 use crate::sim::history::{BranchId, History};
-use crate::sim::port::{Rules, Shadow};
 use crate::sim::trace::Trace;
+use crate::sim::translator::{CommandFeed, Rules};
 use crate::sim::world::World;
 use crate::text::page::other_system as words;
 use crate::time::SimTime;
@@ -26,7 +26,7 @@ pub(in crate::app) struct OtherSystem {
     pub scenario: Scenario,
     /// The branch that is replayed, and its number of commands. A change ends the replay.
     pub run: (BranchId, usize),
-    pub shadow: Shadow,
+    pub command_feed: CommandFeed,
     pub sides: SideBySide,
     /// Both are empty until the runs are complete.
     pub notes: Rc<[Rc<str>]>,
@@ -43,9 +43,12 @@ impl OtherSystem {
         selection: Selection,
     ) -> Result<Self, Problem> {
         let rules = Rules::new(header.preset, preset);
-        let mut misfits = Vec::new();
-        let policy =
-            rules.start(&header.setup.policy, header.setup.names.nodes.len(), &mut misfits);
+        let mut incompatibilities = Vec::new();
+        let policy = rules.start(
+            &header.setup.policy,
+            header.setup.names.nodes.len(),
+            &mut incompatibilities,
+        );
         let scenario =
             scenario::blank_on_system(header.scenario(), preset, &policy, &selection.key)?;
         let end = now.max(run.edge_world().now());
@@ -57,7 +60,7 @@ impl OtherSystem {
             presets: [header.preset, preset],
             scenario,
             run: (run.current(), run.commands().len()),
-            shadow: Shadow::new([header.preset, preset], &misfits),
+            command_feed: CommandFeed::new([header.preset, preset], &incompatibilities),
             sides: SideBySide::new(runs, end, selection),
             notes: Rc::default(),
             skipped: Rc::default(),
@@ -86,11 +89,11 @@ impl OtherSystem {
         let other = &mut self.sides.runs[1];
         let mut steps = other.slice(SLICE_STEPS);
         while steps > 0 {
-            let due = self.shadow.next_at(run).filter(|_| !other.history.is_full());
+            let due = self.command_feed.next_at(run).filter(|_| !other.history.is_full());
             if other.step(due.unwrap_or(self.sides.end)) {
                 steps -= 1;
             } else if let Some(at) = due {
-                let command = self.shadow.translate(run, &other.history);
+                let command = self.command_feed.translate(run, &other.history);
                 command.into_iter().for_each(|command| _ = other.history.act(at, command));
                 steps = steps.saturating_sub(COMMAND_STEPS);
             } else {
@@ -110,13 +113,13 @@ impl OtherSystem {
         let both = systems::Both {
             presets: self.presets,
             sides,
-            twins: &self.shadow.ops,
-            remarks: &self.shadow.remarks,
+            counterparts: &self.command_feed.ops,
+            remarks: &self.command_feed.remarks,
         };
         self.notes = both.notes(&selection.key).into();
         self.skipped = both.skipped().into();
-        let (difference, twins) = both.first_difference().unzip();
-        *differing = twins.unwrap_or_default();
+        let (difference, counterparts) = both.first_difference().unzip();
+        *differing = counterparts.unwrap_or_default();
         *summary = Some(Summary {
             change: words::title(self.presets[1]).into(),
             difference,

@@ -1,4 +1,4 @@
-//! Per-run state, including shelved runs.
+//! Per-run state, including inactive runs.
 
 use crate::app::lectures::state::{OpenDemo, Slot};
 use crate::app::state::editions::{Editions, Return};
@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// An inactive run with its UI state.
 #[derive(Debug)]
-pub(in crate::app) struct Shelved {
+pub(in crate::app) struct InactiveRun {
     pub header: Rc<Header>,
     pub history: History,
     pub time: SimTime,
@@ -30,12 +30,12 @@ pub(in crate::app) struct Shelved {
 /// A replaced run that undo can restore.
 #[derive(Debug)]
 pub(in crate::app) struct ReplacedRun {
-    pub run: Box<Shelved>,
+    pub run: Box<InactiveRun>,
     /// The initial command count of the run that replaced it.
     pub begun_with: usize,
 }
 
-impl Shelved {
+impl InactiveRun {
     pub(in crate::app) fn new(scenario: Scenario, history: History, time: SimTime) -> Self {
         Self::with_header(Header::of(scenario), history, time)
     }
@@ -65,7 +65,7 @@ impl Shelved {
 
     /// Returns true if the run has commands or branches worth keeping.
     pub(in crate::app) fn has_commands(&self) -> bool {
-        // A lecture demo can be reopened, so it must not evict the user's shelved run.
+        // A lecture demo can be reopened, so it must not evict the user's inactive run.
         let scripted = self.open_demo.as_ref().map_or(0, |demo| demo.script.len());
         self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }

@@ -2,7 +2,7 @@
 //! at any time.
 
 use crate::dynamo::ids::OpId;
-use crate::projection::systems::Twins;
+use crate::projection::systems::Counterparts;
 use crate::projection::{Headlines, SceneCache, Selection, View};
 use crate::scene::{self, Difference, Headline, OutcomeRow, Stage};
 use crate::sim::command::Command;
@@ -25,7 +25,7 @@ pub(in crate::app) struct SideBySide {
     /// `None` until both runs have been played.
     pub summary: Option<Summary>,
     /// The request that the stages show at the first difference.
-    pub differing: Twins,
+    pub differing: Counterparts,
     pub selection: Selection,
     pub now: SimTime,
     pub is_playing: bool,

@@ -14,7 +14,7 @@ use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::Policy;
 use crate::limits::BRANCHES_MAX;
 use crate::projection::systems;
-use crate::scene::Ghost;
+use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{Cursor, History, Logged};
@@ -42,7 +42,7 @@ pub(in crate::app) struct Description {
     pub old_rules: Option<Policy>,
     /// Whether the line begins with the name.
     pub is_of_setup: bool,
-    pub message: Option<(Rc<Flight>, Fate, Option<Ghost>)>,
+    pub message: Option<(Rc<Flight>, Fate, Option<OldArrival>)>,
     pub from_now: Option<Command>,
     /// The picture goes to the start of this step, and not to the end.
     pub shown: Option<StepId>,
@@ -173,14 +173,19 @@ impl Model {
             ledger: cache.ledger(history),
             history,
         });
-        let both = systems::Both { presets, sides: runs, twins: &edit.summary.twins, remarks: &[] };
-        let (difference, twins) = both.first_difference().unzip();
+        let both = systems::Both {
+            presets,
+            sides: runs,
+            counterparts: &edit.summary.counterparts,
+            remarks: &[],
+        };
+        let (difference, counterparts) = both.first_difference().unzip();
         let summary = side_by_side::Summary {
             change: words::SIDES_TITLE.into(),
             difference,
             outcomes: both.outcomes(),
         };
-        (sides.differing, sides.summary) = (twins.unwrap_or_default(), Some(summary));
+        (sides.differing, sides.summary) = (counterparts.unwrap_or_default(), Some(summary));
         sides.draw();
         self.pause();
         self.why = None;
@@ -244,7 +249,7 @@ fn summarize(
     description: Description,
 ) -> Summary {
     let (mut old, new) = (Ending::of(&original.run), Ending::of(run));
-    let (mut twins, mut old_results, mut kept) =
+    let (mut counterparts, mut old_results, mut kept) =
         (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (was_lost, is_lost) = (lost_in(&old), lost_in(&new));
     for (step, before) in original.played.iter() {
@@ -254,16 +259,18 @@ fn summarize(
             continue;
         };
         old_results.insert(step.id, result(&old, op, &was_lost).into());
-        twins.extend(now.op.map(|twin| (op, twin)));
+        counterparts.extend(now.op.map(|counterpart| (op, counterpart)));
         kept.insert(op, now.op);
     }
-    let is_lost_again = |op: &OpId| was_lost.iter().any(|it| twins.get(it) == Some(op));
+    let is_lost_again = |op: &OpId| was_lost.iter().any(|it| counterparts.get(it) == Some(op));
     let has_new_loss = description.message.is_none() && !is_lost.iter().all(is_lost_again);
-    old.twins = Some(kept);
+    old.counterparts = Some(kept);
     let contrast = old.contrast(&new);
     let last = new.ledger.iter().next_back().map(|it| it.op);
     let changed = match contrast {
-        Contrast::Answer { op, .. } | Contrast::Version { op, .. } => twins.get(&op).copied(),
+        Contrast::Answer { op, .. } | Contrast::Version { op, .. } => {
+            counterparts.get(&op).copied()
+        }
         _ => description.message.as_ref().and(last),
     };
     // The picture shows the end, where the result of an earlier step would pass for the last one's.
@@ -296,9 +303,9 @@ fn summarize(
         ending: decided.chain(last_step).fold(SimTime::ZERO, Ord::max)..=played.ends_at,
         request: changed,
         has_new_loss,
-        ghost: description.message.and_then(|it| it.2),
+        old_arrival: description.message.and_then(|it| it.2),
         old_results,
-        twins,
+        counterparts,
         from_now: description.from_now,
     }
 }

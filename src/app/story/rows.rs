@@ -12,7 +12,7 @@ use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
-use crate::sim::story::{Hindrance, PlayedStory, Step, StepId, Stop, step_from};
+use crate::sim::story::{Blocker, PlayedStory, Step, StepId, Stop, step_from};
 use crate::sim::world::World;
 use crate::text::forms::{Context, Phrase, Style};
 use crate::text::page::steps as words;
@@ -100,10 +100,10 @@ impl Known<'_> {
         words::row(&context, command, tried)
     }
 
-    fn skipped_row(&self, step: &Step, hindrance: Hindrance) -> StepRow {
+    fn skipped_row(&self, step: &Step, blocker: Blocker) -> StepRow {
         let (names, preset) = (&step.origin.names, self.story.story.preset);
         let context = Context { names_keys: self.names_keys, ..Context::of_origin(step) };
-        let reason = words::skipped(hindrance, preset, names, self.run.edge_world().names());
+        let reason = words::skipped(blocker, preset, names, self.run.edge_world().names());
         StepRow {
             skipped: Some(reason),
             ..StepRow::new(step.id, words::row(&context, &step.command, &[]))
@@ -114,12 +114,12 @@ impl Known<'_> {
     fn in_story_order(&self, mut rows: Vec<StepRow>) -> Vec<StepRow> {
         let mut all: Vec<StepRow> = Vec::new();
         for (step, played) in self.story.iter() {
-            match (played.command, played.hindrance) {
+            match (played.command, played.blocker) {
                 (Some(index), _) => all.push(StepRow { id: step.id, ..rows[index].clone() }),
-                (None, Some(hindrance)) => {
+                (None, Some(blocker)) => {
                     let first = self.run.commands().first().map(Stop::before);
                     let (after, end) = all.last().map_or((None, first), |it| (it.after, it.end));
-                    all.push(StepRow { after, end, ..self.skipped_row(step, hindrance) });
+                    all.push(StepRow { after, end, ..self.skipped_row(step, blocker) });
                 }
                 (None, None) => {}
             }

@@ -9,7 +9,7 @@ use crate::scene::{
     AnswerForm, FlightLabel, LessonCard, LessonPart, Mark, NodeState, Onward, PuzzleCard, Size,
     Stage,
 };
-use crate::text::page::cast;
+use crate::text::page::pieces;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -313,7 +313,9 @@ fn a_delete_that_loses_makes_no_cart_old() {
     play(&mut model, via(1, 1, ClientMsg::Delete));
     let stage = model.scene().stage.clone();
     let mut marks = stage.nodes.iter().flat_map(|node| &node.marks);
-    assert!(!marks.any(|mark| matches!(mark, Mark::Text(label) if label.text.contains(cast::OLD))));
+    assert!(
+        !marks.any(|mark| matches!(mark, Mark::Text(label) if label.text.contains(pieces::OLD)))
+    );
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::app::{FileMsg, LessonMsg, Model, ViewMsg, update};
 use crate::scene::{CardTone, Label, LessonPart, Mark, Onward, Size};
 use crate::text::page::ring::Errand;
-use crate::text::page::{cast, merging, version_view};
+use crate::text::page::{merging, pieces, version_view};
 
 /// Opens a step on a phone's stage.
 pub(super) fn at_step(name: &str, step: u32) -> Model {
@@ -112,7 +112,7 @@ fn the_ring_says_how_a_copy_arrived() {
         ("deleted-item", 5, Errand::Purge, "AB"),
         ("any-node", 2, Errand::Forward, "E"),
     ] {
-        let says_it = |mark: &Mark| matches!(mark, Mark::Text(it) if cast::errand(errand).contains(&it.text.to_string()));
+        let says_it = |mark: &Mark| matches!(mark, Mark::Text(it) if pieces::errand(errand).contains(&it.text.to_string()));
         let noted = |model: &Model| -> String {
             let scene = model.scene();
             scene

@@ -7,8 +7,8 @@ use crate::app::{
 use crate::scene::{
     BarEnd, Guarantee, Handle, HistoryAction, Hue, LessonPart, Point, Size, StageAction, StageView,
 };
-use crate::text::page::history::{self as words, Answer, rung_button};
-use Answer::{Hidden, No, Undecided, Yes};
+use crate::text::page::history::{self as words, RungAnswer, rung_button};
+use RungAnswer::{Hidden, No, Undecided, Yes};
 use std::collections::BTreeMap;
 
 const NEW_THEN_OLD: &str =
@@ -40,17 +40,17 @@ fn actions(model: &Model) -> Vec<(HistoryAction, String, bool)> {
 }
 
 /// Returns each rung, what it says, and whether its proof is drawn.
-fn rungs(model: &Model) -> Vec<(Guarantee, Answer, bool)> {
+fn rungs(model: &Model) -> Vec<(Guarantee, RungAnswer, bool)> {
     let rung = |(action, label, is_chosen)| {
         let HistoryAction::Choose(choice) = action else { return None };
-        let answers = [Yes, No, Undecided, Answer::Inapplicable, Hidden];
+        let answers = [Yes, No, Undecided, RungAnswer::Inapplicable, Hidden];
         let answer = answers.into_iter().find(|it| rung_button(choice.guarantee, *it) == label)?;
         Some((choice.guarantee, answer, is_chosen))
     };
     actions(model).into_iter().filter_map(rung).collect()
 }
 
-fn ladder(model: &Model) -> Vec<Answer> {
+fn ladder(model: &Model) -> Vec<RungAnswer> {
     rungs(model).into_iter().map(|it| it.1).collect()
 }
 
@@ -156,7 +156,7 @@ fn the_demo_hides_its_ladder_until_it_has_played() {
 }
 
 /// Plays a lesson to its puzzle. Returns each step's ladder at its end, with the chosen rung's place.
-fn ladders(model: &mut Model) -> Vec<(Vec<Answer>, Option<usize>)> {
+fn ladders(model: &mut Model) -> Vec<(Vec<RungAnswer>, Option<usize>)> {
     let mut found = BTreeMap::new();
     while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {
         let step = model.lesson().expect("a lesson").card.step;
@@ -191,7 +191,7 @@ fn the_lesson_steps_down_one_rung_at_a_time() {
 #[test]
 fn each_cure_keeps_the_guarantees_that_its_step_says() {
     let found = ladders(&mut opened(include_str!("../../../lessons/my-change.json")));
-    let expected: [&[Answer]; 7] =
+    let expected: [&[RungAnswer]; 7] =
         [&[], &[No], &[No, No], &[No, Yes], &[Yes, Yes], &[Yes, Yes], &[Yes, No]];
     assert_eq!(Vec::from_iter(found.into_iter().map(|it| it.0)), expected);
 }

@@ -73,7 +73,7 @@ fn copies_that_outlive_their_coordinator_show_among_many_siblings() {
     let scene = model.scene();
     for node in replicas(&model).into_iter().map(usize::from) {
         assert_eq!(scene.stage.nodes[node].holds.len(), 4);
-        let mut pieces = scene.stage.cast.nodes[node].iter();
+        let mut pieces = scene.stage.pieces.nodes[node].iter();
         assert!(pieces.any(|it| matches!(it.subject, Subject::Cart { write, .. } if write == put)));
     }
     let asked = &scene.request.as_ref().expect("a request").coordinations[0].replicas;

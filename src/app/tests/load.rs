@@ -5,7 +5,7 @@ use crate::app::{
     BranchMsg, ClientMsg, CompareMsg, FileMsg, LoadMsg, Model, Msg, ReplayMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, update,
 };
-use crate::check::twin::LeaderTwin;
+use crate::check::leader_replay::LeaderReplay;
 use crate::check::why::{Fact, Finding, Inquiry, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::{Knob, KnobValue};
@@ -163,14 +163,14 @@ fn the_timeline_marks_the_lanes_of_the_nodes_that_had_a_job() {
 }
 
 #[test]
-fn a_replay_and_a_twin_put_the_same_load_on_one_leader() {
+fn a_replay_on_mysql_and_a_lessons_replay_put_the_same_load_on_one_leader() {
     let mut model = begun("dynamo");
     update(&mut model, visits(100, 0));
     pass(&mut model, 3_500);
-    let mut twin = LeaderTwin::new(&model.history);
-    twin.follow(&model.history, model.time);
-    twin.follow(&model.history, crate::time::SimTime(1));
-    let followed = load(twin.follow(&model.history, model.history.world().now()));
+    let mut leader_replay = LeaderReplay::new(&model.history);
+    leader_replay.follow(&model.history, model.time);
+    leader_replay.follow(&model.history, crate::time::SimTime(1));
+    let followed = load(leader_replay.follow(&model.history, model.history.world().now()));
     update(&mut model, ReplayMsg::On("mysql"));
     run_forks(&mut model);
     let replayed = load(&model.other_system.as_ref().expect("a replay").sides.runs[1].history);

@@ -6,7 +6,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::scene::{Mark, Size, StageView, Subject};
 use crate::text::log;
-use crate::text::page::{cast, ring::Errand};
+use crate::text::page::{pieces, ring::Errand};
 
 /// Lets Bob ask a replica that was down for Alice's eggs, and returns that replica.
 fn read_after_outage(r: u8) -> (Model, usize) {
@@ -25,7 +25,7 @@ fn read_after_outage(r: u8) -> (Model, usize) {
 
 fn words_on(model: &Model, node: usize, is_meant: fn(&Subject) -> bool) -> String {
     let scene = model.scene();
-    let pieces = scene.stage.cast.nodes[node].iter().filter(|it| is_meant(&it.subject));
+    let pieces = scene.stage.pieces.nodes[node].iter().filter(|it| is_meant(&it.subject));
     let marks = pieces.flat_map(|it| &it.marks);
     let texts =
         marks.filter_map(|it| if let Mark::Text(label) = it { Some(&*label.text) } else { None });
@@ -43,7 +43,7 @@ fn a_repaired_node_shows_what_it_answered_beside_what_it_holds() {
                 let place = format!("R = {r}, {view:?}, {width}");
                 for node in 0..6 {
                     let expected = if node == behind {
-                        format!("{} milk", cast::ANSWERED)
+                        format!("{} milk", pieces::ANSWERED)
                     } else {
                         String::new()
                     };
@@ -54,7 +54,7 @@ fn a_repaired_node_shows_what_it_answered_beside_what_it_holds() {
                     );
                 }
                 let copy = words_on(&model, behind, |it| matches!(it, Subject::Cart { .. }));
-                let repair = cast::errand(Errand::ReadRepair);
+                let repair = pieces::errand(Errand::ReadRepair);
                 assert!(
                     repair.iter().any(|it| copy == format!("milk, eggs {it}")),
                     "{place}: {copy}"

@@ -7,7 +7,7 @@ use crate::check::why::{Change, Fact, Inquiry, Question, Rule};
 use crate::dynamo::ids::NodeId;
 use crate::scene::{CardTone, Cure, Headline, Mark};
 use crate::text::log::{self, Lapses};
-use crate::text::page::cast::no_hint;
+use crate::text::page::pieces::no_hint;
 use crate::time::SimDuration;
 
 const MINUTE: SimDuration = SimDuration::from_s(60);

@@ -135,7 +135,7 @@ fn a_number_names_its_key_on_copies_and_clients() {
     let mut model = opened("values=numbers");
     play(&mut model, put(0));
     let scene = model.scene();
-    for shown in [format!("{:?}", scene.stage.cast), format!("{:?}", scene.stage.clients)] {
+    for shown in [format!("{:?}", scene.stage.pieces), format!("{:?}", scene.stage.clients)] {
         assert!(shown.contains("x = 1"));
     }
 }

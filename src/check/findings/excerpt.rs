@@ -114,7 +114,7 @@ impl Excerpt<'_> {
         })
     }
 
-    fn misfit(&self) -> Option<OpId> {
+    fn violation(&self) -> Option<OpId> {
         Some(OpId(linearizable_within(&self.history()?, SEARCH_STEPS).cannot_fit?.0))
     }
 
@@ -123,13 +123,13 @@ impl Excerpt<'_> {
         let has_siblings =
             |op: &OpRecord| op.record.as_ref().is_some_and(|it| it.siblings.len() > 1);
         self.ops.retain(|op| op.is_write() || !has_siblings(op));
-        // The checker stops at the first misfit, so remove the earlier ones.
+        // The checker stops at the first violation, so remove the earlier ones.
         loop {
-            let misfit = self.misfit()?;
-            if misfit == self.read {
+            let violation = self.violation()?;
+            if violation == self.read {
                 break;
             }
-            self.ops.remove(self.ops.iter().position(|op| op.op == misfit && !op.is_write())?);
+            self.ops.remove(self.ops.iter().position(|op| op.op == violation && !op.is_write())?);
         }
         self.shrink(|op| !op.is_write());
         let reads: Vec<_> = self.ops.iter().copied().filter(|op| !op.is_write()).collect();
@@ -144,7 +144,7 @@ impl Excerpt<'_> {
     fn shrink(&mut self, is_optional: impl Fn(&OpRecord) -> bool) {
         for index in (0..self.ops.len()).rev() {
             let op = self.ops.remove(index);
-            if !is_optional(op) || self.misfit() != Some(self.read) {
+            if !is_optional(op) || self.violation() != Some(self.read) {
                 self.ops.insert(index, op);
             }
         }

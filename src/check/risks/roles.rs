@@ -1,4 +1,4 @@
-//! The nodes and clients that a plot can use, and the commands that they perform.
+//! The nodes and clients that a candidate can use, and the commands that they perform.
 
 use super::Margins;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};

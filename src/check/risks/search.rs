@@ -1,8 +1,8 @@
-//! Plays a risk's plots until the checkers confirm the risk in one, and then simplifies that plot.
+//! Plays a risk's candidates until the checkers confirm the risk in one, and then simplifies that candidate.
 
-use super::plot::{Plot, Simplification};
+use super::candidate::{Candidate, Simplification};
 use super::roles::Roles;
-use super::{Answer, Assessment, Risk, STEPS_MAX, Safeguard, plots};
+use super::{Assessment, Risk, RiskAnswer, STEPS_MAX, Safeguard, candidates};
 use crate::check::durability::lost_writes;
 use crate::check::findings::{Finding, check_read};
 use crate::check::judge::initial;
@@ -21,70 +21,75 @@ pub(super) struct Search {
     risk: Risk,
     safeguard: Option<Safeguard>,
     /// The next one is last.
-    plots: Vec<Plot>,
-    convicted: Option<Plot>,
+    candidates: Vec<Candidate>,
+    convicted: Option<Candidate>,
     simplifications: Vec<Simplification>,
-    /// The last plot that came to nothing.
-    acquitted: Option<Plot>,
+    /// The last candidate that came to nothing.
+    acquitted: Option<Candidate>,
 }
 
 impl Search {
-    /// If there's a reason for a No, only the likeliest plot is played.
+    /// If there's a reason for a No, only the likeliest candidate is played.
     pub fn new(risk: Risk, roles: &Roles) -> Self {
         let safeguard = Safeguard::against(risk, roles);
-        let mut plots = plots::of(risk, roles);
+        let mut candidates = candidates::of(risk, roles);
         if safeguard.is_some() {
-            plots = plots.into_iter().take(1).map(Plot::into_attempt).collect();
+            candidates = candidates.into_iter().take(1).map(Candidate::into_attempt).collect();
         }
-        plots.reverse();
+        candidates.reverse();
         let (convicted, simplifications, acquitted) = Default::default();
-        Self { risk, safeguard, plots, convicted, simplifications, acquitted }
+        Self { risk, safeguard, candidates, convicted, simplifications, acquitted }
     }
 
     /// Plays one run, and returns its cost in steps of the simulator. Returns `None` if none is left.
     pub fn play_next(&mut self, roles: &Roles) -> Option<u64> {
-        let mut plot = match &self.convicted {
+        let mut candidate = match &self.convicted {
             Some(known) => std::iter::from_fn(|| self.simplifications.pop())
                 .find_map(|change| known.simplified(change))?,
-            None => self.plots.pop()?,
+            None => self.candidates.pop()?,
         };
         // A copy that is still on its way may save a put that seems lost.
-        let story =
-            if self.risk == Risk::LostWrite { plot.story(roles) } else { shown(&plot, roles) };
+        let story = if self.risk == Risk::LostWrite {
+            candidate.story(roles)
+        } else {
+            shown(&candidate, roles)
+        };
         let (run, _) = story.play(STEPS_MAX);
         let ledger = Ledger::of(run.whole_trace());
         if !run.is_full()
-            && (self.safeguard.is_some() || plot.is_faithful(&run, &ledger))
+            && (self.safeguard.is_some() || candidate.is_faithful(&run, &ledger))
             && is_convicted(self.risk, &run, &ledger)
         {
             if self.convicted.is_none() {
-                self.simplifications = plot.simplifications();
+                self.simplifications = candidate.simplifications();
             }
-            self.convicted = Some(plot);
+            self.convicted = Some(candidate);
         } else if self.convicted.is_none() {
-            match plot.stop_leaks(&run, &ledger) {
-                true => self.plots.push(plot),
-                false => self.acquitted = Some(plot),
+            match candidate.stop_leaks(&run, &ledger) {
+                true => self.candidates.push(candidate),
+                false => self.acquitted = Some(candidate),
             }
         }
         Some(run.edge().0 + (STEPS_PER_NODE * roles.walk.len()) as u64)
     }
 
     pub fn assessment(&self, roles: &Roles) -> Assessment {
-        let (answer, plot) = match (&self.convicted, self.safeguard) {
-            (Some(plot), _) => (Answer::Yes(plot.fault, plot.cause), Some(plot)),
-            (None, Some(safeguard)) => (Answer::No(safeguard), self.acquitted.as_ref()),
-            (None, None) => (Answer::Unknown, None),
+        let (answer, candidate) = match (&self.convicted, self.safeguard) {
+            (Some(candidate), _) => {
+                (RiskAnswer::Yes(candidate.fault, candidate.cause), Some(candidate))
+            }
+            (None, Some(safeguard)) => (RiskAnswer::No(safeguard), self.acquitted.as_ref()),
+            (None, None) => (RiskAnswer::Unknown, None),
         };
         let count = self.convicted.as_ref().and_then(|it| it.count);
-        Assessment { risk: self.risk, answer, count, story: plot.map(|it| shown(it, roles)) }
+        Assessment { risk: self.risk, answer, count, story: candidate.map(|it| shown(it, roles)) }
     }
 }
 
-/// Ends a plot at its point, because the repairs after it would crowd the picture.
-fn shown(plot: &Plot, roles: &Roles) -> Story {
-    let story = plot.story(roles);
-    if plot.ends_with_request() { story.until_last_reply() } else { story }
+/// Ends a candidate at its point, because the repairs after it would crowd the picture.
+fn shown(candidate: &Candidate, roles: &Roles) -> Story {
+    let story = candidate.story(roles);
+    if candidate.ends_with_request() { story.until_last_reply() } else { story }
 }
 
 /// Returns true if the risk has come true for the run's last request or its key.

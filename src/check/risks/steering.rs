@@ -1,5 +1,5 @@
-//! Adapts a plot for clients that ask the replicas directly. A plot normally picks a get's coordinator to control which
-//! replicas answer first. Without a coordinator node, it delays the other replicas' answers instead.
+//! Adapts a candidate for clients that ask the replicas directly. A candidate normally picks a get's coordinator to
+//! control which replicas answer first. Without a coordinator node, it delays the other replicas' answers instead.
 
 use super::roles::Roles;
 use crate::dynamo::ids::{Endpoint, NodeId};

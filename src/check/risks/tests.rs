@@ -2,7 +2,7 @@
 
 mod attack;
 
-use super::{Answer, Assessment, Fault, Survey};
+use super::{Assessment, Fault, RiskAnswer, Survey};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{PRESETS, Policy, Quorum, QuorumMode, Topology};
 use crate::dynamo::quorum::level::Level;
@@ -34,7 +34,7 @@ fn assess(preset: &'static str, setup: &Setup) -> Vec<Assessment> {
 fn answers(preset: &'static str, setup: &Setup) -> Vec<String> {
     let short = |it: Assessment| match (it.answer, it.count) {
         (_, Some(count)) => count.to_string(),
-        (Answer::Yes(Fault::WrongClock, _), _) => "clock".to_owned(),
+        (RiskAnswer::Yes(Fault::WrongClock, _), _) => "clock".to_owned(),
         (answer, _) => <&str>::from(answer).to_owned(),
     };
     assess(preset, setup).into_iter().map(short).collect()

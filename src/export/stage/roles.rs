@@ -99,7 +99,7 @@ impl Card {
             Role::Person => Paint::solid(colors.muted),
             Role::Crown if dashes.is_empty() => Paint::solid(colors.warn_line),
             Role::Crown => Paint::line(hue, 10),
-            other => cast_paint(other, colors)
+            other => piece_paint(other, colors)
                 .unwrap_or_else(|| Paint::line(hue, 13).filled(colors.ground)),
         }
     }
@@ -128,8 +128,8 @@ impl Card {
     }
 }
 
-/// Returns the paint of a role that has its own color (`www/cast.css`).
-fn cast_paint(role: Role, colors: &Palette) -> Option<Paint> {
+/// Returns the paint of a role that has its own color (`www/pieces.css`).
+fn piece_paint(role: Role, colors: &Palette) -> Option<Paint> {
     let outline = |color, width| Paint::line(color, width).filled(colors.ground);
     let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);
     Some(match role {

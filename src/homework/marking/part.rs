@@ -43,7 +43,7 @@ impl MarkedPart {
         }
         for row in questions.iter_mut().filter(|row| row.said.is_some() && row.is_right.is_none()) {
             row.is_right = Some(false);
-            notes.push(notes::misfit(title, row.step));
+            notes.push(notes::answer_not_offered(title, row.step));
         }
         let is_solved = key.is_solved(receipt).filter(|_| keeps_puzzle);
         let has_work = !receipt.answers.is_empty() || receipt.solution.is_some();

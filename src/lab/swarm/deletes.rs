@@ -125,8 +125,8 @@ fn is_undisturbed(happened: &[TraceEvent]) -> bool {
             _ => None,
         })
         .collect();
-    let is_twin = |pair: &[&Flight]| pair[0].envelope == pair[1].envelope;
+    let is_duplicate = |pair: &[&Flight]| pair[0].envelope == pair[1].envelope;
     has_deleted
         && !happened.iter().any(|event| is_silence(&event.kind))
-        && !sent.windows(2).any(is_twin)
+        && !sent.windows(2).any(is_duplicate)
 }

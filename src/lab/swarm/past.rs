@@ -97,9 +97,9 @@ impl Past {
     pub fn accounted(&self, record: &Record) -> Versions {
         let siblings = self.siblings(record);
         let accounted = siblings.and(self.before(siblings));
-        let twins = accounted.iter().map(|number| self.made_by(self.made[number].by));
-        let twins = twins.fold(accounted, Versions::and);
-        twins.and(self.before(twins))
+        let same_request = accounted.iter().map(|number| self.made_by(self.made[number].by));
+        let same_request = same_request.fold(accounted, Versions::and);
+        same_request.and(self.before(same_request))
     }
 
     fn made_by(&self, operation: OpId) -> Versions {

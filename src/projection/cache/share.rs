@@ -11,7 +11,7 @@ pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
     share(&mut stage.links, &before.links);
     share(&mut stage.cuts, &before.cuts);
     share(&mut stage.groups, &before.groups);
-    share(&mut stage.cast, &before.cast);
+    share(&mut stage.pieces, &before.pieces);
 }
 
 pub(super) fn share_panels(scene: &mut Scene, before: &Scene) {

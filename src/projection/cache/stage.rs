@@ -36,7 +36,7 @@ pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
         cuts: Rc::new(picture.split.cuts.clone()),
         groups: Rc::new(picture.split.grounds.clone()),
         sequence: picture.sequence.as_ref().map(|it| Rc::clone(&it.parts)),
-        cast: Rc::clone(&picture.cast),
+        pieces: Rc::clone(&picture.pieces),
         countdown: Rc::from([]),
         is_ring: picture.ring().is_some(),
         is_partitioned: false,

@@ -9,7 +9,7 @@ use crate::projection::request::QuorumProgress;
 use crate::projection::views::{Moment, quorum};
 use crate::scene::{HeldValue, RequestKind, StageView};
 use crate::sim::trace::{TraceKind, find};
-use crate::text::page::{self, cast as words, ring::Errand};
+use crate::text::page::{self, pieces as words, ring::Errand};
 use std::rc::Rc;
 
 impl Facts {

@@ -137,8 +137,9 @@ impl<'a> Copies<'a> {
         // Only their clocks tell two versions of the same cart apart.
         let mut stored =
             self.all.iter().filter(|it| !it.is_hint).flat_map(|it| &it.record.siblings);
-        let has_twin = stored.any(|it| it.origin != version.origin && it.value == version.value);
-        if has_twin || is_merge && !is_old {
+        let has_duplicate =
+            stored.any(|it| it.origin != version.origin && it.value == version.value);
+        if has_duplicate || is_merge && !is_old {
             value.clock = self.live.value_in(self.source, version, copy.record, true).clock;
         }
         let kept_for =

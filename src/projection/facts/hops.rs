@@ -47,14 +47,14 @@ impl Hop {
 }
 
 #[derive(Default)]
-pub(super) struct Story {
+pub(super) struct KeptHops {
     pub hops: Vec<Hop>,
     pub errands: Vec<(NodeId, Errand)>,
     /// The writes that repairs brought to each node.
     pub arrivals: Vec<(NodeId, OpId, Errand)>,
 }
 
-impl Story {
+impl KeptHops {
     pub fn read(moment: Moment<'_>, request: Option<&QuorumProgress>) -> Self {
         let Moment { history, index, extras, .. } = moment;
         let trace = history.trace();
@@ -67,25 +67,27 @@ impl Story {
             (None, Some(action)) => trace.partition_point(|event| event.at < action.at),
             (None, None) => trace.len(),
         };
-        let mut story = Self::default();
+        let mut kept_hops = Self::default();
         for event in trace[first..].iter().take(if extras.purpose.is_lesson() {
             usize::MAX
         } else {
             EVENTS_MAX
         }) {
             if let Some(request) = request {
-                story.read_request(moment, request, event);
+                kept_hops.read_request(moment, request, event);
             }
-            story.read_repair(moment, event);
-            story.read_delay(moment, event);
+            kept_hops.read_repair(moment, event);
+            kept_hops.read_delay(moment, event);
         }
         if let Some(Command::Join(names)) = history.last_done().map(|it| &*it.command) {
             for host in history.world().hosts().iter().rev().take(names.len()) {
-                story.note(moment, host.node.id(), Errand::Join);
+                kept_hops.note(moment, host.node.id(), Errand::Join);
             }
         }
-        story.hops.retain(|hop| hop.from != hop.to && Some(hop.role) != moment.selection.hidden);
-        story
+        kept_hops
+            .hops
+            .retain(|hop| hop.from != hop.to && Some(hop.role) != moment.selection.hidden);
+        kept_hops
     }
 
     fn keep(&mut self, hop: Hop) {

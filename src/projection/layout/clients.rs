@@ -2,8 +2,8 @@
 
 use super::{Layout, PointF};
 use crate::checked::narrow;
-use crate::projection::cast::GAP;
-use crate::projection::cast::client::{ONE_LINE, TWO_LINES};
+use crate::projection::pieces::GAP;
+use crate::projection::pieces::client::{ONE_LINE, TWO_LINES};
 use crate::scene::{Area, ClientForm};
 
 /// Where clients go, and how much they say.

@@ -4,8 +4,8 @@
 use super::{Layout, Lineup};
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
-use crate::projection::cast::shelf::Flank;
-use crate::projection::cast::{GAP, GAP_SMALL};
+use crate::projection::pieces::cart_stack::Flank;
+use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point};
 
 /// The other nodes leave the row rather than make a holder's column much narrower than the first of these.
@@ -23,7 +23,7 @@ pub(crate) struct Stall {
     /// A partition tints this.
     pub ground: Area,
     /// The room for its carts and its note.
-    pub shelf: Area,
+    pub cart_stack: Area,
     pub flank: Flank,
 }
 
@@ -87,7 +87,7 @@ impl Rank {
 }
 
 impl Layout {
-    /// Puts a disc at the top of `room`, and leaves the rest to its shelf.
+    /// Puts a disc at the top of `room`, and leaves the rest to its cart stack.
     pub(crate) fn place_in_stall(&mut self, node: NodeId, room: Area, disc: i32, flank: Flank) {
         let gap = self.units(GAP - 1.0);
         let edge = self
@@ -95,7 +95,7 @@ impl Layout {
             .min(room.width / 12);
         let size = disc.min(room.width - 2 * edge);
         let mut middle = Point { y: room.top + disc / 2, ..room.middle() };
-        let shelf = if flank == Flank::Below {
+        let cart_stack = if flank == Flank::Below {
             Area {
                 left: room.left + edge,
                 top: room.top + disc + gap,
@@ -112,13 +112,13 @@ impl Layout {
         };
         let ground = Area { top: room.top - gap, height: room.height + gap * 3 / 2, ..room };
         self.nodes[usize::from(node.0)] = Area::around(middle, size, size);
-        self.stalls[usize::from(node.0)] = Some(Stall { ground, shelf, flank });
+        self.stalls[usize::from(node.0)] = Some(Stall { ground, cart_stack, flank });
     }
 
     /// Makes every stall and the stage higher. No disc moves.
     pub(crate) fn deepen_stalls(&mut self, by: i32) {
         for stall in self.stalls.iter_mut().flatten() {
-            stall.shelf.height += by;
+            stall.cart_stack.height += by;
             stall.ground.height += by;
         }
         self.grow(by);

@@ -38,8 +38,8 @@ pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimT
             let keeps_quorum =
                 matches!(command, Command::Set(next) if next.quorum == policy.quorum);
             // Marks at one time would hide each other.
-            let twin = changes.last().filter(|last| last.at == logged.at);
-            let both = twin.and_then(|last| combined(&last.command, command));
+            let simultaneous = changes.last().filter(|last| last.at == logged.at);
+            let both = simultaneous.and_then(|last| combined(&last.command, command));
             changes.pop_if(|_| both.is_some());
             let command = both.map_or(Cow::Borrowed(command), Cow::Owned);
             let text = words::mark(names, &command, policy);

@@ -1,8 +1,8 @@
 //! Builds the strip and the headline from the shop's totals. Only the newest seconds change between frames, so
 //! the rest are reused.
 
+use super::headline::HeadlineFacts;
 use super::marks::{changes, last_leavers, marks};
-use super::story::Story;
 use crate::checked::saturate;
 use crate::projection::load;
 use crate::projection::view::Selection;
@@ -103,7 +103,7 @@ impl StripCache {
             self.summary.take().filter(|(known, ..)| *known == key).unwrap_or_else(|| {
                 let totals = Totals::of(&key.seconds);
                 let headline = shop.map(|shop| {
-                    Story {
+                    HeadlineFacts {
                         history,
                         shop,
                         change: changes.last().filter(|it| !it.keeps_quorum).map(|it| &*it.command),

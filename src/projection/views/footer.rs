@@ -3,13 +3,13 @@
 
 use super::Moment;
 use crate::projection::block::{ALL, Block};
-use crate::projection::cast::shelf::{Flank, Shelves};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
+use crate::projection::pieces::cart_stack::{CartStacks, Flank};
 use crate::scene::Area;
 
 /// A projector's stalls don't grow, so they have room for three lines from the start.
-const PROJECTED_SHELF: f64 = 48.0;
+const PROJECTED_CART_STACK: f64 = 48.0;
 const DISC: f64 = 28.0;
 /// A narrower column has its carts below the disc.
 const BESIDE_MIN: f64 = 114.0;
@@ -19,17 +19,17 @@ const PROJECTED_BESIDE_MIN: f64 = 122.0;
 struct Detail {
     clients: ClientStyle,
     headroom: f64,
-    shelf: f64,
+    cart_stack: f64,
     /// The height that the picture must keep.
     picture: f64,
 }
 
 const DETAILS: [Detail; 5] = [
-    Detail { clients: ClientStyle::Left, headroom: 40.0, shelf: 66.0, picture: 270.0 },
-    Detail { clients: ClientStyle::Short, headroom: 32.0, shelf: 64.0, picture: 260.0 },
-    Detail { clients: ClientStyle::Line, headroom: 28.0, shelf: 64.0, picture: 220.0 },
-    Detail { clients: ClientStyle::Line, headroom: 20.0, shelf: 52.0, picture: 196.0 },
-    Detail { clients: ClientStyle::Line, headroom: 16.0, shelf: 38.0, picture: 0.0 },
+    Detail { clients: ClientStyle::Left, headroom: 40.0, cart_stack: 66.0, picture: 270.0 },
+    Detail { clients: ClientStyle::Short, headroom: 32.0, cart_stack: 64.0, picture: 260.0 },
+    Detail { clients: ClientStyle::Line, headroom: 28.0, cart_stack: 64.0, picture: 220.0 },
+    Detail { clients: ClientStyle::Line, headroom: 20.0, cart_stack: 52.0, picture: 196.0 },
+    Detail { clients: ClientStyle::Line, headroom: 16.0, cart_stack: 38.0, picture: 0.0 },
 ];
 
 /// Returns the layout, and the area left for the picture. `least` gives the picture's least height for a width.
@@ -48,9 +48,13 @@ pub(super) fn place(
         let room = layout.region.width;
         let mut rank = Rank::of(layout, &holders);
         let least = least(layout.unscaled(room)).max(detail.picture);
-        let [gap, disc, headroom, shelf, least] =
-            [4.0, DISC, detail.headroom, detail.shelf, least].map(|it| layout.units(it));
-        let shelf = if layout.is_large { shelf.max(layout.units(PROJECTED_SHELF)) } else { shelf };
+        let [gap, disc, headroom, cart_stack, least] =
+            [4.0, DISC, detail.headroom, detail.cart_stack, least].map(|it| layout.units(it));
+        let cart_stack = if layout.is_large {
+            cart_stack.max(layout.units(PROJECTED_CART_STACK))
+        } else {
+            cart_stack
+        };
         let beside = if layout.is_large {
             PROJECTED_BESIDE_MIN
         } else if layout.is_desk {
@@ -59,9 +63,9 @@ pub(super) fn place(
             BESIDE_MIN
         };
         let (flank, height) = if rank.pitch >= layout.units(beside) {
-            (Flank::Right, shelf)
+            (Flank::Right, cart_stack)
         } else {
-            (Flank::Below, disc + gap + shelf)
+            (Flank::Below, disc + gap + cart_stack)
         };
         let [mut picture, mut clients, mut row] = [Area::default(); 3];
         let rows = vec![
@@ -80,7 +84,7 @@ pub(super) fn place(
         }
         (rank.pitch >= gap).then_some(picture)
     })?;
-    let lacking = Shelves { layout: &layout, facts, remarks: &[] }.lacking_height();
+    let lacking = CartStacks { layout: &layout, facts, remarks: &[] }.lacking_height();
     layout.deepen_stalls(lacking);
     Some((layout, picture))
 }

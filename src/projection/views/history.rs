@@ -19,7 +19,7 @@ use crate::scene::{CardTone, Drawing, Guarantee, Headline, HistoryAction, Omit};
 use crate::sim::history::BranchId;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;
-use crate::text::page::history::{self as words, Answer};
+use crate::text::page::history::{self as words, RungAnswer};
 use bars::{Bars, Ending};
 use proof::{Proof, Row};
 use replicas::Replicas;
@@ -75,7 +75,7 @@ impl Subject {
             && (1..bars.clients.len())
                 .any(|other| (0..other).any(|one| bars.are_apart(one, other)));
         if moment.omitted.has(Omit::Verdict) || !bars.has_results {
-            rows.iter_mut().for_each(|row| row.answer = Answer::Hidden);
+            rows.iter_mut().for_each(|row| row.answer = RungAnswer::Hidden);
             return Self { bars, ending, rows, chosen: None, fresh, replicas, is_about_partition };
         }
         let picked = focus.choice.and_then(|choice| {
@@ -83,14 +83,16 @@ impl Subject {
             Some((at, choice.proof % rows[at].proofs.len()))
         });
         // The weakest failure explains the others. Replicas differ all the time, so that's no news.
-        let fails = |row: &Row| row.answer == Answer::No && row.guarantee != Guarantee::Converged;
+        let fails =
+            |row: &Row| row.answer == RungAnswer::No && row.guarantee != Guarantee::Converged;
         let telling = rows.iter().rposition(fails).or_else(|| {
-            let is_news = |row: &Row| matches!(row.answer, Answer::Yes | Answer::Inapplicable);
+            let is_news =
+                |row: &Row| matches!(row.answer, RungAnswer::Yes | RungAnswer::Inapplicable);
             rows.iter().position(is_news).or((!rows.is_empty()).then_some(0))
         });
         // A store can keep a guarantee by refusing to answer.
         if let Some(last) = bars.all.last().filter(|it| it.has_failed) {
-            let kept = rows.iter_mut().filter(|row| row.answer == Answer::Yes);
+            let kept = rows.iter_mut().filter(|row| row.answer == RungAnswer::Yes);
             for row in kept.filter(|row| row.proofs.len() == 1) {
                 let (failure, proof) =
                     (words::failed_last(&bars.clients[last.client]), &mut row.proofs[0]);
@@ -108,7 +110,7 @@ impl Subject {
     }
 
     fn has_failed(&self) -> bool {
-        self.chosen.is_some_and(|(row, _)| self.rows[row].answer == Answer::No)
+        self.chosen.is_some_and(|(row, _)| self.rows[row].answer == RungAnswer::No)
     }
 
     /// Lists the sets of bars to try, the largest first.

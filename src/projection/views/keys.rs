@@ -7,13 +7,13 @@ mod dots;
 mod legend;
 mod middle;
 mod place;
-mod story;
+mod stats;
 
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::scene::{Drawing, Hue, Mark, Omit, Role};
 use crate::sim::preview::{Placed, TypicalLoads};
-use story::Story;
+use stats::KeyStats;
 
 pub(super) fn draw(
     moment: Moment<'_>,
@@ -23,31 +23,31 @@ pub(super) fn draw(
     let Moment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| moment.omitted.has(Omit::Verdict) || placed.keys.is_empty());
-    let story = Story::of(&placed, moment, typical);
+    let stats = KeyStats::of(&placed, moment, typical);
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());
     // The workbench's headline repeats the note. A lesson keeps its room, so that no disc moves.
     let needs_note = moment.omitted.has(Omit::Sentences)
         || !selection.offers_settings
-            && (story.by_modulo.is_some()
-                || story.with_one_token.is_some()
-                || story.typical.is_some());
+            && (stats.by_modulo.is_some()
+                || stats.with_one_token.is_some()
+                || stats.typical.is_some());
     let (layout, chart) = place::place(stage, rows, needs_note)?;
     let mut drawing = Drawing::default();
     // Lessons are about all keys, so they don't single one out.
     let current = placed.keys.iter().position(|key| key.id == moment.key.id);
     let current = current.filter(|_| selection.offers_settings);
-    band::draw(&story, &layout, &mut drawing);
-    let looks = dots::draw(&story, &layout, current, &mut drawing);
-    legend::draw(&story, &looks, (&layout, chart.legend), &mut drawing);
-    if layout.presents && story.moves.is_some() {
+    band::draw(&stats, &layout, &mut drawing);
+    let looks = dots::draw(&stats, &layout, current, &mut drawing);
+    legend::draw(&stats, &looks, (&layout, chart.legend), &mut drawing);
+    if layout.presents && stats.moves.is_some() {
         gray_out_unchanged(&mut drawing);
     }
-    middle::draw(&story, &layout, current, moment.omitted.has(Omit::Panels), &mut drawing);
-    bars::draw(&story, &layout, &chart, &mut drawing);
-    drawing.description = story.description().into();
-    Some(Arranged { headline: story.headline(moment), ..Arranged::new(layout, drawing) })
+    middle::draw(&stats, &layout, current, moment.omitted.has(Omit::Panels), &mut drawing);
+    bars::draw(&stats, &layout, &chart, &mut drawing);
+    drawing.description = stats.description().into();
+    Some(Arranged { headline: stats.headline(moment), ..Arranged::new(layout, drawing) })
 }
 
 /// Seen from afar, pale colors drown the few keys that moved.

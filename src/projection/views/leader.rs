@@ -5,9 +5,9 @@ use super::{Arranged, Moment};
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::cast::shelf::Flank;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::{ClientStyle, Layout, Lineup, Stall};
+use crate::projection::pieces::cart_stack::Flank;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
 
@@ -23,15 +23,15 @@ const BETWEEN: (f64, f64) = (22.0, 110.0);
 struct Detail {
     clients: ClientStyle,
     disc: f64,
-    shelf: f64,
+    cart_stack: f64,
 }
 
 const DETAILS: [Detail; 5] = [
-    Detail { clients: ClientStyle::Left, disc: 42.0, shelf: 60.0 },
-    Detail { clients: ClientStyle::Short, disc: 38.0, shelf: 60.0 },
-    Detail { clients: ClientStyle::Short, disc: 32.0, shelf: 48.0 },
-    Detail { clients: ClientStyle::Line, disc: 32.0, shelf: 48.0 },
-    Detail { clients: ClientStyle::Line, disc: 26.0, shelf: 45.0 },
+    Detail { clients: ClientStyle::Left, disc: 42.0, cart_stack: 60.0 },
+    Detail { clients: ClientStyle::Short, disc: 38.0, cart_stack: 60.0 },
+    Detail { clients: ClientStyle::Short, disc: 32.0, cart_stack: 48.0 },
+    Detail { clients: ClientStyle::Line, disc: 32.0, cart_stack: 48.0 },
+    Detail { clients: ClientStyle::Line, disc: 26.0, cart_stack: 45.0 },
 ];
 
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
@@ -79,22 +79,23 @@ fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Sha
 /// Puts the first node of `order` above the others. Returns the rooms of the logs, by node ID.
 fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Area>> {
     layout.place_clients(detail.clients)?;
-    let [log, disc, shelf, gap] = [LOG, detail.disc, detail.shelf, 6.0].map(|it| layout.units(it));
+    let [log, disc, cart_stack, gap] =
+        [LOG, detail.disc, detail.cart_stack, 6.0].map(|it| layout.units(it));
     let room = layout.region.width;
     let width = (room / narrow::<i32>(order.len() - 1).max(1))
         .clamp(layout.units(STALL.0), layout.units(STALL.1));
-    let is_low = layout.region.height < 2 * (shelf + disc + log);
+    let is_low = layout.region.height < 2 * (cart_stack + disc + log);
     let (flank, height) = if is_low && width >= layout.units(WIDE_STALL) {
-        (Flank::Right, shelf)
+        (Flank::Right, cart_stack)
     } else {
-        (Flank::Below, disc + gap + shelf)
+        (Flank::Below, disc + gap + cart_stack)
     };
     let mut followers = Lineup::default();
     order[1..].iter().for_each(|node| followers.add(*node, width, height + log));
     let mut top = Area::default();
     let mut between = Area::default();
     let rows = vec![
-        Block::leaf(0..=layout.units(2.0 * STALL.1), shelf..=shelf).at(&mut top),
+        Block::leaf(0..=layout.units(2.0 * STALL.1), cart_stack..=cart_stack).at(&mut top),
         Block::leaf(0..=ALL, layout.units(BETWEEN.0)..=layout.units(BETWEEN.1)).at(&mut between),
         followers.block(room, 0..=0, 2 * gap),
     ];
@@ -104,7 +105,7 @@ fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Ar
     for (node, area) in followers.0 {
         layout.place_in_stall(node, area, disc, flank);
         logs[usize::from(node.0)] =
-            take_top(&mut layout.stalls[usize::from(node.0)].as_mut()?.shelf, log);
+            take_top(&mut layout.stalls[usize::from(node.0)].as_mut()?.cart_stack, log);
     }
     // The leader has its log on the left and its cart on the right, so that messages leave freely below it.
     let leader_disc =
@@ -114,7 +115,7 @@ fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Ar
     layout.nodes[leader] = leader_disc;
     layout.stalls[leader] = Some(Stall {
         ground: top.grown(gap * 2 / 3),
-        shelf: Area { left: leader_disc.right() + gap, width: beside, ..top },
+        cart_stack: Area { left: leader_disc.right() + gap, width: beside, ..top },
         flank: Flank::Right,
     });
     let width = (beside - 3 * gap).min(layout.units(STALL.1 / 2.0));

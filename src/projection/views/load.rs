@@ -50,7 +50,7 @@ const DETAILS: [Detail; 7] = [
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Wanted {
     has_score: bool,
-    has_twin: bool,
+    has_leader_replay: bool,
     has_plot: bool,
     /// Whether other words already say how many shoppers come.
     is_narrated: bool,
@@ -59,7 +59,7 @@ struct Wanted {
 #[derive(Clone, Debug, Default)]
 struct Places {
     own: Columns,
-    twin: Columns,
+    leader_replay: Columns,
     plot: Area,
 }
 
@@ -78,8 +78,8 @@ fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> 
             false => Block::row(layout.units(24.0), parts),
         };
     let mut all = places.own.block(layout, detail, wanted.has_score);
-    if wanted.has_twin {
-        all = pair(detail.is_stacked, vec![places.twin.block(layout, detail, true), all]);
+    if wanted.has_leader_replay {
+        all = pair(detail.is_stacked, vec![places.leader_replay.block(layout, detail, true), all]);
     }
     if wanted.has_plot {
         all = pair(
@@ -97,14 +97,14 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
     let (focus, has_score) = (&extras.focus, extras.focus.chart.is_some());
     let wanted = Wanted {
         has_score,
-        has_twin: extras.twin.is_some(),
+        has_leader_replay: extras.leader_replay.is_some(),
         has_plot: extras.plot.is_some(),
         is_narrated,
     };
     let fit = |(stage, _): &(Layout, Wanted)| {
         stage.fit(&DETAILS, 1, |layout, detail| place(layout, wanted, detail))
     };
-    let (mut layout, Places { own: mut columns, twin: mut of_twin, plot: room }) =
+    let (mut layout, Places { own: mut columns, leader_replay: mut of_leader_replay, plot: room }) =
         cache.0.get((stage.clone(), wanted), fit)?;
     let (own, mut drawing) =
         (if has_score { scored(history, focus) } else { load(history) }, Drawing::default());
@@ -121,15 +121,15 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
         if is_split { Some(words::split()) } else { reason }
     };
     let mut title = None;
-    if let Some((preset, twin)) = &extras.twin {
-        of_twin.divide(&layout, twin.nodes.len());
-        let title_of_twin = words::twin_title();
-        Chart { load: twin, layout: &layout, columns: &of_twin, is_split, focus }.draw(
-            Some(&title_of_twin),
-            story(twin),
-            &mut drawing,
+    if let Some((preset, leader_replay)) = &extras.leader_replay {
+        of_leader_replay.divide(&layout, leader_replay.nodes.len());
+        let title_of_leader_replay = words::leader_replay_title();
+        Chart { load: leader_replay, layout: &layout, columns: &of_leader_replay, is_split, focus }
+            .draw(Some(&title_of_leader_replay), story(leader_replay), &mut drawing);
+        description = format!(
+            "{title_of_leader_replay}: {} {description}",
+            words::description(leader_replay)
         );
-        description = format!("{title_of_twin}: {} {description}", words::description(twin));
         title = Some(words::own_title(preset));
     }
     columns.divide(&layout, own.nodes.len());

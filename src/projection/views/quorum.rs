@@ -11,10 +11,10 @@ mod place;
 mod verdict;
 
 use super::{Arranged, Moment};
-use crate::projection::cast::shelf::Shelves;
-use crate::projection::cast::slots::Slots;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
+use crate::projection::pieces::cart_stack::CartStacks;
+use crate::projection::pieces::slots::Slots;
 use crate::projection::request::QuorumProgress;
 use crate::scene::{Drawing, Omit};
 use band::Bands;
@@ -38,11 +38,11 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     if moment.omitted.has(Omit::Sentences) {
         remarks.extend(notes::reason_for_overlap(facts, &bands));
     }
-    let lacking = Shelves { layout: &layout, facts, remarks: &remarks }.lacking_height();
+    let lacking = CartStacks { layout: &layout, facts, remarks: &remarks }.lacking_height();
     layout.deepen_stalls(lacking);
     // Behind the whole stall, a side's tint would look like a counted column.
     for stall in layout.stalls.iter_mut().flatten() {
-        stall.ground.height = stall.shelf.top - stall.ground.top;
+        stall.ground.height = stall.cart_stack.top - stall.ground.top;
     }
     places.read_bar.top += lacking;
     places.verdict.top += lacking;

@@ -2,6 +2,7 @@
 //! section 4.3), and a request's quorum in the middle. It draws only from the table of facts.
 
 mod band;
+mod cart_stacks;
 mod frame;
 mod geometry;
 mod hub;
@@ -13,21 +14,20 @@ mod placement;
 #[cfg(not(target_arch = "wasm32"))]
 mod released;
 mod sectors;
-mod shelves;
 mod track;
 mod walk;
 
 pub(in crate::projection) use geometry::Geometry;
 
 use super::Memo;
-use crate::projection::cast::{arrow, client};
 use crate::projection::facts::{Facts, RingFacts, Tokens};
 use crate::projection::layout::Layout;
 use crate::projection::partition::Split;
 use crate::projection::picture::{self, Picture};
+use crate::projection::pieces::{arrow, client};
 use crate::scene::{
-    Area, Band, Cast, ClientGlyph, Drawing, GroupArea, Hue, KeyMark, Label, Mark, PowerButton,
-    Role, Shape, Spot, SpotTarget, Subject,
+    Area, Band, ClientGlyph, Drawing, GroupArea, Hue, KeyMark, Label, Mark, PowerButton, Role,
+    Shape, Spot, SpotTarget, StagePieces, Subject,
 };
 use lettering::Lettering;
 use magnified::TokenRemark;
@@ -123,9 +123,9 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     let geometry = &backdrop.geometry;
     let layout = &geometry.layout;
     let fixed = [&backdrop.fixtures[..], &backdrop.corridors].concat();
-    let shelves = shelves::draw(geometry, facts, &fixed);
+    let cart_stacks = cart_stacks::draw(geometry, facts, &fixed);
     let hub = geometry.hub(ring, facts);
-    let mut obstacles: Vec<Area> = shelves.iter().flatten().map(|piece| piece.area).collect();
+    let mut obstacles: Vec<Area> = cart_stacks.iter().flatten().map(|piece| piece.area).collect();
     let description = (hub.description + &facts.spoken_answers()).into();
     let mut drawing = Drawing { description, ..backdrop.drawing.clone() };
     let mut labels = backdrop.key_labels.clone();
@@ -153,7 +153,7 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     let tag = geometry.partition_tag(ring, &[&obstacles[..], &backdrop.corridors].concat());
     let tag = tag.or_else(|| geometry.partition_tag(ring, &obstacles));
     obstacles.extend(tag.as_ref().map(|tag| tag.area));
-    let mut cast = Cast {
+    let mut all_pieces = StagePieces {
         nodes: Vec::new(),
         arrows: arrow::draw_all(geometry, &facts.hops).into(),
         hub: hub.pieces.into(),
@@ -163,9 +163,9 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
         setting: picture::Setting::Ring(Rc::clone(backdrop)),
         drawing: Rc::new(drawing),
         key: backdrop.key.clone().map(|key| Rc::new(KeyMark { labels, ..key })),
-        nodes: picture::add_nodes(&mut cast, layout, facts, shelves),
+        nodes: picture::add_nodes(&mut all_pieces, layout, facts, cart_stacks),
         clients,
-        cast: Rc::new(cast),
+        pieces: Rc::new(all_pieces),
         middle: Rc::new(hub.words),
         split: Split { grounds: backdrop.grounds.clone(), cuts, tag },
         obstacles,

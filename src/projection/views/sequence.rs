@@ -21,11 +21,11 @@ mod window;
 
 use super::{Moment, notice};
 use crate::dynamo::ids::KeyId;
-use crate::projection::cast::TEXT;
 use crate::projection::facts::Facts;
-use crate::projection::facts::chronicle::Reader;
+use crate::projection::facts::key_trace::Reader;
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::picture::Picture;
+use crate::projection::pieces::TEXT;
 use crate::scene::{Purpose, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
@@ -35,7 +35,7 @@ use excerpt::Excerpt;
 use heads::Heads;
 use lanes::Lanes;
 use painter::Painter;
-use slides::Story;
+use slides::ExportedColumns;
 use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
@@ -51,7 +51,7 @@ pub(in crate::projection) struct Diagram {
     in_flight: Vec<in_flight::InFlight>,
 }
 
-/// Everything that a chronicle and its spacing depend on, besides the trace's length.
+/// Everything that a key trace and its spacing depend on, besides the trace's length.
 #[derive(Debug, PartialEq)]
 struct Source {
     branch: BranchId,
@@ -74,17 +74,19 @@ enum Fit {
     /// The page fills its width, down to this scale.
     Fill(f64),
     Excerpt(Excerpt),
-    Slide(Story),
+    Slide(ExportedColumns),
 }
 
 impl Fit {
     fn of(context: DiagramContext<'_>, past: usize) -> Self {
         let layout = context.layout;
         let is_short =
-            || context.chronicle.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
+            || context.key_trace.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
         match (context.excerpt, context.moment.extras.purpose) {
             (Some(excerpt), _) => Self::Excerpt(excerpt),
-            (_, Purpose::Slide | Purpose::Poster) => Self::Slide(Story::of(context, past)),
+            (_, Purpose::Slide | Purpose::Poster) => {
+                Self::Slide(ExportedColumns::of(context, past))
+            }
             _ if layout.presents && is_short() => Self::Fill(LETTERS_LEAST / TEXT),
             _ if layout.is_desk => Self::Fill(
                 (ZOOMS[ZOOMS.len() - 1] * layout.least_letters).max(LETTERS_LEAST) / TEXT,
@@ -114,8 +116,8 @@ impl Spacings {
                 let is_on_page = self.full.columns.get(past - 1).is_some_and(|it| it.reach <= page);
                 is_on_page && self.full.planned(past).reach <= page
             }
-            Fit::Slide(story) => {
-                story.width(context, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
+            Fit::Slide(exported) => {
+                exported.width(context, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
             }
         };
         if fits {
@@ -146,16 +148,16 @@ impl SequenceCache {
             (source, Reader::new(history.beginning(), key), Spacings::default())
         });
         reader.catch_up(moment);
-        let chronicle = &reader.chronicle;
-        let past = chronicle.columns.partition_point(|it| it.events.end <= world.trace_length());
-        let has_calls = chronicle.calls.first().is_some_and(|it| it.span.start < past);
+        let key_trace = &reader.key_trace;
+        let past = key_trace.columns.partition_point(|it| it.events.end <= world.trace_length());
+        let has_calls = key_trace.calls.first().is_some_and(|it| it.span.start < past);
         if world.shop().is_some() && !(has_calls && reader.agrees_with(world)) {
             let text =
                 if extras.purpose.is_export() { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
             return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
-        let excerpt = Excerpt::of(moment, chronicle, past, stage);
-        let context = DiagramContext { moment, chronicle, layout: stage, excerpt, is_thin: false };
+        let excerpt = Excerpt::of(moment, key_trace, past, stage);
+        let context = DiagramContext { moment, key_trace, layout: stage, excerpt, is_thin: false };
         let (fit, heads) = (Fit::of(context, past), Heads::of(moment, stage));
         let mut layout = stage.clone();
         let mut lanes = Lanes::of(context, facts, past, None);
@@ -170,13 +172,13 @@ impl SequenceCache {
             Fit::Excerpt(Excerpt { first, .. }) => {
                 Window::of_excerpt(&mut layout, context, spacing, first..past, left)
             }
-            Fit::Slide(story) => {
+            Fit::Slide(exported) => {
                 if extras.sequence.series_start.is_none() {
                     // The columns in view don't depend on the lanes.
-                    let trial = story.window(&mut layout.clone(), context, spacing, (left, 1.0));
+                    let trial = exported.window(&mut layout.clone(), context, spacing, (left, 1.0));
                     lanes = Lanes::of(context, facts, past, Some(trial.visible().start..past));
                 }
-                story.window(&mut layout, context, spacing, (left, lanes.least_height()))
+                exported.window(&mut layout, context, spacing, (left, lanes.least_height()))
             }
         };
         heads.place(&mut layout, &mut lanes);

@@ -1,9 +1,9 @@
 //! The views' drawing kit. Its functions make marks on the stage. A sheet applies them to one part of it, in
 //! unscaled CSS pixels from that part's upper left corner.
 
-use crate::projection::cast::TEXT;
-use crate::projection::cast::cart::Chip;
 use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::pieces::TEXT;
+use crate::projection::pieces::cart::Chip;
 use crate::projection::route::Route;
 use crate::projection::typeset::{Font, anchored};
 use crate::scene::{
@@ -123,8 +123,8 @@ impl<'a> Sheet<'a> {
         add(&mut self.drawing.above, hue, mark);
     }
 
-    /// Adds a member of the cast, which has its own colors.
-    pub fn cast(&mut self, marks: Vec<Mark>) {
+    /// Adds a piece, which has its own colors.
+    pub fn add_piece(&mut self, marks: Vec<Mark>) {
         self.drawing.above.push(Shape { hue: Hue::Neutral, marks });
     }
 
@@ -138,7 +138,7 @@ impl<'a> Sheet<'a> {
     }
 
     pub fn chip(&mut self, chip: &Chip, slot: Slot) {
-        self.cast(chip.marks(self.point((slot.left, slot.top))));
+        self.add_piece(chip.marks(self.point((slot.left, slot.top))));
     }
 
     /// Writes the first of `texts` that fits the slot's width, or shortens the last.

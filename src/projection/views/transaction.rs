@@ -14,27 +14,27 @@ use crate::scene::Omit;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;
-use rounds::Story;
+use rounds::Transaction;
 
 pub(super) fn draw(
     moment: Moment<'_>,
     facts: &Facts,
     stage: &Layout,
-    stories: &[Story<'_>],
+    transactions: &[Transaction<'_>],
 ) -> Option<Arranged> {
     let (layout, room) =
-        footer::place(moment, facts, stage, &|_| paint::least_height(moment, stories))?;
-    let caption = caption::of(moment, stories);
+        footer::place(moment, facts, stage, &|_| paint::least_height(moment, transactions))?;
+    let caption = caption::of(moment, transactions);
     let mut sheet = Sheet::new(&layout, room);
     let written = if moment.omitted.has(Omit::Sentences) { "" } else { &caption };
-    paint::paint(&mut sheet, moment, facts, stories, written);
-    let drawing = sheet.finish(caption::description(moment, stories, &caption));
+    paint::paint(&mut sheet, moment, facts, transactions, written);
+    let drawing = sheet.finish(caption::description(moment, transactions, &caption));
     Some(Arranged::new(layout, drawing))
 }
 
 /// Picks the transaction to show and its rival, in the order they began. Returns `None` unless the inspected
 /// request, or else the key's last write or serial read, uses Paxos.
-pub(super) fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
+pub(super) fn shown(moment: Moment<'_>) -> Option<Vec<Transaction<'_>>> {
     let Moment { index, history, selection, .. } = moment;
     if !history.beginning().cluster().policy.offers.paxos {
         return None;
@@ -50,7 +50,8 @@ pub(super) fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
     let begun = || all().filter(|it| it.invoked_event < now);
     let chosen = selection.request.and_then(|op| begun().find(|it| it.op.0 == op));
     let shown = chosen.or_else(|| begun().rfind(matters)).or_else(|| all().find(matters))?;
-    let story = Story::of(moment, Some(shown).filter(|it| index.is_transaction(it.op))?)?;
+    let transaction =
+        Transaction::of(moment, Some(shown).filter(|it| index.is_transaction(it.op))?)?;
     let overlaps = |it: &&OpRecord| {
         let outlasts = |one: &OpRecord, other: &OpRecord| {
             one.completed_event.is_none_or(|end| end > other.invoked_event)
@@ -60,12 +61,12 @@ pub(super) fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
             && outlasts(it, shown)
             && outlasts(shown, it)
     };
-    let met = story.rounds.iter().find_map(|round| round.inherited.or(round.rival(u32::MAX)));
+    let met = transaction.rounds.iter().find_map(|round| round.inherited.or(round.rival(u32::MAX)));
     let rival = met.filter(|op| *op != shown.op).and_then(|op| index.ledger.get(op));
     let rival = rival.or_else(|| all().rfind(overlaps));
-    let mut stories = vec![story];
-    stories.extend(rival.and_then(|rival| Story::of(moment, rival)));
-    stories.order_by_key(|story| story.record.op);
-    rounds::place(&mut stories);
-    Some(stories)
+    let mut transactions = vec![transaction];
+    transactions.extend(rival.and_then(|rival| Transaction::of(moment, rival)));
+    transactions.order_by_key(|transaction| transaction.record.op);
+    rounds::place(&mut transactions);
+    Some(transactions)
 }

@@ -248,7 +248,7 @@ impl Reader {
             members: cluster.members,
             source: saved.source.map(id),
             expects_last_seen: saved.expects_last_seen == Some(true),
-            was_hindered: saved.was_hindered == Some(true),
+            was_blocked: saved.was_hindered == Some(true),
         };
         let start = match &saved.start {
             Some(start) => self.start(start, cluster)?,

@@ -2,8 +2,8 @@
 
 use super::comparison::FieldComparison;
 use super::{Observed, ring};
+use crate::check::leader_replay::LeaderReplay;
 use crate::check::load::Part;
-use crate::check::twin::LeaderTwin;
 use crate::scenario::format::VisitCounts;
 use crate::sim::traffic::{Second, Totals};
 use crate::time::SimTime;
@@ -58,6 +58,6 @@ pub(super) fn counts(run: Observed<'_>, expected: &VisitCounts, comparison: &mut
 impl Observed<'_> {
     /// Totals the visits since the latest opening, in the same run on a cluster with one leader.
     pub(crate) fn visits_with_one_leader(self) -> Totals {
-        LeaderTwin::new(self.history).follow(self.history, self.at).visits_of_opening(0)
+        LeaderReplay::new(self.history).follow(self.history, self.at).visits_of_opening(0)
     }
 }

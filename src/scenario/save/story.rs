@@ -130,7 +130,7 @@ impl Writer<'_> {
             backup: None,
             message: None,
             expects_last_seen: origin.expects_last_seen.then_some(true),
-            was_hindered: origin.was_hindered.then_some(true),
+            was_hindered: origin.was_blocked.then_some(true),
         };
         let seeds = |all: &[Seed]| {
             Some(all.iter().map(|it| written(&Command::Seed(it.clone()), origin)).collect())

@@ -53,10 +53,10 @@ impl History {
             return None;
         }
         self.seek(after);
-        let twin = self.branches.iter().find(|one| one.is_unchanged_fork(taken.branch, after));
-        match twin.map(|twin| twin.id) {
-            Some(twin) => {
-                self.switch(twin);
+        let duplicate = self.branches.iter().find(|one| one.is_unchanged_fork(taken.branch, after));
+        match duplicate.map(|duplicate| duplicate.id) {
+            Some(duplicate) => {
+                self.switch(duplicate);
                 self.seek(after);
             }
             None => {

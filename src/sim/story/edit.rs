@@ -83,7 +83,7 @@ impl Step {
             _ => return None,
         }
         if command != *self.command {
-            self.origin.was_hindered &= command.request().is_some();
+            self.origin.was_blocked &= command.request().is_some();
             self.command = Rc::new(command);
         }
         Some(())
@@ -133,7 +133,7 @@ impl Story {
     pub fn heal_before(&mut self, id: StepId) -> Option<()> {
         let at = self.index_of(id)?;
         let step = &mut self.steps[at];
-        let origin = Origin { was_hindered: false, ..step.origin.clone() };
+        let origin = Origin { was_blocked: false, ..step.origin.clone() };
         let at_once = match step.start {
             Start::Quiet(_) => Start::right_after(),
             _ => Start::Timed(SimDuration::ZERO),

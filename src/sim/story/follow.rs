@@ -1,7 +1,7 @@
 //! Keeps a story in sync with its run as commands are added and removed.
 
 use super::timing::{Aftermath, End, Start};
-use super::{Author, Hindrance, Origin, PlayedStep, PlayedStory, Recorder, Step, Story, step_from};
+use super::{Author, Blocker, Origin, PlayedStep, PlayedStory, Recorder, Step, Story, step_from};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -48,8 +48,8 @@ impl PlayedStory {
         let mut played = Self { commands: count, ..Self::unplayed(story) };
         for (at, (step, command)) in played.steps.iter_mut().zip(commands).enumerate() {
             let Some(index) = *command else {
-                let reason = again.as_ref().and_then(|it| it.steps[at].hindrance);
-                step.hindrance = reason.or(Some(Hindrance::Done));
+                let reason = again.as_ref().and_then(|it| it.steps[at].blocker);
+                step.blocker = reason.or(Some(Blocker::Done));
                 continue;
             };
             let earlier = logged[..index].iter().filter(|it| it.command.takes_op());

@@ -1,16 +1,16 @@
 //! Plays a story. A step that came after a client's reply still waits for that reply, so that a slower quorum doesn't
 //! turn "then" into "meanwhile".
 
-use super::cast::Cast;
+use super::name_lookup::NameLookup;
 use super::steer::Steering;
 use super::timing::{Aftermath, REPLY_WAIT, Settling, Start, WAIT_STEPS_MAX, last_reply, pending};
-use super::{Basis, CartChange, Hindrance, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf};
+use super::{Basis, Blocker, CartChange, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::{Command, Seed};
 use crate::sim::fill;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
-use crate::sim::port::Port;
+use crate::sim::translator::Translator;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 
@@ -21,7 +21,7 @@ pub(super) struct Player<'a> {
     pub story: &'a Story,
     pub played: PlayedStory,
     pub history: History,
-    pub port: Port,
+    pub translator: Translator,
     pub steering: Steering,
     /// A scene's what-ifs that have yet to apply.
     pub waiting: Vec<WhatIf>,
@@ -47,7 +47,7 @@ impl Story {
             story: self,
             played: PlayedStory::unplayed(self.clone()),
             history: History::new(&setup).at_most(steps_max),
-            port: Port::new(self.preset),
+            translator: Translator::new(self.preset),
             steering: Steering::of(self),
             waiting: self.cues.what_ifs.clone(),
             now: SimTime::ZERO,
@@ -78,23 +78,23 @@ impl Player<'_> {
         }
         let played = match self.translate(step) {
             Ok(command) => self.perform(step, command),
-            Err(hindrance) => PlayedStep { hindrance: Some(hindrance), ..PlayedStep::default() },
+            Err(blocker) => PlayedStep { blocker: Some(blocker), ..PlayedStep::default() },
         };
         self.played.steps[index] = played;
-        self.port.note(step.id, self.now, played.op);
+        self.translator.note(step.id, self.now, played.op);
         if matches!(*step.command, Command::Wait(_)) {
             self.wait = Some(step.id);
         }
-        self.note_deviation(&step.command, played.hindrance);
+        self.note_deviation(&step.command, played.blocker);
         self.steer();
         self.apply_what_ifs();
     }
 
-    fn translate(&mut self, step: &Step) -> Result<Command, Hindrance> {
-        let command = Cast::new(step, &self.history).command(step)?;
+    fn translate(&mut self, step: &Step) -> Result<Command, Blocker> {
+        let command = NameLookup::new(step, &self.history).command(step)?;
         let translated =
-            self.port.translate(step, command, (&self.history, self.now), &mut Vec::new());
-        let mut command = translated.map_err(Hindrance::Unfit)?;
+            self.translator.translate(step, command, (&self.history, self.now), &mut Vec::new());
+        let mut command = translated.map_err(Blocker::Incompatible)?;
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
             self.ledger.catch_up(self.history.whole_trace());
             change.apply(put, &self.ledger, self.history.world());
@@ -115,8 +115,8 @@ impl Player<'_> {
             }
         }
         let played =
-            if step.origin.was_hindered { self.act(command, None) } else { self.attempt(command) };
-        PlayedStep { is_guessable: is_guessable && played.hindrance.is_none(), ..played }
+            if step.origin.was_blocked { self.act(command, None) } else { self.attempt(command) };
+        PlayedStep { is_guessable: is_guessable && played.blocker.is_none(), ..played }
     }
 
     /// Returns true if recording `command` here would give a step that every edit treats like `step`.
@@ -136,36 +136,36 @@ impl Player<'_> {
             && matches!(step.start, Start::Quiet(_))
             && (*command == *step.command || step.cart_change().is_some())
             && (&origin.names.nodes, &origin.names.clients) == (&names.nodes, &names.clients)
-            && self.port.has_same_rules(step, policy)
+            && self.translator.has_same_rules(step, policy)
             && origin.source.is_none()
-            && !origin.was_hindered
+            && !origin.was_blocked
     }
 
     pub fn attempt(&mut self, command: Command) -> PlayedStep {
-        let hindrance = Hindrance::of(&command, self.history.world());
-        self.act(command, hindrance)
+        let blocker = Blocker::of(&command, self.history.world());
+        self.act(command, blocker)
     }
 
-    pub fn act(&mut self, mut command: Command, hindrance: Option<Hindrance>) -> PlayedStep {
+    pub fn act(&mut self, mut command: Command, blocker: Option<Blocker>) -> PlayedStep {
         let world = self.history.world();
-        let skipped = |hindrance| PlayedStep { hindrance, ..PlayedStep::default() };
-        match (&mut command, hindrance) {
-            (Command::Invoke(request), Some(Hindrance::Rerouted { to, .. })) => {
+        let skipped = |blocker| PlayedStep { blocker, ..PlayedStep::default() };
+        match (&mut command, blocker) {
+            (Command::Invoke(request), Some(Blocker::Rerouted { to, .. })) => {
                 request.via = Some(to)
             }
-            (_, Some(_)) => return skipped(hindrance),
+            (_, Some(_)) => return skipped(blocker),
             (Command::Join(names), None) => names.retain(|it| !world.names().nodes.contains(it)),
             (_, None) => {}
         }
         if !world.has_keys_for(&command) {
-            return skipped(Some(Hindrance::Full));
+            return skipped(Some(Blocker::Full));
         }
         let (op, index) =
             (command.takes_op().then(|| world.next_op()), self.history.commands().len());
         if !self.history.act(self.now, command) {
-            return skipped(Some(Hindrance::Full));
+            return skipped(Some(Blocker::Full));
         }
-        PlayedStep { command: Some(index), op, hindrance, is_guessable: false }
+        PlayedStep { command: Some(index), op, blocker, is_guessable: false }
     }
 
     fn reach(&mut self, step: &Step) {
@@ -199,7 +199,7 @@ impl Player<'_> {
     }
 
     fn requests_of(&self, steps: &[StepId]) -> Vec<OpId> {
-        steps.iter().filter_map(|id| self.port.op(*id)).collect()
+        steps.iter().filter_map(|id| self.translator.op(*id)).collect()
     }
 
     /// Runs until only the `overlaps` are under way, and returns their requests.

@@ -2,8 +2,8 @@
 
 use super::timing::{Aftermath, End, Settling, Start, last_reply, pending};
 use super::{
-    Basis, CartChange, Cues, Hindrance, Origin, PlayedStep, PlayedStory, Step, StepId, Story,
-    Target, commands_of_step,
+    Basis, Blocker, CartChange, Cues, Origin, PlayedStep, PlayedStory, Step, StepId, Story, Target,
+    commands_of_step,
 };
 use crate::dynamo::ids::OpId;
 use crate::dynamo::intent::Condition;
@@ -13,10 +13,10 @@ use crate::sim::fill;
 use crate::sim::flight::Flight;
 use crate::sim::history::{Cursor, History, Logged};
 use crate::sim::ledger::Ledger;
-use crate::sim::port::has_unfit_contact;
 use crate::sim::setup::Setup;
 use crate::sim::trace::{Trace, TraceEvent, place};
 use crate::sim::traffic::Shop;
+use crate::sim::translator::has_unfit_contact;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
@@ -99,7 +99,7 @@ impl Recorder {
         let guess =
             logged.command.request().and_then(|it| CartChange::guess(it, &self.ledger, &world));
         let is_guessable = guess.as_ref() == step.cart_change();
-        (step, PlayedStep { command: Some(index), op, hindrance: None, is_guessable })
+        (step, PlayedStep { command: Some(index), op, blocker: None, is_guessable })
     }
 
     /// Lists the steps that are under way.
@@ -167,13 +167,13 @@ impl Recorder {
             source: None,
             basis: Basis::Nothing,
             expects_last_seen: false,
-            was_hindered: false,
+            was_blocked: false,
         }
     }
 
     fn origin(&self, run: &History, logged: &Logged, world: &World) -> Origin {
         let mut origin = self.plain_origin(world, logged.at);
-        origin.was_hindered = Hindrance::of(&logged.command, world).is_some();
+        origin.was_blocked = Blocker::of(&logged.command, world).is_some();
         match &*logged.command {
             Command::Invoke(request) => self.describe_request(&mut origin, request, run, world),
             Command::Seed(own) => {

@@ -1,16 +1,16 @@
 //! Plays the steps about single messages. An edit shifts the messages, so such a step follows its message rather than
 //! the clock.
 
-use super::cast::Cast;
+use super::name_lookup::NameLookup;
 use super::play::Player;
 use super::timing::{REPLY_WAIT, Start};
-use super::{Hindrance, NamedEnds, Step, Story, Target};
+use super::{Blocker, NamedEnds, Step, Story, Target};
 use crate::dynamo::message::MessageKind;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, FlightId, Handling};
-use crate::sim::port::Misfit;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::traffic::visit_of;
+use crate::sim::translator::Incompatibility;
 use crate::time::SimTime;
 
 /// The steps about messages that have yet to apply, by their index.
@@ -84,14 +84,15 @@ impl Player<'_> {
 
     pub fn give_up_orders(&mut self) {
         for index in self.steering.due.drain(..).chain(self.steering.midway.drain(..)) {
-            self.played.steps[index].hindrance = Some(Hindrance::Unfit(Misfit::NoMessage));
+            self.played.steps[index].blocker =
+                Some(Blocker::Incompatible(Incompatibility::NoMessage));
         }
     }
 
     /// Runs until the message that a step's own raced with has arrived, or can't arrive anymore.
     pub fn await_arrival(&mut self, step: &Step, racer: &Target) {
         let is_over = |player: &Self| {
-            let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_twin(step, racer, own));
+            let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_counterpart(step, racer, own));
             let trace = player.history.trace().iter().rev();
             player.history.world().is_quiet()
                 || trace.take_while(|it| it.at >= player.previous).any(is_arrival)
@@ -123,19 +124,20 @@ impl Player<'_> {
             let step = &self.story.steps[*index];
             let target = step.target()?;
             let moving = world.flights().filter(|it| it.ends_at > Some(world.now()));
-            let twins = world.held().chain(moving).filter(|it| self.is_twin(step, target, it));
+            let counterparts =
+                world.held().chain(moving).filter(|it| self.is_counterpart(step, target, it));
             // Of several alike, it's the very same one if the run hasn't changed so far.
-            let own = twins.min_by_key(|it| it.id != target.id).filter(|it| fits(it))?;
+            let own = counterparts.min_by_key(|it| it.id != target.id).filter(|it| fits(it))?;
             Some((at, own.id))
         })
     }
 
-    fn is_twin(&self, step: &Step, target: &Target, own: &Flight) -> bool {
-        let (then, now, cast) = (target.name, own.name(), Cast::new(step, &self.history));
+    fn is_counterpart(&self, step: &Step, target: &Target, own: &Flight) -> bool {
+        let (then, now, lookup) = (target.name, own.name(), NameLookup::new(step, &self.history));
         let own_op = own.envelope.message.op();
-        let [from, to] = [then.from, then.to].map(|end| cast.end(end).unwrap_or(end));
+        let [from, to] = [then.from, then.to].map(|end| lookup.end(end).unwrap_or(end));
         if let Some(named) = target.typed {
-            let request = target.request.and_then(|it| self.port.op(it));
+            let request = target.request.and_then(|it| self.translator.op(it));
             // Whether a replica is asked for its copy or for a digest is the coordinator's choice.
             let is_read = then.kind == MessageKind::Get && now.kind == MessageKind::Digest;
             return (own_op.is_none() || own_op == request)
@@ -144,9 +146,10 @@ impl Player<'_> {
                 && (named == NamedEnds::Sender || to == now.to);
         }
         let is_same_request = match target.op {
-            Some(op) if visit_of(op).is_none() && target.request.is_some() => {
-                target.request.and_then(|it| self.port.op(it)).is_some_and(|it| own_op == Some(it))
-            }
+            Some(op) if visit_of(op).is_none() && target.request.is_some() => target
+                .request
+                .and_then(|it| self.translator.op(it))
+                .is_some_and(|it| own_op == Some(it)),
             op => own_op == op,
         };
         is_same_request && then.kind == now.kind && (from, to) == (now.from, now.to)

@@ -2,7 +2,7 @@
 
 use super::play::Player;
 use super::timing::WAIT_STEPS_MAX;
-use super::{Hindrance, PlayedStory, Step, StepId, Stop, Story};
+use super::{Blocker, PlayedStory, Step, StepId, Stop, Story};
 use crate::dynamo::ids::Endpoint;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
@@ -32,7 +32,7 @@ pub(crate) struct Deviation {
     /// The index of the last stop before it.
     pub stop: usize,
     pub command: Rc<Command>,
-    pub hindrance: Hindrance,
+    pub blocker: Blocker,
 }
 
 impl WhatIf {
@@ -166,9 +166,9 @@ impl Player<'_> {
                 Command::Set(_) => self.act(Command::clone(&command), None),
                 _ => self.attempt(Command::clone(&command)),
             };
-            match played.hindrance {
-                Some(hindrance) => {
-                    self.played.deviations.push(Deviation { stop: cue, command, hindrance })
+            match played.blocker {
+                Some(blocker) => {
+                    self.played.deviations.push(Deviation { stop: cue, command, blocker })
                 }
                 None if command.ends_outage() => self.recover(),
                 None => {}
@@ -176,14 +176,13 @@ impl Player<'_> {
         }
     }
 
-    pub fn note_deviation(&mut self, command: &Rc<Command>, hindrance: Option<Hindrance>) {
+    pub fn note_deviation(&mut self, command: &Rc<Command>, blocker: Option<Blocker>) {
         // A setting that a what-if has made already needs no remark.
-        let is_news =
-            |it: &Hindrance| *it != Hindrance::Done || !matches!(**command, Command::Set(_));
-        if let Some((stop, hindrance)) =
-            self.played.stops.len().checked_sub(1).zip(hindrance.filter(is_news))
+        let is_news = |it: &Blocker| *it != Blocker::Done || !matches!(**command, Command::Set(_));
+        if let Some((stop, blocker)) =
+            self.played.stops.len().checked_sub(1).zip(blocker.filter(is_news))
         {
-            self.played.deviations.push(Deviation { stop, command: Rc::clone(command), hindrance });
+            self.played.deviations.push(Deviation { stop, command: Rc::clone(command), blocker });
         }
     }
 

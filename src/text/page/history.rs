@@ -63,7 +63,7 @@ pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
 
 /// What a rung says about a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Answer {
+pub(crate) enum RungAnswer {
     Yes,
     No,
     Undecided,
@@ -71,23 +71,23 @@ pub(crate) enum Answer {
     Hidden,
 }
 
-pub(crate) const fn answer(guarantee: Guarantee, answer: Answer) -> &'static str {
+pub(crate) const fn answer(guarantee: Guarantee, answer: RungAnswer) -> &'static str {
     match answer {
         // A plain yes would read as a promise of the store.
-        Answer::Yes
+        RungAnswer::Yes
             if matches!(guarantee, Guarantee::ReadYourWrites | Guarantee::MonotonicReads) =>
         {
             "held here"
         }
-        Answer::Yes => "yes",
-        Answer::No => "no",
-        Answer::Undecided => "not decided",
-        Answer::Inapplicable => "n/a",
-        Answer::Hidden => UNKNOWN,
+        RungAnswer::Yes => "yes",
+        RungAnswer::No => "no",
+        RungAnswer::Undecided => "not decided",
+        RungAnswer::Inapplicable => "n/a",
+        RungAnswer::Hidden => UNKNOWN,
     }
 }
 
-pub(crate) fn rung_button(guarantee: Guarantee, says: Answer) -> String {
+pub(crate) fn rung_button(guarantee: Guarantee, says: RungAnswer) -> String {
     format!("{}: {}", rung(guarantee)[0], answer(guarantee, says))
 }
 

@@ -4,8 +4,8 @@
 use super::setup;
 use crate::dynamo::policy::Policy;
 use crate::sim::names::{Names, balanced};
-use crate::sim::port::Misfit;
-use crate::sim::story::{Deviation, Hindrance};
+use crate::sim::story::{Blocker, Deviation};
+use crate::sim::translator::Incompatibility;
 use crate::text::log;
 
 /// A title, the label of each cue, and the speaker's note.
@@ -205,22 +205,22 @@ pub(crate) fn cue(actions: &[String]) -> String {
     }
 }
 
-pub(crate) fn deviation(names: &Names, Deviation { command, hindrance, .. }: &Deviation) -> String {
+pub(crate) fn deviation(names: &Names, Deviation { command, blocker, .. }: &Deviation) -> String {
     let step = log::command_name(names, command, None);
-    match *hindrance {
-        Hindrance::Rerouted { from, to } => {
+    match *blocker {
+        Blocker::Rerouted { from, to } => {
             format!("{} isn't running, so {step} goes to {}.", names.node(from), names.node(to))
         }
-        Hindrance::NotRunning(node) => {
+        Blocker::NotRunning(node) => {
             format!("Skipped {step}: {} isn't running.", names.node(node))
         }
-        Hindrance::Done | Hindrance::NotDown(_) => {
+        Blocker::Done | Blocker::NotDown(_) => {
             format!("Skipped {step}: it would change nothing.")
         }
-        Hindrance::Unfit(Misfit::NoSiblings) => {
+        Blocker::Incompatible(Incompatibility::NoSiblings) => {
             format!("Skipped {step}: the client has no siblings to merge.")
         }
-        Hindrance::Unfit(_) | Hindrance::Absent(_) | Hindrance::Full => {
+        Blocker::Incompatible(_) | Blocker::Absent(_) | Blocker::Full => {
             format!("Skipped {step}: it isn't possible in this run.")
         }
     }

@@ -1,7 +1,7 @@
 //! The wording of the Load view.
 
 use super::keys::number;
-use crate::check::twin::LeaderTwin;
+use crate::check::leader_replay::LeaderReplay;
 use crate::dynamo::ids::NodeId;
 use crate::scene::{Bottleneck, Load, NodeLoad, Score};
 use crate::sim::traffic::{LatencyGoal, Traffic};
@@ -33,8 +33,8 @@ pub(crate) mod card {
     }
 }
 
-pub(crate) fn twin_title() -> String {
-    format!("One leader ({})", super::preset(LeaderTwin::SYSTEM.name()).0)
+pub(crate) fn leader_replay_title() -> String {
+    format!("One leader ({})", super::preset(LeaderReplay::SYSTEM.name()).0)
 }
 
 pub(crate) fn own_title(preset: &str) -> String {

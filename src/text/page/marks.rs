@@ -208,7 +208,7 @@ pub(crate) mod notes {
         format!("Retired and not counted: {what} of \"{title}\".")
     }
 
-    pub(crate) fn misfit(title: &str, step: u32) -> String {
+    pub(crate) fn answer_not_offered(title: &str, step: u32) -> String {
         format!("Step {step} of \"{title}\" doesn't offer this answer, so it counts as wrong.")
     }
 }

@@ -3,7 +3,7 @@
 use super::keys::number;
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::names::Names;
-use crate::sim::port::{Misfit, Remark};
+use crate::sim::translator::{Incompatibility, Remark};
 use crate::text::{log, page, why};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -109,56 +109,68 @@ pub(crate) fn step(names: &Names, remark: &Remark) -> String {
 }
 
 /// Says why a step doesn't apply, and what happens instead.
-pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
+pub(crate) fn reason(preset: &str, incompatibility: Incompatibility) -> String {
     let (system, topology) = (name(preset), Policy::named(preset).unwrap_or_default().topology);
-    let reason = match (misfit, topology) {
-        (Misfit::Rule(knob, value), _) => {
+    let reason = match (incompatibility, topology) {
+        (Incompatibility::Rule(knob, value), _) => {
             return format!("{system} keeps its own rule instead of “{}”.", log::rule(knob, value));
         }
-        (Misfit::Count(count, level), _) => {
+        (Incompatibility::Count(count, level), _) => {
             let (count, level) = (page::quorum_count_name(count).0, page::level(level));
             return format!("{system} doesn't offer {count} = {level} here, so that's left out.");
         }
-        (Misfit::MoreReplicasThanNodes(n), _) => {
+        (Incompatibility::MoreReplicasThanNodes(n), _) => {
             return format!("{system} needs a node for each replica, so N = {n} is left out.");
         }
-        (Misfit::Replicas(n), Topology::SingleLeader) => {
+        (Incompatibility::Replicas(n), Topology::SingleLeader) => {
             return format!("{system} stores every key on every node, so N = {n} is left out.");
         }
-        (Misfit::Replicas(n), _) => {
+        (Incompatibility::Replicas(n), _) => {
             return format!("{system} doesn't let you choose N, so N = {n} is left out.");
         }
-        (Misfit::NoSingleLeader, Topology::Masterless) => "has no leader. Skipped",
-        (Misfit::NoSingleLeader, _) => "elects its leaders by itself. Skipped",
-        (Misfit::NoTraffic, _) => "has no shoppers while clients ask the replicas. Skipped",
-        (Misfit::Condition, _) => "has no conditional puts, so this is a plain put",
-        (Misfit::Serial { has_leader: true }, _) => {
+        (Incompatibility::NoSingleLeader, Topology::Masterless) => "has no leader. Skipped",
+        (Incompatibility::NoSingleLeader, _) => "elects its leaders by itself. Skipped",
+        (Incompatibility::NoTraffic, _) => {
+            "has no shoppers while clients ask the replicas. Skipped"
+        }
+        (Incompatibility::Condition, _) => "has no conditional puts, so this is a plain put",
+        (Incompatibility::Serial { has_leader: true }, _) => {
             "has no serial reads, so the client reads from the leader"
         }
-        (Misfit::Serial { .. }, _) => "has no serial reads, so this is a plain get",
-        (Misfit::NotLeader, _) => "takes writes only at the leader, so the client asks the leader",
-        (Misfit::NoSiblings, _) => "returned no siblings, so the client has nothing to merge",
-        (Misfit::NoSuchSibling, _) => "didn't return the sibling that this merge keeps",
-        (Misfit::Context, _) => "has no contexts, so the write goes without one",
-        (Misfit::Timestamp, _) => "doesn't order writes by a client's timestamp, so it's left out",
-        (Misfit::SeedClock, _) => "has no vector clocks, so timestamps order the initial values",
-        (Misfit::SeedTimestamp, _) => "ignores timestamps here, so clocks order the initial values",
-        (Misfit::Ttl, _) => "has no TTL per write here, so the value never expires",
-        (Misfit::Cells, _) => {
+        (Incompatibility::Serial { .. }, _) => "has no serial reads, so this is a plain get",
+        (Incompatibility::NotLeader, _) => {
+            "takes writes only at the leader, so the client asks the leader"
+        }
+        (Incompatibility::NoSiblings, _) => {
+            "returned no siblings, so the client has nothing to merge"
+        }
+        (Incompatibility::NoSuchSibling, _) => "didn't return the sibling that this merge keeps",
+        (Incompatibility::Context, _) => "has no contexts, so the write goes without one",
+        (Incompatibility::Timestamp, _) => {
+            "doesn't order writes by a client's timestamp, so it's left out"
+        }
+        (Incompatibility::SeedClock, _) => {
+            "has no vector clocks, so timestamps order the initial values"
+        }
+        (Incompatibility::SeedTimestamp, _) => {
+            "ignores timestamps here, so clocks order the initial values"
+        }
+        (Incompatibility::Ttl, _) => "has no TTL per write here, so the value never expires",
+        (Incompatibility::Cells, _) => {
             "doesn't store cells separately here, so the get reads the whole value"
         }
-        (Misfit::Contact, _) => {
+        (Incompatibility::Contact, _) => {
             "can't answer from just those nodes, so it picks the replicas itself"
         }
-        (Misfit::NoSets, _) => "has no self-merging carts here. Skipped",
-        (Misfit::NoCounters, _) => "has no counters here. Skipped",
-        (Misfit::NoMessage, _) => "has no such message on its way then. Skipped",
-        (Misfit::NoRequest, _) => "never got that request. Skipped",
-        (Misfit::NoHint, _) => "keeps nothing on that node to hand off. Skipped",
-        (Misfit::NoAntiEntropy, _) => {
+        (Incompatibility::NoSets, _) => "has no self-merging carts here. Skipped",
+        (Incompatibility::NoCounters, _) => "has no counters here. Skipped",
+        (Incompatibility::NoMessage, _) => "has no such message on its way then. Skipped",
+        (Incompatibility::NoRequest, _) => "never got that request. Skipped",
+        (Incompatibility::NoHint, _) => "keeps nothing on that node to hand off. Skipped",
+        (Incompatibility::NoAntiEntropy, _) => {
             "has no anti-entropy: followers copy the leader's log. Skipped"
         }
-        (Misfit::TooFewNodes, _) => "would have fewer than N nodes left. Skipped",
+        (Incompatibility::TooFewNodes, _) => "would have fewer than N nodes left. Skipped",
     };
     format!("{system} {reason}.")
 }

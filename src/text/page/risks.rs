@@ -1,6 +1,8 @@
 //! The words of "What can go wrong?", for the page, the program and the guide.
 
-use crate::check::risks::{Answer, Assessment, Cause, Fault, Margins, Outages, Risk, Safeguard};
+use crate::check::risks::{
+    Assessment, Cause, Fault, Margins, Outages, Risk, RiskAnswer, Safeguard,
+};
 use crate::dynamo::policy::Policy;
 use crate::text::log;
 
@@ -28,11 +30,11 @@ pub(crate) mod program {
 /// Stands under the answers if R + W > N, and yet this one is a Yes.
 pub(crate) fn not_strong(assessment: &Assessment) -> Option<String> {
     let flaw = match (assessment.risk, assessment.answer) {
-        (Risk::StaleRead, Answer::Yes(Fault::WrongClock, _)) => {
+        (Risk::StaleRead, RiskAnswer::Yes(Fault::WrongClock, _)) => {
             "a wrong clock can hide a saved put"
         }
-        (Risk::StaleRead, Answer::Yes(..)) => "a get can miss a saved put",
-        (Risk::BackInTime, Answer::Yes(..)) => "a get can go back in time",
+        (Risk::StaleRead, RiskAnswer::Yes(..)) => "a get can miss a saved put",
+        (Risk::BackInTime, RiskAnswer::Yes(..)) => "a get can go back in time",
         _ => return None,
     };
     Some(format!("R + W > N isn't strong consistency here: {flaw}."))
@@ -56,9 +58,9 @@ fn counted(count: usize, noun: &str) -> String {
 /// Names the fault too, unless it's only slow messages.
 pub(crate) fn answer(assessment: &Assessment, members: usize) -> String {
     let fault = match assessment.answer {
-        Answer::Yes(fault, _) => fault,
-        Answer::No(_) => return "No".to_owned(),
-        Answer::Unknown => return "Unknown".to_owned(),
+        RiskAnswer::Yes(fault, _) => fault,
+        RiskAnswer::No(_) => return "No".to_owned(),
+        RiskAnswer::Unknown => return "Unknown".to_owned(),
     };
     match (fault, assessment.count) {
         (Fault::Mild, _) => "Yes".to_owned(),
@@ -77,9 +79,9 @@ pub(crate) fn answer(assessment: &Assessment, members: usize) -> String {
 
 pub(crate) fn reason(assessment: &Assessment, policy: &Policy) -> String {
     match assessment.answer {
-        Answer::Yes(_, why) => cause(assessment.risk, why, policy),
-        Answer::No(why) => safeguard(why, policy),
-        Answer::Unknown => "No example found.".to_owned(),
+        RiskAnswer::Yes(_, why) => cause(assessment.risk, why, policy),
+        RiskAnswer::No(why) => safeguard(why, policy),
+        RiskAnswer::Unknown => "No example found.".to_owned(),
     }
 }
 

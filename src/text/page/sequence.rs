@@ -2,7 +2,7 @@
 
 pub(crate) mod remarks;
 
-use super::{cast, merging};
+use super::{merging, pieces};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Envelope;
@@ -126,7 +126,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::LostTie => "loses the tie".to_owned(),
         Incident::HintExpired => "hint expired".to_owned(),
         Incident::NoHint { window, is_down } => {
-            let [whole, _] = cast::no_hint(window, is_down);
+            let [whole, _] = pieces::no_hint(window, is_down);
             whole
         }
         Incident::DigestsDiffer => "digests differ".to_owned(),
@@ -164,7 +164,7 @@ pub(crate) fn incidents(all: &[Incident], names: &Names) -> String {
         let others = alike[1..].iter().filter_map(|it| it.peer());
         others.fold(incident(alike[0], names), |note, node| format!("{note}, {}", names.node(node)))
     });
-    Vec::from_iter(notes).join(cast::BETWEEN_NOTES)
+    Vec::from_iter(notes).join(pieces::BETWEEN_NOTES)
 }
 
 pub(crate) const fn state(state: NodeState) -> &'static str {
@@ -226,7 +226,7 @@ pub(crate) fn terms(counts: &[(&str, Level)], ttl: Option<SimDuration>) -> Optio
     let counts = counts.iter().map(|(name, level)| format!("{name} = {}", super::level(*level)));
     let ttl = ttl.map(|it| format!("TTL {}", log::length(it)));
     let all = Vec::from_iter(counts.chain(ttl));
-    (!all.is_empty()).then(|| all.join(cast::BETWEEN_NOTES))
+    (!all.is_empty()).then(|| all.join(pieces::BETWEEN_NOTES))
 }
 
 pub(crate) fn stamped(time: &str) -> String {

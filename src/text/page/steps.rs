@@ -7,8 +7,8 @@ use crate::dynamo::message::Outcome;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::names::Names;
-use crate::sim::port::Misfit;
-use crate::sim::story::{CartChange, Hindrance};
+use crate::sim::story::{Blocker, CartChange};
+use crate::sim::translator::Incompatibility;
 use crate::sim::world::World;
 use crate::text::forms::{Context, Form, Line, Phrase, Slot};
 use crate::text::log;
@@ -128,18 +128,22 @@ pub(crate) fn result(
 }
 
 /// Says why a step doesn't apply. `own` are the step's names, and `names` the run's.
-pub(crate) fn skipped(hindrance: Hindrance, preset: &str, own: &Names, names: &Names) -> String {
-    match hindrance {
-        Hindrance::Absent(end) => format!("There is no {} here.", own.endpoint(end)),
-        Hindrance::NotRunning(node) | Hindrance::Rerouted { from: node, .. } => {
+pub(crate) fn skipped(blocker: Blocker, preset: &str, own: &Names, names: &Names) -> String {
+    match blocker {
+        Blocker::Absent(end) => format!("There is no {} here.", own.endpoint(end)),
+        Blocker::NotRunning(node) | Blocker::Rerouted { from: node, .. } => {
             format!("{} isn't running.", names.node(node))
         }
-        Hindrance::NotDown(node) => format!("{} isn't down.", names.node(node)),
-        Hindrance::Done => "It would change nothing.".to_owned(),
-        Hindrance::Full => "The run has reached its limit.".to_owned(),
-        Hindrance::Unfit(Misfit::NoSiblings) => "There are no siblings to merge.".to_owned(),
-        Hindrance::Unfit(Misfit::NoMessage) => "That message isn't on its way then.".to_owned(),
-        Hindrance::Unfit(misfit) => other_system::reason(preset, misfit),
+        Blocker::NotDown(node) => format!("{} isn't down.", names.node(node)),
+        Blocker::Done => "It would change nothing.".to_owned(),
+        Blocker::Full => "The run has reached its limit.".to_owned(),
+        Blocker::Incompatible(Incompatibility::NoSiblings) => {
+            "There are no siblings to merge.".to_owned()
+        }
+        Blocker::Incompatible(Incompatibility::NoMessage) => {
+            "That message isn't on its way then.".to_owned()
+        }
+        Blocker::Incompatible(incompatibility) => other_system::reason(preset, incompatibility),
     }
 }
 

@@ -60,7 +60,7 @@ impl App {
 
     /// Returns true if the lecturer went from a lesson to the workbench, where this view has no tabs.
     pub(super) fn has_left_lesson(&self) -> bool {
-        self.presents && self.model.has_shelved_lesson() && self.demo_panel().is_none()
+        self.presents && self.model.has_inactive_lesson() && self.demo_panel().is_none()
     }
 
     /// Opens the presenter view without changing the stored settings.

@@ -2,7 +2,7 @@
 
 use super::compare::use_compare;
 use crate::app::risks::{RiskPanel, RiskRow, ShowRisk};
-use crate::scene::{Answer, Risk};
+use crate::scene::{Risk, RiskAnswer};
 use crate::text::page::compare;
 use crate::text::page::risks::{self as words, labels};
 use crate::ui::attributes::aria_bool;
@@ -52,9 +52,9 @@ fn row(
 ) -> Html {
     let (id, answer) = (<&str>::from(risk), row.map(|it| it.answer));
     let tip = match answer {
-        Some(Answer::Yes(..)) => Some(labels::EXAMPLE_TIP),
-        Some(Answer::No(_)) => Some(labels::ATTEMPT_TIP),
-        Some(Answer::Unknown) | None => None,
+        Some(RiskAnswer::Yes(..)) => Some(labels::EXAMPLE_TIP),
+        Some(RiskAnswer::No(_)) => Some(labels::ATTEMPT_TIP),
+        Some(RiskAnswer::Unknown) | None => None,
     };
     let question = format!("question-{id}");
     html! {

@@ -4,7 +4,9 @@ use super::cuts::group_class;
 use super::marks::marks;
 use super::pieces::Pieces;
 use super::press::{to_client, to_node};
-use crate::scene::{Area, Cast, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size, Subject, px};
+use crate::scene::{
+    Area, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size, StagePieces, Subject, px,
+};
 use crate::ui::attributes::state_class;
 use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
@@ -14,13 +16,13 @@ use yew::prelude::*;
 pub(crate) struct NodeLayerProps {
     pub size: Size,
     pub nodes: Rc<[Rc<NodeGlyph>]>,
-    pub cast: Rc<Cast>,
+    pub pieces: Rc<StagePieces>,
 }
 
 #[component]
 pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
     let card = |glyph: &Rc<NodeGlyph>| {
-        let pieces = props.cast.nodes.get(usize::from(glyph.id)).cloned().unwrap_or_default();
+        let pieces = props.pieces.nodes.get(usize::from(glyph.id)).cloned().unwrap_or_default();
         html! { <NodeView key={glyph.id} size={props.size} glyph={glyph.clone()} {pieces} /> }
     };
     html! { <g class="nodes">{ for props.nodes.iter().map(card) }</g> }

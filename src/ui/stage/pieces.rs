@@ -1,4 +1,4 @@
-//! Draws the cast's pieces, and moves them: a new one comes from its origin, and siblings run together when they
+//! Draws the pieces, and moves them: a new one comes from its origin, and siblings run together when they
 //! merge. Without motion, the picture is the same.
 
 use super::marks::marks;
@@ -24,8 +24,8 @@ fn identity(pieces: &[Piece], at: usize) -> String {
         ref other => kind(other).to_owned(),
     };
     let own = name(&pieces[at]);
-    let twins = pieces[..at].iter().filter(|other| name(other) == own).count();
-    format!("{own}.{twins}")
+    let duplicates = pieces[..at].iter().filter(|other| name(other) == own).count();
+    format!("{own}.{duplicates}")
 }
 
 const fn kind(subject: &Subject) -> &'static str {

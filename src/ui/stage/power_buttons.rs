@@ -3,7 +3,7 @@
 use super::node_button::over;
 use crate::app::{ClusterMsg, MoveWord};
 use crate::scene::{MemberStatus, NodeGlyph, NodeState, PowerButton};
-use crate::text::page::cast;
+use crate::text::page::pieces;
 use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -49,7 +49,7 @@ fn Switch(props: &SwitchProps) -> Html {
     if !link.offers(word) {
         return Html::default();
     }
-    let label = cast::power_button(&props.name, props.state);
+    let label = pieces::power_button(&props.name, props.state);
     html! {
         <button class={classes!("power-button", is_down.then_some("is-off"))} ~style={over(area)} aria-label={label.clone()}
             title={label} data-testid={format!("power-{id}")} onclick={link.sends(msg)}></button>

@@ -1,4 +1,4 @@
-//! An explanation's words, and its line about the key's replicas. `lab::truth_tests` checks its steps.
+//! An explanation's words, and its line about the key's replicas. `lab::tests::truth` checks its steps.
 
 use super::Claims;
 use quorumscope::check::why::{Inquiry, Question, Setting};

@@ -6,7 +6,7 @@ use super::offer::Offer;
 use super::phase::{Phase, Quiz};
 use super::puzzle_test::PuzzleTest;
 use crate::app::homework::task::Task;
-use crate::app::state::run::Shelved;
+use crate::app::state::run::InactiveRun;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
@@ -119,10 +119,10 @@ pub(in crate::app) enum Part<'a> {
 
 impl OpenLesson {
     /// Parses a lesson and creates its initial run.
-    pub fn read(name: &str, text: &str) -> Result<(Self, Shelved), Problem> {
+    pub fn read(name: &str, text: &str) -> Result<(Self, InactiveRun), Problem> {
         let lesson = Rc::new(lesson::parse(text)?);
         let LessonRun { history, at, operations } = lesson.begin(0);
-        let run = Shelved::new(scenario::parse(text)?, history, at);
+        let run = InactiveRun::new(scenario::parse(text)?, history, at);
         let open = Self {
             name: name.into(),
             text: scenario::as_json(text)?.into(),
@@ -158,8 +158,8 @@ impl OpenLesson {
     }
 
     /// Wraps a history of this lesson as a standalone run.
-    pub fn run(&self, history: History, at: SimTime) -> Option<Shelved> {
-        scenario::parse(&self.text).ok().map(|scenario| Shelved::new(scenario, history, at))
+    pub fn run(&self, history: History, at: SimTime) -> Option<InactiveRun> {
+        scenario::parse(&self.text).ok().map(|scenario| InactiveRun::new(scenario, history, at))
     }
 
     pub fn part(&self) -> Part<'_> {

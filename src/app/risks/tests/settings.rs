@@ -2,7 +2,7 @@
 
 use super::has_happened;
 use crate::app::risks::RiskReport;
-use crate::check::risks::{Answer, Assessment, Cause, Fault, Risk};
+use crate::check::risks::{Assessment, Cause, Fault, Risk, RiskAnswer};
 use crate::effort;
 use crate::scenario;
 use crate::sim::command::Command;
@@ -52,7 +52,7 @@ fn clusters() -> Vec<Value> {
 
 /// Returns true if the reason's numbers give the answer's, and those of the example.
 fn adds_up(it: &Assessment, members: usize) -> bool {
-    let Answer::Yes(_, cause) = it.answer else { return true };
+    let RiskAnswer::Yes(_, cause) = it.answer else { return true };
     let (run, _) = it.play().expect("an example");
     let wiped = run.commands().iter().find_map(|it| match &*it.command {
         Command::Wipe(nodes, _) => Some(nodes.len()),
@@ -78,9 +78,9 @@ fn common_settings_get_answers_that_happen_and_reasons_that_add_up() {
         let members = report.start.setup().names.nodes.len();
         for it in report.assessments() {
             let is_right = match it.answer {
-                Answer::Yes(..) => has_happened(it.risk, &it.play().expect("an example").0),
-                Answer::No(_) => true,
-                Answer::Unknown => false,
+                RiskAnswer::Yes(..) => has_happened(it.risk, &it.play().expect("an example").0),
+                RiskAnswer::No(_) => true,
+                RiskAnswer::Unknown => false,
             };
             if !is_right || !adds_up(it, members) {
                 wrong.push(format!("{cluster}: {:?} {:?} {:?}", it.risk, it.answer, it.count));
@@ -97,9 +97,9 @@ fn a_put_at_any_needs_no_wrong_clock_to_be_missed_and_fails_after_the_hint_windo
         "preference": {"x": ["A", "B"]}});
     let report = report(&cluster);
     let [put, _, stale, back, ..] = report.assessments() else { panic!("six answers") };
-    assert_eq!(stale.answer, Answer::Yes(Fault::Mild, Cause::OnlyHint));
+    assert_eq!(stale.answer, RiskAnswer::Yes(Fault::Mild, Cause::OnlyHint));
     assert!(has_happened(Risk::BackInTime, &back.play().expect("an example").0));
-    assert_eq!(put.answer, Answer::Yes(Fault::NodesDown, Cause::NoHintHolder { replicas: 2 }));
+    assert_eq!(put.answer, RiskAnswer::Yes(Fault::NodesDown, Cause::NoHintHolder { replicas: 2 }));
     for (wait, fails) in [("2h", false), ("4h", true)] {
         let put = json!({"put": {"client": "Zoë", "key": "x", "value": "1", "via": "D"}});
         let script = json!([{"kill": ["A", "B"]}, {"wait": wait}, put, {"wait": "5s"}]);

@@ -18,7 +18,7 @@ use crate::scenario;
 use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::page::carts::in_whole_ms;
-use crate::text::page::{cast, clock_offset, ring::Errand};
+use crate::text::page::{clock_offset, pieces, ring::Errand};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Rule {
@@ -249,7 +249,7 @@ fn a_presented_client_shows_its_fast_clock() {
 fn only_the_node_of_a_delayed_message_says_so() {
     let mut model = with_quorum(Model::new(), 1, 2);
     delay_bobs_copy(&mut model, GET);
-    let texts = cast::errand(Errand::LateArrival);
+    let texts = pieces::errand(Errand::LateArrival);
     for node in presented(&mut model).nodes.iter() {
         let is_late = texts.iter().any(|it| says(&node.marks, it));
         assert_eq!(is_late, node.id == replicas(&model)[1], "{}", node.name);
@@ -272,5 +272,5 @@ fn the_client_that_merges_shows_the_item_that_came_back() {
     }
     let alice = &presented(&mut model).clients[0];
     assert_eq!(alice.tone, CardTone::Warning);
-    assert!(says(&alice.marks, &cast::came_back(&["milk".into()])[0]));
+    assert!(says(&alice.marks, &pieces::came_back(&["milk".into()])[0]));
 }

@@ -12,7 +12,7 @@ use crate::scenario;
 use crate::scene::{NodeStatus, StageView};
 use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
-use crate::sim::story::Hindrance;
+use crate::sim::story::Blocker;
 
 /// Makes changes after some cues, and clicks to the demo's end.
 fn varied(
@@ -96,7 +96,7 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
             let deviations = varied.map_or(&[][..], |it| &it.deviations);
             let skipped = deviations
                 .iter()
-                .filter(|it| !matches!(it.hindrance, Hindrance::Rerouted { .. }))
+                .filter(|it| !matches!(it.blocker, Blocker::Rerouted { .. }))
                 .count();
             assert_eq!(
                 model.history.done().len() + skipped,
@@ -170,6 +170,6 @@ fn a_dead_node_is_not_promoted() {
             .expect("a what-if")
             .deviations
             .iter()
-            .any(|it| matches!(it.hindrance, Hindrance::NotRunning(node) if node.0 == 1))
+            .any(|it| matches!(it.blocker, Blocker::NotRunning(node) if node.0 == 1))
     );
 }

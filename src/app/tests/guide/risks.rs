@@ -2,7 +2,7 @@
 
 use super::{assert_current, read};
 use crate::app::risks::RiskReport;
-use crate::check::risks::{Answer, Assessment, Fault, Risk};
+use crate::check::risks::{Assessment, Fault, Risk, RiskAnswer};
 use crate::link;
 use crate::scenario;
 use crate::sim::world::World;
@@ -32,10 +32,10 @@ fn systems() -> Vec<Column> {
 
 fn cell(assessment: &Assessment) -> String {
     match (assessment.answer, assessment.count) {
-        (Answer::Yes(Fault::LostDisks, _), Some(1)) => "1 disk".to_owned(),
-        (Answer::Yes(Fault::LostDisks, _), Some(count)) => format!("{count} disks"),
+        (RiskAnswer::Yes(Fault::LostDisks, _), Some(1)) => "1 disk".to_owned(),
+        (RiskAnswer::Yes(Fault::LostDisks, _), Some(count)) => format!("{count} disks"),
         (_, Some(count)) => format!("{count} down"),
-        (Answer::Yes(Fault::WrongClock, _), _) => "with a wrong clock".to_owned(),
+        (RiskAnswer::Yes(Fault::WrongClock, _), _) => "with a wrong clock".to_owned(),
         (answer, _) => <&str>::from(answer).to_owned(),
     }
 }

@@ -2,7 +2,7 @@
 //! judge here knows only the clients' replies and the nodes' stores. `RISK_SEEDS=5000` tries more.
 
 use super::{assess, setup};
-use crate::check::risks::{Answer, Assessment, Risk};
+use crate::check::risks::{Assessment, Risk, RiskAnswer};
 use crate::dynamo::data_centers::{DataCenter, DataCenters, Rack};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::policy::{Knob, PRESETS, Policy, Quorum, QuorumMode, Topology, Versioning};
@@ -317,7 +317,7 @@ fn has_fewer_copies(count: usize, mut attack: Attack<'_>) -> bool {
 fn is_beaten(claim: &Assessment, setup: &Setup, dice: &mut Dice) -> bool {
     let attack = Attack::new(setup, dice);
     match (claim.risk, claim.answer, claim.count) {
-        (risk, Answer::No(_), _) => has_happened(risk, &attack.shop()),
+        (risk, RiskAnswer::No(_), _) => has_happened(risk, &attack.shop()),
         (Risk::LostWrite, _, Some(count)) => has_fewer_copies(count, attack),
         (risk, _, Some(count @ 1..)) => fails_sooner(risk, count, attack),
         _ => false,
@@ -333,7 +333,8 @@ fn random_faults_beat_no_answer() {
         let mut dice = Dice::new(seed);
         let (preset, setup) = random_setup(&mut dice, seed);
         for (claim, attacks) in assess(preset, &setup).iter().zip(&mut attacked) {
-            *attacks += u64::from(claim.count.is_some() || matches!(claim.answer, Answer::No(_)));
+            *attacks +=
+                u64::from(claim.count.is_some() || matches!(claim.answer, RiskAnswer::No(_)));
             if (0..3).any(|_| is_beaten(claim, &setup, &mut dice)) {
                 let Policy { quorum, versioning, .. } = setup.policy;
                 let (nodes, is_sloppy) = (setup.names.nodes.len(), setup.policy.uses_stand_ins());

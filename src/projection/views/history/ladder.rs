@@ -11,7 +11,7 @@ use crate::scene::{
     Anchor, Area, Drawing, Guarantee, HistoryAction, Hue, Mark, Point, Role, RungChoice,
     StageAction, StageButton,
 };
-use crate::text::page::history::{self as words, Answer};
+use crate::text::page::history::{self as words, RungAnswer};
 
 const COLUMN: f64 = 206.0;
 /// The least width of a stage that has the column.
@@ -83,8 +83,8 @@ pub(super) fn size(layout: &Layout, subject: &Subject) -> Size {
 
 /// Returns the place of the strongest model that holds, if the stronger ones are known to fail.
 fn reached(rows: &[Row]) -> Option<usize> {
-    let at = rows.iter().position(|row| row.answer != Answer::No)?;
-    (rows[at].answer == Answer::Yes && is_model(rows[at].guarantee)).then_some(at)
+    let at = rows.iter().position(|row| row.answer != RungAnswer::No)?;
+    (rows[at].answer == RungAnswer::Yes && is_model(rows[at].guarantee)).then_some(at)
 }
 
 /// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
@@ -152,7 +152,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
     // The room above the lowest stairs.
     let mut free: Option<Area> = None;
     for (at, (row, &area)) in subject.rows.iter().zip(areas).enumerate() {
-        if row.answer == Answer::Hidden && subject.fresh.contains(&row.guarantee) {
+        if row.answer == RungAnswer::Hidden && subject.fresh.contains(&row.guarantee) {
             continue;
         }
         let is_stair = at < stairs;
@@ -185,7 +185,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
             label: words::rung_button(row.guarantee, row.answer).into(),
             face: Vec::new(),
             is_pressed: Some(chosen.is_some()),
-            is_enabled: row.answer != Answer::Hidden,
+            is_enabled: row.answer != RungAnswer::Hidden,
             action: StageAction::History(HistoryAction::Choose(next)),
         });
     }
@@ -224,9 +224,11 @@ fn write(layout: &Layout, row: &Row, is_reached: bool, area: Area, drawing: &mut
     let [name, meaning] = words::rung(row.guarantee);
     let answer = words::answer(row.guarantee, row.answer);
     let (hue, role) = match row.answer {
-        Answer::Yes => (Hue::Good, Role::Hued),
-        Answer::No => (Hue::Warning, Role::Hued),
-        Answer::Undecided | Answer::Inapplicable | Answer::Hidden => (Hue::Neutral, Role::Muted),
+        RungAnswer::Yes => (Hue::Good, Role::Hued),
+        RungAnswer::No => (Hue::Warning, Role::Hued),
+        RungAnswer::Undecided | RungAnswer::Inapplicable | RungAnswer::Hidden => {
+            (Hue::Neutral, Role::Muted)
+        }
     };
     let middle = area.middle();
     let padding = layout.units(10.0);

@@ -8,11 +8,11 @@ use crate::check::consistency::{
 use crate::check::judge::has_converged;
 use crate::scene::Guarantee;
 use crate::text::history;
-use crate::text::page::history::{self as words, Answer};
+use crate::text::page::history::{self as words, RungAnswer};
 
 pub(super) struct Row {
     pub guarantee: Guarantee,
-    pub answer: Answer,
+    pub answer: RungAnswer,
     /// Never empty. Where each reader has an order of its own, there's one for each.
     pub proofs: Vec<Proof>,
 }
@@ -29,7 +29,7 @@ pub(super) struct Proof {
 }
 
 impl Row {
-    fn saying(guarantee: Guarantee, answer: Answer, sentence: &str) -> Self {
+    fn saying(guarantee: Guarantee, answer: RungAnswer, sentence: &str) -> Self {
         Self {
             guarantee,
             answer,
@@ -38,7 +38,8 @@ impl Row {
     }
 
     fn unfit(guarantee: Guarantee, unfit: Unfit) -> Self {
-        let answer = if unfit == Unfit::TooLong { Answer::Undecided } else { Answer::Inapplicable };
+        let answer =
+            if unfit == Unfit::TooLong { RungAnswer::Undecided } else { RungAnswer::Inapplicable };
         Self::saying(guarantee, answer, words::unfit(unfit))
     }
 
@@ -52,7 +53,7 @@ impl Row {
         let guarantee = Guarantee::Model(model);
         match rung {
             Rung::Holds(orders) if orders.is_empty() => {
-                Self::saying(guarantee, Answer::Yes, &words::ordered(model))
+                Self::saying(guarantee, RungAnswer::Yes, &words::ordered(model))
             }
             Rung::Holds(orders) => {
                 let proof = |(place, Order { client, requests }): (usize, &Order)| Proof {
@@ -68,16 +69,16 @@ impl Row {
                 };
                 Self {
                     guarantee,
-                    answer: Answer::Yes,
+                    answer: RungAnswer::Yes,
                     proofs: orders.iter().enumerate().map(proof).collect(),
                 }
             }
             Rung::Clash(clash) => {
                 let proof = Proof { clash: clash.clone(), ..refute(model, clash, requests, bars) };
-                Self { guarantee, answer: Answer::No, proofs: vec![proof] }
+                Self { guarantee, answer: RungAnswer::No, proofs: vec![proof] }
             }
             Rung::Undecided(doubt) => {
-                Self::saying(guarantee, Answer::Undecided, history::doubt(*doubt))
+                Self::saying(guarantee, RungAnswer::Undecided, history::doubt(*doubt))
             }
         }
     }
@@ -137,7 +138,7 @@ pub(super) fn of_typed(typed: &Judged, bars: &Bars, is_export: bool) -> Vec<Row>
             bars,
             is_export,
         );
-        if let Some(choices) = typed.open_reads().next().filter(|_| row.answer == Answer::Yes) {
+        if let Some(choices) = typed.open_reads().next().filter(|_| row.answer == RungAnswer::Yes) {
             let read = &bars.all[choices[0].read];
             let read = format!("{}'s {}", bars.clients[read.client], read.label());
             let sentence =
@@ -158,7 +159,7 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
                     guarantee,
                     run.rungs.as_ref().err().copied().unwrap_or(Unfit::TooLong),
                 ),
-                Some(None) => Row::saying(guarantee, Answer::Yes, kept),
+                Some(None) => Row::saying(guarantee, RungAnswer::Yes, kept),
                 Some(Some(pair @ [earlier, read])) => {
                     let mut sentence = broken(bars.said(read), bars.said(earlier));
                     if matches!(run.rungs, Ok([.., Rung::Holds(_)])) {
@@ -170,7 +171,7 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
                         culprits: pair.into(),
                         ..Proof::default()
                     };
-                    Row { guarantee, answer: Answer::No, proofs: vec![proof] }
+                    Row { guarantee, answer: RungAnswer::No, proofs: vec![proof] }
                 }
             }
         };
@@ -190,8 +191,8 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
         Guarantee::Converged => {
             let mut keys = run.ops.iter().map(|op| world.names().key(op.key));
             match keys.find(|name| !has_converged(world, world.names().key_or_unused(name))) {
-                Some(name) => Row::saying(guarantee, Answer::No, &words::diverged(name)),
-                None => Row::saying(guarantee, Answer::Yes, words::CONVERGED),
+                Some(name) => Row::saying(guarantee, RungAnswer::No, &words::diverged(name)),
+                None => Row::saying(guarantee, RungAnswer::Yes, words::CONVERGED),
             }
         }
     };

@@ -1,7 +1,7 @@
 //! Draws the ring as arcs in their owners' colors, and labels the tokens if there are only a few.
 
 use super::place::{LETTERS, RIM};
-use super::story::Story;
+use super::stats::KeyStats;
 use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::ring::Token;
@@ -14,8 +14,8 @@ const SLICES: u32 = 540;
 /// The most tokens that get a letter.
 const LETTERED_MAX: usize = 16;
 
-pub(super) fn draw(story: &Story<'_>, layout: &Layout, drawing: &mut Drawing) {
-    let placed = story.placed;
+pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, drawing: &mut Drawing) {
+    let placed = stats.placed;
     if placed.choice.is_modulo {
         let mut circle = String::new();
         push_sector(&mut circle, layout, (0, SLICES), 0.75);
@@ -41,13 +41,13 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, drawing: &mut Drawing) {
     let joins = placed.change.as_ref().map_or(&[][..], |change| &change.joins);
     for (path, node) in paths.into_iter().zip((0..).map(NodeId)).filter(|(it, _)| !it.is_empty()) {
         let role = if joins.contains(&node) { Role::Solid } else { Role::Faint };
-        drawing.below.push(Shape { hue: hue(story, node), marks: vec![role.path(path)] });
+        drawing.below.push(Shape { hue: hue(stats, node), marks: vec![role.path(path)] });
     }
-    letter_tokens(story, layout, joins, drawing);
+    letter_tokens(stats, layout, joins, drawing);
 }
 
-fn hue(story: &Story<'_>, node: NodeId) -> Hue {
-    if story.placed.is_down(node) { Hue::Neutral } else { Hue::Node(color(node)) }
+fn hue(stats: &KeyStats<'_>, node: NodeId) -> Hue {
+    if stats.placed.is_down(node) { Hue::Neutral } else { Hue::Node(color(node)) }
 }
 
 /// Appends a polygon between two slice edges. One corner per three slices looks round.
@@ -67,8 +67,8 @@ fn push_sector(path: &mut String, layout: &Layout, (from, to): (u32, u32), half:
 }
 
 /// Letters all tokens, or else those of the joining nodes. A letter that would cover another is left out.
-fn letter_tokens(story: &Story<'_>, layout: &Layout, joins: &[NodeId], drawing: &mut Drawing) {
-    let tokens = story.placed.members.ring.tokens().iter();
+fn letter_tokens(stats: &KeyStats<'_>, layout: &Layout, joins: &[NodeId], drawing: &mut Drawing) {
+    let tokens = stats.placed.members.ring.tokens().iter();
     let (mut shown, old): (Vec<&Token>, Vec<&Token>) =
         tokens.partition(|token| joins.contains(&token.owner));
     if shown.len() + old.len() <= LETTERED_MAX {
@@ -81,7 +81,7 @@ fn letter_tokens(story: &Story<'_>, layout: &Layout, joins: &[NodeId], drawing: 
     let mut taken: Vec<Area> = Vec::new();
     for token in shown {
         let (at, name) =
-            (layout.at(turn(token.position), distance).point(), story.name(token.owner));
+            (layout.at(turn(token.position), distance).point(), stats.name(token.owner));
         let area = Area::around(at, size, size);
         if font.width(name) > size || taken.iter().any(|other| other.meets(area)) {
             continue;
@@ -96,6 +96,6 @@ fn letter_tokens(story: &Story<'_>, layout: &Layout, joins: &[NodeId], drawing: 
             true => vec![Role::Solid.boxed(area, size / 2), text(Role::OnSolid)],
             false => vec![text(Role::Hued)],
         };
-        drawing.above.push(Shape { hue: hue(story, token.owner), marks });
+        drawing.above.push(Shape { hue: hue(stats, token.owner), marks });
     }
 }

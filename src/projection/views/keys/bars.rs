@@ -1,12 +1,12 @@
 //! Draws each node's load as a bar, next to the fair share and to its load before a change of members.
 
 use super::place::{Chart, LETTERS, LINE};
-use super::story::Story;
+use super::stats::KeyStats;
 use crate::checked::{ExpectOrDefault, truncate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
-use crate::projection::cast::disc;
 use crate::projection::layout::Layout;
+use crate::projection::pieces::disc;
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sheet::{line, text};
@@ -29,13 +29,13 @@ struct Columns<'a> {
 
 /// A shape with nothing to show stays in the list. The page matches shapes by position, so one that came and went
 /// with the tokens slider would make it rebuild the others.
-pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
-    let placed = story.placed;
+pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
+    let placed = stats.placed;
     let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
     let before = placed.change.as_ref().map(|change| loads(&change.before));
     // Dashed bars need the note that explains them.
-    let with_one = if chart.note.is_some() { story.with_one_token.as_ref() } else { None };
-    let on_disk: Vec<usize> = (0..story.loads.len()).map(|at| on_disk(story, at)).collect();
+    let with_one = if chart.note.is_some() { stats.with_one_token.as_ref() } else { None };
+    let on_disk: Vec<usize> = (0..stats.loads.len()).map(|at| on_disk(stats, at)).collect();
     // The final loads are included, so the scale holds still during a transfer.
     let all = [&on_disk, &loads(&placed.spread)]
         .into_iter()
@@ -44,18 +44,18 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         .flatten()
         .copied()
         .max();
-    let most = all.expect_or_default().max(story.fair_share * 3 / 2).max(1);
-    let columns = Columns::new(layout, chart, story.copies, most);
-    for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
+    let most = all.expect_or_default().max(stats.fair_share * 3 / 2).max(1);
+    let columns = Columns::new(layout, chart, stats.copies, most);
+    for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&stats.loads)) {
         let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);
         let larger = with_one.map(|loads| loads[usize::from(node.0)]).filter(|it| it > load);
         let dashed =
             larger.map(|load| Role::Ghost.boxed(columns.bar(*row, load), layout.units(3.0)));
         drawing.below.push(Shape { hue: Hue::Node(color(node)), marks: Vec::from_iter(dashed) });
-        columns.draw_row(story, node, *row, *load, before, drawing);
+        columns.draw_row(stats, node, *row, *load, before, drawing);
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
-    let titles = words::bars_title(placed.choice.copies).map(|it| story.values.about_keys(it));
+    let titles = words::bars_title(placed.choice.copies).map(|it| stats.values.about_keys(it));
     let mut marks = Vec::from_iter(text(
         layout.font(13.0, 650),
         &titles,
@@ -63,20 +63,20 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         Anchor::Start,
         Role::Muted,
     ));
-    if story.fair_share > 0 {
-        marks.extend(columns.fair_share(story));
+    if stats.fair_share > 0 {
+        marks.extend(columns.fair_share(stats));
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
     if let Some(area) = chart.note {
-        let marks = note(story, layout, area).unwrap_or_default();
+        let marks = note(stats, layout, area).unwrap_or_default();
         drawing.below.push(Shape { hue: Hue::Warning, marks });
     }
 }
 
 /// Returns a node's load, plus its leftover copies if the bars count all copies.
-fn on_disk(story: &Story<'_>, at: usize) -> usize {
-    let counts_all = story.placed.choice.copies == Copies::All;
-    story.loads[at] + if counts_all { story.leftovers[at] } else { 0 }
+fn on_disk(stats: &KeyStats<'_>, at: usize) -> usize {
+    let counts_all = stats.placed.choice.copies == Copies::All;
+    stats.loads[at] + if counts_all { stats.leftovers[at] } else { 0 }
 }
 
 impl<'a> Columns<'a> {
@@ -112,21 +112,21 @@ impl<'a> Columns<'a> {
 
     fn draw_row(
         &self,
-        story: &Story<'_>,
+        stats: &KeyStats<'_>,
         node: NodeId,
         row: Area,
         load: usize,
         before: Option<usize>,
         drawing: &mut Drawing,
     ) {
-        let placed = story.placed;
+        let placed = stats.placed;
         let layout = self.layout;
         let is_down = placed.is_down(node);
         let corner = layout.units(3.0);
         let is_member = placed.members.nodes.binary_search(&node).is_ok();
         let before = before.filter(|before| *before != load && *before > 0);
         let mut marks = Vec::new();
-        let with_leftovers = Some(on_disk(story, node.0.into())).filter(|all| *all > load);
+        let with_leftovers = Some(on_disk(stats, node.0.into())).filter(|all| *all > load);
         let larger = with_leftovers.or(before.filter(|before| *before > load));
         if let Some(larger) = larger {
             marks.push(Role::Ghost.boxed(self.bar(row, larger), corner));
@@ -136,7 +136,7 @@ impl<'a> Columns<'a> {
             marks.push(role.boxed(self.bar(row, load), corner));
         }
         let at = |x: i32| Point { x, ..row.middle() };
-        if self.count > 0 && story.copies > 0 {
+        if self.count > 0 && stats.copies > 0 {
             let at = at(self.bar(row, 0).left - layout.units(6.0));
             marks.push(Mark::Text(count_font(layout).label(
                 &words::number(load),
@@ -158,7 +158,7 @@ impl<'a> Columns<'a> {
             && self.remark > 0
         {
             // It starts past the fair share's line, so that the line never crosses it.
-            let longest = larger.unwrap_or(load).max(story.fair_share);
+            let longest = larger.unwrap_or(load).max(stats.fair_share);
             let at = at(self.bar(row, longest).right() + layout.units(6.0));
             marks.push(Mark::Text(layout.font(LETTERS, 500).label(
                 &remark,
@@ -169,20 +169,20 @@ impl<'a> Columns<'a> {
         }
         let hue = if is_down { Hue::Neutral } else { Hue::Node(color(node)) };
         drawing.below.push(Shape { hue, marks });
-        // A node that only the preview has isn't in the cast.
+        // No piece draws a node that exists only in the preview.
         if usize::from(node.0) >= layout.nodes.len() {
             let area = self.chart.disc(row);
             let mut marks = vec![disc::circle(Role::Disc, area)];
             marks
-                .extend(disc::name(layout, story.name(node), area, Role::DiscName).map(Mark::Text));
+                .extend(disc::name(layout, stats.name(node), area, Role::DiscName).map(Mark::Text));
             drawing.above.push(Shape { hue, marks });
         }
     }
 
     /// Returns a dashed line through each column of bars, and one label.
-    fn fair_share(&self, story: &Story<'_>) -> Vec<Mark> {
-        let rows = &self.chart.rows[..story.loads.len()];
-        let fair = story.fair_share;
+    fn fair_share(&self, stats: &KeyStats<'_>) -> Vec<Mark> {
+        let rows = &self.chart.rows[..stats.loads.len()];
+        let fair = stats.fair_share;
         let ends = rows.chunk_by(|one, next| one.left == next.left).map(|column| {
             let x = self.bar(column[0], fair).right();
             [Point { x, y: column[0].top }, Point { x, y: column[column.len() - 1].bottom() }]
@@ -208,15 +208,15 @@ fn count_font(layout: &Layout) -> Font {
 }
 
 /// Returns the box that compares the picture with hash mod N, one token per node or many rings, or counts leftovers.
-fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
-    let (title, counts) = match (&story.with_one_token, story.all_leftovers()) {
-        _ if story.typical.is_some() => (words::TYPICAL, story.typical?.counts()),
-        (None, Some(count)) if story.by_modulo.is_none() => {
+fn note(stats: &KeyStats<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
+    let (title, counts) = match (&stats.with_one_token, stats.all_leftovers()) {
+        _ if stats.typical.is_some() => (words::TYPICAL, stats.typical?.counts()),
+        (None, Some(count)) if stats.by_modulo.is_none() => {
             (words::LEFTOVERS, words::until_cleanup(count).to_vec())
         }
         (Some(loads), _) => (words::ONE_TOKEN, words::busiest_has(*loads.iter().max()?).to_vec()),
         (None, _) => {
-            (words::UNDER_MODULO, story.moves.as_ref()?.under_modulo(story.by_modulo?).to_vec())
+            (words::UNDER_MODULO, stats.moves.as_ref()?.under_modulo(stats.by_modulo?).to_vec())
         }
     };
     let note =

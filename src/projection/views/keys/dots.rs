@@ -1,6 +1,6 @@
 //! Draws each key as a dot at its position. Keys that are close stack toward the ring's center.
 
-use super::story::Story;
+use super::stats::KeyStats;
 use crate::checked::truncate;
 use crate::dynamo::ids::Key;
 use crate::projection::layout::{Layout, tenths};
@@ -57,27 +57,27 @@ impl Look {
 
 /// Returns the looks that it has drawn.
 pub(super) fn draw(
-    story: &Story<'_>,
+    stats: &KeyStats<'_>,
     layout: &Layout,
     current: Option<usize>,
     drawing: &mut Drawing,
 ) -> Vec<Look> {
-    let placed = story.placed;
+    let placed = stats.placed;
     let (places, pitch) = stack(&placed.keys, layout);
     let radius = tenths(pitch * 0.41);
     let (outlines, names) = (Look::outlines(radius), placed.world.names());
-    let outage = story.shown_outage().filter(|outage| outage.count > 0);
+    let outage = stats.shown_outage().filter(|outage| outage.count > 0);
     let mut paths: BTreeMap<Look, String> = BTreeMap::new();
     for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
         let gainer = placed.gainers(at).next();
-        let node = gainer.unwrap_or_else(|| story.first_replica(at));
-        let reach = story.reaches.get(at).copied();
+        let node = gainer.unwrap_or_else(|| stats.first_replica(at));
+        let reach = stats.reaches.get(at).copied();
         let lacks_quorum = reach == Some(Reach::NoQuorum);
         let look = match placed.lacks_copy(at) {
             _ if lacks_quorum => Look::Cross,
             _ if reach == Some(Reach::StandIns) => Look::Full(color(node)),
             true => Look::Hollow(color(node)),
-            false if outage.is_some() || (story.moves.is_some() && gainer.is_none()) => {
+            false if outage.is_some() || (stats.moves.is_some() && gainer.is_none()) => {
                 Look::Faint(color(node))
             }
             false => Look::Full(color(node)),

@@ -2,7 +2,7 @@
 
 use super::dots::Look;
 use super::place::LETTERS;
-use super::story::Story;
+use super::stats::KeyStats;
 use crate::projection::layout::Layout;
 use crate::projection::ring::HUES;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
@@ -10,14 +10,14 @@ use crate::text::page::keys as words;
 
 /// Lists those of `looks` that need a word, as far as they fit into `line`.
 pub(super) fn draw(
-    story: &Story<'_>,
+    stats: &KeyStats<'_>,
     looks: &[Look],
     (layout, line): (&Layout, Area),
     drawing: &mut Drawing,
 ) {
     let find = |is_kind: fn(&Look) -> bool| looks.iter().copied().find(is_kind);
     let faint = find(|it| matches!(it, Look::Faint(_)));
-    let has_outage = story.shown_outage().is_some_and(|it| it.count > 0);
+    let has_outage = stats.shown_outage().is_some_and(|it| it.count > 0);
     let [strong, pale] = match has_outage {
         true => [words::ON_STAND_INS, words::ENOUGH_UP],
         false => words::MOVED_OR_NOT,
@@ -30,7 +30,7 @@ pub(super) fn draw(
         (faint, pale),
         (full, strong),
     ];
-    let names = &story.placed.names;
+    let names = &stats.placed.names;
     let repeats = names.get(usize::from(HUES)).map(|name| words::colors_repeat(name));
     let entries = marked.into_iter().filter(|(look, _)| look.is_some());
     let entries = entries.chain(repeats.as_deref().map(|text| (None, text)));

@@ -2,7 +2,7 @@
 
 use super::dots::{MIDDLE, marker};
 use super::place::LETTERS;
-use super::story::Story;
+use super::stats::KeyStats;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
@@ -13,27 +13,27 @@ use crate::text::page::keys as words;
 const NUMBER: f64 = 30.0;
 
 pub(super) fn draw(
-    story: &Story<'_>,
+    stats: &KeyStats<'_>,
     layout: &Layout,
     current: Option<usize>,
     names_tokens: bool,
     drawing: &mut Drawing,
 ) {
-    let (placed, small) = (story.placed, layout.font(LETTERS, 500));
+    let (placed, small) = (stats.placed, layout.font(LETTERS, 500));
     let medium =
         layout.font(if layout.radius > 130.0 * layout.scale { 15.0 } else { LETTERS }, 500);
     let mut write = |hue, label: Option<Label>| {
         drawing.below.push(Shape { hue, marks: Vec::from_iter(label.map(Mark::Text)) });
     };
-    if placed.keys.is_empty() && story.missing.is_none() {
-        let none = story.values.about_keys(words::NO_CARTS);
+    if placed.keys.is_empty() && stats.missing.is_none() {
+        let none = stats.values.about_keys(words::NO_CARTS);
         return write(Hue::Neutral, fitted(layout, medium, 0.0, &[none], Role::Muted));
     }
-    let (hue, mut number, mut caption) = content(story);
-    if story.counts_carts && story.moves.is_some() && story.shown_outage().is_none() {
+    let (hue, mut number, mut caption) = content(stats);
+    if stats.counts_carts && stats.moves.is_some() && stats.shown_outage().is_none() {
         number =
             words::part(drawing.dots.iter().filter(|dot| dot.is_moved).count(), drawing.dots.len());
-        caption = words::MOVE_A_COPY.map(|text| story.values.about_keys(text)).into();
+        caption = words::MOVE_A_COPY.map(|text| stats.values.about_keys(text)).into();
     }
     let bold = Font { size: 10.0, weight: 700 };
     let filling = layout.radius * MIDDLE * 1.6 * 100.0 / f64::from(bold.width(&number));
@@ -61,7 +61,7 @@ pub(super) fn draw(
         // This keeps the other shapes in position, as in `bars::draw`.
         write(Hue::Accent, None);
     }
-    if let Some(count) = story.own_outage {
+    if let Some(count) = stats.own_outage {
         return write(
             Hue::Neutral,
             fitted(
@@ -74,7 +74,7 @@ pub(super) fn draw(
         );
     }
     let Some(at) = current else { return };
-    let replicas = placed.spread.replicas(at, Copies::All).iter().map(|node| story.name(*node));
+    let replicas = placed.spread.replicas(at, Copies::All).iter().map(|node| stats.name(*node));
     let texts =
         words::key_on(placed.world.names().key(placed.keys[at].id), &Vec::from_iter(replicas));
     let label =
@@ -86,10 +86,10 @@ pub(super) fn draw(
 }
 
 /// Returns the number with its hue, and its caption in several lengths.
-fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
-    let placed = story.placed;
-    let is_calm = story.moves.is_none() && story.shown_outage().is_none_or(|it| it.count == 0);
-    if let Some(missing) = story.missing.filter(|_| is_calm) {
+fn content(stats: &KeyStats<'_>) -> (Hue, String, Vec<String>) {
+    let placed = stats.placed;
+    let is_calm = stats.moves.is_none() && stats.shown_outage().is_none_or(|it| it.count == 0);
+    if let Some(missing) = stats.missing.filter(|_| is_calm) {
         let hue = if missing.gone > 0 { Hue::Bad } else { Hue::Warning };
         return (
             hue,
@@ -97,15 +97,15 @@ fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
             missing.caption().map(str::to_owned).into(),
         );
     }
-    if let Some(outage) = story.shown_outage() {
+    if let Some(outage) = stats.shown_outage() {
         let hue = if outage.count > 0 { Hue::Warning } else { Hue::Neutral };
         return (hue, outage.number(), outage.caption().map(str::to_owned).into());
     }
-    let (Some(moves), Some(change)) = (&story.moves, &placed.change) else {
+    let (Some(moves), Some(change)) = (&stats.moves, &placed.change) else {
         let count = placed.keys.len();
-        let carts = story.values.about_keys(words::carts(count));
+        let carts = stats.values.about_keys(words::carts(count));
         let mut caption = Vec::from_iter(
-            story.copies_each.into_iter().flat_map(|it| words::times_copies(&carts, it)),
+            stats.copies_each.into_iter().flat_map(|it| words::times_copies(&carts, it)),
         );
         caption.push(carts);
         return (Hue::Neutral, words::number(count), caption);

@@ -5,9 +5,9 @@ use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::block::{ALL, Block};
-use crate::projection::cast::client::ONE_LINE;
-use crate::projection::cast::shelf::Flank;
 use crate::projection::layout::{ClientStyle, Layout, Lineup, clients};
+use crate::projection::pieces::cart_stack::Flank;
+use crate::projection::pieces::client::ONE_LINE;
 use crate::scene::{Area, ClientForm};
 use crate::sort::Sorted;
 
@@ -44,7 +44,7 @@ struct Detail {
     /// `None` puts the clients into the title lines.
     clients: Option<ClientStyle>,
     disc: f64,
-    shelf: f64,
+    cart_stack: f64,
     /// Whether a holder's stall leaves room for the rack's other nodes beside it.
     shares_row: bool,
 }
@@ -58,11 +58,11 @@ pub(super) fn arrange(
 ) -> Option<Arrangement> {
     let mut details = Vec::new();
     for clients in [None, Some(ClientStyle::Line)] {
-        for (disc, shelf) in [(34.0, 50.0), (28.0, 45.0), (26.0, 33.0)] {
+        for (disc, cart_stack) in [(34.0, 50.0), (28.0, 45.0), (26.0, 33.0)] {
             details.extend([false, true].map(|shares_row| Detail {
                 clients,
                 disc,
-                shelf,
+                cart_stack,
                 shares_row,
             }));
         }
@@ -102,7 +102,8 @@ fn fill(
     let pick = |(plain, more), is_more| layout.units(if is_more { more } else { plain });
     let (title, label) =
         (pick(TITLE, has_buttons || detail.clients.is_none()), pick(LABEL, has_buttons));
-    let [edge, disc, shelf] = [GAP.0, detail.disc, detail.shelf].map(|it| layout.units(it));
+    let [edge, disc, cart_stack] =
+        [GAP.0, detail.disc, detail.cart_stack].map(|it| layout.units(it));
     let link = layout.units(LINK.0)..=layout.units(LINK.1);
     let small = disc.min(layout.units(28.0));
     let mut racks =
@@ -126,7 +127,8 @@ fn fill(
             room
         };
         let width = spare.clamp(layout.units(STALL.0), layout.units(STALL.1));
-        let height = if width >= layout.units(WIDE_STALL) { shelf } else { disc + edge + shelf };
+        let height =
+            if width >= layout.units(WIDE_STALL) { cart_stack } else { disc + edge + cart_stack };
         for (_, place) in nodes.0.iter_mut().filter(|(node, _)| holders.contains(node)) {
             *place = Area { width, height, ..*place };
         }
@@ -150,7 +152,7 @@ fn fill(
                 *node,
                 *place,
                 disc,
-                if place.height == shelf { Flank::Right } else { Flank::Below },
+                if place.height == cart_stack { Flank::Right } else { Flank::Below },
             );
         }
     }

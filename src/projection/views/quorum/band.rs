@@ -47,11 +47,11 @@ pub(super) struct Member<'a> {
     pub replica: Replica,
     /// The trace event at which the coordinator got the answer.
     pub event: u32,
-    pub answer: Answer<'a>,
+    pub answer: ReplyContent<'a>,
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Answer<'a> {
+pub(super) enum ReplyContent<'a> {
     /// A read's copy. `None` if the node has none, and for a write.
     Copy(Option<&'a Record>),
     Digest,
@@ -232,11 +232,15 @@ impl<'a> Attempt<'a> {
     fn take(&mut self, event: u32, note: &'a Note) {
         match note {
             Note::Answered { replica, record, counts: true, .. } => {
-                let answer = Answer::Copy(record.as_deref());
+                let answer = ReplyContent::Copy(record.as_deref());
                 self.members.push(Member { replica: *replica, event, answer });
             }
             Note::HeardDigest { replica, counts: true, .. } => {
-                self.members.push(Member { replica: *replica, event, answer: Answer::Digest });
+                self.members.push(Member {
+                    replica: *replica,
+                    event,
+                    answer: ReplyContent::Digest,
+                });
             }
             Note::DigestsDiffer { .. } => self.members.clear(),
             Note::GoesOn { kept, needed, .. } => {

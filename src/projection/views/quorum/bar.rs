@@ -5,11 +5,11 @@ use super::paint::{Painter, Side};
 use crate::checked::narrow;
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Level;
-use crate::projection::cast::client::person;
-use crate::projection::cast::slots::{self, Tally};
-use crate::projection::cast::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::facts::stored;
 use crate::projection::nodes::request_kind;
+use crate::projection::pieces::client::person;
+use crate::projection::pieces::slots::{self, Tally};
+use crate::projection::pieces::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::request::Condition;
 use crate::projection::views::sheet::text;
 use crate::scene::conditions::seat_number;
@@ -18,7 +18,7 @@ use crate::scene::{
     Shape, Withheld,
 };
 use crate::sim::client::OpKind;
-use crate::text::page::{self, Texts, cast, quorum as words, quorum_centers, seat};
+use crate::text::page::{self, Texts, pieces, quorum as words, quorum_centers, seat};
 
 #[derive(Default)]
 struct Heading {
@@ -60,7 +60,7 @@ impl Painter<'_> {
     fn heading(&self, side: Side, band: &Band<'_>) -> Heading {
         let client = self.moment.history.world().names().client(band.record.client);
         let kind = request_kind(band.record.kind);
-        let mut titles = vec![cast::request(client, kind), client.to_string()];
+        let mut titles = vec![pieces::request(client, kind), client.to_string()];
         if side == Side::Read && self.bands.is_read_first() {
             titles.insert(0, words::earlier_get(client));
         }
@@ -71,9 +71,9 @@ impl Painter<'_> {
         let results = match (&quorum.verdict, quorum.result) {
             (Some(finding), _) => page::odd_reads::result(finding),
             (None, QuorumResult::Waiting | QuorumResult::Met) => {
-                vec![cast::without_count(quorum.result).to_owned()]
+                vec![pieces::without_count(quorum.result).to_owned()]
             }
-            (None, result) => cast::result(result, quorum.filled, quorum.needed),
+            (None, result) => pieces::result(result, quorum.filled, quorum.needed),
         };
         let conditions = match band.counting {
             // Each data center has its own slots.

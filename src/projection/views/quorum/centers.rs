@@ -7,7 +7,7 @@ use super::paint::{Painter, Side};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::counting::Counting;
-use crate::projection::cast::slots;
+use crate::projection::pieces::slots;
 use crate::projection::request::Condition;
 use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape};
 use crate::text::page::quorum_centers::{self as words, Share};

@@ -1,9 +1,9 @@
 //! What the Quorum view adds to a node's note.
 
-use super::band::{Answer, Band, Bands};
+use super::band::{Band, Bands, ReplyContent};
 use crate::dynamo::ids::NodeId;
-use crate::projection::cast::note::Remark;
 use crate::projection::facts::Facts;
+use crate::projection::pieces::note::Remark;
 use crate::scene::Role;
 use crate::text::page::quorum as words;
 
@@ -35,7 +35,8 @@ pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(
                 || !own.asked_for.is_empty() => {}
             None => add(Remark::optional(words::not_a_replica(), Role::Status)),
         }
-        if let Some(Answer::Digest) = read.and_then(|it| it.member(node)).map(|it| it.answer) {
+        if let Some(ReplyContent::Digest) = read.and_then(|it| it.member(node)).map(|it| it.answer)
+        {
             add(Remark::optional(words::sent_digest(), Role::Keepers));
         }
     }

@@ -6,10 +6,10 @@ use super::place::Places;
 use super::verdict::{Conclusion, holders, request};
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
-use crate::projection::cast::slots::Slots;
-use crate::projection::cast::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, Stall, tenths};
+use crate::projection::pieces::slots::Slots;
+use crate::projection::pieces::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, QuorumResult, Role, Shape};
@@ -79,7 +79,7 @@ impl Painter<'_> {
     fn columns(&self, side: Side, band: &Band<'_>) -> Vec<Area> {
         let bar = self.bar(side);
         let column = |node: &NodeId| {
-            let Stall { ground, shelf, .. } = self.layout.stalls[usize::from(node.0)]?;
+            let Stall { ground, cart_stack, .. } = self.layout.stalls[usize::from(node.0)]?;
             let gap = self.layout.units(GAP / 3.0).min(ground.width / 40);
             // Close to the bar's end, a step in the outline would look like a mistake.
             let flush = |x: i32, end: i32| if (x - end).abs() <= 2 * gap { end } else { x };
@@ -88,7 +88,7 @@ impl Painter<'_> {
                 left,
                 width: flush(ground.right() - gap, bar.right()) - left,
                 top: ground.top - gap,
-                height: shelf.bottom() - ground.top + 2 * gap,
+                height: cart_stack.bottom() - ground.top + 2 * gap,
             })
         };
         self.row.iter().filter(|node| band.has(**node)).filter_map(column).collect()

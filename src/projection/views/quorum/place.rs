@@ -3,8 +3,8 @@
 
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::cast::shelf::Flank;
 use crate::projection::layout::{ClientStyle, Layout, Rank};
+use crate::projection::pieces::cart_stack::Flank;
 use crate::scene::Area;
 
 #[derive(Default)]
@@ -22,16 +22,16 @@ struct Detail {
     clients: ClientStyle,
     air: f64,
     disc: f64,
-    shelf: f64,
+    cart_stack: f64,
 }
 
-const FULL: Detail = Detail { clients: ClientStyle::Left, air: 46.0, disc: 36.0, shelf: 90.0 };
+const FULL: Detail = Detail { clients: ClientStyle::Left, air: 46.0, disc: 36.0, cart_stack: 90.0 };
 const DETAILS: [Detail; 5] = [
     FULL,
     Detail { clients: ClientStyle::Short, ..FULL },
-    Detail { clients: ClientStyle::Line, air: 38.0, disc: 32.0, shelf: 70.0 },
-    Detail { clients: ClientStyle::Line, air: 24.0, disc: 28.0, shelf: 66.0 },
-    Detail { clients: ClientStyle::Line, air: 20.0, disc: 26.0, shelf: 40.0 },
+    Detail { clients: ClientStyle::Line, air: 38.0, disc: 32.0, cart_stack: 70.0 },
+    Detail { clients: ClientStyle::Line, air: 24.0, disc: 28.0, cart_stack: 66.0 },
+    Detail { clients: ClientStyle::Line, air: 20.0, disc: 26.0, cart_stack: 40.0 },
 ];
 const BAR_LEAST: f64 = 440.0;
 const CENTERS: f64 = 21.0;
@@ -69,7 +69,7 @@ pub(super) fn arrange(
         } else {
             2.0
         };
-        let [mut air, mut discs, mut shelves] = [Area::default(); 3];
+        let [mut air, mut discs, mut cart_stacks] = [Area::default(); 3];
         let below_others = if rank.above.0.is_empty() { 0 } else { gap };
         let rows = vec![
             rank.above.block(room, gap..=9 * gap, gap),
@@ -77,7 +77,7 @@ pub(super) fn arrange(
             bar().at(&mut places.write_bar),
             band(detail.air, 84.0).at(&mut air),
             band(detail.disc, 46.0).at(&mut discs),
-            band(detail.shelf, 126.0).at(&mut shelves),
+            band(detail.cart_stack, 126.0).at(&mut cart_stacks),
             band(4.0, 18.0),
             bar().at(&mut places.read_bar),
             band(2.0, 10.0),
@@ -87,7 +87,7 @@ pub(super) fn arrange(
         layout.headroom = air.height;
         rank.place(
             layout,
-            Area { height: shelves.bottom() - discs.top, ..discs },
+            Area { height: cart_stacks.bottom() - discs.top, ..discs },
             discs.height,
             Flank::Below,
         );

@@ -1,7 +1,7 @@
 //! Says whether the two bands overlap, and what that meant for the read.
 
 use super::super::Moment;
-use super::band::{Answer, Band, Bands, Member};
+use super::band::{Band, Bands, Member, ReplyContent};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::version::Record;
@@ -176,7 +176,7 @@ impl Pair<'_> {
                 let hue = if is_wrong { Hue::Warning } else { Hue::Good };
                 let is_due_to_overlap = bands.shared().any(|it| {
                     self.sent_write(it)
-                        || (matches!(it.answer, Answer::Digest) && !self.is_early(it))
+                        || (matches!(it.answer, ReplyContent::Digest) && !self.is_early(it))
                 });
                 match is_due_to_overlap {
                     true => (hue, Finding::SeenByOverlap(got)),
@@ -274,7 +274,7 @@ impl Pair<'_> {
     }
 
     fn sent_write(&self, member: &Member<'_>) -> bool {
-        matches!(member.answer, Answer::Copy(copy @ Some(_)) if shows(copy, self.write.record))
+        matches!(member.answer, ReplyContent::Copy(copy @ Some(_)) if shows(copy, self.write.record))
     }
 
     /// Returns true if the node answered the read before it stored the write.

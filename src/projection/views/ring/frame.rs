@@ -3,14 +3,14 @@
 
 use super::placement::FULL_DISCS_MAX;
 use crate::checked::truncate;
-use crate::projection::cast::GAP;
 use crate::projection::facts::{RingFacts, Tokens};
 use crate::projection::layout::{Layout, PointF};
+use crate::projection::pieces::GAP;
 use crate::scene::{Area, ClientForm, Point, Size};
 
 /// The room for carts beside the ring, and above and below it.
-const SHELF_WIDTH: f64 = 76.0;
-const SHELF_HEIGHT: f64 = 63.0;
+const CART_STACK_WIDTH: f64 = 76.0;
+const CART_STACK_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
 const ROUND_RADIUS_MIN: f64 = 96.0;
 /// On a wide stage, the room beside the ring, and above and below it. A joiner at a pole needs some for its cart.
@@ -175,13 +175,13 @@ fn around_hub(room: PointF, form: ClientForm, card: PointF, may_widen: bool) -> 
         PointF { x: (center.x - card.x - GAP).max(0.0), y: (center.y - card.y - GAP).max(0.0) };
     // Carts can stand between two cards only if those are far enough apart.
     let clearance = match form {
-        _ if to_card.y < 56.0 => SHELF_WIDTH,
+        _ if to_card.y < 56.0 => CART_STACK_WIDTH,
         ClientForm::Card => 46.0,
         _ => 14.0,
     };
     let across =
-        (room.x - center.x - SHELF_WIDTH).min(to_card.distance(PointF::default()) - clearance);
-    let round = radius_within(center.y - SHELF_HEIGHT);
+        (room.x - center.x - CART_STACK_WIDTH).min(to_card.distance(PointF::default()) - clearance);
+    let round = radius_within(center.y - CART_STACK_HEIGHT);
     let wide = radius_within(across.min(center.x - WIDE_MARGIN.x).min(center.y - WIDE_MARGIN.y));
     let is_wide = may_widen && wide >= WIDE_GAIN * round.max(ROUND_RADIUS_MIN);
     let is_flat = is_wide || round < ROUND_RADIUS_MIN;
@@ -205,7 +205,7 @@ fn around_hub(room: PointF, form: ClientForm, card: PointF, may_widen: bool) -> 
 fn under_banner(room: PointF, clients: usize) -> Plan {
     let center = PointF { x: room.x / 2.0, y: (room.y + BANNER) / 2.0 };
     let card = PointF { x: ((room.x - 160.0) / 2.0).clamp(40.0, 130.0), y: 39.0 };
-    let mut reach = (room.y - center.y - 2.0).min(center.x - SHELF_WIDTH);
+    let mut reach = (room.y - center.y - 2.0).min(center.x - CART_STACK_WIDTH);
     if clients > 2 {
         reach =
             reach.min(center.distance(PointF { x: card.x + GAP, y: room.y - card.y - GAP }) - GAP);

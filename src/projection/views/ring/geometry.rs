@@ -5,10 +5,10 @@ use super::lanes::Lanes;
 use super::placement::{Placement, shorter_way};
 use super::sectors::Sectors;
 use crate::checked::narrow;
-use crate::projection::cast::GAP;
-use crate::projection::cast::disc::{TARGET, power_button};
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::{Layout, tenths};
+use crate::projection::pieces::GAP;
+use crate::projection::pieces::disc::{TARGET, power_button};
 use crate::scene::{Area, ClientForm, PowerButton, Size};
 use std::f64::consts::TAU;
 

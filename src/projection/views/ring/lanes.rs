@@ -8,11 +8,11 @@ use super::outside::{Outside, Reach};
 use super::placement::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::projection::cast::shelf::Block;
-use crate::projection::cast::{GAP, GAP_SMALL, disc::HALO};
 use crate::projection::curve::{Curve, bezier};
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::{Layout, PointF};
+use crate::projection::pieces::cart_stack::Block;
+use crate::projection::pieces::{GAP, GAP_SMALL, disc::HALO};
 use crate::projection::ways::Ways;
 use crate::scene::{Area, ClientForm, FlightRole, Point, Size};
 use std::cell::RefCell;
@@ -22,7 +22,7 @@ use std::f64::consts::TAU;
 /// The number of straight pieces that stand for one bend.
 const PIECES: u8 = 48;
 /// The distance from a disc's edge to the middle of its carts, in unscaled CSS pixels.
-const SHELF_REACH: f64 = 34.0;
+const CART_STACK_REACH: f64 = 34.0;
 /// How far a client's way heads away from its card before it bends, as a share of its length.
 const DOORWAY: f64 = 0.27;
 
@@ -140,7 +140,7 @@ impl Geometry {
             (
                 turn,
                 shorter_way(wanted, turn).abs()
-                    + self.hindrance(facts, &self.approach(client, turn).points)
+                    + self.overlap_cost(facts, &self.approach(client, turn).points)
                     + abroad,
             )
         };
@@ -157,7 +157,7 @@ impl Geometry {
     }
 
     /// Returns what a client's way would cost the nodes, in turns: it takes the room where their carts would stand.
-    fn hindrance(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
+    fn overlap_cost(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
         let layout = &self.layout;
         // Right under the slots' row, no way in could leave that much room.
         let is_cramped = self.frame.banner.is_some() && self.placement.nodes.len() > 6;
@@ -173,17 +173,17 @@ impl Geometry {
             } else {
                 placed.turn
             };
-            let shelf = disc.at_turn(outward, placed.radius + SHELF_REACH * layout.scale);
+            let cart_stack = disc.at_turn(outward, placed.radius + CART_STACK_REACH * layout.scale);
             let nearest =
                 |place: PointF| way.iter().map(|it| it.distance(place)).fold(f64::MAX, f64::min);
-            let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
+            let overlap = (1.0 - nearest(cart_stack) / (CART_STACK_REACH * layout.scale)).max(0.0);
             // On a wide stage, a cart can step aside more easily than a way.
             if !self.frame.is_wide {
                 sum += overlap * if is_replica { 0.3 } else { 0.15 };
             }
             if is_replica
                 && !is_cramped
-                && nearest(disc) < 3.0 * SHELF_REACH * layout.scale
+                && nearest(disc) < 3.0 * CART_STACK_REACH * layout.scale
                 && !self.leaves_room(way, node)
             {
                 sum += 0.4;

@@ -2,9 +2,9 @@
 //! slides along the ring.
 
 use super::geometry::Geometry;
-use crate::projection::cast::shelf::{Block, Flank, Spot};
-use crate::projection::cast::{GAP, GAP_SMALL};
 use crate::projection::layout::{PointF, tenths};
+use crate::projection::pieces::cart_stack::{Block, Flank, Spot};
+use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point, Size};
 
 /// A block slides in steps of this length, in unscaled CSS pixels.

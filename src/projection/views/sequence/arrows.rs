@@ -9,9 +9,9 @@ use super::window::overlaps;
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
-use crate::projection::cast::arrow::{CROSS, cross};
-use crate::projection::facts::chronicle::ToldFlight;
+use crate::projection::facts::key_trace::ToldFlight;
 use crate::projection::layout::{Layout, PointF};
+use crate::projection::pieces::arrow::{CROSS, cross};
 use crate::projection::route::Route;
 use crate::projection::views::sheet::{Slot, add_dot};
 use crate::projection::why::end;
@@ -93,13 +93,13 @@ impl Arrow {
 impl DiagramContext<'_> {
     /// Returns true if a message has counted or changed something, after `past` columns.
     pub fn has_mattered(self, told: &ToldFlight, past: usize) -> bool {
-        let ghost = self.moment.extras.sequence.ghost;
+        let old_arrival = self.moment.extras.sequence.old_arrival;
         told.has_counted
             || told.has_changed_copy
             || told.loss.is_some()
             || told.answered.is_some_and(|column| column < past)
             || matches!(told.flight.envelope.message, Message::Request(_) | Message::Reply(_))
-            || ghost.is_some_and(|it| it.message == told.flight.id.0)
+            || old_arrival.is_some_and(|it| it.message == told.flight.id.0)
     }
 }
 
@@ -108,7 +108,7 @@ impl Painter<'_> {
         let (layout, window) = (self.context.layout, self.window);
         let (mut arrows, mut in_flight, mut strokes) = (Vec::new(), Vec::new(), Vec::new());
         let deciding = self.context.moment.extras.focus.deciding;
-        let flights = self.context.chronicle.flights.iter().enumerate().filter(|(_, it)| {
+        let flights = self.context.key_trace.flights.iter().enumerate().filter(|(_, it)| {
             overlaps(it.span, &self.visible)
                 && it.appears < window.columns.end
                 && !self.omits(it)
@@ -116,7 +116,7 @@ impl Painter<'_> {
         });
         let all = Vec::from_iter(flights.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
         for &(told, mut stroke) in &all {
-            strokes.extend(self.ghost(told, stroke));
+            strokes.extend(self.old_arrow(told, stroke));
             let Some(column) = window.end_of(told.span) else {
                 in_flight.push(self.in_flight(told, stroke));
                 continue;
@@ -129,7 +129,7 @@ impl Painter<'_> {
                 let tail = stroke.tail.towards(stroke.tip, 0.4);
                 strokes.push(Arrow { tail, weight: Weight::Lost, hue: Hue::Bad, ..stroke });
                 if deciding == Some(told.flight.id.0) {
-                    self.ground.cast(halo(layout, stroke.tip).marks);
+                    self.ground.add_piece(halo(layout, stroke.tip).marks);
                 }
             }
             strokes.push(stroke);
@@ -170,19 +170,19 @@ impl Painter<'_> {
 
     /// Returns the height at which an arrow touches a band or a bar. `side` is 1 for its bottom, and -1 for its top.
     fn edge(&self, told: &ToldFlight, owner: Endpoint, column: usize, side: f64) -> Option<f64> {
-        let (lane, chronicle) = (self.lanes.get(owner)?, self.context.chronicle);
+        let (lane, key_trace) = (self.lanes.get(owner)?, self.context.key_trace);
         if let Endpoint::Node(node) = owner {
             let [before, after] =
                 [column.saturating_sub(1), column].map(|it| self.band_height(node, it));
             return Some(lane.middle + side * before.max(after) / 2.0);
         }
-        let call = told.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
-        Some(lane.middle_of_bar(call.map_or(0, |at| chronicle.calls[at].row)) + side * BAR / 2.0)
+        let call = told.flight.envelope.message.op().and_then(|op| key_trace.call_of(op));
+        Some(lane.middle_of_bar(call.map_or(0, |at| key_trace.calls[at].row)) + side * BAR / 2.0)
     }
 
     fn hue(&self, message: &Message) -> Hue {
         let is_write =
-            message.op().is_some_and(|op| self.context.chronicle.colors.contains_key(&op));
+            message.op().is_some_and(|op| self.context.key_trace.colors.contains_key(&op));
         match (message, message.record().map(|it| &it.siblings[..])) {
             (Message::Request(request), _) => self.context.hue(request.op),
             // A put's reply is only an acknowledgment, whichever copy it has.
@@ -197,9 +197,9 @@ impl Painter<'_> {
     }
 
     fn call_has_ended(&self, told: &ToldFlight) -> Option<bool> {
-        let chronicle = self.context.chronicle;
-        let call = chronicle.call_of(told.flight.envelope.message.op()?)?;
-        Some(self.window.end_of(chronicle.calls[call].span).is_some())
+        let key_trace = self.context.key_trace;
+        let call = key_trace.call_of(told.flight.envelope.message.op()?)?;
+        Some(self.window.end_of(key_trace.calls[call].span).is_some())
     }
 
     /// Returns true if a thin diagram leaves out a question whose answer came too late.
@@ -233,7 +233,7 @@ impl Painter<'_> {
     fn cross_out(&mut self, stroke: Arrow, loss: Loss, column: usize, others: &[Arrow]) -> Arrow {
         let (layout, x) = (self.context.layout, self.window.x(column));
         let [from, to] = [stroke.tail.y, stroke.tip.y].map(|y| y / layout.scale);
-        let partitions = self.context.chronicle.partitions.iter();
+        let partitions = self.context.key_trace.partitions.iter();
         let standing =
             partitions.filter(|it| loss == Loss::Partition && overlaps(it.span, &(column..column)));
         let mut lines = standing
@@ -253,23 +253,23 @@ impl Painter<'_> {
         let y = line.unwrap_or_else(|| farther.fold(before(1.0), clearer));
         let tip = self.top.point((x, y));
         if self.visible.contains(&column) {
-            self.top.cast(cross(layout, tip).into());
+            self.top.add_piece(cross(layout, tip).into());
             self.taken.push(Slot::around((x, y), 2.0 * CROSS, 2.0 * CROSS));
         }
         Arrow { tip: tip.into(), has_head: false, ..stroke }
     }
 
     /// Returns a changed message's old arrow, which ends among the events of its old time.
-    fn ghost(&self, told: &ToldFlight, stroke: Arrow) -> Option<Arrow> {
-        let ghost = self
+    fn old_arrow(&self, told: &ToldFlight, stroke: Arrow) -> Option<Arrow> {
+        let old_arrival = self
             .context
             .moment
             .extras
             .sequence
-            .ghost
+            .old_arrival
             .filter(|it| it.message == told.flight.id.0)?;
-        let columns = &self.context.chronicle.columns[..self.window.columns.end];
-        let before = columns.partition_point(|it| it.at < ghost.arrived).saturating_sub(1);
+        let columns = &self.context.key_trace.columns[..self.window.columns.end];
+        let before = columns.partition_point(|it| it.at < old_arrival.arrived).saturating_sub(1);
         let scale = self.context.layout.scale;
         let x = (stroke.tail.x + self.context.slant() * scale)
             .max((self.window.x(before) + STEP) * scale);

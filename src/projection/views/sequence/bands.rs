@@ -5,7 +5,7 @@ use super::lanes::BAND;
 use super::painter::Painter;
 use super::window::overlaps;
 use crate::dynamo::ids::NodeId;
-use crate::projection::facts::chronicle::{Custody, Held, Holding};
+use crate::projection::facts::key_trace::{Custody, Held, Holding};
 use crate::projection::views::sheet::{Slot, Style};
 use crate::scene::{End, Hue, NodeState, Role, SequenceBand};
 use crate::text::log;
@@ -16,7 +16,7 @@ impl Painter<'_> {
     pub fn draw_bands(&mut self) -> Vec<SequenceBand> {
         for lane in &self.lanes.all {
             let membership = match lane.owner {
-                End::Node(node) => self.context.chronicle.memberships.get(&NodeId(node)),
+                End::Node(node) => self.context.key_trace.memberships.get(&NodeId(node)),
                 End::Client(_) => None,
             };
             let (left, right) = match membership {
@@ -30,7 +30,7 @@ impl Painter<'_> {
                 self.ground.line(&ends, Role::FaintLine, Hue::Neutral);
             }
         }
-        let (holdings, visible) = (&self.context.chronicle.holdings, self.visible.clone());
+        let (holdings, visible) = (&self.context.key_trace.holdings, self.visible.clone());
         holdings
             .iter()
             .filter(|it| overlaps(it.span, &visible))
@@ -68,7 +68,7 @@ impl Painter<'_> {
                 Slot { left, top: lane.middle - BAND / 2.0, width: right - left, height: BAND };
             self.write(&label, slot, LARGE.hued(Hue::Bad), Some(Role::Backing));
         }
-        let after = |column: usize| self.context.chronicle.columns[column].events.end;
+        let after = |column: usize| self.context.key_trace.columns[column].events.end;
         let copy = |held: &Held| {
             let replica = match held.custody {
                 Custody::Own => holding.node,
@@ -87,7 +87,7 @@ impl Painter<'_> {
 
     /// Returns the height of a node's bands just after a column.
     pub fn band_height(&self, node: NodeId, column: usize) -> f64 {
-        let holdings = &self.context.chronicle.holdings;
+        let holdings = &self.context.key_trace.holdings;
         let so_far = &holdings[..holdings.partition_point(|it| it.span.start <= column)];
         match so_far.iter().rfind(|it| it.node == node) {
             Some(holding) if holding.state != NodeState::Up => BAND,

@@ -7,8 +7,8 @@ use super::painter::Painter;
 use super::spacing::OVERHANG;
 use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
-use crate::projection::cast::slots::{self, Slots, Tally};
-use crate::projection::facts::chronicle::Call;
+use crate::projection::facts::key_trace::Call;
+use crate::projection::pieces::slots::{self, Slots, Tally};
 use crate::projection::request::{Condition, QuorumProgress, RequestView};
 use crate::projection::views::Moment;
 use crate::projection::views::sheet::{Slot, Style};
@@ -35,7 +35,7 @@ impl DiagramContext<'_> {
 
 impl Painter<'_> {
     pub fn draw_bars(&mut self) {
-        let calls = &self.context.chronicle.calls;
+        let calls = &self.context.key_trace.calls;
         let calls = &calls[..calls.partition_point(|it| it.span.start < self.visible.end)];
         let track = |call: &Call| (end(Endpoint::Client(call.request.client)), call.row);
         for (at, call) in calls.iter().enumerate() {
@@ -132,7 +132,7 @@ impl Painter<'_> {
             let line = self.top.area(room.column(0.0, room.width - 3.0));
             slots.add_row(self.context.layout, self.facts, &condition, line, Tally::of(quorum, 0));
             let marks = slots.pieces.into_iter().flat_map(|it| it.marks);
-            self.top.cast(marks.chain(slots.labels.into_iter().map(Mark::Text)).collect());
+            self.top.add_piece(marks.chain(slots.labels.into_iter().map(Mark::Text)).collect());
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
-use crate::projection::facts::chronicle::Call;
+use crate::projection::facts::key_trace::Call;
 use crate::projection::views::sheet::{Slot, Style};
 use crate::projection::why::end;
 use crate::scene::{Hue, QuorumResult, Role};
@@ -42,7 +42,7 @@ impl<'a> DiagramContext<'a> {
         if matches!(verdict, Some(Finding::BackwardRead { .. })) {
             return true;
         }
-        let mut earlier = self.chronicle.calls.iter().rev().filter(|it| {
+        let mut earlier = self.key_trace.calls.iter().rev().filter(|it| {
             (self.excerpt.is_none() || it.request.client == call.request.client)
                 && it.span.end.is_some_and(|end| end < call.span.start)
         });
@@ -85,7 +85,7 @@ impl<'a> DiagramContext<'a> {
         if let Some(end) = call.span.end
             && self.excerpt.is_some_and(|it| it.shows_waits)
         {
-            let [start, end] = [call.span.start, end].map(|it| self.chronicle.columns[it].at);
+            let [start, end] = [call.span.start, end].map(|it| self.key_trace.columns[it].at);
             parts.push((Label::plain(words::took(end.since(start))), LARGE.hued(Hue::Neutral)));
         }
         parts
@@ -99,7 +99,7 @@ impl Painter<'_> {
         for (at, lane) in self.lanes.all.iter().enumerate() {
             let top = if at == 0 { lane.top() - OUTSIDE } else { lane.bottom() + OUTSIDE - LINE };
             let mut limit = window.right + PADDING;
-            let calls = context.chronicle.calls.iter().rev().filter(|it| {
+            let calls = context.key_trace.calls.iter().rev().filter(|it| {
                 end(Endpoint::Client(it.request.client)) == lane.owner
                     && overlaps(it.span, &visible)
             });

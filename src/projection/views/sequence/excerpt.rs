@@ -4,7 +4,7 @@
 use super::context::DiagramContext;
 use super::labels::Label;
 use crate::dynamo::message::{Message, MessageRole, RequestBody};
-use crate::projection::facts::chronicle::{Chronicle, Holding, ToldFlight};
+use crate::projection::facts::key_trace::{Holding, KeyTrace, ToldFlight};
 use crate::projection::layout::Layout;
 use crate::projection::views::Moment;
 use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
@@ -24,7 +24,7 @@ pub(super) struct Excerpt {
 impl Excerpt {
     pub fn of(
         moment: Moment<'_>,
-        chronicle: &Chronicle,
+        key_trace: &KeyTrace,
         past: usize,
         stage: &Layout,
     ) -> Option<Self> {
@@ -35,15 +35,15 @@ impl Excerpt {
             && !stage.is_desk
             && !stage.presents
         {
-            let first = chronicle.calls.first().map_or(past, |it| it.span.start).clamp(1, past);
+            let first = key_trace.calls.first().map_or(past, |it| it.span.start).clamp(1, past);
             return Some(Self { first, omitted, shows_waits: false, is_example: true });
         }
         purpose.has_excerpt().then(|| {
             let own =
-                chronicle.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
+                key_trace.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
             let call = focus
                 .first_request
-                .and_then(|op| chronicle.calls.iter().find(|it| it.request.op >= op));
+                .and_then(|op| key_trace.calls.iter().find(|it| it.request.op >= op));
             let first = call.map_or(own, |it| own.min(it.span.start)).clamp(1, past);
             Self { first, omitted, shows_waits: focus.shows_waits, is_example: false }
         })
@@ -71,9 +71,9 @@ impl DiagramContext<'_> {
         if self.excerpt.is_none() || matches!(message, Message::Reply(_)) {
             return false;
         }
-        let call = message.op().and_then(|op| self.chronicle.call_of(op));
+        let call = message.op().and_then(|op| self.key_trace.call_of(op));
         let returned = call
-            .map(|at| &self.chronicle.calls[at])
+            .map(|at| &self.key_trace.calls[at])
             .filter(|it| matches!(it.request.ask, RequestBody::Get { .. }))
             .and_then(|it| it.span.end);
         let end = told.span.end.filter(|it| *it < past);

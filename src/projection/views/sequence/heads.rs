@@ -4,16 +4,17 @@
 use super::labels::{LARGE, SMALL, WORD_GAP, width};
 use super::lanes::{Lanes, center_of};
 use super::painter::LINE;
-use crate::projection::cast::{client, disc};
 use crate::projection::facts::{ClientRow, Facts, NodeRow};
 use crate::projection::layout::{Layout, MARGIN};
 use crate::projection::partition::Split;
 use crate::projection::picture::{Picture, Setting};
+use crate::projection::pieces::{client, disc};
 use crate::projection::views::Moment;
 use crate::projection::views::sheet::Style;
 use crate::projection::ways::Arcs;
 use crate::scene::{
-    Anchor, Area, Cast, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, Subject,
+    Anchor, Area, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, StagePieces,
+    Subject,
 };
 use crate::sim::traffic::FIRST_SHOPPER;
 use crate::text::page::{sequence as words, shop};
@@ -121,7 +122,8 @@ impl Heads {
     ) -> Picture {
         let has_lane = |node| lanes.of_owner(End::Node(node)).is_some();
         let first_other = facts.nodes.iter().map(|row| row.glyph.id).find(|it| !has_lane(*it));
-        let (mut cast, mut nodes, mut buttons) = (Cast::default(), Vec::new(), Vec::new());
+        let (mut all_pieces, mut nodes, mut buttons) =
+            (StagePieces::default(), Vec::new(), Vec::new());
         for (row, &area) in facts.nodes.iter().zip(&layout.nodes) {
             let node = row.glyph.id;
             let mut pieces = Vec::new();
@@ -137,14 +139,14 @@ impl Heads {
                 buttons.push(PowerButton { node, area: disc::power_button(&layout, area, 0.75) });
             }
             nodes.push(row.drawn(area, pieces.iter().flat_map(|it| it.marks.clone()).collect()));
-            cast.nodes.push(pieces.into());
+            all_pieces.nodes.push(pieces.into());
         }
         Picture {
             drawing: Rc::new(drawing),
             key: None,
             nodes: nodes.into(),
             clients: facts.clients.iter().map(|row| self.client(&layout, row, lanes)).collect(),
-            cast: Rc::new(Cast { power_buttons: buttons.into(), ..cast }),
+            pieces: Rc::new(StagePieces { power_buttons: buttons.into(), ..all_pieces }),
             middle: Rc::default(),
             split: Split::default(),
             obstacles: Vec::new(),

@@ -5,10 +5,10 @@ use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
-use crate::projection::cast::{TEXT, TEXT_LARGE};
 use crate::projection::clocks;
-use crate::projection::facts::chronicle::{Call, Column, Custody, Entry, Held, Holding};
+use crate::projection::facts::key_trace::{Call, Column, Custody, Entry, Held, Holding};
 use crate::projection::live_versions::LiveVersions;
+use crate::projection::pieces::{TEXT, TEXT_LARGE};
 use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
@@ -16,7 +16,7 @@ use crate::projection::views::sheet::{NAME, NOTE, Style};
 use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
 use crate::sim::command::Seed;
 use crate::text::page::sequence::Incident;
-use crate::text::page::{cast, sequence as words};
+use crate::text::page::{pieces, sequence as words};
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -107,7 +107,7 @@ impl Note {
 
 impl DiagramContext<'_> {
     pub fn hue(self, write: OpId) -> Hue {
-        self.chronicle.colors.get(&write).map_or(Hue::Neutral, |it| Hue::Version(*it))
+        self.key_trace.colors.get(&write).map_or(Hue::Neutral, |it| Hue::Version(*it))
     }
 
     /// Returns true if an acknowledged write is gone, or a put that never saw it has dropped its items.
@@ -133,7 +133,7 @@ impl DiagramContext<'_> {
             return None;
         }
         let saw = clocks::saw(world, order, &held.version);
-        let whole = saw.map(|saw| [&*counters, &saw].join(cast::BETWEEN_NOTES));
+        let whole = saw.map(|saw| [&*counters, &saw].join(pieces::BETWEEN_NOTES));
         let fits =
             |it: &String| self.excerpt.is_none() || width(SMALL, it) <= EXCERPT_CLOCK_WIDTH_MAX;
         let whole = whole.map(|it| self.layout.with_short_names(&it)).filter(fits);
@@ -171,8 +171,8 @@ impl DiagramContext<'_> {
         let name = |node| [Rc::clone(self.moment.history.world().names().node(node))];
         let has_clocks = !self.is_merging()
             && (self.excerpt.is_none()
-                || self.chronicle.first_siblings.is_some_and(|it| it <= holding.span.start));
-        let entries = &self.chronicle.columns[holding.span.start].entries;
+                || self.key_trace.first_siblings.is_some_and(|it| it <= holding.span.start));
+        let entries = &self.key_trace.columns[holding.span.start].entries;
         let mut source = entries.iter().find_map(|entry| match *entry {
             Entry::Incident(place, it) if place == holding.node.into() && self.is_on_band(it) => {
                 Some(words::incident(it, self.moment.history.world().names()))
@@ -183,8 +183,8 @@ impl DiagramContext<'_> {
         for held in &holding.versions {
             let custody = match held.custody {
                 Custody::Own => None,
-                Custody::StandsInFor(node) => Some(cast::meant_for(&name(node))),
-                Custody::HintFor(node) => cast::hint_for(&name(node)).into_iter().next(),
+                Custody::StandsInFor(node) => Some(pieces::meant_for(&name(node))),
+                Custody::HintFor(node) => pieces::hint_for(&name(node)).into_iter().next(),
             };
             let custody = custody.map(|it| self.layout.with_short_names(&it));
             let (label, hue) = match self.expiry(held) {
@@ -204,7 +204,7 @@ impl DiagramContext<'_> {
     /// Returns true if the band before has labelled this row, so that it gets no room of its own.
     pub fn omits_label(self, holding: &Holding, row: usize) -> bool {
         let is_whole = holding.state == NodeState::Up && holding.versions.len() <= ROWS_MAX;
-        self.is_thin && is_whole && self.chronicle.repeats(holding, &holding.versions[row])
+        self.is_thin && is_whole && self.key_trace.repeats(holding, &holding.versions[row])
     }
 
     pub fn rows(self, holding: &Holding) -> Vec<(Label, Hue)> {

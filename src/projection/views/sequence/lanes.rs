@@ -4,7 +4,7 @@ use super::context::DiagramContext;
 use super::labels::ROWS_MAX;
 use super::window::overlaps;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
-use crate::projection::facts::chronicle::{Chronicle, Entry};
+use crate::projection::facts::key_trace::{Entry, KeyTrace};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
 use crate::projection::why::end;
@@ -69,9 +69,9 @@ pub(super) fn center_of(names: &Names, owner: End) -> Option<&Rc<str>> {
 }
 
 /// Returns true if a node holds a copy, sends or receives in these columns.
-fn takes_part(chronicle: &Chronicle, node: End, columns: &Range<usize>) -> bool {
-    let mut holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, columns));
-    let mut flights = chronicle
+fn takes_part(key_trace: &KeyTrace, node: End, columns: &Range<usize>) -> bool {
+    let mut holdings = key_trace.holdings.iter().filter(|it| overlaps(it.span, columns));
+    let mut flights = key_trace
         .flights
         .iter()
         .filter(|it| overlaps(it.span, columns) && it.appears < columns.end);
@@ -81,13 +81,13 @@ fn takes_part(chronicle: &Chronicle, node: End, columns: &Range<usize>) -> bool 
 }
 
 /// Returns true if these columns draw anything on a node's or a client's lane.
-fn is_busy(chronicle: &Chronicle, owner: End, columns: &Range<usize>) -> bool {
-    let mut calls = chronicle.calls.iter().filter(|it| overlaps(it.span, columns));
-    let mut entries = chronicle.columns[columns.clone()].iter().flat_map(|it| &it.entries);
-    takes_part(chronicle, owner, columns)
+fn is_busy(key_trace: &KeyTrace, owner: End, columns: &Range<usize>) -> bool {
+    let mut calls = key_trace.calls.iter().filter(|it| overlaps(it.span, columns));
+    let mut entries = key_trace.columns[columns.clone()].iter().flat_map(|it| &it.entries);
+    takes_part(key_trace, owner, columns)
         || calls.any(|it| End::Client(it.request.client.0) == owner)
         || entries.any(|entry| match *entry {
-            Entry::Holds(at) => End::Node(chronicle.holdings[at].node.0) == owner,
+            Entry::Holds(at) => End::Node(key_trace.holdings[at].node.0) == owner,
             Entry::Incident(place, _) => end(place) == owner,
             _ => false,
         })
@@ -101,28 +101,28 @@ impl Lanes {
         past: usize,
         still: Option<Range<usize>>,
     ) -> Self {
-        let DiagramContext { moment, chronicle, excerpt, .. } = context;
+        let DiagramContext { moment, key_trace, excerpt, .. } = context;
         let (past, mut replicas, nodes) = if moment.extras.sequence.series_start.is_some() {
             let edge = moment.history.edge_world();
             let key = edge.names().key_or_unused(&moment.selection.key);
-            (chronicle.columns.len(), stored::replicas(edge, key), edge.hosts().len())
+            (key_trace.columns.len(), stored::replicas(edge, key), edge.hosts().len())
         } else {
             (past, facts.replicas.clone(), facts.nodes.len())
         };
-        let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
+        let entered = key_trace.entrances.iter().filter(|(_, column)| *column < past);
         let mut active = Vec::from_iter(entered.map(|(owner, _)| *owner));
         if let Some(shown) = still {
-            active.retain(|it| is_busy(chronicle, *it, &shown));
+            active.retain(|it| is_busy(key_trace, *it, &shown));
         }
         if let Some(shown) = excerpt.map(|it| it.first..past) {
-            active.retain(|it| matches!(it, End::Client(_)) || takes_part(chronicle, *it, &shown));
+            active.retain(|it| matches!(it, End::Client(_)) || takes_part(key_trace, *it, &shown));
             // One more lane is no higher than the row of other nodes, and then no disc ever moves.
             if nodes == replicas.len() + 1 && !moment.extras.purpose.is_export() {
                 active.extend((0..).take(nodes).map(End::Node));
             }
         }
         // Before the first request, even an export has the lanes that a scene's question is about.
-        let is_told = moment.extras.purpose.is_export() && !chronicle.calls.is_empty();
+        let is_told = moment.extras.purpose.is_export() && !key_trace.calls.is_empty();
         let is_finished = is_told || moment.history.watched().is_some();
         let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
@@ -156,11 +156,11 @@ impl Lanes {
         };
         let mut lanes = Self { all: owners.into_iter().map(lane).collect(), least_gap, bottom };
         for holding in
-            chronicle.holdings.iter().filter(|it| it.versions.len() > 1 && it.span.start < past)
+            key_trace.holdings.iter().filter(|it| it.versions.len() > 1 && it.span.start < past)
         {
             lanes.heighten(holding.node.into(), BAND * holding.versions.len().min(ROWS_MAX) as f64);
         }
-        for call in chronicle.calls.iter().filter(|it| it.row > 0 && it.span.start < past) {
+        for call in key_trace.calls.iter().filter(|it| it.row > 0 && it.span.start < past) {
             lanes.heighten(Endpoint::Client(call.request.client), BAR * (call.row + 1) as f64);
         }
         lanes

@@ -5,8 +5,8 @@ use super::context::DiagramContext;
 use super::labels::{LARGE, Label, PADDING, SMALL, WORD_GAP, width};
 use super::lanes::Lanes;
 use super::window::{Window, overlaps};
-use crate::projection::cast::listing::clarified;
 use crate::projection::facts::Facts;
+use crate::projection::pieces::listing::clarified;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style};
 use crate::scene::{Anchor, Area, Drawing, HeldValue, Role, Sequence, Shape};
 use crate::sort::Sorted;
@@ -44,32 +44,32 @@ impl<'a> Painter<'a> {
         lanes: &'a Lanes,
         window: &'a Window<'a>,
     ) -> Self {
-        let DiagramContext { moment, chronicle, layout, .. } = context;
+        let DiagramContext { moment, key_trace, layout, .. } = context;
         let visible = window.visible();
         // A series shortens a value alike on every slide.
         let is_series = moment.extras.sequence.series_start.is_some();
-        let compared = if is_series { 0..chronicle.columns.len() } else { visible.clone() };
-        let holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, &compared));
+        let compared = if is_series { 0..key_trace.columns.len() } else { visible.clone() };
+        let holdings = key_trace.holdings.iter().filter(|it| overlaps(it.span, &compared));
         let versions = holdings.flat_map(|it| &it.versions);
         let mut writes = Vec::from_iter(versions.map(|it| (&it.version.value, it.version.origin)));
         writes.order();
         // Only their clocks tell two versions of the same value apart.
-        let has_twins =
+        let has_duplicates =
             writes.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
         let mut values = Vec::from_iter(writes.into_iter().map(|(value, _)| value));
-        let calls = chronicle.calls.iter().filter(|it| overlaps(it.span, &compared));
+        let calls = key_trace.calls.iter().filter(|it| overlaps(it.span, &compared));
         values
             .extend(calls.filter_map(|it| moment.index.ledger.get(it.request.op)?.value.as_ref()));
         values.order();
         values.dedup();
-        let has_siblings = chronicle.first_siblings.is_some_and(|it| it < window.columns.end)
+        let has_siblings = key_trace.first_siblings.is_some_and(|it| it < window.columns.end)
             || moment.live.siblings().next().is_some();
-        let has_skip = chronicle.calls.iter().any(|call| {
+        let has_skip = key_trace.calls.iter().any(|call| {
             let skip = moment.index.ledger.get(call.request.op).and_then(|it| it.skipped);
             skip.is_some_and(|it| it.event < moment.history.world().trace_length())
         });
         let has_compared = context.excerpt.is_none()
-            && chronicle.first_comparison.is_some_and(|it| it < window.columns.end);
+            && key_trace.first_comparison.is_some_and(|it| it < window.columns.end);
         let sheet = || Sheet::new(layout, layout.stage());
         Self {
             context,
@@ -82,7 +82,7 @@ impl<'a> Painter<'a> {
             top: sheet(),
             taken: Vec::new(),
             values: values.into_iter().map(|it| moment.live.bare(it)).collect(),
-            shows_clocks: (has_siblings || has_twins || has_skip || has_compared)
+            shows_clocks: (has_siblings || has_duplicates || has_skip || has_compared)
                 && !facts.avoids_terms,
         }
     }
@@ -170,7 +170,7 @@ impl<'a> Painter<'a> {
     pub fn draw_notes(&mut self) {
         self.label_partitions();
         for at in self.visible.clone() {
-            for note in self.context.notes(&self.context.chronicle.columns[at]) {
+            for note in self.context.notes(&self.context.key_trace.columns[at]) {
                 let Some(lane) = self.lanes.get(note.place) else { continue };
                 let apart = LINE / 2.0 + 2.0;
                 let heights = [lane.top() - apart, lane.bottom() + apart];
@@ -181,7 +181,7 @@ impl<'a> Painter<'a> {
                 self.note(&note.text, SMALL, left, &heights);
             }
         }
-        let first_call = self.context.chronicle.calls.first();
+        let first_call = self.context.key_trace.calls.first();
         if let [first, second, ..] = self.lanes.all[..]
             && first_call.is_none_or(|it| it.span.start >= self.window.columns.end)
         {
@@ -196,7 +196,7 @@ impl<'a> Painter<'a> {
         let columns =
             self.visible.start.saturating_sub(1)..window.columns.end.min(self.visible.end + 1);
         let column = |at: usize| {
-            (self.context.chronicle.columns[at].events.start, layout.units(window.x(at)))
+            (self.context.key_trace.columns[at].events.start, layout.units(window.x(at)))
         };
         Sequence {
             window: Area {

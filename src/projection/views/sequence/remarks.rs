@@ -3,7 +3,7 @@
 use super::context::DiagramContext;
 use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
-use crate::projection::facts::chronicle::{Column, Entry};
+use crate::projection::facts::key_trace::{Column, Entry};
 use crate::projection::views::sheet::{Slot, Style};
 use crate::scene::{Hue, Role};
 use crate::text::page::sequence::{self as words, remarks};
@@ -24,7 +24,7 @@ impl DiagramContext<'_> {
     /// A lesson says in its own words what was changed.
     pub fn remark(self, column: &Column) -> Option<String> {
         column.entries.iter().filter(|_| self.excerpt.is_none()).find_map(|entry| match entry {
-            Entry::Remark(at) => Some(self.layout.with_short_names(&self.chronicle.remarks[*at])),
+            Entry::Remark(at) => Some(self.layout.with_short_names(&self.key_trace.remarks[*at])),
             _ => None,
         })
     }
@@ -33,7 +33,7 @@ impl DiagramContext<'_> {
 impl Painter<'_> {
     /// Counts the requests that lie wholly left of the window, and right of it.
     pub fn hidden_requests(&self) -> [usize; 2] {
-        let calls = &self.context.chronicle.calls;
+        let calls = &self.context.key_trace.calls;
         let begun = |column: usize| calls.partition_point(|it| it.span.start < column);
         let before = calls[..begun(self.visible.start)].iter();
         let earlier = before.filter(|it| it.span.end.is_some_and(|end| end < self.visible.start));
@@ -49,7 +49,7 @@ impl Painter<'_> {
             self.mark_edges();
         }
         for at in self.visible.clone() {
-            let column = &self.context.chronicle.columns[at];
+            let column = &self.context.key_trace.columns[at];
             if let Some((text, right)) = self.context.gap(column).zip(self.window.break_end(at))
                 && right - BREAK >= self.window.left
             {
@@ -58,7 +58,7 @@ impl Painter<'_> {
                 self.heading(&text, style, right - (BREAK + width(style, &text)) / 2.0);
             }
             let is_restated = self.visible.contains(&(at + 1))
-                && self.context.chronicle.restating.contains(&(at + 1));
+                && self.context.key_trace.restating.contains(&(at + 1));
             if let Some(text) = self.context.remark(column).filter(|_| !is_restated) {
                 let x = self.window.x(at);
                 self.ground.line(

@@ -5,7 +5,7 @@ use super::labels::{PADDING, SMALL, width};
 use super::lanes::Lane;
 use super::painter::Painter;
 use super::window::overlaps;
-use crate::projection::facts::chronicle::Partition;
+use crate::projection::facts::key_trace::Partition;
 use crate::projection::layout::{MARGIN, PointF};
 use crate::projection::partition::{Split, ground};
 use crate::projection::why::end;
@@ -21,7 +21,7 @@ struct Stripe {
 impl<'a> Painter<'a> {
     fn partitions(&self) -> Vec<&'a Partition> {
         self.context
-            .chronicle
+            .key_trace
             .partitions
             .iter()
             .filter(|it| overlaps(it.span, &self.visible))

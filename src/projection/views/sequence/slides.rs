@@ -5,9 +5,9 @@ use super::context::DiagramContext;
 use super::remarks::BREAK;
 use super::spacing::Spacing;
 use super::window::{SCALE_MAX, Window};
-use crate::projection::cast::TEXT;
-use crate::projection::facts::chronicle::{Chronicle, Entry};
+use crate::projection::facts::key_trace::{Entry, KeyTrace};
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
+use crate::projection::pieces::TEXT;
 use crate::scene::NodeState;
 use std::ops::Range;
 
@@ -18,23 +18,23 @@ const STRETCH_MAX: f64 = 1.8;
 
 /// The columns that an export is about.
 #[derive(Clone, Copy)]
-pub(super) struct Story {
+pub(super) struct ExportedColumns {
     first: usize,
     /// A series ends later than its picture.
     end: usize,
     past: usize,
 }
 
-impl Story {
+impl ExportedColumns {
     pub fn of(context: DiagramContext<'_>, past: usize) -> Self {
-        let (chronicle, focus) = (context.chronicle, context.moment.extras.sequence);
-        let chosen = chronicle.columns.partition_point(|it| it.events.end <= focus.first_event);
+        let (key_trace, focus) = (context.key_trace, context.moment.extras.sequence);
+        let chosen = key_trace.columns.partition_point(|it| it.events.end <= focus.first_event);
         let first = if focus.first_event == 0 { 0 } else { chosen.min(past - 1) };
         if focus.series_start.is_some() {
-            return Self { first, end: chronicle.columns.len(), past };
+            return Self { first, end: key_trace.columns.len(), past };
         }
-        let begun = |column: usize| chronicle.calls.partition_point(|it| it.span.start < column);
-        let cuts = cuts(chronicle, first, past);
+        let begun = |column: usize| key_trace.calls.partition_point(|it| it.span.start < column);
+        let cuts = cuts(key_trace, first, past);
         let fitting = cuts.iter().find(|it| begun(past) - begun(**it) <= REQUESTS_MAX);
         Self { first: fitting.or(cuts.last()).map_or(first, |it| *it), end: past, past }
     }
@@ -81,7 +81,7 @@ impl Story {
     /// Returns the page that has the playhead, and the width of the widest page.
     fn page(self, context: DiagramContext<'_>, spacing: &Spacing, room: f64) -> (Page, f64) {
         let earliest = match context.moment.extras.sequence.series_start {
-            Some(start) => context.chronicle.columns.partition_point(|it| it.events.end <= start),
+            Some(start) => context.key_trace.columns.partition_point(|it| it.events.end <= start),
             None => self.past,
         };
         let ending_at = |end| Page::within(self.first..end, context, spacing, room);
@@ -120,7 +120,7 @@ impl Page {
         let fits = |first: usize| {
             spacing.columns[first].x >= reach - room && offset_from(first) >= reach - room
         };
-        let cuts = cuts(context.chronicle, columns.start, columns.end);
+        let cuts = cuts(context.key_trace, columns.start, columns.end);
         let first = cuts.iter().find(|it| fits(**it)).or(cuts.last()).map_or(0, |it| *it);
         let offset = offset_from(first);
         Self { first, offset, width: room.min(reach - offset) }
@@ -130,7 +130,7 @@ impl Page {
 /// Returns where a picture of these columns begins. The bands that come in from the left need room for their labels.
 fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
     let Range { start: first, end } = columns;
-    let holdings = context.chronicle.holdings.iter();
+    let holdings = context.key_trace.holdings.iter();
     let entering =
         holdings.filter(|it| it.span.start < first && it.span.end.is_none_or(|last| last >= first));
     let right = |last: Option<usize>| match last.filter(|it| *it < end) {
@@ -146,12 +146,12 @@ fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spaci
 
 /// Lists the columns from `first` on at which a picture may begin: something that the user did while no client
 /// waited.
-fn cuts(chronicle: &Chronicle, first: usize, end: usize) -> Vec<usize> {
+fn cuts(key_trace: &KeyTrace, first: usize, end: usize) -> Vec<usize> {
     let (mut cuts, mut waiting) = (vec![first], 0);
-    for (at, column) in chronicle.columns[..end].iter().enumerate() {
+    for (at, column) in key_trace.columns[..end].iter().enumerate() {
         for entry in &column.entries {
             let begins = match *entry {
-                Entry::Holds(holding) => chronicle.holdings[holding].state != NodeState::Up,
+                Entry::Holds(holding) => key_trace.holdings[holding].state != NodeState::Up,
                 Entry::Calls(_) | Entry::Splits(_) | Entry::Remark(_) | Entry::Gap(_) => true,
                 _ => false,
             };

@@ -7,11 +7,11 @@ use super::excerpt::Excerpt;
 use super::labels::{Label, Note, PADDING, SMALL, width};
 use super::remarks::BREAK;
 use crate::dynamo::ids::Endpoint;
-use crate::projection::cast::arrow::CROSS;
 use crate::projection::clocks::order_under;
-use crate::projection::facts::chronicle::{Call, Column, Entry, ToldFlight};
+use crate::projection::facts::key_trace::{Call, Column, Entry, ToldFlight};
+use crate::projection::pieces::arrow::CROSS;
 use crate::projection::why::end;
-use crate::scene::{End, Ghost, Order};
+use crate::scene::{End, OldArrival, Order};
 use crate::sim::flight::Loss;
 use crate::text::page::sequence as words;
 use crate::time::SimDuration;
@@ -75,8 +75,8 @@ pub(super) struct Spacing {
     /// The calls and the messages that are under way.
     waiting: usize,
     flying: Vec<usize>,
-    /// What the places depend on, besides the chronicle.
-    made_for: (Option<Excerpt>, Option<Ghost>),
+    /// What the places depend on, besides the key trace.
+    made_for: (Option<Excerpt>, Option<OldArrival>),
 }
 
 impl DiagramContext<'_> {
@@ -96,15 +96,15 @@ fn bars(call: &Call) -> Track {
 impl Spacing {
     /// Places the new columns, but stops once they reach beyond `limit`.
     pub fn catch_up(&mut self, context: DiagramContext<'_>, limit: f64) {
-        let ghost = context.moment.extras.sequence.ghost.filter(|_| context.is_thin);
-        if self.made_for != (context.excerpt, ghost) {
-            *self = Self { made_for: (context.excerpt, ghost), ..Self::default() };
+        let old_arrival = context.moment.extras.sequence.old_arrival.filter(|_| context.is_thin);
+        if self.made_for != (context.excerpt, old_arrival) {
+            *self = Self { made_for: (context.excerpt, old_arrival), ..Self::default() };
             let first = context.excerpt.map_or(0, |it| it.first);
             self.columns.resize(first, ColumnPosition::default());
             self.tails
-                .resize(context.chronicle.flights.partition_point(|it| it.appears < first), 0.0);
+                .resize(context.key_trace.flights.partition_point(|it| it.appears < first), 0.0);
         }
-        for column in &context.chronicle.columns[self.columns.len()..] {
+        for column in &context.key_trace.columns[self.columns.len()..] {
             let last = self.columns.last().copied().unwrap_or_default();
             if last.reach > limit {
                 return;
@@ -164,7 +164,7 @@ impl Spacing {
 
     /// Returns where the label of a standing partition ends, after the last cross on its line.
     fn room_for_partition(&self, context: DiagramContext<'_>) -> f64 {
-        let (now, mut partitions) = (self.columns.len(), context.chronicle.partitions.iter());
+        let (now, mut partitions) = (self.columns.len(), context.key_trace.partitions.iter());
         let standing = partitions
             .rfind(|it| it.span.start <= now)
             .filter(|it| context.excerpt.is_none() && it.span.end.is_none_or(|end| end > now));
@@ -196,14 +196,14 @@ impl Spacing {
             }
         }
         let is_near = |at: &usize| {
-            let due = context.chronicle.flights[*at].flight.ends_at;
+            let due = context.key_trace.flights[*at].flight.ends_at;
             due.is_some_and(|due| due >= column.at && due.since(column.at) < SOON)
         };
         self.waiting == 0 && !self.flying.iter().any(is_near)
     }
 
     fn skips(&self, context: DiagramContext<'_>, told: usize) -> bool {
-        context.hides(&context.chronicle.flights[told], self.columns.len() + 1)
+        context.hides(&context.key_trace.flights[told], self.columns.len() + 1)
     }
 
     fn free_from(&self, track: Track) -> f64 {
@@ -217,11 +217,11 @@ impl Spacing {
 
     /// `last` is the previous column's x.
     fn least_x(&self, context: DiagramContext<'_>, entry: Entry, last: f64) -> f64 {
-        let chronicle = context.chronicle;
+        let key_trace = context.key_trace;
         match entry {
             Entry::Holds(at) => {
-                let holding = &chronicle.holdings[at];
-                let before = chronicle.holdings[..at].iter().rfind(|it| it.node == holding.node);
+                let holding = &key_trace.holdings[at];
+                let before = key_trace.holdings[..at].iter().rfind(|it| it.node == holding.node);
                 let is_fault = before.is_some_and(|it| it.state != holding.state);
                 self.free_from(Track::Band(End::Node(holding.node.0))).max(if is_fault {
                     last + PAUSE
@@ -230,13 +230,13 @@ impl Spacing {
                 })
             }
             Entry::Calls(at) => {
-                let call = &chronicle.calls[at];
+                let call = &key_trace.calls[at];
                 (last + PAUSE)
                     .max(self.free_from(bars(call)) + OVERHANG)
                     .max(self.free_from(captions(call)))
             }
             Entry::Returns(at) => {
-                let call = &chronicle.calls[at];
+                let call = &key_trace.calls[at];
                 let start = self.columns.get(call.span.start).map_or(last, |it| it.x);
                 let slots = context.slots_width(call.quorum.as_ref().map_or(0, |it| it.needed));
                 (last + STEP)
@@ -244,12 +244,12 @@ impl Spacing {
             }
             Entry::Appears(at) | Entry::Ends(at) if self.skips(context, at) => last,
             Entry::Appears(at) => {
-                let is_later = chronicle.flights[at].flight.sent_at
-                    > chronicle.columns[self.columns.len() - 1].at;
+                let is_later = key_trace.flights[at].flight.sent_at
+                    > key_trace.columns[self.columns.len() - 1].at;
                 if is_later { last + STEP } else { last }
             }
             Entry::Ends(at) => {
-                let told = &chronicle.flights[at];
+                let told = &key_trace.flights[at];
                 let lane = end(told.flight.envelope.to);
                 let tail = self
                     .tails
@@ -272,11 +272,11 @@ impl Spacing {
             Entry::Splits(_) => last + PAUSE,
             Entry::Heals => {
                 let ended =
-                    chronicle.partitions.iter().rfind(|it| it.span.end == Some(self.columns.len()));
+                    key_trace.partitions.iter().rfind(|it| it.span.end == Some(self.columns.len()));
                 let label = ended.map_or(0.0, |it| width(SMALL, &context.partition(it)));
                 (last + PAUSE).max(self.free_from(Track::Crosses) + label)
             }
-            Entry::Remark(_) if chronicle.restating.contains(&self.columns.len()) => last,
+            Entry::Remark(_) if key_trace.restating.contains(&self.columns.len()) => last,
             Entry::Remark(_) if context.excerpt.is_none() => {
                 // Its line runs through every lane, so it waits for the results.
                 let crossed =
@@ -290,15 +290,15 @@ impl Spacing {
     /// Messages that are lost together end almost above each other. Further apart, the longer arrow would run through
     /// the shorter one's cross.
     fn least_x_of_cross(&self, context: DiagramContext<'_>, told: &ToldFlight, tail: f64) -> f64 {
-        let (chronicle, last) = (context.chronicle, self.columns.len() - 1);
+        let (key_trace, last) = (context.key_trace, self.columns.len() - 1);
         let is_in_fan = |other: &ToldFlight| {
             let [one, two] = [told, other].map(|it| &it.flight.envelope);
             (other.span.start, other.loss, two.from) == (told.span.start, told.loss, one.from)
                 && one.to != two.to
         };
-        let mut entries = chronicle.columns[last].entries.iter();
+        let mut entries = key_trace.columns[last].entries.iter();
         if told.loss != Some(Loss::Partition)
-            && entries.any(|it| matches!(it, Entry::Ends(at) if is_in_fan(&chronicle.flights[*at])))
+            && entries.any(|it| matches!(it, Entry::Ends(at) if is_in_fan(&key_trace.flights[*at])))
         {
             return 0.0;
         }
@@ -315,7 +315,7 @@ impl Spacing {
     /// A message that appears late, at `x`, was sent in an earlier column or in the gap after one.
     fn add_tail(&mut self, context: DiagramContext<'_>, told: &ToldFlight, x: f64) {
         let start = told.span.start;
-        let is_in_gap = told.flight.event >= context.chronicle.columns[start].events.end;
+        let is_in_gap = told.flight.event >= context.key_trace.columns[start].events.end;
         self.tails.push(match &mut self.columns[start..] {
             [] => x,
             [first, ..] if !is_in_gap => first.x,
@@ -328,11 +328,11 @@ impl Spacing {
     }
 
     fn occupy(&mut self, context: DiagramContext<'_>, column: &Column, x: f64) {
-        let chronicle = context.chronicle;
+        let key_trace = context.key_trace;
         for entry in &column.entries {
             match *entry {
                 Entry::Holds(at) => {
-                    let holding = &chronicle.holdings[at];
+                    let holding = &key_trace.holdings[at];
                     self.take(
                         Track::Band(End::Node(holding.node.0)),
                         x + context.band_width(holding),
@@ -342,7 +342,7 @@ impl Spacing {
                     }
                 }
                 Entry::Calls(at) => {
-                    let call = &chronicle.calls[at];
+                    let call = &key_trace.calls[at];
                     self.take(
                         bars(call),
                         x + context.on_bar(call, 0).width()
@@ -350,14 +350,14 @@ impl Spacing {
                     );
                 }
                 Entry::Returns(at) if context.excerpt.is_some() => {
-                    let call = &chronicle.calls[at];
+                    let call = &key_trace.calls[at];
                     let start = self.columns.get(call.span.start).map_or(x, |it| it.x);
                     let caption = context.caption(call, usize::MAX, false);
                     self.take(captions(call), start + caption_width(&caption) + PADDING);
                     self.take(bars(call), x + OVERHANG);
                 }
                 Entry::Returns(at) => {
-                    let call = &chronicle.calls[at];
+                    let call = &key_trace.calls[at];
                     let may_be_lost = call.written.is_some()
                         && matches!(
                             order_under(&call.cluster.policy),
@@ -369,10 +369,10 @@ impl Spacing {
                         x + OVERHANG + context.result(call).width().max(loss + 1.0),
                     );
                 }
-                Entry::Appears(at) => self.add_tail(context, &chronicle.flights[at], x),
+                Entry::Appears(at) => self.add_tail(context, &key_trace.flights[at], x),
                 Entry::Ends(at) if self.skips(context, at) => {}
                 Entry::Ends(at) => {
-                    let told = &chronicle.flights[at];
+                    let told = &key_trace.flights[at];
                     self.take(Track::Arrowheads(end(told.flight.envelope.to)), x + PAUSE);
                     if told.loss == Some(Loss::Partition) {
                         // Its cross is on a line, which may run beside the sender.

@@ -5,10 +5,10 @@ use super::labels::Label;
 use super::painter::Painter;
 use super::window::overlaps;
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::projection::facts::chronicle::Entry;
+use crate::projection::facts::key_trace::Entry;
 use crate::scene::End;
 use crate::text::page;
-use crate::text::page::{cast, sequence as words};
+use crate::text::page::{pieces, sequence as words};
 use std::rc::Rc;
 
 impl Painter<'_> {
@@ -24,11 +24,11 @@ impl Painter<'_> {
 
     /// Begins with what the nodes hold at the window's left edge.
     pub fn story(&self) -> Vec<(u32, Rc<str>)> {
-        let (chronicle, first) = (self.context.chronicle, self.visible.start.max(1));
-        let holdings = chronicle.holdings.iter().enumerate();
+        let (key_trace, first) = (self.context.key_trace, self.visible.start.max(1));
+        let holdings = key_trace.holdings.iter().enumerate();
         let entering = holdings.filter(|(_, it)| overlaps(it.span, &(first..first)));
         let mut items = vec![(0, Vec::from_iter(entering.map(|(at, _)| Entry::Holds(at))))];
-        for column in chronicle.columns.iter().take(self.visible.end).skip(first) {
+        for column in key_trace.columns.iter().take(self.visible.end).skip(first) {
             let (arrivals, effects): (Vec<Entry>, _) =
                 column.entries.iter().partition(|it| matches!(it, Entry::Ends(_)));
             items.push((column.events.end, [arrivals, effects].concat()));
@@ -48,39 +48,39 @@ impl Painter<'_> {
     }
 
     fn sentence(&self, entry: Entry) -> Option<String> {
-        let (context, chronicle) = (self.context, self.context.chronicle);
+        let (context, key_trace) = (self.context, self.context.key_trace);
         let names = context.moment.history.world().names();
         Some(match entry {
             Entry::Holds(at) => {
-                let holding = &chronicle.holdings[at];
+                let holding = &key_trace.holdings[at];
                 let versions = Vec::from_iter(
                     context.versions(holding).iter().map(|(label, _)| self.spoken(label)),
                 );
                 words::holds(names.node(holding.node), holding.state, &versions)
             }
             Entry::Calls(at) => {
-                let call = &chronicle.calls[at];
+                let call = &key_trace.calls[at];
                 words::calls(
                     names.client(call.request.client),
                     &self.spoken(&context.asked(call, self.window.columns.end)),
                 )
             }
             Entry::Returns(at) => {
-                let call = &chronicle.calls[at];
+                let call = &key_trace.calls[at];
                 let quorum = call.quorum.as_ref()?;
                 let counted = Vec::from_iter(quorum.counted.iter().map(|it| it.holder));
                 let is_lost = context.is_lost(quorum.op);
                 let result =
                     if is_lost { Label::plain(words::LOST[0]) } else { context.result(call) };
-                let request = cast::request(names.client(quorum.client), quorum.kind);
+                let request = pieces::request(names.client(quorum.client), quorum.kind);
                 words::returns(&request, &self.spoken(&result), &self.facts.names(&counted))
             }
-            Entry::Ends(at) if context.hides(&chronicle.flights[at], self.window.columns.end) => {
+            Entry::Ends(at) if context.hides(&key_trace.flights[at], self.window.columns.end) => {
                 return None;
             }
             Entry::Incident(_, incident) if !context.tells(incident) => return None,
-            Entry::Ends(at) if self.has_mattered(&chronicle.flights[at]) => {
-                let told = &chronicle.flights[at];
+            Entry::Ends(at) if self.has_mattered(&key_trace.flights[at]) => {
+                let told = &key_trace.flights[at];
                 words::ends(names, &told.flight.envelope, told.loss, told.has_counted)
             }
             Entry::Appears(_) | Entry::Ends(_) => return None,
@@ -88,12 +88,12 @@ impl Painter<'_> {
                 let named = |side: &Vec<Endpoint>| {
                     side.iter().map(|it| Rc::clone(names.endpoint(*it))).collect()
                 };
-                words::splits(&Vec::from_iter(chronicle.partitions[at].sides.iter().map(named)))
+                words::splits(&Vec::from_iter(key_trace.partitions[at].sides.iter().map(named)))
             }
             Entry::Heals => words::HEALS.to_owned(),
             Entry::Gap(passed) => words::remarks::later(passed) + ".",
             Entry::Remark(_) if context.excerpt.is_some() => return None,
-            Entry::Remark(at) => chronicle.remarks[at].clone() + ".",
+            Entry::Remark(at) => key_trace.remarks[at].clone() + ".",
             Entry::Incident(place, incident) => {
                 words::noted(names.endpoint(place), &words::incident(incident, names))
             }

@@ -2,9 +2,9 @@
 
 use super::context::DiagramContext;
 use super::spacing::Spacing;
-use crate::projection::cast::TEXT;
-use crate::projection::facts::chronicle::Span;
+use crate::projection::facts::key_trace::Span;
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
+use crate::projection::pieces::TEXT;
 use std::ops::Range;
 
 /// Text grows on a stage that is larger than this, which holds about four requests on six lanes.
@@ -105,7 +105,7 @@ impl<'a> Window<'a> {
         layout.scale = growth(layout, EXCERPT_STAGE).min(SCALE_MAX).max(least);
         let right = layout.unscaled(layout.size.width) - MARGIN;
         let (room, extras) = (right - left, context.moment.extras);
-        let calls = context.chronicle.calls.iter().filter(|it| columns.contains(&it.span.start));
+        let calls = context.key_trace.calls.iter().filter(|it| columns.contains(&it.span.start));
         let requests = (calls.count() + extras.focus.upcoming_requests().count()).max(1);
         let planned = room / (PLANNED.0 + PLANNED.1 * requests as f64);
         // Labels keep their width.

@@ -4,14 +4,14 @@ mod ballots;
 
 use super::Moment;
 use super::caption::{client_of, result};
-use super::rounds::{LEAD, Round, Story};
+use super::rounds::{LEAD, Round, Transaction};
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::Phase;
-use crate::projection::cast::disc;
-use crate::projection::cast::slots::{self, Tally};
 use crate::projection::facts::{Facts, stored};
+use crate::projection::pieces::disc;
+use crate::projection::pieces::slots::{self, Tally};
 use crate::projection::trace_index::End;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::CrashAt;
@@ -93,13 +93,17 @@ struct Painter<'a, 'b> {
 }
 
 /// Returns the nodes that need a lane: coordinators that aren't replicas, then the replicas.
-fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
+fn nodes(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> Vec<NodeId> {
     let names = moment.history.edge_world().names();
     let key = names.key_or_unused(&moment.selection.key);
     let mut nodes = stored::replicas(moment.history.world(), key);
     nodes.order();
-    for (story, at) in stories.iter().zip(0..) {
-        for node in story.rounds.iter().map(|it| it.node).chain(story.record.asked.last().copied())
+    for (transaction, at) in transactions.iter().zip(0..) {
+        for node in transaction
+            .rounds
+            .iter()
+            .map(|it| it.node)
+            .chain(transaction.record.asked.last().copied())
         {
             if !nodes.contains(&node) && moment.history.world().node(node).is_some() {
                 nodes.insert(if at == 0 { 0 } else { nodes.len() }, node);
@@ -110,32 +114,35 @@ fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
 }
 
 /// Returns the height of every lane, of the least headings, and of one line below them.
-pub(super) fn least_height(moment: Moment<'_>, stories: &[Story<'_>]) -> f64 {
-    2.0 * HEADINGS[0] + LINE + PITCH.0 * (stories.len() + nodes(moment, stories).len()) as f64
+pub(super) fn least_height(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> f64 {
+    2.0 * HEADINGS[0]
+        + LINE
+        + PITCH.0 * (transactions.len() + nodes(moment, transactions).len()) as f64
 }
 
 pub(super) fn paint(
     sheet: &mut Sheet<'_>,
     moment: Moment<'_>,
     facts: &Facts,
-    stories: &[Story<'_>],
+    transactions: &[Transaction<'_>],
     caption: &str,
 ) {
     let whole = sheet.whole();
-    let is_pair = stories.len() > 1;
+    let is_pair = transactions.len() > 1;
     let count = |items: usize| f64::from(narrow::<u32>(items));
     let style = if whole.width < WIDE { NAME } else { Style { size: 14.5, ..NAME } };
     let left = if whole.width < WIDE { 50.0 } else { 60.0 };
     let results = if whole.width < WIDE { 0.0 } else { RESULTS };
     let right = whole.width - results;
-    let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
+    let column =
+        (right - left) / (transactions.iter().map(Transaction::width).fold(0.0, f64::max) + LEAD);
     let mut lines = sheet.wrapped(style, caption, whole.width);
     let has_names = Phase::ALL.iter().all(|it| {
         sheet.width(NAME, &words::heading(*it)[1]) <= column - 4.0 - 2.0 * padding(column - 4.0)
     });
     let [least, named, full] = if has_names { HEADINGS } else { [HEADINGS[0]; 3] };
-    let nodes = nodes(moment, stories);
-    let sides = count(stories.len());
+    let nodes = nodes(moment, transactions);
+    let sides = count(transactions.len());
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
     // With several regions, the caption also says which of them vote.
@@ -161,7 +168,7 @@ pub(super) fn paint(
     let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
     let now = moment.history.world().trace_length();
     let mut painter = Painter { sheet, moment, facts, grid, now, is_pair };
-    painter.draw(stories);
+    painter.draw(transactions);
     if count(lines.len()) * LINE > under {
         lines.clear();
     }
@@ -180,23 +187,23 @@ const fn hue_of(is_second: bool) -> Hue {
 }
 
 impl Painter<'_, '_> {
-    fn draw(&mut self, stories: &[Story<'_>]) {
-        let sided = || stories.iter().zip([false, true]);
-        for (story, is_second) in sided() {
-            self.columns(story, is_second);
+    fn draw(&mut self, transactions: &[Transaction<'_>]) {
+        let sided = || transactions.iter().zip([false, true]);
+        for (transaction, is_second) in sided() {
+            self.columns(transaction, is_second);
         }
-        self.lanes(stories);
-        for (story, is_second) in sided() {
-            self.messages(story, is_second);
+        self.lanes(transactions);
+        for (transaction, is_second) in sided() {
+            self.messages(transaction, is_second);
         }
-        for (story, is_second) in sided() {
-            self.ballots(story, is_second);
+        for (transaction, is_second) in sided() {
+            self.ballots(transaction, is_second);
         }
-        self.notes(stories);
+        self.notes(transactions);
         if self.grid.buttons > 0.0
-            && let Some(story) = stories.first()
+            && let Some(transaction) = transactions.first()
         {
-            self.buttons(story);
+            self.buttons(transaction);
         }
     }
 
@@ -217,8 +224,8 @@ impl Painter<'_, '_> {
         Slot { left, top, width: right - left, height: bottom - top }.inset(2.0, 0.0)
     }
 
-    fn columns(&mut self, story: &Story<'_>, is_second: bool) {
-        let begun = story.begun(self.now);
+    fn columns(&mut self, transaction: &Transaction<'_>, is_second: bool) {
+        let begun = transaction.begun(self.now);
         for round in begun {
             let topic = match (round.rival(self.now), round.inherited) {
                 (Some(rival), _) => Topic::Overtaken(client_of(self.moment, rival)),
@@ -237,9 +244,9 @@ impl Painter<'_, '_> {
         if is_over {
             return;
         }
-        let mut left = last.map_or(story.left, |last| last.right);
+        let mut left = last.map_or(transaction.left, |last| last.right);
         let next = last.map_or(0, |last| last.phase as usize + 1);
-        let changes_nothing = story.record.kind == OpKind::Get
+        let changes_nothing = transaction.record.kind == OpKind::Get
             || last.is_some_and(|last| last.phase == Phase::Propose && last.value.is_none());
         for phase in Phase::ALL.into_iter().skip(next) {
             let is_skipped = phase == Phase::Commit && changes_nothing;
@@ -294,11 +301,11 @@ impl Painter<'_, '_> {
                 self.sheet.area(slot),
                 tally,
             );
-            self.sheet.cast(piece.marks);
+            self.sheet.add_piece(piece.marks);
         }
     }
 
-    fn lanes(&mut self, stories: &[Story<'_>]) {
+    fn lanes(&mut self, transactions: &[Transaction<'_>]) {
         let Grid { left, right, .. } = self.grid;
         let label = |y| Slot { left: 0.0, top: y - LINE / 2.0, width: left - 4.0, height: LINE };
         let width = self.grid.whole.width - right - 8.0;
@@ -310,28 +317,28 @@ impl Painter<'_, '_> {
             let line = if is_down { Role::DashedLine } else { Role::ThinLine };
             self.sheet.line(&[(left, y), (right, y)], line, Hue::Neutral);
             let area = self.sheet.area(Slot::around(label(y).middle(), size, size));
-            self.sheet.cast(disc::marks(self.sheet.layout, area, self.facts.row(node)));
+            self.sheet.add_piece(disc::marks(self.sheet.layout, area, self.facts.row(node)));
         }
-        for (story, is_second) in stories.iter().zip([false, true]) {
+        for (transaction, is_second) in transactions.iter().zip([false, true]) {
             let y = self.grid.client(is_second);
-            let name = client_of(self.moment, story.record.op);
+            let name = client_of(self.moment, transaction.record.op);
             self.sheet.text(label(y), Anchor::Middle, VALUE.hued(hue_of(is_second)), &[name]);
-            if let Some((outcome, took)) = result(self.moment, story) {
-                let (word, hue) = ending(self.moment, outcome, story.record);
+            if let Some((outcome, took)) = result(self.moment, transaction) {
+                let (word, hue) = ending(self.moment, outcome, transaction.record);
                 self.whole_text(note(y), VALUE.hued(hue), &words::result(word, took));
             }
         }
     }
 
-    fn messages(&mut self, story: &Story<'_>, is_second: bool) {
-        if self.grid.nodes.is_empty() || story.record.invoked_event >= self.now {
+    fn messages(&mut self, transaction: &Transaction<'_>, is_second: bool) {
+        if self.grid.nodes.is_empty() || transaction.record.invoked_event >= self.now {
             return;
         }
-        let begun = story.begun(self.now);
+        let begun = transaction.begun(self.now);
         let client = self.grid.client(is_second);
-        let asked = story.record.asked.last().copied().unwrap_or_default();
-        let first = story.rounds.first();
-        let left = first.map_or(story.left, |it| it.left);
+        let asked = transaction.record.asked.last().copied().unwrap_or_default();
+        let first = transaction.rounds.first();
+        let left = first.map_or(transaction.left, |it| it.left);
         let node = first.map_or(asked, |it| it.node);
         let request =
             [(self.grid.x(left - LEAD * 0.9), client), (self.grid.x(left), self.grid.node(node))];
@@ -345,11 +352,11 @@ impl Painter<'_, '_> {
                 self.exchange(round, *to, hue_of(is_second));
             }
         }
-        if got_reply(self.moment, story)
-            && let Some((outcome, _)) = result(self.moment, story)
+        if got_reply(self.moment, transaction)
+            && let Some((outcome, _)) = result(self.moment, transaction)
         {
             let last = begun.last();
-            let left = last.map_or(left, |it| it.right).max(story.replies_after);
+            let left = last.map_or(left, |it| it.right).max(transaction.replies_after);
             let node = last.map_or(node, |it| it.node);
             let reply = [
                 (self.grid.x(left), self.grid.node(node)),
@@ -358,7 +365,7 @@ impl Painter<'_, '_> {
             self.sheet.hued_arrow(
                 &reply,
                 HEAD,
-                (Role::Line, ending(self.moment, outcome, story.record).1),
+                (Role::Line, ending(self.moment, outcome, transaction.record).1),
             );
         }
     }
@@ -406,9 +413,9 @@ impl Painter<'_, '_> {
     }
 
     /// Offers to kill the coordinator just before each phase that it has begun.
-    fn buttons(&mut self, story: &Story<'_>) {
+    fn buttons(&mut self, transaction: &Transaction<'_>) {
         let names = self.moment.history.world().names();
-        for pair in story.begun(self.now).windows(2) {
+        for pair in transaction.begun(self.now).windows(2) {
             let before = &pair[0];
             let round = &pair[1];
             if before.node != round.node || before.began.1 >= round.began.1 {
@@ -435,8 +442,8 @@ impl Painter<'_, '_> {
 }
 
 /// Returns false if the client gave up by itself.
-fn got_reply(moment: Moment<'_>, story: &Story<'_>) -> bool {
-    let end = story.record.completed_event.and_then(|end| find(moment.history.trace(), end));
+fn got_reply(moment: Moment<'_>, transaction: &Transaction<'_>) -> bool {
+    let end = transaction.record.completed_event.and_then(|end| find(moment.history.trace(), end));
     end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))
 }
 

@@ -17,7 +17,7 @@ const ROUNDS_MAX: usize = 9;
 pub(super) const LEAD: f64 = 0.4;
 const APART: f64 = 0.2;
 
-pub(crate) struct Story<'a> {
+pub(crate) struct Transaction<'a> {
     pub record: &'a OpRecord,
     pub rounds: Vec<Round<'a>>,
     /// The number of all its round trips, including those that aren't shown.
@@ -26,9 +26,9 @@ pub(crate) struct Story<'a> {
     pub began: Option<SimTime>,
     /// Where its first column goes, from the picture's left.
     pub left: f64,
-    /// The right edge of the other story's last round trip before this one's reply.
+    /// The right edge of the other transaction's last round trip before this one's reply.
     pub replies_after: f64,
-    /// How long after the other story's last round trip it began, unless the requests overlap.
+    /// How long after the other transaction's last round trip it began, unless the requests overlap.
     pub pause: Option<SimDuration>,
 }
 
@@ -45,7 +45,7 @@ pub(crate) struct Round<'a> {
     pub began: (u32, SimTime),
     /// The same for the last answer that it counted.
     ended: (u32, SimTime),
-    pub answers: Vec<Answer>,
+    pub answers: Vec<Vote>,
     /// The replicas that accepted its proposal, with their events. Their answers may never arrive.
     pub acceptors: Vec<(u32, NodeId)>,
     pub messages: Vec<&'a Track>,
@@ -55,7 +55,7 @@ pub(crate) struct Round<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct Answer {
+pub(crate) struct Vote {
     pub event: u32,
     pub from: NodeId,
     /// Set for a rejection.
@@ -63,7 +63,7 @@ pub(crate) struct Answer {
 }
 
 impl Round<'_> {
-    pub fn answers(&self, now: u32) -> impl Iterator<Item = &Answer> {
+    pub fn answers(&self, now: u32) -> impl Iterator<Item = &Vote> {
         self.answers.iter().filter(move |answer| answer.event < now)
     }
 
@@ -81,7 +81,7 @@ impl Round<'_> {
     }
 }
 
-impl<'a> Story<'a> {
+impl<'a> Transaction<'a> {
     pub fn of(moment: Moment<'a>, record: &'a OpRecord) -> Option<Self> {
         let trace = moment.history.whole_trace();
         let (mut rounds, mut open): (Vec<Round<'a>>, Vec<NodeId>) = (Vec::new(), Vec::new());
@@ -123,7 +123,7 @@ impl<'a> Story<'a> {
             if let Some(round) =
                 rounds.iter_mut().rfind(|it| it.node == *node && open.contains(node))
             {
-                round.answers.push(Answer { event: event.number, from, rival });
+                round.answers.push(Vote { event: event.number, from, rival });
                 round.ended = (event.number, event.at);
             }
         }
@@ -191,8 +191,8 @@ pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
 }
 
 /// Places a request that began after the other had ended to the right of it, and interleaves any others.
-pub(super) fn place(stories: &mut [Story<'_>]) {
-    if let [first, second] = stories
+pub(super) fn place(transactions: &mut [Transaction<'_>]) {
+    if let [first, second] = transactions
         && first.record.completed_event.is_some_and(|end| end < second.record.invoked_event)
         && first.rounds.iter().all(|round| round.ended.0 < second.record.invoked_event)
     {
@@ -205,9 +205,9 @@ pub(super) fn place(stories: &mut [Story<'_>]) {
         interleave(std::slice::from_mut(first), LEAD);
         return interleave(std::slice::from_mut(second), first.width() + 2.0 * LEAD);
     }
-    interleave(stories, LEAD);
-    if let [first, second] = stories {
-        let waited = |own: &Story<'_>, other: &Story<'_>| {
+    interleave(transactions, LEAD);
+    if let [first, second] = transactions {
+        let waited = |own: &Transaction<'_>, other: &Transaction<'_>| {
             let reply = own.record.met_event.or(own.record.completed_event);
             let earlier = other.rounds.iter().filter(|it| Some(it.ended.0) < reply);
             earlier.map(|it| it.right).fold(0.0, f64::max)
@@ -218,12 +218,12 @@ pub(super) fn place(stories: &mut [Story<'_>]) {
 }
 
 /// Gives every round trip at least one column, and keeps the order in which they began and ended.
-fn interleave(stories: &mut [Story<'_>], left: f64) {
+fn interleave(transactions: &mut [Transaction<'_>], left: f64) {
     let mut edges = Vec::new();
-    for (story, of) in stories.iter().zip(0..) {
-        for (round, at) in story.rounds.iter().zip(0..) {
+    for (transaction, of) in transactions.iter().zip(0..) {
+        for (round, at) in transaction.rounds.iter().zip(0..) {
             // One that nobody has answered stays open until its coordinator's next.
-            let next = story.rounds.get(at + 1).map(|next| (next.began.0 - 1, next.began.1));
+            let next = transaction.rounds.get(at + 1).map(|next| (next.began.0 - 1, next.began.1));
             let ended = next.map_or(round.ended, |next| next.min(round.ended)).max(round.began);
             edges.extend([(round.began, false, of, at), (ended, true, of, at)]);
         }
@@ -232,7 +232,7 @@ fn interleave(stories: &mut [Story<'_>], left: f64) {
     let (mut x, mut last): (f64, _) = (left, edges.first().map(|((_, time), ..)| *time));
     let mut free = [left; 2];
     for ((_, time), is_end, of, at) in edges {
-        let round: &mut Round<'_> = &mut stories[of].rounds[at];
+        let round: &mut Round<'_> = &mut transactions[of].rounds[at];
         let is_later = last.replace(time) != Some(time);
         x += if is_later { APART } else { 0.0 };
         if !is_end {
@@ -247,7 +247,7 @@ fn interleave(stories: &mut [Story<'_>], left: f64) {
             x = round.right;
         }
     }
-    for (story, unbegun) in stories.iter_mut().zip([left, x]) {
-        story.left = story.rounds.first().map_or(unbegun, |first| first.left);
+    for (transaction, unbegun) in transactions.iter_mut().zip([left, x]) {
+        transaction.left = transaction.rounds.first().map_or(unbegun, |first| first.left);
     }
 }

@@ -5,15 +5,15 @@ use super::bracket::Bracket;
 use super::family::{Family, read_by};
 use super::lineage::{Entry, Lineage};
 use super::{lanes, pins, verdict};
-use crate::projection::cast::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
-use crate::projection::cast::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
 use crate::projection::layout::PointF;
+use crate::projection::pieces::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
+use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style};
 use crate::scene::{Anchor, Hue, Omit, Role};
 use crate::text::page::version_view::{self as words, Fate};
-use crate::text::page::{cast, is_setup};
+use crate::text::page::{is_setup, pieces};
 
 const SHOWN_MAX: usize = 12;
 /// A generation's least and greatest width, with the gap for arrows after it.
@@ -323,7 +323,7 @@ impl<'a> Graph<'a> {
             && entry.fate == Fate::Current
             && let Some((item, _)) = verdict::returned(lineage, entry)
         {
-            return (cast::came_back(&[item.into()]), SMALL.hued(Hue::Warning));
+            return (pieces::came_back(&[item.into()]), SMALL.hued(Hue::Warning));
         }
         let writer = &entry.written.author;
         let style = if entry.is_old() {

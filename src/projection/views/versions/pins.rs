@@ -1,9 +1,9 @@
 //! Draws each client's context as a pin on each version that it covers. Sizes are in unscaled CSS pixels.
 
 use super::graph::Graph;
-use crate::projection::cast::TEXT_SMALL;
-use crate::projection::cast::client::person;
 use crate::projection::facts::Reading;
+use crate::projection::pieces::TEXT_SMALL;
+use crate::projection::pieces::client::person;
 use crate::projection::views::sheet::{NAME, Sheet, Slot, Style};
 use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view::{self as words, Knowledge};
@@ -141,6 +141,6 @@ pub(super) fn draw(
 pub(super) fn draw_head(sheet: &mut Sheet<'_>, slot: Slot, text: &str) {
     sheet.boxed(slot, HEIGHT / 2.0, Role::Pin, Hue::Neutral);
     let start = sheet.point((slot.left + 6.0, slot.middle().1));
-    sheet.cast(person(sheet.layout, start, Role::Backing).into());
+    sheet.add_piece(person(sheet.layout, start, Role::Backing).into());
     sheet.text(slot.column(BEFORE, slot.width - BEFORE), Anchor::Start, WORDS, &[text]);
 }

@@ -98,7 +98,7 @@ pub(crate) fn settings(before: &Policy, after: &Policy) -> Option<String> {
     changes.extend((before.capacity != after.capacity).then(|| "capacity changed".to_owned()));
     match changes.len() {
         0 => None,
-        1..=NAMED_MAX => Some(changes.join(page::cast::BETWEEN_NOTES)),
+        1..=NAMED_MAX => Some(changes.join(page::pieces::BETWEEN_NOTES)),
         count => Some(format!("{count} settings changed")),
     }
 }

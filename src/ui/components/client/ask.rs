@@ -110,11 +110,11 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
             ask(None);
         }
     });
-    let ghost = drag.to.map(|to| ghost(&props.title, to));
+    let drag_preview = drag.to.map(|to| drag_preview(&props.title, to));
     html! {
         <button class={props.class} hidden={!is_offered} title={props.tip.clone()} data-testid={handle(props.name, props.client)}
             {onclick} {onpointerdown} {onpointermove} {onpointerup}>
-            { props.title.clone() }{ for ghost }
+            { props.title.clone() }{ for drag_preview }
         </button>
     }
 }
@@ -124,7 +124,7 @@ fn place(event: &PointerEvent) -> (i32, i32) {
 }
 
 /// Renders the label that follows the pointer during a drag.
-fn ghost(title: &str, (x, y): (i32, i32)) -> Html {
+fn drag_preview(title: &str, (x, y): (i32, i32)) -> Html {
     html! {
         <span key="ghost" class="drag-ghost" ~style={format!("--x:{x}px;--y:{y}px")}>
             { title }{ " " }{ labels::DRAG_ONTO }

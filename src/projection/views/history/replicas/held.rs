@@ -20,7 +20,7 @@ const BANDS_MAX: usize = 5;
 
 pub(in super::super) struct Replicas {
     pub(super) bands: Vec<Band>,
-    pub(super) answers: Vec<Answer>,
+    pub(super) answers: Vec<ReadReply>,
     pub(super) now: u32,
 }
 
@@ -47,7 +47,7 @@ pub(super) enum State {
     Down,
 }
 
-pub(super) struct Answer {
+pub(super) struct ReadReply {
     pub request: usize,
     pub band: usize,
     pub event: u32,
@@ -127,7 +127,7 @@ impl Replicas {
             for (band, node) in nodes.iter().enumerate() {
                 let has_answered = op.told_by.iter().any(|it| it.holder == *node);
                 let sent = events().find(|it| has_answered && is_sent_for(it, *node, op));
-                found.answers.extend(sent.map(|it| Answer { request, band, event: it.number }));
+                found.answers.extend(sent.map(|it| ReadReply { request, band, event: it.number }));
             }
         }
         let is_true = |one: &Followed| stored::own_copy(world, one.node, key) == one.copy.as_ref();

@@ -1,7 +1,7 @@
 //! Writes each attempt's ballot and its end, the proposals that replicas still hold, and the time between requests.
 
 use super::super::caption::client_of;
-use super::super::rounds::{LEAD, Round, Story, number};
+use super::super::rounds::{LEAD, Round, Transaction, number};
 use super::{LINE, Painter, hue_of};
 use crate::dynamo::paxos::{Phase, writer_of};
 use crate::projection::facts::stored::unfinished_on;
@@ -12,9 +12,9 @@ use crate::text::page::conditions::{self as words, AttemptEnd};
 use crate::text::page::seat;
 
 impl Painter<'_, '_> {
-    pub(super) fn ballots(&mut self, story: &Story<'_>, is_second: bool) {
+    pub(super) fn ballots(&mut self, transaction: &Transaction<'_>, is_second: bool) {
         let mut attempts =
-            story.begun(self.now).chunk_by(|one, next| one.ballot == next.ballot).peekable();
+            transaction.begun(self.now).chunk_by(|one, next| one.ballot == next.ballot).peekable();
         while let Some(rounds) = attempts.next() {
             let (first, last) = (&rounds[0], &rounds[rounds.len() - 1]);
             let end = self.end_of(last);
@@ -35,8 +35,9 @@ impl Painter<'_, '_> {
                 Role::Line,
                 hue,
             );
-            let until =
-                self.grid.x(attempts.peek().map_or(story.width() + LEAD, |next| next[0].left));
+            let until = self
+                .grid
+                .x(attempts.peek().map_or(transaction.width() + LEAD, |next| next[0].left));
             self.whole_text(
                 Slot { width: until - band.left - 2.0, ..band.band(top, LINE) },
                 NAME.hued(hue),
@@ -76,7 +77,7 @@ impl Painter<'_, '_> {
         }
     }
 
-    pub(super) fn notes(&mut self, stories: &[Story<'_>]) {
+    pub(super) fn notes(&mut self, transactions: &[Transaction<'_>]) {
         let corner =
             Slot { left: 0.0, top: self.grid.top, width: self.grid.x(LEAD) - 4.0, height: LINE };
         self.whole_text(
@@ -84,7 +85,7 @@ impl Painter<'_, '_> {
             NAME,
             seat_number(&self.moment.selection.key).map(seat::name).as_slice(),
         );
-        if let [_, second] = stories
+        if let [_, second] = transactions
             && let Some(pause) = second.pause
         {
             let (left, top) = (self.grid.x(second.left - LEAD), self.grid.client(false) - LINE);
@@ -100,16 +101,19 @@ impl Painter<'_, '_> {
             );
         }
         // A dead node keeps a proposal that the others have finished.
-        let mut rounds = stories.iter().flat_map(|story| story.begun(self.now));
+        let mut rounds = transactions.iter().flat_map(|transaction| transaction.begun(self.now));
         if rounds.any(|it| it.inherited.is_some() && it.phase == Phase::Commit) {
             return;
         }
         for node in self.grid.nodes.clone() {
             let writer = unfinished_on(self.moment, node).and_then(writer_of);
-            let Some(story) = stories.iter().find(|story| Some(story.record.op) == writer) else {
+            let Some(transaction) =
+                transactions.iter().find(|transaction| Some(transaction.record.op) == writer)
+            else {
                 continue;
             };
-            let Some(round) = story.begun(self.now).iter().rfind(|it| it.phase == Phase::Propose)
+            let Some(round) =
+                transaction.begun(self.now).iter().rfind(|it| it.phase == Phase::Propose)
             else {
                 continue;
             };

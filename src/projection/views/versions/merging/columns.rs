@@ -8,8 +8,8 @@ use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::crdt::counter::{Counter, CounterRule};
 use crate::dynamo::ids::NodeId;
-use crate::projection::cast::disc;
 use crate::projection::facts::Facts;
+use crate::projection::pieces::disc;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Role};
 use crate::sort::Sorted;
@@ -217,7 +217,7 @@ impl Table {
                 Some(row) if *row.glyph.name == **name => {
                     let area =
                         sheet.area(Slot::around(cell(head, at).middle(), head.height, head.height));
-                    sheet.cast(disc::marks(sheet.layout, area, row));
+                    sheet.add_piece(disc::marks(sheet.layout, area, row));
                 }
                 _ => sheet.text(cell(head, at), Anchor::Middle, NAME, &[name]),
             }

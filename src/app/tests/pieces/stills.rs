@@ -1,0 +1,193 @@
+//! Checks short stories for what a label names, and for where an arrow or a line runs.
+
+use super::{KEY, play, put, six_nodes, stage_of};
+use crate::projection::{SceneCache, Selection, View};
+use crate::scene::{
+    Area, CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Size, Stage, StageNeeds,
+    StageView, Subject,
+};
+use crate::sim::history::{Cursor, History};
+use crate::text::page::sequence::{self as words, Incident};
+use crate::text::page::{self, controls::not_asked};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+const SIZES: [(i32, i32); 5] = [(390, 411), (390, 320), (728, 424), (934, 574), (1096, 676)];
+
+fn run(cluster: Value, script: Value) -> History {
+    play(&json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script}))
+}
+
+fn stage(history: &History, view: StageView, (width, height): (i32, i32)) -> Stage {
+    let stage = Size { width: 10 * width, height: 10 * height };
+    let needs = StageNeeds { controls: width >= 700, least_letters: 0 };
+    let selection = Selection { key: KEY.into(), view, stage, needs, ..Selection::default() };
+    stage_of(&mut SceneCache::default(), history, &selection)
+}
+
+fn labels<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> Vec<&'a Label> {
+    marks
+        .into_iter()
+        .filter_map(|it| if let Mark::Text(label) = it { Some(label) } else { None })
+        .collect()
+}
+
+fn coordination(history: &History) -> CoordinationPanel {
+    let selection = Selection { key: KEY.into(), ..Selection::default() };
+    let view = View { history, time: history.world().now(), selection: &selection };
+    let scene = SceneCache::default().scene(&view);
+    scene.request.as_ref().unwrap().coordinations.last().unwrap().clone()
+}
+
+fn wait() -> Value {
+    json!({"advance": "400ms"})
+}
+
+fn get(via: &str) -> Value {
+    json!({"get": {"client": "Alice", "key": KEY, "via": via}})
+}
+
+/// Returns the way of the arrow that ends at Alice.
+fn reply(stage: &Stage) -> Option<&[Point]> {
+    stage.pieces.arrows.iter().find_map(|it| match &it.subject {
+        Subject::Arrow { to: End::Client(0), points, .. } => Some(&points[..]),
+        _ => None,
+    })
+}
+
+#[test]
+fn a_write_that_loses_is_not_listed_as_stored() {
+    for preset in ["dynamo", "riak"] {
+        let cluster = json!({"preset": preset, "nodes": 3, "versioning": "last-write-wins"});
+        let slow = |kind: &str, name| json!({"skew": {kind: name, "offset": "-5s"}});
+        let loser = json!({"put": {"client": "Bob", "key": KEY, "value": ["tea"], "via": "B"}});
+        let script = json!([
+            put("A", &["milk"]),
+            wait(),
+            slow("client", "Bob"),
+            slow("node", "B"),
+            loser,
+            wait()
+        ]);
+        let replicas = coordination(&run(cluster, script)).replicas;
+        let mut others = replicas.iter().filter(|it| &*it.node != "B");
+        assert!(others.all(|it| matches!(it.answer, ReplicaAnswer::KeptItsOwn(_))), "{replicas:?}");
+    }
+}
+
+#[test]
+fn a_silent_stand_in_is_named_instead_of_its_replica() {
+    let (history, _) =
+        six_nodes(json!([{"crash": ["D", "E"]}, put("B", &["milk"]), {"advance": "2s"}]));
+    let stage = stage(&history, StageView::Sequence, (3000, 600));
+    let texts = labels(stage.drawing.marks());
+    for node in [3, 4].map(crate::dynamo::ids::NodeId) {
+        let note = words::incident(Incident::NoReplyFrom(node), history.world().names());
+        assert_eq!(texts.iter().filter(|it| *it.text == *note).count(), 1, "{note}");
+    }
+}
+
+#[test]
+fn a_failed_put_has_a_reply_and_a_skipped_replica_has_a_reason() {
+    let cluster = json!({"preset": "cassandra", "nodes": 3, "quorum": {"n": 3, "r": 2, "w": 3}});
+    let failed =
+        run(cluster.clone(), json!([{"crash": ["C"]}, put("A", &["milk"]), {"advance": "30s"}]));
+    assert!(reply(&stage(&failed, StageView::Ring, SIZES[4])).is_some());
+
+    let reasons =
+        |history: &History| Vec::from_iter(coordination(history).skipped.iter().map(|it| it.3));
+    assert_eq!(reasons(&run(cluster, json!([get("A"), wait()]))), [not_asked::NOT_NEEDED]);
+    let script = json!([{"crash": ["C"]}, put("B", &["milk"]), wait(), get("B"), wait()]);
+    assert_eq!(reasons(&six_nodes(script).0), [not_asked::SUSPECTED]);
+}
+
+#[test]
+fn a_card_counts_its_requests_and_shows_no_slots_of_another() {
+    let (mut history, _) = six_nodes(json!([put("B", &["milk"]), get("C"), wait()]));
+    let mut seen = 0;
+    for step in 0..=history.edge().0 {
+        history.seek(Cursor(step));
+        if history.world().clients()[0].pending.len() == 2 {
+            let stage = stage(&history, StageView::Ring, SIZES[4]);
+            let texts = labels(&stage.clients[0].marks);
+            let waiting = page::client_result(
+                &page::ClientResult::Waiting(crate::scene::RequestKind::Get),
+                "C",
+            );
+            let mut counted = page::pieces::with_other_requests(waiting.clone(), 1);
+            counted.retain(|it| !waiting.contains(it));
+            assert!(texts.iter().any(|it| counted.contains(&it.text.to_string())), "{texts:?}");
+            assert!(texts.iter().all(|it| it.text.len() > 1), "{texts:?}");
+            seen += 1;
+        }
+    }
+    assert!(seen > 0);
+}
+
+#[test]
+fn a_remarks_line_starts_after_the_result_before_it() {
+    let set = json!({"set": {"quorum": {"n": 3, "r": 1, "w": 2}}});
+    let history = run(
+        json!({"nodes": 3, "quorum": {"n": 3, "r": 2, "w": 3}}),
+        json!([put("A", &["milk"]), wait(), set]),
+    );
+    let stage = stage(&history, StageView::Sequence, (390, 411));
+    let saved = words::result(crate::scene::QuorumResult::Saved);
+    let result =
+        labels(stage.drawing.marks()).into_iter().find(|it| *it.text == *saved).unwrap().area;
+    assert!(stage.sequence.as_ref().unwrap().columns.last().unwrap().1 > result.right());
+}
+
+#[test]
+fn a_shortened_cart_keeps_its_order() {
+    let items = ["milk", "tea", "ham", "eggs", "jam", "rice"];
+    let (history, _) = six_nodes(json!([put("B", &items[..3]), wait(), put("B", &items), wait()]));
+    let stage = stage(&history, StageView::Sequence, (3000, 600));
+    let texts = labels(stage.drawing.marks());
+    assert!(texts.iter().any(|it| it.text.contains("rice") && !it.text.contains("milk")));
+    for label in texts {
+        let places =
+            label.text.split([',', ' ']).filter_map(|word| items.iter().position(|it| *it == word));
+        assert!(places.is_sorted(), "{}", label.text);
+    }
+}
+
+#[test]
+fn a_band_that_the_edge_cuts_keeps_a_label() {
+    let [first, second] = [["milk", "tea", "ham", "eggs"], ["rice", "jam", "oil", "salt"]];
+    let (history, _) = six_nodes(json!([put("B", &first), wait(), put("B", &second), wait()]));
+    let mut seen = 0;
+    for width in (300..700).step_by(20) {
+        let stage = stage(&history, StageView::Sequence, (width, 411));
+        let (sequence, texts) = (stage.sequence.as_ref().unwrap(), labels(stage.drawing.marks()));
+        for band in sequence.bands.iter().filter(|it| it.events.end != u32::MAX) {
+            let (left, y) = (sequence.window.left, sequence.y_of(End::Node(band.node)).unwrap());
+            let width = sequence.x_of(band.events.end - 1) - left;
+            let room = Area { left, top: y - 50, width, height: 100 };
+            seen += usize::from(width > 600);
+            assert!(width <= 600 || texts.iter().any(|it| it.area.meets(room)), "{room:?}");
+        }
+    }
+    assert!(seen > 0);
+}
+
+#[test]
+fn the_discs_names_have_one_size() {
+    let history = run(json!({"nodes": ["Oslo", "Rome", "Lima", "Kyiv", "Pune"]}), json!([]));
+    for size in SIZES {
+        let stage = stage(&history, StageView::Ring, size);
+        let sizes = stage.pieces.nodes.iter().map(|it| labels(&it[0].marks)[0].size);
+        assert_eq!(BTreeSet::from_iter(sizes).len(), 1, "{size:?}");
+    }
+}
+
+#[test]
+fn a_reply_on_the_ring_points_at_its_card() {
+    for (nodes, size) in (3..=6).flat_map(|nodes| SIZES.map(|size| (nodes, size))) {
+        let history = run(json!({"nodes": nodes}), json!([put("A", &["milk"]), wait()]));
+        let stage = stage(&history, StageView::Ring, size);
+        let Some(&[.., before, tip]) = reply(&stage) else { panic!("no reply") };
+        let beyond = Point { x: 2 * tip.x - before.x, y: 2 * tip.y - before.y };
+        assert_eq!(stage.clients[0].area.nearest(beyond), beyond, "{nodes} nodes on {size:?}");
+    }
+}

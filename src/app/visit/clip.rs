@@ -1,0 +1,103 @@
+//! Picks the parts of the run that explain a visit's outcome.
+
+use crate::app::Speed;
+use crate::app::time_travel::play::WAITING;
+use crate::dynamo::ids::OpId;
+use crate::projection::CROSS;
+use crate::sim::history::History;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sim::traffic::{Fate, Phase, Sample, request_of, visit_of};
+use crate::time::{SimDuration, SimTime};
+use std::iter::successors;
+
+/// Playback skips a longer wait between a put and its reload or loss.
+const GAP_MIN: SimDuration = SimDuration::from_ms(100);
+/// Playback shows this much of what leads up to a loss.
+const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
+/// The most real time that waiting takes at the default speed.
+const WAIT_SECONDS_MAX: u64 = 3;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Clip {
+    pub fate: Fate,
+    pub sample: Sample,
+    /// The first request that is shown, and its invocation.
+    first: OpId,
+    pub first_event: u32,
+    pub start: SimTime,
+    /// The invocation of the sample's request.
+    sample_event: u32,
+    /// The time that playback skips.
+    pub gap: Option<(SimTime, SimTime)>,
+}
+
+impl Clip {
+    pub fn of(fate: Fate, sample: Sample, events: &[TraceEvent]) -> Option<Self> {
+        let first = match fate {
+            Fate::Stale => Phase::Save.op(visit_of(sample.op)?.0),
+            _ => sample.op,
+        };
+        let invocation = |op: OpId| {
+            events
+                .iter()
+                .find(|event| matches!(&event.kind, TraceKind::Invoked(it, _) if it.op == op))
+        };
+        let start = invocation(first)?;
+        let own = invocation(sample.op)?;
+        let answer = events.iter().find(
+            |event| matches!(&event.kind, TraceKind::Answered(_, it, true) if it.op == first),
+        );
+        let resumes = if fate == Fate::Lost { lead_up(events, sample.ended) } else { own.at };
+        let gap = answer.filter(|it| it.at + GAP_MIN < resumes).map(|it| (it.at + CROSS, resumes));
+        Some(Self {
+            fate,
+            sample,
+            first,
+            first_event: start.number,
+            start: start.at,
+            sample_event: own.number,
+            gap,
+        })
+    }
+
+    /// Returns the request to select at the cursor.
+    pub fn request_at(self, history: &History) -> OpId {
+        if history.world().trace_length() > self.sample_event { self.sample.op } else { self.first }
+    }
+
+    /// Returns when the next thing happens that playback must not hurry past.
+    pub fn next_at(self, history: &History) -> SimTime {
+        let mut future = history.whole_trace()[history.trace().len()..].iter();
+        let next = future.find(|event| match self.fate {
+            Fate::NotSaved => request_of(event) == Some(self.sample.op),
+            _ => super::is_step(history, event),
+        });
+        next.map_or(self.sample.ended, |event| event.at)
+    }
+
+    /// Returns the speed multiplier while nothing moves. Even a long time-out passes in a few seconds.
+    pub fn waiting_pace(self) -> u64 {
+        let length = self.gap.map_or(self.sample.ended, |gap| gap.0).since(self.start);
+        WAITING.max(length.as_us() / (WAIT_SECONDS_MAX * Speed::COMMON_US_A_SECOND))
+    }
+
+    /// Returns true if no message that matters is on its way. Other visits don't decide a failure.
+    pub fn is_waiting(self, history: &History) -> bool {
+        !history.world().flights().any(|flight| {
+            let message = &flight.envelope.message;
+            match self.fate {
+                Fate::NotSaved => message.op() == Some(self.sample.op),
+                _ => history.watched().is_some_and(|watch| watch.covers(message)),
+            }
+        })
+    }
+}
+
+/// Returns when the chain of events began that ends at `end`.
+fn lead_up(events: &[TraceEvent], end: SimTime) -> SimTime {
+    let last = events.iter().rfind(|event| event.at <= end);
+    let chain = successors(last, |event| find(events, event.cause?));
+    let first = chain.take_while(|event| event.at + LEAD_MAX >= end).last();
+    let just_before = SimTime(end.as_us().saturating_sub(CROSS.as_us()));
+    first.map_or(just_before, |event| event.at.min(just_before))
+}

@@ -1,0 +1,224 @@
+//! Records each user command as a note on a node's lane, or else as a remark above all lanes.
+
+use super::{Entry, Reader, Span};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::MessageKind;
+use crate::projection::clocks::order;
+use crate::projection::facts::stored;
+use crate::projection::views::Moment;
+use crate::projection::why::end;
+use crate::scene::NodeState;
+use crate::sim::command::Command;
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::world::World;
+use crate::text::page::pieces::BETWEEN_NOTES;
+use crate::text::page::sequence::{self as words, Incident, Intervention, remarks};
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// If more nodes join at once, only those that get a copy have a lane.
+const JOINERS_MAX: usize = 2;
+
+/// The links that the latest commands gave the same effect.
+#[derive(Debug)]
+pub(super) struct ChangedLinks {
+    links: Vec<[Endpoint; 2]>,
+    /// Set if all of their rules are for this kind of message only.
+    kind: Option<MessageKind>,
+    /// Whether any of their rules leaves out some kinds.
+    is_partial: bool,
+    effect: LinkEffect,
+    next_event: u32,
+}
+
+impl Reader {
+    /// `before` is the world in which the command arrived.
+    pub(super) fn read_command(&mut self, moment: Moment<'_>, command: &Command, before: &World) {
+        let is_shown = |key: Option<&Rc<str>>| key.is_none_or(|it| *it == moment.selection.key);
+        let mut tell = |nodes: &[NodeId], what| self.tell(moment, nodes, Incident::Told(what));
+        match command {
+            // The bars, bands and arrows show these.
+            Command::Invoke(_)
+            | Command::Seed(_)
+            | Command::Fill(_)
+            | Command::Partition(_)
+            | Command::Cut(..)
+            | Command::Heal
+            | Command::HealEnds(_)
+            | Command::Deliver(_)
+            | Command::Drop(_)
+            | Command::Handle(..)
+            | Command::Finish(_) => {}
+            Command::Kill(nodes) | Command::Crash(nodes) => {
+                self.remark_on_others(moment, nodes, words::state(NodeState::Down));
+            }
+            Command::Pause(nodes) => {
+                self.remark_on_others(moment, nodes, words::state(NodeState::Paused));
+            }
+            Command::Restart(nodes) => self.remark_on_others(moment, nodes, remarks::RESTARTED),
+            Command::Resume(nodes) => self.remark_on_others(moment, nodes, remarks::RESUMED),
+            Command::Wipe(nodes, key) if is_shown(key.as_ref()) => {
+                nodes.iter().for_each(|node| self.wipe(*node));
+                self.tell(moment, nodes, Incident::Wiped);
+            }
+            Command::Restore(disks) if is_shown(disks.key.as_ref()) => {
+                tell(&disks.nodes(), Intervention::Restore);
+            }
+            Command::Wipe(..) | Command::Restore(_) => {}
+            Command::Skew(of, offset_us) => self.tell_of(moment, *of, Incident::Clock(*offset_us)),
+            Command::Drift(of, rate) => self.tell_of(moment, *of, Incident::Drift(*rate)),
+            Command::Suspect(node, peer) => tell(&[*node], Intervention::Suspect(*peer)),
+            Command::Trust(node, peer) => tell(&[*node], Intervention::Trust(*peer)),
+            Command::HandOff(node, peer) => tell(&[*node], Intervention::HandOff(*peer)),
+            Command::AntiEntropy(node, peer) => tell(&[*node], Intervention::Compare(*peer)),
+            Command::Follow(node, leader) => tell(&[*node], Intervention::Follow(*leader)),
+            Command::Promote(node, _) => self.read_promotion(moment, *node),
+            Command::Compact(nodes) => tell(nodes, Intervention::Compact),
+            Command::Cleanup(nodes) => tell(nodes, Intervention::CleanUp),
+            Command::Capacity(node, jobs) => tell(&[*node], Intervention::Capacity(*jobs)),
+            Command::Leave(nodes) => tell(nodes, Intervention::Leave),
+            Command::Join(_) => drop(self.read_joins(moment, before)),
+            Command::Replace(node, _) => {
+                if let Some(heir) = self.read_joins(moment, before) {
+                    self.tell(moment, &[*node], Incident::Told(Intervention::ReplacedBy(heir)));
+                }
+            }
+            Command::Link(rule) => self.read_link(rule.clone()),
+            &Command::ClearLink(from, to) => {
+                self.read_link(LinkRule { from, to, kind: None, effect: LinkEffect::Usual });
+            }
+            Command::HoldAll => self.remark(remarks::HOLDS_ALL.to_owned()),
+            Command::ReleaseAll => self.remark(remarks::RELEASES_ALL.to_owned()),
+            Command::Network(_) => self.remark(remarks::NETWORK.to_owned()),
+            Command::TimeOut(op) if self.key_trace.call_of(*op).is_some() => {
+                self.remark(remarks::TIME_OUT.to_owned());
+            }
+            Command::TimeOut(_) => {}
+            Command::Traffic(traffic) => self.remark(remarks::shop(traffic.is_some()).to_owned()),
+            Command::Set(_) => self.read_settings(before),
+            Command::Wait(length) => self.begin_wait(*length),
+        }
+    }
+
+    /// Links that change alike, one right after the other, share one remark, which each restates.
+    fn read_link(&mut self, rule: LinkRule) {
+        let (events, ends) = (self.column.events.clone(), [rule.from, rule.to]);
+        let alike = self.changed_links.take();
+        let alike = alike.filter(|it| it.next_event == events.start && it.effect == rule.effect);
+        if alike.is_some() {
+            let now = self.now();
+            self.key_trace.restating.insert(now);
+        }
+        let kind = rule.kind.filter(|kind| alike.as_ref().is_none_or(|it| it.kind == Some(*kind)));
+        let is_partial = rule.kind.is_some() || alike.as_ref().is_some_and(|it| it.is_partial);
+        let mut links = alike.map(|it| it.links).unwrap_or_default();
+        if !links.contains(&ends) {
+            links.push(ends);
+        }
+        let mut remark = remarks::links(self.world.names(), &links, &rule.effect);
+        if is_partial {
+            remark += &remarks::only_for(kind);
+        }
+        self.remark(remark);
+        self.changed_links = Some(ChangedLinks {
+            links,
+            kind,
+            is_partial,
+            effect: rule.effect,
+            next_event: events.end,
+        });
+    }
+
+    fn read_settings(&mut self, before: &World) {
+        let (old, new) = (&before.cluster().policy, &self.world.cluster().policy);
+        if let Some(text) = remarks::settings(old, new) {
+            self.remark(text);
+        }
+        if order(before) != order(&self.world) && !self.key_trace.calls.is_empty() {
+            let now = self.now();
+            self.key_trace.first_comparison.get_or_insert(now);
+        }
+    }
+
+    /// A node that takes over gets its note from that.
+    fn read_promotion(&mut self, moment: Moment<'_>, node: NodeId) {
+        if self.world.node(node).is_none_or(|it| !it.leads()) {
+            self.tell(moment, &[node], Incident::Told(Intervention::Promote));
+        }
+    }
+
+    /// Begins the lanes of the new nodes, and returns the first.
+    fn read_joins(&mut self, moment: Moment<'_>, before: &World) -> Option<NodeId> {
+        let added = self.world.hosts().iter().skip(before.hosts().len());
+        let (joiners, now) = (Vec::from_iter(added.map(|it| it.node.id())), self.now());
+        for &node in &joiners {
+            self.key_trace.memberships.insert(node, Span::open(now));
+            if joiners.len() <= JOINERS_MAX {
+                self.enter(node.into());
+            }
+        }
+        self.tell(moment, &joiners, Incident::Told(Intervention::Join));
+        joiners.first().copied()
+    }
+
+    pub(super) fn has_lane(&self, moment: Moment<'_>, owner: Endpoint) -> bool {
+        let key = self.world.names().key_or_unused(&moment.selection.key);
+        self.key_trace.entrances.iter().any(|(known, _)| *known == end(owner))
+            || matches!(owner, Endpoint::Node(node) if stored::replicas(&self.world, key).contains(&node))
+    }
+
+    /// Puts a note on each of these nodes' lanes, and names those without one in a remark.
+    pub(super) fn tell(&mut self, moment: Moment<'_>, nodes: &[NodeId], incident: Incident) {
+        self.remark_on_others(moment, nodes, &words::incident(incident, self.world.names()));
+        for &node in nodes {
+            if self.has_lane(moment, node.into()) {
+                self.report(node.into(), incident);
+            }
+        }
+    }
+
+    fn tell_of(&mut self, moment: Moment<'_>, end: Endpoint, incident: Incident) {
+        match end {
+            Endpoint::Node(node) => self.tell(moment, &[node], incident),
+            Endpoint::Client(_) => self.report(end, incident),
+        }
+    }
+
+    /// Notes how far each drifting clock is off.
+    pub(super) fn tell_drifted(&mut self, moment: Moment<'_>, now: SimTime) {
+        let world = Rc::clone(&self.world);
+        for (of, clock) in world.clocks() {
+            let offset_us = clock.rounded_offset_us(now);
+            if clock.drifts() && offset_us != 0 {
+                self.tell_of(moment, of, Incident::Clock(offset_us));
+            }
+        }
+    }
+
+    /// Names the nodes if any lacks a lane, beginning with those. The others keep theirs from now on, even if the key
+    /// moves away.
+    fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
+        let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
+            nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));
+        shown.iter().for_each(|&node| self.enter(node.into()));
+        if !others.is_empty() {
+            let name = |node: &NodeId| Rc::clone(self.world.names().node(*node));
+            let names = Vec::from_iter(others.iter().chain(&shown).map(name));
+            self.remark(remarks::of_nodes(&names, note));
+        }
+    }
+
+    /// A column has at most one remark, so a second extends the first.
+    pub(super) fn remark(&mut self, text: String) {
+        let remarks = &mut self.key_trace.remarks;
+        match remarks.last_mut() {
+            Some(last) if self.column.entries.iter().any(|it| matches!(it, Entry::Remark(_))) => {
+                *last = [&**last, BETWEEN_NOTES, &text].concat();
+            }
+            _ => {
+                self.column.entries.push(Entry::Remark(remarks.len()));
+                remarks.push(text);
+            }
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! Draws the pieces: a node, a cart, a note, a client, an arrow and a quorum's slots. A view only says where.
+//! Lengths are in unscaled CSS pixels.
+
+pub(super) mod arrow;
+pub(super) mod cart;
+pub(super) mod cart_stack;
+pub(super) mod client;
+pub(super) mod disc;
+pub(super) mod listing;
+pub(super) mod note;
+pub(super) mod slots;
+
+/// The gap between parts of one thing, and between two things.
+pub(super) const GAP_SMALL: f64 = 3.0;
+pub(super) const GAP: f64 = 6.0;
+
+/// The type sizes.
+pub(super) const TEXT_SMALL: f64 = 11.0;
+pub(super) const TEXT: f64 = 12.0;
+pub(super) const TEXT_LARGE: f64 = 13.5;
+/// For values in the presenter view, where there is room.
+pub(super) const TEXT_HUGE: f64 = 16.0;

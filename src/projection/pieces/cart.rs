@@ -1,0 +1,209 @@
+//! A cart: a chip in its version's color, or a gray one if it's old. A sibling's clock and a copy's state are
+//! part of the chip.
+
+use super::listing::item_lines;
+use super::note::{self, Remark};
+use super::{GAP_SMALL, TEXT_SMALL};
+use crate::checked::narrow;
+use crate::projection::layout::{Layout, tenths};
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
+use crate::text::page::pieces as words;
+
+pub(crate) const CART_LINES_MAX: usize = 3;
+
+/// The roles of each color's chip and of its clock.
+const COLORS: [(Role, Role); 4] = [
+    (Role::Chip0, Role::Letter0),
+    (Role::Chip1, Role::Letter1),
+    (Role::Chip2, Role::Letter2),
+    (Role::Chip3, Role::Letter3),
+];
+
+/// How much of a value a chip lists.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Listing {
+    /// Up to three lines. A longer sibling lists how it differs, and the last line counts the rest.
+    Whole,
+    /// Up to two lines, and for a sibling only how it differs.
+    Difference,
+    /// Only its clock if it has one, and otherwise one line.
+    Least,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ChipStyle {
+    pub letters: f64,
+    /// Where its lines wrap.
+    pub width: f64,
+    pub listing: Listing,
+    /// Whether the clock stands beside the items, instead of below them.
+    pub is_flat: bool,
+}
+
+impl ChipStyle {
+    /// Returns the style of a whole cart in a chip of at most this width.
+    pub fn within(width: f64, letters: f64) -> Self {
+        Self {
+            letters,
+            width: width - 2.0 * side_padding(letters) - 0.3,
+            listing: Listing::Whole,
+            is_flat: false,
+        }
+    }
+}
+
+fn side_padding(letters: f64) -> f64 {
+    letters - 6.5
+}
+
+/// A measured chip. Its parts are relative to its top left corner.
+#[derive(Clone)]
+pub(crate) struct Chip {
+    pub size: Size,
+    role: Role,
+    corner: i32,
+    lines: Vec<Line>,
+}
+
+#[derive(Clone)]
+struct Line {
+    text: String,
+    font: Font,
+    role: Role,
+    start: Point,
+}
+
+/// Returns the lines after a chip's items: its clock, what its writer saw, and the copy's states.
+fn small_print(
+    layout: &Layout,
+    value: &HeldValue,
+    states: &[&Remark],
+    font: Font,
+    room: i32,
+) -> Vec<String> {
+    let clock = value.clock.iter().flat_map(|clock| [Some(clock), value.saw.as_ref()]).flatten();
+    let mut lines = Vec::new();
+    for text in clock.map(|text| layout.with_short_names(text)) {
+        lines.extend(
+            font.lines(&text, room).into_iter().take(CART_LINES_MAX + 1).map(str::to_owned),
+        );
+    }
+    for text in states.iter().filter_map(|state| state.worded(font, room)) {
+        let text = layout.with_short_names(text);
+        if !lines.last_mut().is_some_and(|line| note::join(line, &text, font, room)) {
+            lines.push(text);
+        }
+    }
+    lines
+}
+
+impl Chip {
+    pub fn of(layout: &Layout, value: &HeldValue, is_old: bool, style: ChipStyle) -> Self {
+        Self::with_states(layout, value, is_old, &[], style)
+    }
+
+    /// Returns a copy's chip, which also says what is true of that copy.
+    pub fn with_states(
+        layout: &Layout,
+        value: &HeldValue,
+        is_old: bool,
+        states: &[&Remark],
+        style: ChipStyle,
+    ) -> Self {
+        let roles = match value.color {
+            _ if is_old => (Role::ChipOld, Role::Why),
+            None => (Role::ChipPlain, Role::Why),
+            Some(VersionLetter(at)) => COLORS[usize::from(at) % COLORS.len()],
+        };
+        Self::measure(layout, None, value, states, roles, style)
+    }
+
+    /// Returns the chip of what a node answered.
+    pub fn answered(layout: &Layout, value: &HeldValue, style: ChipStyle) -> Self {
+        Self::measure(
+            layout,
+            Some(words::ANSWERED),
+            value,
+            &[],
+            (Role::ChipAnswer, Role::Why),
+            style,
+        )
+    }
+
+    fn measure(
+        layout: &Layout,
+        heading: Option<&str>,
+        value: &HeldValue,
+        states: &[&Remark],
+        (role, ink): (Role, Role),
+        style: ChipStyle,
+    ) -> Self {
+        let font = layout.font(style.letters, 650);
+        let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
+        let padding = Point {
+            x: layout.units(side_padding(style.letters)),
+            y: layout.units((style.letters - 8.0) * 0.7),
+        };
+        let items = item_lines(layout, font, value, style);
+        let parts = [
+            (Vec::from_iter(heading.map(str::to_owned)), small, ink),
+            (items, font, Role::Value),
+            (small_print(layout, value, states, small, layout.units(style.width)), small, ink),
+        ];
+        let mut chip =
+            Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
+        for (lines, font, role) in parts {
+            let next = match chip.size {
+                Size { width: 0, .. } => padding,
+                Size { width, .. } if style.is_flat => {
+                    Point { x: width + layout.units(GAP_SMALL + 1.0), ..padding }
+                }
+                Size { height, .. } => Point { y: height, ..padding },
+            };
+            chip.write(lines, font, role, next);
+        }
+        chip.size =
+            Size { width: chip.size.width + padding.x, height: chip.size.height + padding.y };
+        chip
+    }
+
+    /// Returns a small square in the chip's color, for a node with no room for words.
+    pub fn swatch(self, layout: &Layout) -> Self {
+        let side = layout.units(9.0);
+        Self {
+            size: Size { width: side, height: side },
+            corner: side / 3,
+            lines: Vec::new(),
+            ..self
+        }
+    }
+
+    fn write(&mut self, texts: Vec<String>, font: Font, role: Role, corner: Point) {
+        let pitch = tenths(font.size * 1.17);
+        for (row, text) in texts.into_iter().enumerate() {
+            let top = corner.y + pitch * narrow::<i32>(row);
+            self.size.width = self.size.width.max(corner.x + font.width(&text));
+            self.size.height = self.size.height.max(top + pitch);
+            self.lines.push(Line {
+                text,
+                font,
+                role,
+                start: Point { y: top + pitch / 2, ..corner },
+            });
+        }
+    }
+
+    pub fn area(&self, corner: Point) -> Area {
+        Area { left: corner.x, top: corner.y, width: self.size.width, height: self.size.height }
+    }
+
+    pub fn marks(&self, corner: Point) -> Vec<Mark> {
+        let mut marks = vec![self.role.boxed(self.area(corner), self.corner)];
+        for Line { text, font, role, start } in &self.lines {
+            let at = Point { x: corner.x + start.x, y: corner.y + start.y };
+            marks.push(Mark::Text(font.label(text, at, Anchor::Start, *role)));
+        }
+        marks
+    }
+}

@@ -1,0 +1,163 @@
+//! Fits each cart stack into the room that its view has given it.
+
+use super::{Block, CartStack, Flank, NoteLength, Spot, Style, is_one_short_cart, remarks};
+use crate::dynamo::ids::NodeId;
+use crate::projection::facts::{Facts, NodeRow};
+use crate::projection::layout::{Layout, Stall};
+use crate::projection::pieces::cart::{ChipStyle, Listing};
+use crate::projection::pieces::note::Remark;
+use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
+use crate::scene::{Area, Piece};
+
+/// The first styles differ only in their type size, and all cart stacks share one of those.
+const TYPE_SIZES: usize = 3;
+/// The styles from this one on leave out something that matters.
+const FIRST_LOSSY: usize = 8;
+
+pub(in crate::projection) struct CartStacks<'a> {
+    pub layout: &'a Layout,
+    pub facts: &'a Facts,
+    /// What the view has to say, besides each node's own note.
+    pub remarks: &'a [(NodeId, Remark)],
+}
+
+/// Lists the styles for a width in unscaled CSS pixels. The fullest comes first.
+fn styles(row: &NodeRow, width: f64) -> [Style; 14] {
+    let style = |letters, listing, carts| Style {
+        chip: ChipStyle { listing, ..ChipStyle::within(width, letters) },
+        carts,
+        note: NoteLength::Full,
+    };
+    let whole = style(TEXT_SMALL, Listing::Whole, 3);
+    let short = if is_one_short_cart(&row.carts) {
+        whole
+    } else {
+        style(TEXT_SMALL, Listing::Difference, 2)
+    };
+    let least = |carts| style(TEXT_SMALL, Listing::Least, carts);
+    [
+        style(TEXT_LARGE, Listing::Whole, 3),
+        style(TEXT, Listing::Whole, 3),
+        whole,
+        whole.flat(),
+        whole.brief(),
+        whole.brief().flat(),
+        short.brief(),
+        short.brief().flat(),
+        short.silent(),
+        short.silent().flat(),
+        least(2).brief(),
+        least(2).silent(),
+        least(1).silent(),
+        least(0),
+    ]
+}
+
+/// A cart stack that is narrow enough for its stall.
+struct Candidate {
+    style: usize,
+    cart_stack: CartStack,
+    block: Block,
+}
+
+impl CartStacks<'_> {
+    fn tenants(&self) -> impl Iterator<Item = (&NodeRow, Stall)> {
+        self.facts
+            .nodes
+            .iter()
+            .zip(&self.layout.stalls)
+            .filter_map(|(row, stall)| Some((row, (*stall)?)))
+    }
+
+    /// Returns the fullest cart stack from style `first` on that `accepts` takes.
+    fn find(
+        &self,
+        row: &NodeRow,
+        stall: Stall,
+        first: usize,
+        accepts: &mut dyn FnMut(usize, Block) -> bool,
+    ) -> Option<Candidate> {
+        let Self { layout, facts, .. } = *self;
+        let room = stall.cart_stack.width;
+        let mut remarks = remarks(layout, facts, row);
+        remarks.extend(
+            self.remarks
+                .iter()
+                .filter(|(node, _)| node.0 == row.glyph.id)
+                .map(|(_, it)| it.clone()),
+        );
+        let smallest = layout.font(TEXT_SMALL, 650);
+        remarks.retain(|it| it.texts.iter().any(|text| smallest.width(text) <= room));
+        for (at, style) in styles(row, layout.unscaled(room)).into_iter().enumerate().skip(first) {
+            let cart_stack = CartStack::of(layout, facts, row, &remarks, style)?;
+            // A long item takes the stall's margins rather than be left out.
+            let may_overhang =
+                stall.flank == Flank::Below && at + 1 >= TYPE_SIZES && !style.chip.is_flat;
+            let most = |block: &Block| {
+                if may_overhang && !block.is_row {
+                    room.max(stall.ground.width - layout.units(2.0))
+                } else {
+                    room
+                }
+            };
+            if let Some(block) = cart_stack
+                .sizes()
+                .into_iter()
+                .find(|it| it.size.width <= most(it) && accepts(at, *it))
+            {
+                return Some(Candidate { style: at, cart_stack, block });
+            }
+        }
+        None
+    }
+
+    fn fitting(&self, row: &NodeRow, stall: Stall, first: usize) -> Option<Candidate> {
+        self.find(row, stall, first, &mut |_, block| block.size.height <= stall.cart_stack.height)
+    }
+
+    /// Returns how much higher the stalls must be to keep all that matters. A clicker can't scroll, so a projector
+    /// leaves things out instead.
+    pub fn lacking_height(&self) -> i32 {
+        let lacking = |(row, stall): (&NodeRow, Stall)| {
+            let mut least: Option<i32> = None;
+            self.find(row, stall, TYPE_SIZES - 1, &mut |style, block| {
+                if style < FIRST_LOSSY || least.is_none() {
+                    least = Some(least.unwrap_or(i32::MAX).min(block.size.height));
+                }
+                block.size.height <= stall.cart_stack.height
+            });
+            least.unwrap_or(0) - stall.cart_stack.height
+        };
+        if self.layout.is_large { 0 } else { self.tenants().map(lacking).fold(0, i32::max) }
+    }
+
+    /// Returns each node's pieces.
+    pub fn draw(&self) -> Vec<Vec<Piece>> {
+        let holders = self.tenants().filter(|(row, _)| !row.carts.is_empty());
+        let styles =
+            holders.filter_map(|(row, stall)| self.fitting(row, stall, 0)).map(|it| it.style);
+        let shared = styles.max().unwrap_or(0).min(TYPE_SIZES - 1);
+        let mut pieces = vec![Vec::new(); self.facts.nodes.len()];
+        for (row, stall) in self.tenants() {
+            let Some(Candidate { cart_stack, block, .. }) = self.fitting(row, stall, shared) else {
+                continue;
+            };
+            let node = usize::from(row.glyph.id);
+            let disc = self.layout.nodes[node];
+            let room = stall.cart_stack;
+            let height = block.size.height;
+            let top = match stall.flank {
+                Flank::Below => room.top,
+                _ => (disc.middle().y - block.level).clamp(room.top, room.bottom() - height),
+            };
+            let spot = Spot {
+                area: Area { top, height, ..room },
+                flank: stall.flank,
+                is_row: block.is_row,
+                needs_tether: false,
+            };
+            pieces[node] = cart_stack.pieces(self.layout, disc, spot);
+        }
+        pieces
+    }
+}

@@ -1,0 +1,210 @@
+//! Finds room for each cart stack, just outside its disc.
+
+use super::geometry::Geometry;
+use super::outside::{Outside, Reach};
+use crate::projection::facts::{Facts, NodeRow, StoredCart};
+use crate::projection::layout::Layout;
+use crate::projection::pieces::cart::{CART_LINES_MAX, ChipStyle, Listing};
+use crate::projection::pieces::cart_stack::{self, CartStack, NoteLength, Spot, Style};
+use crate::projection::pieces::note::Remark;
+use crate::projection::pieces::{TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL};
+use crate::scene::{Area, Piece};
+use std::borrow::Cow;
+
+const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Style {
+    Style {
+        chip: ChipStyle { letters, width, listing, is_flat: false },
+        carts,
+        note: NoteLength::Full,
+    }
+}
+
+impl Style {
+    /// Smaller type is better than a long tether, but that is better than leaving something out.
+    fn adapted_to(mut self, carts: &[StoredCart]) -> (Self, Reach) {
+        let reach = match (self.note, self.chip.listing) {
+            (NoteLength::Full, _) => Reach::Near,
+            (_, Listing::Difference) if cart_stack::is_one_short_cart(carts) => {
+                self.chip.listing = Listing::Whole;
+                Reach::Anywhere
+            }
+            (NoteLength::Silent, Listing::Least) => Reach::Anywhere,
+            _ => Reach::Far,
+        };
+        (self, reach)
+    }
+}
+
+/// The fullest comes first.
+const STYLES: [Style; 19] = [
+    style(TEXT_HUGE, 140.0, Listing::Whole, 3),
+    style(TEXT_LARGE, 124.0, Listing::Whole, 3),
+    style(TEXT, 92.0, Listing::Whole, 3),
+    style(TEXT_SMALL, 60.0, Listing::Whole, 3),
+    style(TEXT_SMALL, 120.0, Listing::Whole, 3).flat(),
+    style(TEXT_SMALL, 60.0, Listing::Whole, 3).brief(),
+    style(TEXT_SMALL, 40.0, Listing::Whole, 3).brief(),
+    style(TEXT_SMALL, 92.0, Listing::Whole, 3).brief(),
+    style(TEXT_SMALL, 130.0, Listing::Whole, 3).brief().flat(),
+    style(TEXT_SMALL, 60.0, Listing::Difference, 3).brief(),
+    style(TEXT_SMALL, 90.0, Listing::Difference, 2).brief().flat(),
+    style(TEXT_SMALL, 60.0, Listing::Difference, 2).silent(),
+    style(TEXT_SMALL, 90.0, Listing::Difference, 2).silent().flat(),
+    style(TEXT_SMALL, 80.0, Listing::Least, 2).brief(),
+    style(TEXT_SMALL, 50.0, Listing::Least, 2).brief(),
+    style(TEXT_SMALL, 130.0, Listing::Least, 2).silent(),
+    style(TEXT_SMALL, 64.0, Listing::Least, 2).silent(),
+    style(TEXT_SMALL, 50.0, Listing::Least, 1).brief(),
+    style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
+];
+
+/// The last resort of a single cart, which would otherwise lose its items.
+const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
+
+/// Keeps two nodes' siblings from reading as one stack, in unscaled CSS pixels.
+const BETWEEN_STACKS: f64 = 12.0;
+
+/// How many orders of the holders are tried in one style.
+const TRIES_MAX: usize = 3;
+
+fn is_narrow(layout: &Layout) -> bool {
+    layout.size.width < layout.units(480.0)
+}
+
+/// Returns the nodes to draw. On a narrow stage, a stand-in's stack omits the clocks that a replica shows.
+fn rows<'a>(layout: &Layout, facts: &'a Facts) -> Cow<'a, [NodeRow]> {
+    let mut rows = Cow::Borrowed(&facts.nodes[..]);
+    for (node, row) in facts.nodes.iter().enumerate() {
+        for (at, cart) in row.carts.iter().enumerate() {
+            let mut all = facts.nodes.iter().flat_map(|it| &it.carts);
+            if is_narrow(layout)
+                && row.carts.len() > 1
+                && !cart.kept_for.is_empty()
+                && all.any(|it| it.kept_for.is_empty() && it.write == cart.write)
+            {
+                rows.to_mut()[node].carts[at].value.clock = None;
+            }
+        }
+    }
+    rows
+}
+
+fn styles(geometry: &Geometry) -> Vec<Style> {
+    let layout = &geometry.layout;
+    // On a narrow stage, few cart stacks could keep the largest type.
+    let first = usize::from(!layout.presents) + usize::from(is_narrow(layout));
+    let mut styles = STYLES[first..].to_vec();
+    if geometry.frame.is_wide {
+        styles.iter_mut().filter(|it| it.carts > 2).for_each(|it| it.carts = cart_stack::GRID);
+    }
+    styles
+}
+
+/// A node with something to show.
+struct Tenant<'a> {
+    node: usize,
+    row: &'a NodeRow,
+    remarks: Vec<Remark>,
+    placed: Option<(CartStack, Spot)>,
+    lists_items: bool,
+}
+
+/// Returns each node's pieces. All holders first get the fullest style that they can share, so that none crowds
+/// out another. Then each takes a fuller one if there's room.
+pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Vec<Piece>> {
+    let layout = &geometry.layout;
+    let rows = rows(layout, facts);
+    let mut tenants = Vec::from_iter(rows.iter().filter_map(|row| Tenant::of(layout, facts, row)));
+    let place_within = |tenants: &mut [Tenant<'_>], at: usize, style: Style, reach: Reach| {
+        let others = tenants.iter().filter(|it| it.node != tenants[at].node);
+        let has_room = reach == Reach::Near || reach == Reach::Far && geometry.frame.is_wide;
+        let keeps_apart = has_room && tenants[at].row.carts.len() > 1;
+        let margin = if keeps_apart { layout.units(BETWEEN_STACKS) } else { 0 };
+        let others: Vec<Area> =
+            others.filter_map(|it| Some(it.placed.as_ref()?.1.area.grown(margin))).collect();
+        let tenant = &mut tenants[at];
+        let Some(cart_stack) = CartStack::of(layout, facts, tenant.row, &tenant.remarks, style)
+        else {
+            return false;
+        };
+        let outside =
+            Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
+        let Some(spot) = outside.find(&cart_stack.sizes()) else { return false };
+        tenant.placed = Some((cart_stack, spot));
+        tenant.lists_items = style.chip.listing != Listing::Least;
+        true
+    };
+    let place = |tenants: &mut [Tenant<'_>], at: usize, style: &Style| {
+        let (style, reach) = style.adapted_to(&tenants[at].row.carts);
+        place_within(tenants, at, style, reach)
+    };
+    let mut holders: Vec<usize> =
+        (0..tenants.len()).filter(|at| !tenants[*at].row.carts.is_empty()).collect();
+    let styles = styles(geometry);
+    let shared = styles.iter().position(|style| {
+        // One that finds no room goes first in another try.
+        for _ in 0..holders.len().clamp(1, TRIES_MAX) {
+            tenants.iter_mut().for_each(|it| it.placed = None);
+            match holders.iter().position(|at| !place(&mut tenants, *at, style)) {
+                None => return true,
+                Some(stuck) if stuck > 0 && style.note != NoteLength::Full => {
+                    holders[..=stuck].rotate_right(1)
+                }
+                Some(_) => break,
+            }
+        }
+        false
+    });
+    for style in styles[..shared.unwrap_or(styles.len())].iter().rev() {
+        let mut stuck = holders.clone();
+        stuck.retain(|at| !place(&mut tenants, *at, style));
+        // A neighbor that has just changed its shape may have made room.
+        for at in stuck {
+            place(&mut tenants, at, style);
+        }
+    }
+    for &at in &holders {
+        for &reach in tenants[at].last_resorts() {
+            if !tenants[at].lists_items {
+                place_within(&mut tenants, at, CORNERED, reach);
+            }
+        }
+    }
+    for at in (0..tenants.len()).filter(|at| !holders.contains(at)) {
+        styles[..5 + usize::from(layout.presents)]
+            .iter()
+            .find(|style| place(&mut tenants, at, style));
+    }
+    let mut pieces = vec![Vec::new(); facts.nodes.len()];
+    for Tenant { node, placed, .. } in tenants {
+        if let Some((cart_stack, spot)) = placed {
+            pieces[node] = cart_stack.pieces(layout, layout.nodes[node], spot);
+        }
+    }
+    pieces
+}
+
+impl<'a> Tenant<'a> {
+    fn of(layout: &Layout, facts: &Facts, row: &'a NodeRow) -> Option<Self> {
+        let remarks = cart_stack::remarks(layout, facts, row);
+        let has_content = !remarks.is_empty() || !row.carts.is_empty() || row.answered.is_some();
+        has_content.then_some(Self {
+            node: row.glyph.id.into(),
+            row,
+            remarks,
+            placed: None,
+            lists_items: false,
+        })
+    }
+
+    /// Returns where a [`CORNERED`] cart may go, the better place first.
+    fn last_resorts(&self) -> &'static [Reach] {
+        match &self.row.carts[..] {
+            [only] if only.value.items.len() <= CART_LINES_MAX => {
+                &[Reach::OverRing, Reach::Anywhere]
+            }
+            [_] => &[Reach::OverRing],
+            _ => &[],
+        }
+    }
+}

@@ -1,0 +1,127 @@
+//! The parts of a picture, each with what it stands for. The page animates them, and tests compare them with the
+//! trace.
+
+use super::{Area, End, Mark, Point};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Piece {
+    pub subject: Subject,
+    pub area: Area,
+    pub marks: Vec<Mark>,
+    /// Where it comes from when it appears.
+    pub origin: Option<Point>,
+}
+
+impl Piece {
+    pub fn new(subject: Subject, area: Area, marks: Vec<Mark>) -> Self {
+        Self { subject, area, marks, origin: None }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Disc(NodeLook),
+    /// The circle around a coordinator's disc.
+    Coordinator,
+    /// A stored version. `write` is the number of the request that made it.
+    Cart {
+        write: u32,
+        is_old: bool,
+        is_merge: bool,
+    },
+    /// What a node answered before its copy changed.
+    Answered,
+    Note,
+    Hub,
+    /// One needed answer. Each of a quorum's conditions has a row.
+    Slot {
+        row: u8,
+        node: Option<u16>,
+    },
+    /// The way that a message took.
+    Arrow {
+        /// `None` for a connection that failed.
+        message: Option<u64>,
+        from: End,
+        to: End,
+        is_lost: bool,
+        points: Rc<[Point]>,
+    },
+}
+
+/// The row of slots that belong to a request other than the shown one.
+pub(crate) const OTHER_REQUESTS_ROW: u8 = u8::MAX;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeLook {
+    /// Not a replica of the key.
+    Plain,
+    Replica,
+    StandIn,
+    Down,
+    Paused,
+    Left,
+}
+
+/// A stage's pieces.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct StagePieces {
+    /// Indexed by node ID. A node's glyph has the same marks, in one list.
+    pub nodes: Vec<Rc<[Piece]>>,
+    pub arrows: Rc<[Piece]>,
+    /// The hub and its slots. Its words are the stage's `middle`.
+    pub hub: Rc<[Piece]>,
+    pub power_buttons: Rc<[PowerButton]>,
+}
+
+impl StagePieces {
+    pub fn has_cross_at(&self, place: Point) -> bool {
+        self.arrows.iter().any(|it| {
+            matches!(it.subject, Subject::Arrow { is_lost: true, .. })
+                && it.area.nearest(place) == place
+        })
+    }
+}
+
+/// The place of the button that kills or restarts a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct PowerButton {
+    pub node: u16,
+    pub area: Area,
+}
+
+/// How far a request has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum QuorumResult {
+    Waiting,
+    /// The coordinator has its answers, and the client doesn't know yet.
+    Met,
+    Saved,
+    /// At level ANY, a hint was enough.
+    OnlyHinted,
+    Deleted,
+    /// The read returned this many versions.
+    Found(usize),
+    Stale,
+    ConditionFailed,
+    TimedOut,
+    /// The quorum was met, but the client gave up.
+    NoReply,
+    Refused,
+    NotLeader,
+    NoConnection,
+}
+
+impl QuorumResult {
+    pub const fn has_failed(self) -> bool {
+        matches!(self, Self::TimedOut | Self::Refused | Self::NotLeader | Self::NoConnection)
+    }
+}
+
+/// What a replica has done with a request that its coordinator abandoned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unheard {
+    Stored,
+    Unchanged,
+}
