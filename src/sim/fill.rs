@@ -33,7 +33,7 @@ pub(crate) fn value(cart: u16) -> Value {
     Value::cart([ITEMS[cart % kinds], ITEMS[cart / kinds % kinds]])
 }
 
-/// Returns the seed that a fill amounts to for one cart.
+/// Returns the initial data that a fill stores for one cart.
 pub(crate) fn seed(cart: u16, has_clocks: bool) -> Seed {
     let dot = has_clocks.then_some(DOT);
     let mut clock = VectorClock::new();

@@ -184,7 +184,8 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
-    /// The page turns the list's rules on, and this crate's tests start with them. Other programs get the released rules.
+    /// Returns an empty list. `is_on` starts true only in this crate's tests, and the page turns it on. While it's off, as
+    /// for other programs, acting in the past starts a branch instead of inserting a step.
     pub fn new() -> Self {
         Self { is_on: cfg!(test), ..Self::default() }
     }

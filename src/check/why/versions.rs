@@ -112,8 +112,8 @@ impl<'a> Candidates<'a> {
         seen.filter(|it| version.has_seen(it)).for_each(|it| self.add_write(it.origin));
     }
 
-    /// Adds the message that last changed a node's copy. An ordinary write matters only if the
-    /// question is about that copy.
+    /// Adds to the explanation the message that last changed the node's copy of the key. A client's write is added
+    /// only if the question is about that copy.
     pub fn add_arrival(&mut self, node: NodeId, span: Range<u32>) {
         let of = self.run.key.map(|key| key.id);
         let stored = self.notes(span).rev().find_map(|(event, by, note)| match note {

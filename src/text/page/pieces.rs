@@ -229,7 +229,8 @@ pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
     vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }
 
-/// Counts the requests of a client that waits for several. The last choice stays, for narrow cards.
+/// Adds the number of pending requests to each wording, if there are several. Narrow cards get the last wording
+/// without it.
 pub(crate) fn with_other_requests(result: Vec<String>, others: usize) -> Vec<String> {
     if others == 0 {
         return result;

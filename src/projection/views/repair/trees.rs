@@ -19,7 +19,7 @@ use crate::text::page::repair as words;
 /// The largest box of a hash, and the sign on its corner, in unscaled CSS pixels.
 const BOX: (f64, f64) = (48.0, 27.0);
 const SIGN: f64 = 14.0;
-/// The width of the edges that lead to a difference, in the same unit.
+/// The line width of tree edges that lead to differing hashes, in unscaled CSS pixels.
 const OPEN_EDGE: f64 = 3.2;
 
 struct Tree<'a> {
