@@ -3,8 +3,8 @@
 use super::{KEY, play, put, six_nodes, stage_of};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
-    Area, CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Size, Stage, StageNeeds,
-    StageView, Subject,
+    CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Size, Stage, StageNeeds, StageView,
+    Subject,
 };
 use crate::sim::history::{Cursor, History};
 use crate::text::page::sequence::{self as words, Incident};
@@ -150,25 +150,6 @@ fn a_shortened_cart_keeps_its_order() {
             label.text.split([',', ' ']).filter_map(|word| items.iter().position(|it| *it == word));
         assert!(places.is_sorted(), "{}", label.text);
     }
-}
-
-#[test]
-fn a_band_that_the_edge_cuts_keeps_a_label() {
-    let [first, second] = [["milk", "tea", "ham", "eggs"], ["rice", "jam", "oil", "salt"]];
-    let (history, _) = six_nodes(json!([put("B", &first), wait(), put("B", &second), wait()]));
-    let mut seen = 0;
-    for width in (300..700).step_by(20) {
-        let stage = stage(&history, StageView::Sequence, (width, 411));
-        let (sequence, texts) = (stage.sequence.as_ref().unwrap(), labels(stage.drawing.marks()));
-        for band in sequence.bands.iter().filter(|it| it.events.end != u32::MAX) {
-            let (left, y) = (sequence.window.left, sequence.y_of(End::Node(band.node)).unwrap());
-            let width = sequence.x_of(band.events.end - 1) - left;
-            let room = Area { left, top: y - 50, width, height: 100 };
-            seen += usize::from(width > 600);
-            assert!(width <= 600 || texts.iter().any(|it| it.area.meets(room)), "{room:?}");
-        }
-    }
-    assert!(seen > 0);
 }
 
 #[test]

@@ -16,8 +16,6 @@ use std::rc::Rc;
 
 /// The height of a text's fill.
 pub(super) const LINE: f64 = 15.0;
-/// A value that is cut shorter says nothing.
-const VALUE_WIDTH_MIN: f64 = 36.0;
 
 pub(super) struct Painter<'a> {
     pub context: DiagramContext<'a>,
@@ -127,12 +125,10 @@ impl<'a> Painter<'a> {
             .chain(stamp)
     }
 
-    /// Writes a label at the start of `room`, on the fill if it has one. Where the window's edge would cut it, the
-    /// value is shortened and the small print is left out.
+    /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
+    /// left out.
     pub fn write(&mut self, label: &Label, room: Slot, style: Style, fill: Option<Role>) {
-        let rest = room.width - PADDING - width(LARGE, &label.before) - width(LARGE, label.after);
-        let most = label.value_width().min(rest.max(VALUE_WIDTH_MIN));
-        let value = label.value.as_ref().map(|it| self.shortened(it, most));
+        let value = label.value.as_ref().map(|it| self.shortened(it, label.value_width()));
         let text = format!("{}{}{}", label.before, value.unwrap_or_default(), label.after);
         let small = self.small_print(label).map(|it| (it, SMALL.hued(style.hue)));
         let line = Slot::around(room.middle(), room.width, LINE);
