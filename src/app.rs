@@ -142,7 +142,8 @@ impl Request {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Keep {
-    /// The browser first merges what it has, with `HomeworkMsg::Recall`.
+    /// The student's homework. Before storing it, the browser merges in what it has already stored, with
+    /// `HomeworkMsg::Recall`.
     Homework,
     Drafts,
     Answers,

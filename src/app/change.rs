@@ -15,16 +15,17 @@ use crate::text::page::setup;
 use crate::text::why::Wording;
 use std::rc::Rc;
 
-/// A menu lists only the nearest places.
+/// The most events that a message's menu offers to delay it past. The menu lists the nearest ones.
 const PLACES_MAX: usize = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ChangeMsg {
-    /// Pauses and marks a message. With a place on the stage, it also opens the menu there.
+    /// Pauses and marks the message with this ID. If a point on the stage is given, also opens the message's menu
+    /// there.
     Pick(u64, Option<Point>),
     Close,
     Drop(u64),
-    /// `after` is the trace event of one of [`Picked::places`].
+    /// Delivers a message later, after the trace event `after`, which is one of [`Picked::places`].
     Delay {
         message: u64,
         after: u32,
@@ -46,7 +47,7 @@ pub(crate) struct Picked {
     pub can_drop: bool,
     /// The trace events that it can be delivered after, with their names.
     pub places: Vec<(u32, Rc<str>)>,
-    /// Says why it has no places.
+    /// The text that explains why the message can't be delayed, if `places` is empty.
     pub note: Option<&'static str>,
     /// Where on the stage its menu is open.
     pub menu: Option<Point>,
@@ -56,7 +57,7 @@ pub(crate) struct Picked {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ChangeLine {
     pub text: Rc<str>,
-    /// Whether it takes the place of the whole headline, which would say the same.
+    /// Whether this line replaces the headline, which would only repeat it.
     pub is_headline: bool,
     /// Each button's label and message.
     pub offers: Vec<(&'static str, StoryMsg)>,
@@ -69,7 +70,8 @@ pub(crate) struct ChangePanel {
 }
 
 impl Model {
-    /// A lesson's questions depend on its script, and the trace lacks the traffic's messages.
+    /// Returns true if the user may drop or delay finished messages. They can't in a lesson, whose questions depend on
+    /// its script, or with traffic, whose messages aren't in the trace.
     fn offers_changes(&self) -> bool {
         !self.is_in_lesson() && self.history.edge_world().shop().is_none() && !self.is_opening()
     }
@@ -82,7 +84,8 @@ impl Model {
         Some(ChangePanel { picked: picked.map(|(_, picked)| Rc::clone(picked)) })
     }
 
-    /// Returns the edit that the caption is about. Other views may have a headline of their own.
+    /// Returns the last edit, if the caption should say what it changed: the edited run has played to its ending, and
+    /// the view isn't one that may have a headline of its own.
     fn compared_edit(&self) -> Option<&Edit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit =
@@ -106,7 +109,8 @@ impl Model {
         })
     }
 
-    /// Offers to move the setting that the user has just made into the setup.
+    /// Returns the line that describes a setting that the user has just changed, with a button that moves the change
+    /// into the setup.
     fn line_of_setting(&self) -> Option<ChangeLine> {
         let (run, index) = (&self.history, self.history.done().len().checked_sub(1)?);
         let last = run.last_done().filter(|it| it.at == self.time)?;
@@ -122,7 +126,8 @@ impl Model {
         })
     }
 
-    /// Returns the new result that the comparison goes with.
+    /// Returns the headline for the result that the last edit changed: a newly lost write, or else the affected
+    /// request's outcome.
     pub(super) fn changed_result(&self, lost: &[LostWrite]) -> Option<Headline> {
         let change = &self.compared_edit()?.summary;
         let (history, mut cache) = (&self.history, self.cache.borrow_mut());
@@ -132,7 +137,7 @@ impl Model {
         loss.or_else(|| headlines.of_request(change.request?))
     }
 
-    /// Returns true if the run changed.
+    /// Picks, drops or delays a finished message, or adds a client. Returns true if the run changed.
     #[inline(never)]
     pub(super) fn update_change(&mut self, msg: ChangeMsg) -> bool {
         self.picked = None;

@@ -17,7 +17,7 @@ use {
     crate::sim::history::{History, Logged},
 };
 
-/// About 10 ms in a browser.
+/// How much work the replays do in each frame, in steps. This many take about 10 ms in a browser.
 const STEPS_IN_A_FRAME: u32 = 3_500;
 
 #[derive(Debug)]
@@ -81,7 +81,7 @@ pub(crate) enum CompareState {
 pub(crate) struct ComparePanel {
     pub state: CompareState,
     pub table: Option<Rc<SettingsTable>>,
-    /// The cell with the R and W at the playhead.
+    /// The index of the table's cell whose R and W are in force at the playhead.
     pub current: Option<usize>,
     pub is_outdated: bool,
 }
@@ -115,7 +115,8 @@ impl Model {
         self.compare.as_ref()?.table.cells.iter().position(|cell| cell.setting == own)
     }
 
-    /// Returns true if the run changed.
+    /// Starts, advances or cancels the replays, or applies a cell's setting to the run. Returns true if the run
+    /// changed.
     pub(in crate::app) fn update_compare(&mut self, msg: CompareMsg) -> bool {
         match (msg, self.compare.as_deref_mut()) {
             (CompareMsg::Start, _) => self.start_compare(),

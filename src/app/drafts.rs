@@ -13,7 +13,8 @@ pub struct Draft {
     pub items: Vec<Rc<str>>,
     /// The node that the client asks first. `None` lets it pick one at random.
     pub coordinator: Option<u16>,
-    /// Whether the page chose the coordinator, and not the user. Another cluster then gets another.
+    /// Whether the page chose the coordinator, and not the user. If so, the page chooses again when the cluster is
+    /// replaced.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_assigned: bool,
     /// Whether puts require the key to be as the client last saw it, where the system can check that.
@@ -28,10 +29,10 @@ pub struct Draft {
     /// The item that the next add sends, or the text that the next put sends instead of a number.
     #[serde(skip)]
     pub(crate) item: Rc<str>,
-    /// What the key holds. A key without a value takes over the kind of the key before it.
+    /// The kind of value that the key holds. A key without a value inherits the kind of the client's previous key.
     #[serde(default)]
     pub(crate) values: ValueKind,
-    /// What it held before the user chose a set or a counter.
+    /// What `values` was before the user chose a set or a counter.
     #[serde(skip)]
     pub(crate) values_before: Option<ValueKind>,
     /// The highest number that any client has put to the key.

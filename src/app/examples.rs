@@ -14,7 +14,7 @@ pub struct Example {
 
 /// The empty scenario that the page starts with.
 pub(crate) const WORKBENCH: &str = crate::scenario::WORKBENCH;
-/// The released name of the workbench's scenario.
+/// The old name of `WORKBENCH`, kept because it has been released.
 #[doc(hidden)]
 pub const SANDBOX: &str = WORKBENCH;
 
@@ -88,9 +88,11 @@ pub struct LectureScene {
     /// Each cue's start time, matching the `at` field of its first step.
     pub(super) cues_ms: &'static [u64],
     pub(super) points: Points,
-    /// The headline while each cue plays, where the run's own would change too often to read.
+    /// A fixed headline for each cue, shown while it plays. Demos have these if the run's own headline would change too
+    /// often to read.
     pub(super) meanwhile: &'static [&'static str],
-    /// The view that shows a class the cause. Elsewhere, links keep opening the file's own.
+    /// The view that the demo opens in on a projector, chosen to show a class the cause. On other screens, it opens in
+    /// its file's own view.
     pub(super) projected_view: Option<StageView>,
 }
 

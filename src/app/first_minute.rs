@@ -12,7 +12,8 @@ use crate::text::page::first_minute::{self as words, Facts};
 
 const ALICE: u16 = 0;
 const BOB: u16 = 1;
-/// Far more than the few idle timers that fire while a suspicion expires.
+/// The step limit for skipping ahead until suspicions expire. It's far more than the few idle timers that fire
+/// meanwhile.
 const WAIT_STEPS_MAX: u64 = 1_000;
 
 impl Model {
@@ -77,7 +78,7 @@ impl Model {
         }
     }
 
-    /// Advances to the next beat once the current one has finished.
+    /// Advances to the intro's next beat (one part of its story) once the current one has finished.
     pub(in crate::app) fn follow_first_minute(&mut self) {
         if self.playback.is_paused()
             && self.beat().is_some_and(|beat| !beat.waits())
@@ -190,8 +191,8 @@ impl Model {
         self.lessons.reset_pace();
     }
 
-    /// Skips ahead until no node suspects another. Until then, the card of the node that has caught up would
-    /// say that others think it's down.
+    /// Skips ahead until no node suspects another. Otherwise the restarted node's card would still say that others
+    /// think it's down, although it has caught up.
     fn outwait_suspicions(&mut self) {
         let hosts = self.history.world().hosts().iter();
         let ends = hosts.filter_map(|host| host.node.failure_detector().next_trial(self.time));

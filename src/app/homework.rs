@@ -43,15 +43,15 @@ pub(crate) enum HomeworkView<'a> {
     Lecture {
         plan: &'a LecturePlan,
         listed: &'a [Listed],
-        /// The index that a removed part had.
+        /// The index of the part that was removed from the lecture, if any.
         removed: Option<usize>,
     },
     Print(&'a Assignment, &'a Paper),
-    /// Each lesson with its point.
+    /// The revision sheet: each lesson with its closing sentence.
     Revision(Vec<(&'a Listed, &'a str)>),
 }
 
-/// Files marked in one frame.
+/// How many hand-in files are marked in each frame.
 const FILES_AT_ONCE: usize = 3;
 
 impl Homework {
@@ -184,7 +184,8 @@ impl Model {
         page.map_or(0, |page| u8::from(page == Page::Draft) + u8::from(self.is_in_lesson()))
     }
 
-    /// Returns to the page of homework that the user left for a lesson or the workbench, if any.
+    /// Goes back to the homework page that the user left for a lesson or the workbench. Returns false if there is no
+    /// such page.
     pub(super) fn return_to_homework(&mut self) -> bool {
         let has_left = self.homework.page.is_some() && !self.shows_list();
         if has_left {

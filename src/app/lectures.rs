@@ -69,7 +69,7 @@ impl Model {
         self.neighbor_link(&LessonMsg::Onward).map(|_| words::NEXT_PART)
     }
 
-    /// Returns the link of the part that this message leaves the lesson for.
+    /// Returns the link to the lecture's next or previous part, if `msg` goes past the lesson's end or start.
     pub(super) fn neighbor_link(&self, msg: &LessonMsg) -> Option<String> {
         let slot = self.lesson_slot()?;
         let open = self.lessons.current.open.as_ref()?;

@@ -278,7 +278,7 @@ impl Model {
         }
     }
 
-    /// Shows a lesson at this step, or its receipt's summary.
+    /// Shows a lesson at `step`. A lesson that was opened from a receipt shows the receipt's summary instead.
     pub(super) fn show_opened(&mut self, open: OpenLesson, run: InactiveRun, step: u32) {
         let has_receipt = open.receipt.is_some();
         self.load_lesson(open, run, step);
@@ -372,13 +372,15 @@ impl Model {
         }
     }
 
-    /// Takes over what other tabs have stored, except for the lesson that was just answered here.
+    /// Adopts the answers that other tabs have stored, but keeps this tab's answers for the lesson that was answered
+    /// last.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn merge_answers(&mut self, stored: &str) {
         self.lessons.kept.merge(stored);
     }
 
-    /// Returns the link that a new tab resumes the course at. A lesson's end and the list both offer the next one.
+    /// Returns the link at which a new tab resumes the course: the open lesson's, or the lesson list's. A lesson's end
+    /// and the list both offer the next lesson.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn unfinished_lesson(&self) -> Option<String> {
         if self.shows_list() && self.homework.page.is_none() && !self.lessons.progress.is_empty() {

@@ -16,7 +16,7 @@ use crate::sim::traffic::{Shop, Traffic};
 use crate::text::page::{scale, shop};
 use std::rc::Rc;
 
-/// A slowed node has this fraction of its capacity.
+/// A slowed node's capacity is divided by this.
 const SLOWDOWN: u32 = 5;
 /// The shop opens with at most this percentage of the visits that the nodes could serve.
 const OPENING_PERCENT: u64 = 70;
@@ -30,11 +30,12 @@ pub(crate) struct LoadPanel {
     pub shop: super::ShopPanel,
     pub capacity: Option<u32>,
     pub has_capacity: bool,
-    /// The node that the button slows down, its name, and whether it has its own capacity.
+    /// The node that the slow-down button acts on: its ID, its name, and whether it already has a capacity of its own.
     pub slowable: Option<(u16, Rc<str>, bool)>,
     pub plot: Option<Rc<crate::scene::ScalePlot>>,
     pub is_outdated: bool,
-    /// False with racks or data centers, which have no one way to add nodes.
+    /// Whether nodes can be added to measure scaling. False with racks or data centers, where there's no single way to
+    /// add them.
     pub can_grow: bool,
 }
 
@@ -79,7 +80,7 @@ impl Model {
         world.shop().is_some() || world.cluster().has_capacity()
     }
 
-    /// Returns true while the plot needs frames to be measured in.
+    /// Returns true while the scaling plot is being measured, which takes animation frames.
     pub(crate) fn is_measuring(&self) -> bool {
         self.load.measurement.as_ref().is_some_and(|it| !it.scaling.is_done())
     }
@@ -125,7 +126,7 @@ impl Model {
         }
     }
 
-    /// Returns true if the run changed.
+    /// Handles a control of the Load view. Returns true if the run changed.
     pub(in crate::app) fn update_load(&mut self, msg: LoadMsg) -> bool {
         match msg {
             LoadMsg::Begin => return self.begin_load(),
@@ -158,7 +159,8 @@ impl Model {
             || has_changed
     }
 
-    /// The first capacity also lengthens the time-outs, as it does in a file's `cluster`.
+    /// Sets how many reads and writes each node serves a second. Setting a capacity for the first time also lengthens
+    /// the time-outs, as it does in a file's `cluster`.
     fn set_capacity(&mut self, per_second: Option<u32>) -> bool {
         if self.history.world().is_manual() {
             self.notify(Tone::Warning, shop::NEEDS_NETWORK);

@@ -46,7 +46,8 @@ pub struct Model {
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) scroll: Option<Scroll>,
-    /// The message that the user is about to change. It holds only at this position.
+    /// The message that the user is about to change, with the history's position when it was picked. It's valid only at
+    /// that position.
     pub(super) picked: Option<(TakenBack, Rc<Picked>)>,
     pub(super) editions: Editions,
     pub(super) steps: Steps,
@@ -61,7 +62,8 @@ pub struct Model {
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) open_demo: Option<OpenDemo>,
-    /// It outlives the demo's run, which switching systems replaces.
+    /// Where to return to in the demo after a what-if. It's kept here because it outlives the demo's run, which
+    /// switching systems replaces.
     pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
     pub(super) notices: Notices,

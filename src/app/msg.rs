@@ -63,7 +63,7 @@ pub enum Msg {
     Sequence(super::sequence::SequenceMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Change(super::change::ChangeMsg),
-    /// Chooses carts or numbers.
+    /// Chooses whether clients write carts or numbers.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Values(crate::scene::ValueKind),
     #[expect(private_interfaces, reason = "new messages are no promise")]

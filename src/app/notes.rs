@@ -10,12 +10,12 @@ use std::rc::Rc;
 pub(crate) struct SpeakerNotes {
     pub title: Rc<str>,
     pub note: Option<Rc<str>>,
-    /// What the clicker does next.
+    /// The text that says what the next press of the clicker does.
     pub next: Option<String>,
 }
 
 impl Model {
-    /// Returns `None` outside lessons and demos.
+    /// Returns what the speaker's window shows, or `None` outside lessons and demos.
     pub(crate) fn speaker_notes(&self) -> Option<SpeakerNotes> {
         if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
             let step = lesson::step(card.step.min(card.steps), card.steps);

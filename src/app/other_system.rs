@@ -43,7 +43,8 @@ impl Model {
         self.other_system.is_some()
     }
 
-    /// Returns true if the run was replaced.
+    /// Starts a replay on another system, or continues with it as the current run. Returns true if the run was
+    /// replaced.
     pub(in crate::app) fn update_replay(&mut self, msg: ReplayMsg) -> bool {
         match msg {
             ReplayMsg::On(preset) if self.other_systems().contains(&preset) => {

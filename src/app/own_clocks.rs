@@ -9,21 +9,21 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClocksForm {
-    /// `None` until the user types.
+    /// The typed clocks. `None` until the user types.
     text: Option<String>,
     /// The text that was last compared, without comments.
     compared: String,
-    /// What it gave, or why it failed.
+    /// The result of the last comparison, or why it failed.
     pub result: Option<Result<Rc<Comparison>, String>>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Comparison {
     pub nodes: Vec<String>,
-    /// Each version comes after its ancestors.
+    /// One row for each version, ordered so that each comes after its ancestors.
     pub rows: Vec<Row>,
     pub merged: Vec<u64>,
-    /// What a read returns, and the merged clock.
+    /// Two texts: what a read returns, and the merged clock.
     pub summary: [String; 2],
     /// How each version relates to the others.
     pub relations: Vec<String>,
@@ -32,11 +32,11 @@ pub(crate) struct Comparison {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Row {
     pub name: String,
-    /// One per node.
+    /// The version's clock, with one counter per node.
     pub counters: Vec<u64>,
     pub is_returned: bool,
     pub lane: usize,
-    /// The rows that it directly descends from.
+    /// The indices of the rows that this version directly descends from.
     pub parents: Vec<usize>,
 }
 

@@ -13,9 +13,10 @@ use crate::text::page::history::EXAMPLE;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How far beside a bar's end the next time lies at most, in tenths of a pixel.
+/// The greatest distance from a time in use to the next free time that a bar's end can move to, in tenths of a pixel.
 const STEP: i32 = 160;
-/// A search's step looks at every request, and every key press starts a search. Longer histories get fewer steps.
+/// The most requests in a history that gets the full limit of search steps. Longer ones get fewer, because each step
+/// looks at every request, and every key press starts a search.
 const QUICK_REQUESTS: usize = 40;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,9 +29,9 @@ pub(crate) enum HistoryMsg {
     ShowClash,
     Choose(RungChoice),
     NextValue(usize),
-    /// Moves a bar's end to the next time that is later, or else earlier.
+    /// Moves a bar's end to the next later time if the flag is true, or else to the next earlier one.
     Nudge(Handle, bool),
-    /// Moves it to the time under the pointer.
+    /// Moves a bar's end to the time under the pointer.
     Drag(Handle, Point),
     Release,
 }
@@ -44,18 +45,20 @@ impl From<HistoryMsg> for Msg {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HistoryForm {
     pub text: String,
-    /// The last text that could be read stays on the stage, so that the picture doesn't flicker while typing.
+    /// The last valid history, with its verdicts. It stays on the stage while the text is invalid, so that the picture
+    /// doesn't flicker during typing.
     judged: Option<Rc<Judged>>,
     pub problem: Option<String>,
     choice: Option<RungChoice>,
-    /// The times and their places when a drag began. The picture changes under the pointer.
+    /// Each time's position in the picture when the drag began. They're saved because the picture changes during the
+    /// drag.
     drag: Option<BTreeMap<u64, i32>>,
 }
 
 /// How the typed text was understood.
 pub(crate) struct Reading {
     pub summary: String,
-    /// Each client's requests. It's empty if that would only repeat the text.
+    /// One line for each client, listing its requests. Empty if that would only repeat the typed text.
     pub lanes: Vec<String>,
     pub notes: Vec<String>,
 }
@@ -75,7 +78,8 @@ impl HistoryForm {
         self.problem = None;
     }
 
-    /// Changes the history and rewrites its text. A text with an error stays, because it's unfinished work.
+    /// Changes the typed history and rewrites its text. Does nothing if the text has an error, because that's
+    /// unfinished work.
     fn edit(&mut self, change: impl FnOnce(&mut TypedHistory) -> Option<()>) -> Option<()> {
         let old = &self.judged.as_ref().filter(|_| self.problem.is_none())?.history;
         let mut history = old.clone();
@@ -95,7 +99,8 @@ impl HistoryForm {
         })
     }
 
-    /// A client's requests keep their order, and a reply never comes before its call.
+    /// Moves a request's call or reply to `time`, as far as possible. A client's requests keep their order, and a reply
+    /// never comes before its call.
     fn move_end(&mut self, Handle { request, end, .. }: Handle, time: u64) -> Option<()> {
         self.edit(|history| {
             let all = &history.requests;
@@ -137,7 +142,8 @@ impl HistoryForm {
         Some(Reading { summary: words::summary(history), lanes, notes: words::notes(history) })
     }
 
-    /// Returns a heading for each open read, and the values that each model allows it.
+    /// Returns a heading for each read whose value was left open, with the values that each of the four consistency
+    /// models allows it to return.
     pub fn open_reads(&self) -> Vec<(String, [String; 4])> {
         let Some(judged) = &self.judged else { return Vec::new() };
         let reads = judged.open_reads().map(|choices| {
@@ -171,7 +177,7 @@ impl Model {
         self.panel = Panel::OwnHistory;
     }
 
-    /// Returns true if the user has picked a rung, or typed a history.
+    /// Returns true if the user has picked a guarantee in the History view, or typed a history.
     pub(super) fn has_chosen_history(&self) -> bool {
         self.history_form.choice.is_some() || self.own_history().is_some()
     }
@@ -199,7 +205,8 @@ impl Model {
         }
     }
 
-    /// Returns the times that a bar's end can move to, with their places: those in use, and their neighbors.
+    /// Returns the times that a bar's end can move to, each with its position in the picture. They're the times in use,
+    /// and those one unit before and after.
     fn times(&self) -> BTreeMap<u64, i32> {
         let mut used = BTreeMap::new();
         for button in &self.scene().stage.drawing.buttons {

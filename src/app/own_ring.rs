@@ -23,10 +23,10 @@ const LISTED_KEYS_MAX: usize = 12;
 /// The form's input. It outlives the panel and the run.
 #[derive(Debug, Default)]
 pub(super) struct RingForm {
-    /// `None` until the user types.
+    /// The typed ring. `None` until the user types.
     text: Option<String>,
     problem: Option<String>,
-    /// The ring that the text gave, unless it was edited since.
+    /// The ring that was last started from the text. `None` once the text has been edited again.
     used: Option<Rc<GivenRing>>,
 }
 
@@ -75,7 +75,8 @@ impl Model {
         }
     }
 
-    /// Returns the typed text, unless it was used and another given ring has been opened since.
+    /// Returns the form's text: what the user typed, or else the current run's ring or an example. If the typed ring
+    /// was already used and a different one has been opened since, returns that one's text.
     fn ring_text(&self) -> String {
         let (RingForm { text, used, .. }, setup) = (&self.ring_form, &self.header.setup);
         match (text, setup.names.numbered_ring()) {
@@ -111,7 +112,8 @@ impl Model {
         true
     }
 
-    /// Keeps the current rules, unless they have leaders.
+    /// Builds an empty scenario on the typed ring. It keeps the current rules, unless they use leaders, in which case
+    /// it has the default rules.
     fn scenario_of(&self, typed: TypedRing) -> Result<Scenario, Problem> {
         let (preset, policy) = match &self.history.world().cluster().policy {
             policy if !policy.has_leaders() => (self.header.preset, policy.clone()),
@@ -138,7 +140,8 @@ fn next_given_node(names: &Names) -> Option<&Rc<str>> {
     given.find(|name| !names.nodes.contains(name))
 }
 
-/// Keeps the current quorum if N stays. Otherwise R and W are majorities, unless they were typed.
+/// Returns the quorum for a typed ring. It's the current one if N stays and neither R nor W was typed. Otherwise an R
+/// or W that wasn't typed is a majority.
 fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
     let nodes = saturate::<u8>(typed.nodes.len());
     let n = typed.n.unwrap_or(now.n.min(nodes));

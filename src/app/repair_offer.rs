@@ -6,9 +6,9 @@ use crate::scene::{Cure, Headline};
 use crate::text::page::switched_off;
 
 pub(crate) struct RepairOffer {
-    /// The scene's headline, saying that we switched the rule off.
+    /// The scene's headline, reworded to say that anti-entropy is switched off in this run.
     pub headline: Headline,
-    /// Switch the rule on, and play to the first repair.
+    /// The two messages that the offer sends: one switches anti-entropy on, and the other plays to the first repair.
     pub messages: [Msg; 2],
 }
 

@@ -16,7 +16,7 @@ use crate::sim::world::World;
 use crate::text::page::risks as words;
 use std::rc::Rc;
 
-/// About 10 ms in a browser.
+/// How much work the search for answers does in each frame, in steps. This many take about 10 ms in a browser.
 const STEPS_IN_A_FRAME: u64 = 2_000;
 
 /// Plays a risk's example.
@@ -47,7 +47,7 @@ pub(crate) struct RiskRow {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RiskPanel {
-    /// The first few, while the search goes on.
+    /// The answers found so far. There are fewer than six while the search goes on.
     pub rows: Vec<RiskRow>,
     pub notes: Vec<String>,
     pub is_searching: bool,
@@ -171,7 +171,7 @@ impl Risks {
 
 #[cfg(any(test, target_arch = "wasm32"))]
 impl Model {
-    /// Returns `None` while the panel is closed.
+    /// Returns the panel's contents, or `None` while it's closed.
     pub(crate) fn risk_panel(&self) -> Option<&Rc<RiskPanel>> {
         self.risks.panel()
     }
@@ -185,7 +185,7 @@ impl Model {
 }
 
 impl Model {
-    /// Keeps an open panel's answers on the settings at the playhead.
+    /// Keeps the open panel's answers up to date with the settings at the playhead.
     pub(super) fn follow_risks(&mut self) {
         let (world, is_open) =
             (self.history.world(), self.panel == Panel::Risks && !self.is_in_lesson());
@@ -196,7 +196,8 @@ impl Model {
         }
     }
 
-    /// An example becomes the user's own run once it has more requests.
+    /// Returns true if the run on the stage is still a risk's example. It becomes the user's own run once they add a
+    /// request.
     pub(super) fn is_on_risk_example(&self) -> bool {
         self.header.is_quorum_example
             && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)

@@ -5,7 +5,7 @@ use crate::sim::history::{BranchId, Cursor, History};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SequenceMsg {
-    /// In tenths of a CSS pixel.
+    /// Scrolls to this offset, in tenths of a CSS pixel.
     ScrollTo(i32),
     FollowPlayhead,
 }
@@ -16,7 +16,8 @@ impl From<SequenceMsg> for Msg {
     }
 }
 
-/// It holds while the run plays on, but not past another action or a step back.
+/// The Sequence view's scroll position. It stays valid while the run plays on, but not after another action or a step
+/// back.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Scroll {
     offset: i32,

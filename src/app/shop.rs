@@ -10,7 +10,8 @@ use crate::text::page::shop as words;
 /// The speed multiplier at which the default speed is real time.
 const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
 
-/// A lesson waits for the last visits this many times as fast, because its chart hardly changes.
+/// The extra speed multiplier while a lesson waits for the last visits after the shop has closed. Its chart hardly
+/// changes then.
 const AFTER_CLOSING: u64 = 4;
 
 /// What the shop's card and its button show.
@@ -36,7 +37,7 @@ impl Model {
         self.history.world().shop().is_some_and(Shop::is_open)
     }
 
-    /// Returns true if the run changed.
+    /// Opens or closes the shop, or handles a control of the Load view. Returns true if the run changed.
     pub(in crate::app) fn run_shop(&mut self, msg: ShopMsg) -> bool {
         match msg {
             ShopMsg::Open(traffic) => self.open_shop(traffic),
@@ -72,7 +73,8 @@ impl Model {
             .map(|shop| REAL_TIME * if hurries(shop) { AFTER_CLOSING } else { 1 })
     }
 
-    /// Closes the shop while the run still has room for the visits under way, and for asking why.
+    /// Closes the shop when the run nears its size limit, leaving room for the visits under way and for a **Why?**
+    /// explanation.
     pub(in crate::app) fn close_shop_if_full(&mut self) {
         if self.is_shop_open() && self.history.is_at_edge() && self.history.is_nearly_full() {
             self.apply_at_playhead(Command::Traffic(None));

@@ -40,20 +40,20 @@ pub(crate) enum StoryMsg {
     /// Opens a row and goes to its end, or closes it again.
     Toggle(StepId),
     Edit(StepId, RowEdit),
-    /// Goes to a row's end, and lists the actions.
+    /// Moves the playhead to a row's end, and opens **Add a step**.
     AddAfter(StepId),
     /// Removes the steps after the playhead.
     RemoveLater,
-    /// Makes a setting hold from the start.
+    /// Applies the setting in this message to the setup, so that it holds from the run's start.
     FromStart(Box<Msg>),
-    /// Takes the last change of the setup back, and makes it a step.
+    /// Undoes the last change to the setup, and adds it as a step at the run's end instead.
     OnlyFromNow,
     /// Makes this client's clock run fast from the start, and the others' correct.
     FastClock(Option<u16>),
     SideBySide,
     /// Leaves a risk's example for the run that it replaced.
     BackToOwnRun,
-    /// Goes to the run's end, unless a scene hasn't played that far.
+    /// Goes to the run's end, unless it's a demo that hasn't played that far yet.
     ShowAllResults,
     Text(TextMsg),
 }
@@ -90,13 +90,15 @@ impl From<TextMsg> for Msg {
 }
 
 impl Model {
-    /// Makes the bar and the stage add steps. Without this, acting in the past only branches, as released.
+    /// Makes actions in the bar and on the stage insert steps. Without this, acting in the past only creates a branch,
+    /// as the released API does.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn follow_list_rules(&mut self) {
         self.steps.is_on = true;
     }
 
-    /// Returns a workbench as other programs get it, without the list's rules.
+    /// Returns a workbench as other programs get it, in which acting in the past creates a branch instead of inserting
+    /// a step.
     #[cfg(test)]
     pub(crate) fn as_released() -> Self {
         let mut model = Self::new();
@@ -141,12 +143,13 @@ impl Model {
             && self.lock().is_none()
     }
 
-    /// Returns true if the bar and the stage follow the list's rules. In a scene they make a what-if instead.
+    /// Returns true if actions in the bar and on the stage add steps to the list. In a demo they make a what-if
+    /// instead.
     pub(in crate::app) fn adds_steps(&self) -> bool {
         self.steps.is_on && !self.is_scene_as_opened() && self.can_edit()
     }
 
-    /// Returns true if the run changed.
+    /// Handles a message about the list of steps or the setup. Returns true if the run changed.
     #[inline(never)]
     pub(super) fn update_story(&mut self, msg: StoryMsg) -> bool {
         match msg {
@@ -207,7 +210,8 @@ impl Model {
         self.replay_story(&original, story, header, description)
     }
 
-    /// Reads what the user has typed or chosen, and says what is wrong with it.
+    /// Converts an edit of a row into a revision of its step. If the typed text is invalid, warns the user and returns
+    /// `None`.
     fn revision(&mut self, step: &Step, edit: RowEdit) -> Option<Revision> {
         Some(match edit {
             RowEdit::TypeValue(text) => Revision::Value(self.read_value(step, text.trim())?),
@@ -227,7 +231,8 @@ impl Model {
         })
     }
 
-    /// A cart's items are separated by commas.
+    /// Parses a new value for a put step, with commas between a cart's items. If it's empty or too long, warns the user
+    /// and returns `None`.
     fn read_value(&mut self, step: &Step, text: &str) -> Option<Value> {
         let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) =
             &step.command.request()?.operation

@@ -45,7 +45,8 @@ impl Model {
         &self.desk
     }
 
-    /// Call this before each message that uses the drafts, so that two tabs don't overwrite each other.
+    /// Loads the drafts from the browser's storage. Call this before each message that uses them, so that two tabs
+    /// don't overwrite each other.
     pub(crate) fn recall_drafts(&mut self, stored: String) {
         self.desk.recall(stored);
     }
@@ -156,7 +157,8 @@ impl Model {
         File { view, about: None, lesson: None, ..file }
     }
 
-    /// Returns the run with its story. The teacher may not have waited for the last reply.
+    /// Returns the run and its story as a file. Pending requests are played to their replies first, since the teacher
+    /// may not have waited for them.
     fn whole_file(&self) -> Option<File> {
         let run = with_replies(self.history.copy_of(self.history.position())?);
         Some(self.file_of(&run, self.story_to_save(&self.history).as_deref()))

@@ -298,7 +298,8 @@ fn risk_messages() -> impl Strategy<Value = Msg> {
     prop::sample::select(<Risk as strum::VariantArray>::VARIANTS).prop_map(|it| ShowRisk(it).into())
 }
 
-/// Sends a message. A delay goes to a place that its menu offers, which a random number would rarely hit.
+/// Sends a message. A delay's target is changed to one that the message's menu offers, since a random number would
+/// rarely be valid.
 fn send(model: &mut Model, mut msg: Msg) {
     if let Msg::Change(ChangeMsg::Delay { message, after }) = &mut msg
         && let Some(picked) = changes::pick(model, *message).filter(|it| !it.places.is_empty())
@@ -314,7 +315,8 @@ fn send(model: &mut Model, mut msg: Msg) {
     update(model, msg);
 }
 
-/// `changes` is the weight of messages that change the run. The others weigh 34 together.
+/// Generates lists of random messages. `changes` is the weight of those that edit the story or a finished message. The
+/// others' weights add up to 34.
 fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
     let any = prop_oneof![
         changes => prop_oneof![change_messages().prop_map(Msg::Change), story_messages()],

@@ -108,7 +108,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     requests
 }
 
-/// Closes the explanations and questions that the message leaves behind.
+/// Closes the explanations and questions that the message makes outdated.
 fn close_outdated(model: &mut Model, msg: &Msg) {
     let moves_on = matches!(
         msg,
@@ -226,7 +226,7 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
     }
 }
 
-/// Returns true if the run changed.
+/// Handles a client's request, or an edit to its draft. Returns true if the run changed.
 fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
     match msg {
         ClientMsg::Get => return model.get(client),
@@ -262,7 +262,7 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
     false
 }
 
-/// Returns true if the run changed.
+/// Applies a change to the nodes, the network or the policy. Returns true if the run changed.
 fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     match msg {
         ClusterMsg::Crash(node) => model.kill(node),
@@ -327,7 +327,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     }
 }
 
-/// Returns true if the current run changed or was replaced.
+/// Handles an undo, a redo or an action on a branch. Returns true if the current run changed or was replaced.
 fn change_branches(model: &mut Model, msg: &BranchMsg) -> bool {
     match msg {
         BranchMsg::Undo => model.undo(),

@@ -20,7 +20,7 @@ pub struct VerdictLine {
     pub title: &'static str,
     pub text: String,
     pub question: Question,
-    /// The requests of an impossible order. Empty for other findings.
+    /// The requests that no order can explain, as intervals to draw. Empty for other findings.
     pub intervals: Vec<Interval>,
 }
 
@@ -32,7 +32,7 @@ impl VerdictLine {
         matches!(self.question, Question::LostUpdate(_))
     }
 
-    /// Returns the title for the row of the verdict's request.
+    /// Returns the short verdict that the list of steps shows in the row of this verdict's request.
     pub(crate) const fn remark(&self) -> &'static str {
         match self.question {
             Question::LostUpdate(_) => words::CAUSED_LOSS,

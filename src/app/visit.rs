@@ -25,7 +25,7 @@ pub(super) struct Visit {
     before: Before,
 }
 
-/// Where the user was, and what watching changed.
+/// Where the user was before watching a visit, and the settings that watching changed, so that both can be restored.
 #[derive(Debug)]
 struct Before {
     cursor: Cursor,
@@ -146,8 +146,8 @@ impl Model {
         }
     }
 
-    /// Moves the playhead through a watched visit, past the hidden steps of all others. Returns false if the
-    /// message needs no special care.
+    /// Handles a playback message while a visit is being watched, skipping the hidden steps of all other visits.
+    /// Returns false if the message should be handled as usual.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
         let Some(clip) = self.visit.as_ref().map(|visit| visit.clip) else { return false };
         let is_playing = !self.playback.is_paused();

@@ -34,14 +34,16 @@ struct Access {
     writes: Option<Content>,
 }
 
-/// The register's value, and the running operations that have taken effect, in ascending order.
+/// A state of the search: the register's value, and the ascending indices of the running operations that have already
+/// taken effect.
 type State = (Content, Vec<usize>);
 
 fn insert(placed: &mut Vec<usize>, access: usize) {
     placed.insert(placed.partition_point(|other| *other < access), access);
 }
 
-/// Returns the value after a write, from the old value and the written one. `None` if writes replace it.
+/// A function that returns the value after a write, given the old value and the written one. `None` if a write simply
+/// replaces the value.
 type Overlay<'a> = Option<&'a mut dyn FnMut(Content, ValueId) -> Content>;
 
 fn accesses(history: &KeyHistory, operations: &[Operation]) -> Vec<Access> {
@@ -79,7 +81,8 @@ struct Search<'a> {
     overlay: Overlay<'a>,
     accesses: Vec<Access>,
     running: Vec<usize>,
-    /// Placements as (previous link, operation), so that orders share their beginnings.
+    /// The orders found so far, as linked lists that share their beginnings. Each link has the previous link's index
+    /// and the operation placed after it.
     links: Vec<(Option<usize>, usize)>,
     /// Each state that the replies so far allow, with the last link of an order that leads to it.
     states: BTreeMap<State, Option<usize>>,
@@ -89,7 +92,8 @@ pub(super) fn search(history: &KeyHistory, step_limit: u32) -> Linearizability {
     search_among(history, history.operations(), step_limit, None)
 }
 
-/// Orders `operations` instead of the history's own. The parts of one operation may share its ID.
+/// Searches for a valid order of `operations`, instead of the history's own operations. The parts of one operation may
+/// share its ID.
 pub(super) fn search_among(
     history: &KeyHistory,
     operations: &[Operation],
@@ -169,8 +173,8 @@ impl Search<'_> {
         Some(next)
     }
 
-    /// Returns true if no order needs this write next. Either an equal write must take effect no later, or it's
-    /// unacknowledged and nothing that is running needs its value.
+    /// Returns true if the search needn't try this write next. That's so if an equal write must take effect no later,
+    /// or if the write is unacknowledged and no running operation needs its value.
     fn can_wait(&self, write: usize, placed: &[usize]) -> bool {
         let own = &self.accesses[write];
         let mut others = self.running.iter().filter(|at| **at != write && !placed.contains(at));

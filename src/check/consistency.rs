@@ -23,30 +23,33 @@ use std::collections::BTreeSet;
 
 pub(crate) const REQUESTS_MAX: usize = 200;
 pub(crate) const CLIENTS_MAX: usize = 32;
-/// How long one model's search may take. Shrinking its clash and filling open reads each get as much again.
+/// The step limit for one model's search. Shrinking a failing history and finding the values for open reads each get
+/// the same limit again.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) const STEPS_MAX: usize = 300_000;
-/// The same on the page, which judges between two frames.
+/// The search's step limit on the page, which must judge a history between two frames.
 pub(crate) const PAGE_STEPS_MAX: usize = 20_000;
 
-/// Each model implies those after it.
+/// A consistency model. They're listed strongest first, so each implies those after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Consistency {
-    /// One legal order keeps real time (Herlihy and Wing, 1990).
+    /// There is one legal order for all clients that respects real time (Herlihy and Wing, 1990).
     Linearizable,
-    /// One legal order keeps each client's own order (Lamport, 1979).
+    /// There is one legal order for all clients that respects each client's own order (Lamport, 1979).
     Sequential,
     /// Each client has a legal order of all writes and its own reads that keeps causality (Ahamad and others,
     /// 1995). Convergence isn't required.
     Causal,
-    /// The same, keeping only each client's own order (Lipton and Sandberg, 1988).
+    /// Each client has a legal order of all writes and its own reads that keeps every client's own order (Lipton and
+    /// Sandberg, 1988).
     Pram,
 }
 
 pub(crate) const LADDER: [Consistency; 4] =
     [Consistency::Linearizable, Consistency::Sequential, Consistency::Causal, Consistency::Pram];
 
-/// Requests are named by their index in the history.
+/// The verdict on one consistency model: the orders that prove it, the requests that clash, or why it's undecided.
+/// Requests are given by their index in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Rung {
     Holds(Vec<Order>),
@@ -57,7 +60,7 @@ pub(crate) enum Rung {
 /// A legal order. It leaves out the unanswered writes that it doesn't need.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Order {
-    /// `None` if it works for all clients.
+    /// The client that this order is for, or `None` if it works for all clients.
     pub client: Option<usize>,
     pub requests: Vec<usize>,
 }
@@ -65,7 +68,7 @@ pub(crate) struct Order {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Doubt {
     NoTimes,
-    /// Causal consistency and PRAM are defined only for reads and writes.
+    /// The history has a compare-and-set, but causal consistency and PRAM are defined only for reads and writes.
     Conditions,
     OutOfSteps,
 }
@@ -99,7 +102,7 @@ impl Judged {
         self.choices.chunk_by(|one, other| one.read == other.read)
     }
 
-    /// Names the choices for which a model gives this verdict.
+    /// Returns the values among `choices` for which the verdict on `model` is `holds`.
     pub fn values(&self, choices: &[Choice], model: Consistency, holds: Option<bool>) -> Vec<&str> {
         let meant = choices.iter().filter(|it| it.holds[model as usize] == holds);
         meant.map(|it| self.history.value(self.history.requests[it.read].key, it.value)).collect()
@@ -130,7 +133,7 @@ pub(crate) struct Choice {
     pub holds: [Option<bool>; 4],
 }
 
-/// Tries every value for each open read, while the other open reads don't count.
+/// Tries every possible value for each read whose value is left open, ignoring the other open reads.
 fn choices(requests: &[Request], steps: usize) -> Vec<Choice> {
     let (mut choices, mut budgets) = (Vec::new(), [Budget(steps); 4]);
     for (read, open) in requests
@@ -157,7 +160,8 @@ pub(crate) fn readable(requests: &[Request], key: usize) -> BTreeSet<usize> {
     written.chain([INITIAL]).collect()
 }
 
-/// A clash still has every request here.
+/// Judges each model in turn, strongest first. A model that fails gets all requests as its clash, which hasn't been
+/// shrunk yet.
 fn climb(requests: &[Request], budgets: &mut [Budget; 4]) -> [Rung; 4] {
     let all = RequestSet::from_iter(0..requests.len()).filter(|at| requests[at].counts());
     let has_times = requests.iter().all(|it| it.span.is_some());

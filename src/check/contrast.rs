@@ -10,10 +10,11 @@ use crate::sim::world::World;
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
 
-/// A smaller change of a request's duration isn't worth telling.
+/// The smallest change in a request's duration that is worth reporting.
 const NOTICEABLE: SimDuration = SimDuration::from_ms(1);
 
-/// The difference that matters most. Requests have their numbers in the original, and pairs list it first.
+/// The most important difference between the original run and the varied one. Requests have their IDs from the
+/// original, and each pair lists the original first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Contrast {
     /// The first request that ended differently.
@@ -36,9 +37,9 @@ pub(crate) enum Contrast {
         op: OpId,
         took: [SimDuration; 2],
     },
-    /// What became of the shop's visits.
+    /// The outcomes of the shop's visits, in each run.
     Visits(Box<[Totals; 2]>),
-    /// Nobody sent a request, and this many keys have other replicas.
+    /// Neither run has a request, and this many keys have different replicas.
     Placement(usize),
     Same,
 }
@@ -47,7 +48,8 @@ pub(crate) enum Contrast {
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
     pub ledger: Ledger,
-    /// The varied run's number for each request whose step it kept. Without it, requests pair up by client and kind.
+    /// Maps each request whose step the varied run kept to its ID in that run. Without this map, requests are paired by
+    /// client and kind.
     pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
 }
 
@@ -76,7 +78,8 @@ impl<'a> Ending<'a> {
         self.ledger.get(read.record.as_ref()?.siblings.iter().map(|it| it.origin).max()?)
     }
 
-    /// Returns the request that corresponds to one of `original`'s. A skipped step shifts the numbers.
+    /// Returns the request in this run that corresponds to `request` in `original`. Their IDs can differ, because a
+    /// skipped step shifts them.
     fn counterpart_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
         if let Some(counterparts) = &original.counterparts {
             return self.ledger.get((*counterparts.get(&request.op)?)?);

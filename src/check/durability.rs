@@ -85,7 +85,7 @@ impl<'a> PossibleWrite<'a> {
 }
 
 struct Survivors<'a> {
-    /// In creation order, so no write replaces a later one.
+    /// The writes in creation order, so that none replaces a later one.
     writes: Vec<PossibleWrite<'a>>,
     held: BTreeSet<OpId>,
     holds_initial: bool,
@@ -98,7 +98,8 @@ struct Survivors<'a> {
 }
 
 impl Survivors<'_> {
-    /// Returns the kept writes: those held, the effective deletes, and everything they replace.
+    /// Returns the writes that aren't lost: those still stored, the deletes that took effect, and every write that
+    /// these replace.
     fn reached(&self) -> BTreeSet<OpId> {
         let over_held = self.over_held();
         let mut covered = VectorClock::new();

@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const FINDINGS_MAX: usize = 3;
-/// Replies older than this many aren't checked.
+/// How many of the most recent replies are checked.
 const REPLIES_MAX: usize = 64;
 
 /// What is wrong with a request. A read gets only the first variant that applies.

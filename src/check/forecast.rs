@@ -7,7 +7,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
-/// Anti-entropy would need about this long, so its absence explains no shorter delay.
+/// Roughly how long anti-entropy takes to repair a copy. A shorter delay can't be blamed on anti-entropy being off.
 pub(crate) const REPAIR_TIME: SimDuration = SimDuration::from_s(60);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,9 +17,9 @@ pub(crate) enum Forecast {
     Agreed,
     /// The nodes that differ can't reach each other.
     OutOfReach,
-    /// Anti-entropy is off.
+    /// Anti-entropy is off, so only a read can repair the replica.
     OnlyByRead,
-    /// Read repair is off too.
+    /// Both anti-entropy and read repair are off.
     Never,
     /// Anti-entropy will have compared every pair of nodes in this time.
     Within(SimDuration),

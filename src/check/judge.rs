@@ -210,8 +210,8 @@ fn operation(
     }
 }
 
-/// A condition that fails after a retry is two operations: the earlier attempt is a write with an unknown
-/// outcome, and this is the last attempt's read.
+/// Returns the read that stands for a conditional write's last attempt, if its condition failed after a retry. Such a
+/// request is two operations: the earlier attempt is a write with an unknown outcome.
 fn read_of_retry(op: &OpRecord, values: &mut Values) -> Option<Operation> {
     (op.has_failed_condition() && op.is_write()).then(|| Operation {
         id: OperationId(op.op.with_attempt(1).0),

@@ -13,9 +13,9 @@ use crate::time::SimTime;
 pub(crate) struct LeaderReplay {
     command_feed: CommandFeed,
     history: History,
-    /// The run's commands that it has been given.
+    /// The commands of the original run that the replay has been given so far.
     given: Vec<Logged>,
-    /// The time up to which it has been played.
+    /// The time up to which the replay has been played.
     reached: SimTime,
 }
 

@@ -17,7 +17,7 @@ use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The page looks this many writes back, so that a step takes no longer in a long run.
+/// How many recent writes the page checks, so that a step takes no longer in a long run.
 const RECENT_WRITES: usize = 64;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,14 +39,15 @@ struct Dropped<'a> {
     event: u32,
 }
 
-/// Counts the puts that lost a cart's items before trace event `until`. A script overwrites plain values on purpose.
+/// Counts the puts that lost a cart's items before trace event `until`. Plain values don't count, because scripts
+/// overwrite them on purpose.
 pub(crate) fn count_lost_updates(ledger: &Ledger, key: KeyId, until: u32) -> usize {
     let all = drops(ledger, key, until, usize::MAX).into_iter().filter_map(|it| unseen(ledger, it));
     all.filter(|it| ledger.get(it.write).is_some_and(|it| matches!(it.value, Some(Value::Cart(_)))))
         .count()
 }
 
-/// Lists the lost updates before trace event `until` in which `op` is the put or the write, the last first.
+/// Lists the lost updates before trace event `until` in which `op` either dropped items or lost them, newest first.
 pub(crate) fn lost_updates_of(
     ledger: &Ledger,
     op: &OpRecord,
@@ -128,7 +129,7 @@ fn has_clock(write: &OpRecord) -> bool {
     write.resolution == Some(Resolution::Siblings)
 }
 
-/// Returns true if timestamps had decided a request's version before trace event `until`.
+/// Returns true if last write wins chose the version that a request wrote or read, before trace event `until`.
 fn went_by_time(op: &OpRecord, until: u32) -> bool {
     let mut read = op.record.iter().flat_map(|it| &it.siblings);
     match op.made {
@@ -137,7 +138,8 @@ fn went_by_time(op: &OpRecord, until: u32) -> bool {
     }
 }
 
-/// Returns what `put` can keep or drop of a value.
+/// Returns the items of `value` that `put` could keep or drop. A plain text counts as one item, unless `put` updates a
+/// set or a counter.
 fn items<'a>(put: &OpRecord, value: &'a Value) -> &'a [Rc<str>] {
     match value {
         Value::Text(text) if put.update().is_none() => std::slice::from_ref(text),
@@ -186,8 +188,8 @@ fn acknowledged_at(write: &OpRecord) -> Option<u32> {
     write.completed_event.filter(|_| write.is_acknowledged())
 }
 
-/// Returns the event from which `put` has replaced the acknowledged `write` on some node. `by_time` lists the
-/// requests that timestamps decided.
+/// Returns the trace event by which `put` had replaced the acknowledged `write` on some node, if it did. `by_time`
+/// lists the requests whose version was chosen by timestamp.
 fn replaced_at(put: &OpRecord, write: &OpRecord, by_time: &[&OpRecord]) -> Option<u32> {
     // A put that had finished before the write began wins only by a wrong timestamp. That's a lost write.
     let is_earlier = acknowledged_at(put).is_some_and(|end| end < write.invoked_event);

@@ -24,7 +24,7 @@ use crate::time::SimTime;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// What is wrong with an update, given all that the cluster still holds.
+/// What is wrong with an update, judged by the merge of every copy that the cluster still holds.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Fault {
@@ -39,7 +39,7 @@ pub(crate) enum Fault {
     },
     /// The update is an add whose retry brought its item back after a remove. Nothing is lost.
     AddedAgain,
-    /// The total includes this increment several times. That is within its bounds.
+    /// The total includes this increment several times, but is still within its bounds.
     CountedAgain {
         times: usize,
     },
@@ -71,7 +71,7 @@ fn amount(op: &OpRecord) -> i64 {
     op.update().map_or(0, Update::amount)
 }
 
-/// Returns true if a remove had seen an add. A reused tag can't make it see the future.
+/// Returns true if a remove had seen an add. The add must also have come first, since a later add could reuse the tag.
 pub(crate) fn saw(remove: &Run, add: &Run) -> bool {
     let tag = add.applied.effect.dot();
     add.event < remove.event && tag.is_some_and(|tag| remove.applied.effect.covers(tag))
@@ -92,7 +92,7 @@ impl<'a> Updates<'a> {
             .filter(move |op| matches!(op.update(), Some(Update::Remove(of)) if **of == *item))
     }
 
-    /// Returns each run of each add of an item.
+    /// Lists each time that a coordinator applied an add of this item, with the add's request.
     pub fn adds(self, item: &str) -> impl DoubleEndedIterator<Item = (&'a OpRecord, &'a Run)> {
         let is_add =
             move |op: &&OpRecord| matches!(op.update(), Some(Update::Add(of)) if **of == *item);
@@ -115,7 +115,7 @@ impl<'a> Updates<'a> {
         Some(removes.rfind(|remove| remove.runs(self.until).all(|run| saw(run, add)))?.op)
     }
 
-    /// Lists the updates acknowledged before trace event `by` that `state` doesn't honor.
+    /// Lists the updates acknowledged before trace event `by` whose effect is missing from `state`.
     fn missed(self, state: Option<&'a Crdt>, by: u32) -> impl Iterator<Item = (OpId, Fault)> {
         let acknowledged = self.all().filter(move |op| is_acknowledged(op, by));
         acknowledged.filter_map(move |op| {
@@ -175,7 +175,7 @@ impl<'a> Updates<'a> {
         faults
     }
 
-    /// Returns the harm that an update did by running more than once.
+    /// Returns the fault that an update caused by being applied more than once, if any.
     pub fn repeat(self, op: &OpRecord, state: &Crdt) -> Option<Fault> {
         match op.update()? {
             Update::Increment(by) => {
@@ -194,7 +194,8 @@ impl<'a> Updates<'a> {
         }
     }
 
-    /// Lists the items that are in a set although a remove of them has reached it, the last remove first.
+    /// Lists the removes that have reached a set whose item is still in it, newest first. Each comes with a surviving
+    /// tag of the item.
     pub fn survivors(self, state: &Crdt) -> Vec<(&'a OpRecord, Dot)> {
         let mut found: Vec<(&OpRecord, Dot)> = Vec::new();
         for remove in self.all().rev() {

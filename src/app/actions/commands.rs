@@ -298,7 +298,8 @@ impl Model {
         self.set_health(node, self.kill_command(), |health| health != Health::Down)
     }
 
-    /// Returns what **Kill** does. A lesson keeps the plain crash, because puzzles and their marks depend on it.
+    /// Returns the constructor of the command that the **Kill** button sends. In a lesson that's the plain `Crash`,
+    /// because puzzles and their marks depend on it.
     pub(super) fn kill_command(&self) -> fn(Vec<NodeId>) -> Command {
         if self.is_in_lesson() { Command::Crash } else { Command::Kill }
     }
@@ -408,7 +409,7 @@ impl Model {
         self.set_policy(|policy| policy.quorum = quorum)
     }
 
-    /// Returns the current quorum with these numbers, as far as the cluster allows them.
+    /// Returns the current quorum with its N, R and W replaced, each clamped to what the cluster allows.
     pub(super) fn quorum_with(&self, n: u8, r: u8, w: u8) -> Quorum {
         let nodes = saturate::<u8>(self.history.world().hosts().len());
         let policy = &self.history.world().cluster().policy;

@@ -34,7 +34,7 @@ pub(crate) struct KeysPanel {
 #[cfg(any(test, target_arch = "wasm32"))]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TokenSlider {
-    /// What each stop previews. `None` is the run's own ring.
+    /// The tokens per node that each of the slider's stops previews. `None` stands for the run's own ring.
     pub stops: Vec<Option<u16>>,
     /// An index into `stops`.
     pub at: usize,
@@ -42,10 +42,11 @@ pub(crate) struct TokenSlider {
 }
 
 impl Model {
-    /// A given ring has its own stop, so that the first step from it changes only how tokens are picked.
+    /// Returns the slider for the tokens per node. A ring that the scenario specifies gets an extra first stop, so that
+    /// the first step away from it changes only how tokens are picked.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(in crate::app) fn token_slider(&self) -> TokenSlider {
-        /// The first few tokens make the most difference.
+        /// The slider's token counts. They're densest at the low end, where one more token makes the most difference.
         const TOKENS: [u16; 16] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256];
         let world = self.history.world();
         let (given, now) = (world.names().given_ring.as_ref(), Members::of(world));
@@ -95,7 +96,8 @@ impl Model {
         };
     }
 
-    /// Shows the run again. A lesson's steps decide that themselves.
+    /// Ends the preview, so that the Keys view shows the run again. Does nothing in a lesson, whose steps control the
+    /// preview.
     pub(in crate::app) fn end_preview(&mut self) {
         if !self.is_in_lesson() {
             self.selection.keys = self.selection.keys.without_preview();
@@ -106,8 +108,8 @@ impl Model {
         self.act(Command::Fill(count))
     }
 
-    /// Lists the commands that go before a fill. They store the clients' own carts, or a client's first put would
-    /// conflict with a stranger's. Every system gets them, because the story may be replayed on any.
+    /// Returns the commands that store the clients' own carts before a `Fill`. Without them, a client's first put would
+    /// conflict with a stranger's cart. Every system gets them, because the story may be replayed on any.
     pub(in crate::app) fn own_carts(&self, command: &Command) -> Vec<Command> {
         let (Command::Fill(count), false) = (command, self.is_in_lesson()) else {
             return Vec::new();

@@ -14,11 +14,11 @@ use crate::text::log;
 
 const THREE_RACKS: &str = include_str!("../../../runs/three-racks.json");
 const TWO_REGIONS: &str = include_str!("../../../runs/two-regions.json");
-/// As many nodes as the other choices have in one data center.
+/// The size of the cluster with a single data center. It equals the size of one data center in the other choices.
 const PLAIN_NODES: u16 = 6;
 
 impl Model {
-    /// Starts a new run with these places.
+    /// Starts a new run with this arrangement of racks and data centers.
     pub(in crate::app) fn choose_places(&mut self, places: Places) -> bool {
         if self.keeps_cluster() {
             return false;
@@ -45,7 +45,8 @@ impl Model {
         true
     }
 
-    /// Returns false if the place doesn't exist, or the action would change nothing.
+    /// Acts on a whole rack or data center, for example by killing its nodes. Returns false if the place doesn't exist,
+    /// or the action would change nothing.
     pub(in crate::app) fn act_at_place(&mut self, action: PlaceAction) -> bool {
         let world = self.history.world();
         let Some(all) = &world.names().data_centers else { return false };
@@ -75,7 +76,8 @@ impl Model {
         command.is_some_and(|command| self.act(command))
     }
 
-    /// Keeps default time-outs in step with the distance, which was `before`.
+    /// Adapts the time-outs to a new latency between data centers, if they still have their defaults for the old
+    /// latency, `before`.
     pub(super) fn follow_distance(&mut self, before: &Latency) {
         let network = self.history.world().network();
         let Some(now) = network.and_then(|network| network.remote_latency.clone()) else { return };

@@ -19,12 +19,12 @@ struct HeldSibling {
     id: u32,
     author: Rc<str>,
     value: Value,
-    /// Whether the client's next put replaces it.
+    /// Whether the client's next put replaces this version.
     is_covered: bool,
 }
 
 impl HeldSibling {
-    /// Returns the items that a merge takes over. A row's cells don't fit in a cart.
+    /// Returns the items that this version adds to a merged cart. A row adds none, since its cells don't fit in a cart.
     fn items(&self) -> &[Rc<str>] {
         match &self.value {
             Value::Cart(items) => items,
@@ -69,7 +69,7 @@ fn option(
 }
 
 impl Model {
-    /// Returns the choice that a put is waiting for.
+    /// Returns the question about siblings that the user must answer before a put is sent, if one is open.
     pub fn put_choice(&self) -> Option<Rc<PutChoice>> {
         self.editor.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
     }
@@ -85,7 +85,8 @@ impl Model {
         false
     }
 
-    /// Returns the item that the bar's Put would add, so that two puts never look alike.
+    /// Returns the item that the bar's Put button would add to the client's cart. Adding one keeps two puts from
+    /// looking alike.
     pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
         let world = self.history.world();
         let draft = self.editor.draft(client).filter(|_| !self.is_in_lesson())?;

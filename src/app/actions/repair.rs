@@ -26,7 +26,8 @@ impl Model {
             RepairChoice { pair: Some(pair), picked_after, ..self.selection.repair };
     }
 
-    /// Pins a hash, or lets go of it if it's pinned already, and hands one of its keys to the clients.
+    /// Pins a hash of the Merkle trees, or unpins it if it's pinned already. Pinning also selects one of the keys under
+    /// that hash for the clients.
     pub(in crate::app) fn pin_hash(&mut self, place: Option<TreePlace>) {
         let pinned = place.filter(|_| place != self.selection.repair.pinned);
         self.selection.repair.pinned = pinned;
@@ -36,7 +37,8 @@ impl Model {
         trees.key.iter().for_each(|key| self.select_key(Rc::clone(key)));
     }
 
-    /// Has the first client put a change to the shown replicas' copy. Returns true if it put.
+    /// Makes the first client put a changed value for the key that the Repair view shows, starting from a shown
+    /// replica's copy. Returns true if the put was sent.
     pub(in crate::app) fn change_shown_key(&mut self) -> bool {
         let Some((pair, name)) = self.keep_shown_key() else { return false };
         self.editor.follow_values(&self.history);
@@ -58,13 +60,14 @@ impl Model {
         self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }
 
-    /// Removes the key from the right replica's disk. Returns true if the run changed.
+    /// Removes the shown key from the disk of the replica on the right. Returns true if the run changed.
     pub(in crate::app) fn wipe_shown_key(&mut self) -> bool {
         let Some(([_, right], key)) = self.keep_shown_key() else { return false };
         self.act(Command::Wipe(vec![NodeId(right)], Some(key)))
     }
 
-    /// Selects the key that the card offers to change, and keeps its pair on the stage.
+    /// Selects the key that the Repair card offers to change, and keeps the two compared replicas on the stage. Returns
+    /// those replicas and the key.
     fn keep_shown_key(&mut self) -> Option<([u16; 2], Rc<str>)> {
         let trees = self.shown_trees()?;
         let key = trees.key.clone()?;

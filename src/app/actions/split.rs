@@ -6,7 +6,7 @@ use crate::sim::command::Command;
 use crate::sim::world::World;
 
 impl Model {
-    /// Returns false if the network is partitioned already, or has a single node.
+    /// Splits the network in two. Returns false if it's partitioned already, or has a single node.
     pub(in crate::app) fn split(&mut self) -> bool {
         let world = self.history.world();
         let key = self.drafts().first().map_or("", |draft| &draft.key);
@@ -20,7 +20,8 @@ impl Model {
     }
 }
 
-/// Cuts the first node's data center off from the others, if there are any.
+/// Returns the two sides of a split that cuts the first node's data center off from the other data centers, if there
+/// are any.
 fn between_data_centers(world: &World) -> Option<[Vec<Endpoint>; 2]> {
     let members = &world.cluster().view.members;
     let first = Endpoint::Node(*members.first()?);

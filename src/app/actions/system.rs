@@ -49,13 +49,14 @@ impl Model {
         }
     }
 
-    /// Returns true if W and R are chosen by name. With data centers, a number can't say who must answer.
+    /// Returns true if W and R are chosen as named consistency levels: in Cassandra, and with data centers, where a
+    /// number can't say which nodes must answer.
     pub(crate) fn has_levels(&self) -> bool {
         System::named(self.header.preset) == Some(System::Cassandra)
             || self.history.world().names().data_centers.is_some()
     }
 
-    /// Returns true if last write wins, although the system has vector clocks.
+    /// Returns true if the run uses last write wins although its preset uses vector clocks.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn has_other_rule(&self) -> bool {
         let versioning = self.history.world().cluster().policy.versioning;
@@ -83,7 +84,7 @@ impl Model {
         repeats.or_else(|| projection::caveat(self.header.preset, policy))
     }
 
-    /// Returns the message that switches on a rule which we left off, although the real system runs it.
+    /// Returns the message that switches `knob` on, if the real system has it on but this run has it off.
     pub(crate) fn switch_on(&self, knob: Knob) -> Option<ClusterMsg> {
         let value = self.history.world().cluster().policy.switched_off(self.header.preset, knob)?;
         Some(ClusterMsg::SetKnob(knob, value))

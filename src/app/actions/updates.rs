@@ -34,7 +34,8 @@ impl Draft {
         self.values_before.unwrap_or(self.values)
     }
 
-    /// Returns the type that the client's controls are for. A key that was written has its own.
+    /// Returns the data type that the client's controls are for: the key's own type once it has been written, or else
+    /// the one that the user chose.
     pub(crate) fn data_type(&self, form: &KeyForm) -> DataType {
         let wanted = Some(self.wanted).filter(|wanted| form.offered.contains(wanted));
         form.written.or(wanted).unwrap_or_default()
@@ -51,7 +52,7 @@ fn is_update(command: &Command) -> bool {
 }
 
 impl Model {
-    /// Returns true if the run changed.
+    /// Handles a client's controls for sets and counters. Returns true if the run changed.
     pub(in crate::app) fn change_merging(&mut self, client: u16, msg: UpdateMsg) -> bool {
         let update = match msg {
             UpdateMsg::Remove(item) => Update::Remove(item),
@@ -71,7 +72,8 @@ impl Model {
         self.invoke(client, ClientOp::Update(update))
     }
 
-    /// Sends the add or the increment that stands for a put. Returns `None` for a plain key.
+    /// Handles Put on a set or a counter by sending an add or an increment. Returns whether it was sent, or `None` for
+    /// a plain key.
     pub(in crate::app) fn put_update(&mut self, client: u16) -> Option<bool> {
         let draft = Rc::clone(self.editor.draft(client)?);
         let form = self.cache.borrow_mut().key_form(&self.history, client, &draft.key);
@@ -92,7 +94,8 @@ impl Model {
         Some(is_sent)
     }
 
-    /// Switches every client of this client's key. A key keeps its type, so they may move to another key.
+    /// Sets the data type for every client that uses this client's key. A written key can't change its type, so the
+    /// clients may move to another key.
     fn choose_type(&mut self, client: u16, wanted: DataType) -> Option<()> {
         let old = Rc::clone(&self.editor.draft(client)?.key);
         let types = self.key_types();

@@ -13,10 +13,11 @@ use crate::text::why as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// A frame runs this many slices, so that several short forks can finish in it.
+/// How many slices of fork work each frame runs. Several slices let several short forks finish in one frame.
 const SLICES: u32 = 6;
 const SLICE_STEPS: u32 = 250;
-/// In a run with more events, collecting the candidates fills the first frame, so forks start in the next.
+/// The most events in a run whose forks start in the first frame. In a longer run, collecting the candidate causes
+/// fills that frame, so forks start in the next.
 const SHORT_RUN_EVENTS: u32 = 2_000;
 
 impl Model {
@@ -28,7 +29,7 @@ impl Model {
         self.sides()?.scene.clone()
     }
 
-    /// Returns true if the transport's keys and frames belong to the side-by-side view.
+    /// Returns true if the playback controls and animation frames drive the side-by-side view instead of the run.
     pub(crate) fn shares_clock(&self) -> bool {
         self.other_system.is_some() || self.comparison().is_some()
     }
@@ -114,7 +115,7 @@ impl Model {
         self.other_system.take_if(|replay| replay.run != stamp || self.why.is_some());
     }
 
-    /// Applies the transport's keys and frames to the comparison's clock.
+    /// Applies a playback control or an animation frame to the clock that both sides of a comparison share.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
         let us_per_second = self.playback.speed().us_a_second();
         self.change_comparison(|it| match msg {

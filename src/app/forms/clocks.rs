@@ -15,7 +15,7 @@ const NODES_MAX: usize = 12;
 pub(in crate::app) struct TypedClocks {
     /// The names of the actors: `Actor::Named(0)` is the first.
     pub nodes: Vec<String>,
-    /// Whether the clocks are plain lists of counters, whose nodes we named.
+    /// Whether the clocks were typed as plain lists of counters, such as `(2,1,0)`, so that the node names are made up.
     pub is_positional: bool,
     pub versions: Vec<(String, VectorClock)>,
 }
@@ -107,8 +107,8 @@ impl TypedClocks {
     }
 }
 
-/// Returns how many tokens belong to the first version. It ends with its outer bracket, unless that closes a
-/// name such as `VC(a)`, or a pair such as `[Sx,2]` that another follows.
+/// Returns how many tokens belong to the first version. A version ends at its outermost closing bracket, unless that
+/// bracket only ends a name such as `VC(a)`, or a pair such as `[Sx,2]` that is followed by another pair.
 fn first_version(tokens: &[Token]) -> usize {
     let mut depth = 0;
     for (at, token) in tokens.iter().enumerate() {

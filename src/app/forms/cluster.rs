@@ -24,7 +24,7 @@ pub struct ClusterDraft {
 }
 
 impl ClusterDraft {
-    /// Parses the nodes field as a count or a list of names. `known` are the nodes so far.
+    /// Parses the nodes field as a count or a list of names. `known` has the current nodes' names.
     ///
     /// # Errors
     /// Fails if the count is out of range.
@@ -46,7 +46,8 @@ impl ClusterDraft {
     }
 }
 
-/// Words a refusal by the form's field. Its place in the file means nothing to a user who never saw one.
+/// Returns the error message for an invalid cluster, naming the form's field that is at fault. The problem's place in
+/// the scenario file would mean nothing to a user who never saw one.
 pub(in crate::app) fn refusal(problem: &Problem) -> String {
     let fields = [
         ("cluster.nodes", labels::NODE_NAMES),

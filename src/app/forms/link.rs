@@ -30,8 +30,8 @@ impl LinkDraft {
         Self { to, ..self.clone() }
     }
 
-    /// Returns a copy with `change` selected. Resets the text to the new example value if the example
-    /// changed.
+    /// Returns a copy with `change` selected. If that kind of change has a different example value, the text is reset
+    /// to it.
     #[must_use]
     pub fn change(&self, change: LinkChange) -> Self {
         let example = change.example().unwrap_or_default();

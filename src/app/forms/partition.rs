@@ -97,7 +97,8 @@ impl PartitionDraft {
         }
     }
 
-    /// Works like [`Self::problem`] for a form that replaces the partitions. It may also join sides.
+    /// Works like [`Self::problem`], but for a form that replaces the current partitions instead of adding one. Such a
+    /// form is also valid if it only reconnects some sides.
     pub(crate) fn problem_of_sides(&self, panel: &PartitionPanel) -> Option<PartitionProblem> {
         let is_standing = || {
             let (standing, own) = (Self::standing(panel), self.groups(panel));

@@ -20,7 +20,7 @@ pub(in crate::app) struct TypedRing {
     pub range: RingRange,
     /// The initial nodes, in the order typed.
     pub nodes: Vec<String>,
-    /// Includes the nodes that join later.
+    /// Each node's positions on the ring, by name. Includes the nodes that join later.
     pub tokens: BTreeMap<String, Vec<i64>>,
     pub keys: BTreeMap<String, i64>,
     pub n: Option<u8>,
@@ -58,7 +58,7 @@ impl TypedRing {
         Ok(ring)
     }
 
-    /// Adds a node's tokens or a key. `owners` has the tokens so far.
+    /// Adds an entry's node tokens, or its key, to the ring. `owners` maps each token placed so far to its node.
     fn place<'a>(
         &mut self,
         entry: &'a Entry,
@@ -133,7 +133,8 @@ fn range(all: &[Entry]) -> Result<RingRange, Located> {
     }
 }
 
-/// Returns a ring of 4 or 64 bits if the numbers suit one, and otherwise rounds outward to their leading digit.
+/// Chooses a ring's range that covers `low` to `high`: a 4-bit or 64-bit ring if the numbers suit one, or else the two
+/// bounds rounded outward to round numbers.
 fn range_around(low: i64, high: i64) -> RingRange {
     match (low, high) {
         (0, ..=15) => RingRange { from: 0, to: 15 },

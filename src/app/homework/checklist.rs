@@ -16,7 +16,7 @@ use crate::text::page::homework as words;
 /// What the card of an open task says about homework.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TaskStatus {
-    /// Says whether this step still counts.
+    /// The text that says whether an answer to this step still counts for the marks.
     pub hint: &'static str,
     /// Says what pressing the main button again would cost.
     pub warning: Option<&'static str>,
@@ -44,7 +44,7 @@ pub(crate) struct ChecklistItem {
 
 /// The lesson that a task opens.
 struct TaskLesson<'a> {
-    /// Empty unless the lesson is built in.
+    /// The lesson's name in the catalog. Empty unless the lesson is built in.
     name: &'a str,
     text: String,
     /// The step to resume at, counted from 1.
@@ -226,8 +226,8 @@ impl Model {
         true
     }
 
-    /// Keeps the open step's answer or the puzzle's solution, unless it has one. Call it before a script shows
-    /// the result, so that a reload can't take an answer back.
+    /// Records the open step's answer or the puzzle's solution, unless a first attempt is already recorded. Call it
+    /// before a script shows the result, so that a reload can't take an answer back.
     pub(in crate::app) fn keep_attempt(&mut self) {
         let Some((task, open)) = self.task() else { return };
         let step = open.at + 1;

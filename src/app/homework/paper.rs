@@ -14,7 +14,7 @@ use crate::scene::{AnswerForm, LessonPart, Scene, Size, StageView};
 use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
-/// In tenths of a pixel. Three pictures of this shape fit on a page.
+/// The size of a question's picture, in tenths of a pixel. Three pictures of this shape fit on a page.
 const STAGE: Size = Size { width: 5_200, height: 4_000 };
 
 impl Paper {
@@ -22,7 +22,8 @@ impl Paper {
         assignment.lessons.len() + assignment.practice().count()
     }
 
-    /// Draws the next part. Version B has other practice questions, and a lesson's options in reverse.
+    /// Prepares the questions of the assignment's next part, in versions A and B. Version B has different practice
+    /// questions, and lists a lesson's options in reverse.
     pub(super) fn work(&mut self, assignment: &Assignment, library: &Library) {
         let at = self.parts.len();
         if let Some(set) = assignment.lessons.get(at) {
@@ -107,7 +108,8 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
 }
 
 impl Model {
-    /// Draws the open question. `asked` indexes the commands that earlier questions played.
+    /// Returns the open question's picture as SVG. `asked` has the indices of the commands that earlier questions
+    /// played.
     fn paper_picture(&mut self, asked: &[usize]) -> String {
         let view = self.selection.view;
         // The ring shows the same copies, but not how an earlier request ended.
@@ -122,7 +124,8 @@ impl Model {
         picture
     }
 
-    /// Returns true if the Quorum view keeps the band of one of these commands.
+    /// Returns true if the Quorum view still shows the request of one of these commands, as the key's last read or last
+    /// write.
     fn has_band_of(&self, commands: &[usize]) -> bool {
         let key = &self.selection.key;
         let focus = self.extras().focus;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Homework {
-    /// Stays set while a student is in one of the assignment's lessons, or in the workbench.
+    /// The open homework page. It stays set while a student is in one of the assignment's lessons, or in the workbench.
     pub page: Option<TeachingPage>,
     /// The assignment that is being set, done or printed.
     pub(super) assignment: Assignment,
@@ -55,14 +55,14 @@ pub(crate) struct PaperPart {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PaperQuestion {
-    /// What has happened since the question before.
+    /// The text that says what has happened since the previous question.
     pub story: String,
     pub asks: Rc<str>,
     /// An SVG document.
     pub picture: Rc<str>,
-    /// Empty unless the answer is a choice.
+    /// The answers to choose from. Empty unless the question is multiple choice.
     pub options: Vec<Rc<str>>,
-    /// Says what to write otherwise.
+    /// The text that says what to write as the answer, if there are no options.
     pub blank: &'static str,
     pub answer: Rc<str>,
     pub working: Rc<str>,

@@ -147,7 +147,7 @@ fn set(parts: impl IntoIterator<Item = HomeworkMsg>) -> String {
     teacher.address.strip_prefix("homework=").expect("a code").to_owned()
 }
 
-/// Returns each hand-in's marks for its parts, which are empty if it isn't marked.
+/// Marks the hand-ins, and returns each one's marks by part. The list is empty for a hand-in that isn't marked.
 fn marks(assignment: &str, hand_ins: &[&str]) -> Vec<Vec<usize>> {
     let mut teacher = Browser::at(&TeachingPage::Marks.link(assignment));
     for (at, link) in hand_ins.iter().enumerate() {

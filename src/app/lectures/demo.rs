@@ -66,7 +66,8 @@ impl Model {
         Stop { at: self.time, cursor: self.history.cursor() }
     }
 
-    /// Moves back before a cue that begins at this very time. Links and reloads know only the time.
+    /// Moves the playhead to just before a cue that begins at the current time. Links and reloads store only the time,
+    /// not which side of the cue it's on.
     pub(in crate::app) fn seek_to_cue(&mut self) {
         let cues = self.scripted_demo().and_then(|demo| demo.stops.split_last());
         if let Some(stop) = cues.and_then(|(_, cues)| cues.iter().find(|it| it.at == self.time)) {
@@ -102,7 +103,8 @@ impl Model {
         self.scripted_demo().filter(|demo| demo.stops[0] == self.here()).filter(has_question)
     }
 
-    /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
+    /// Returns what the stage shows and omits in a demo. While the question is open, it shows the requests that the
+    /// question asks about, and not those of the setup.
     pub(in crate::app) fn demo_focus(&self) -> Focus {
         let mut focus = Focus::default();
         focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
@@ -123,7 +125,7 @@ impl Model {
         self.scripted_demo().is_some_and(|demo| demo.cue_at(self.here()).is_some())
     }
 
-    /// Returns true in a scene, unless an edit has replayed its run.
+    /// Returns true if a demo is open, and no edit has replayed its run.
     pub(in crate::app) fn is_scene_as_opened(&self) -> bool {
         self.open_demo.is_some() && self.history.root().0 == 0
     }
@@ -228,7 +230,8 @@ impl Model {
         [self.own_view(), self.opening_view()].contains(&self.selection.view)
     }
 
-    /// Moves to a projector or back. A demo changes its view too, unless the lecturer has chosen another.
+    /// Switches projector mode on or off. A demo also switches to its opening view for that mode, unless the lecturer
+    /// has chosen another view.
     pub(in crate::app) fn enlarge(&mut self, is_large: bool) {
         // Finding a run's own view parses its file, which the first minute must not do (docs/contributing/performance.md).
         let follows = self.open_demo.is_some() && self.selection.view == self.opening_view();
@@ -295,7 +298,8 @@ impl Model {
         self.scripted_demo().is_some_and(|demo| demo.stop_at(self.here()).is_some())
     }
 
-    /// Returns true if playback has reached the end of its cue or inserted step. An open shop would go on by itself.
+    /// Returns true if playback has reached the end of its cue or inserted step. A run with traffic never goes idle, so
+    /// it would otherwise play on.
     pub(in crate::app) fn has_finished_cue(&self) -> bool {
         let until = self.open_demo.as_ref().and_then(|demo| demo.until);
         until.is_some_and(|until| self.here() >= until) || self.has_finished_step()

@@ -23,7 +23,8 @@ use std::rc::Rc;
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
-/// How many cues away a question's cue is looked for after an edit. Each candidate costs quadratic time.
+/// How far an edit can move the question, in cues, when its cue is looked up again. Each candidate cue costs quadratic
+/// time.
 const MOVE_MAX: usize = 32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,7 +45,7 @@ pub(crate) struct PlanPart {
     pub title: String,
     pub question: String,
     pub note: String,
-    /// How many of a run's cues are over when it opens on its question.
+    /// How many of a run's cues have already played when the part opens and shows its question.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question_after: Option<usize>,
     #[serde(skip)]
@@ -93,7 +94,7 @@ pub(crate) enum Source {
     OwnLesson(Box<RawValue>),
 }
 
-/// A part's `plays`, before it's known to have exactly one field.
+/// A part's `plays` object as written in the file, before the check that it has exactly one field.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"scene\": \"quorum\"}")]
 struct WrittenSource {
@@ -129,7 +130,7 @@ pub(crate) enum PartEdit {
 }
 
 impl PlanPart {
-    /// Places a run's question after its first write, so that it doesn't open on an empty cluster.
+    /// Creates a part. A run's question goes after its first write, so that the part doesn't open on an empty cluster.
     pub fn new(plays: Source, title: &str) -> Self {
         let cues = Cues::of(&plays).unwrap_or_default();
         Self {
@@ -142,7 +143,8 @@ impl PlanPart {
         }
     }
 
-    /// Plays another run. The question goes before the cue with the same label whose neighbors changed least.
+    /// Replaces the part's run, and keeps the question before the matching cue. That's the cue with the same label
+    /// whose surrounding cues changed least.
     pub fn replace_run(&mut self, file: Box<RawValue>) {
         let (old, asked) = (self.cue_labels().to_vec(), self.asked_cue());
         (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
@@ -297,7 +299,7 @@ impl LecturePlan {
         })
     }
 
-    /// Appends a part. A run's default title names what sets it apart, if another part has that title.
+    /// Appends a part. If a run's default title is already taken, the title is extended to say what sets the run apart.
     pub(in crate::app) fn add(&mut self, plays: Source, title: &str) {
         let read = |file: &str| scenario::parse(file).ok();
         let mut part = PlanPart::new(plays, title);

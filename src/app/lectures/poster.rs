@@ -10,8 +10,8 @@ use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
 use serde::Serialize;
 
-/// Sizes and their least letters, for an upright phone, a phone on its side or a low frame, and anything larger.
-/// The last may be on a projector.
+/// The posters' stage sizes, each with its minimum font size. They're for an upright phone, a phone on its side or a
+/// low frame, and anything larger, which may be a projector.
 const STAGES: [(Size, i32); 3] = [
     (Size { width: 3_900, height: 4_800 }, 0),
     (Size { width: 7_500, height: 2_600 }, 0),
@@ -32,11 +32,11 @@ pub(crate) struct Poster {
 #[derive(Serialize)]
 struct PosterPicture {
     view: &'static str,
-    /// In pixels. A stage may be taller than it was asked to be.
+    /// The picture's width in pixels. Its `height` may exceed the one that was asked for.
     width: i32,
     height: i32,
     description: String,
-    /// SVG documents.
+    /// The picture in the light theme, as an SVG document.
     light: String,
     dark: String,
 }

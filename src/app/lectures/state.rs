@@ -13,17 +13,17 @@ use std::rc::Rc;
 pub(crate) struct Slot {
     pub link: String,
     pub title: String,
-    /// Says only where it is.
+    /// A label such as "Scene 2 of 9", shown while the real title could give the answer away.
     pub untitled: String,
-    /// The index of the built-in demo.
+    /// The index in `LECTURE`, if this is a built-in demo.
     pub demo: Option<usize>,
     pub is_in_lecture: bool,
-    /// The teacher's own words.
+    /// The question that the teacher typed for this part, if any.
     pub question: Option<Rc<str>>,
     pub note: Option<Rc<str>>,
-    /// How many cues of a teacher's run are over when it opens on its question.
+    /// How many cues of a teacher's run have already played when it opens and shows its question.
     pub setup_cues: usize,
-    /// The links to its neighbors.
+    /// The link to the previous part, if there is one.
     pub previous: Option<String>,
     pub next: Option<String>,
     pub next_title: Option<String>,
@@ -63,18 +63,18 @@ impl Slot {
 pub(in crate::app) struct OpenDemo {
     pub slot: Rc<Slot>,
     pub question: Rc<str>,
-    /// One for each cue.
+    /// Each cue's label.
     pub labels: Vec<Rc<str>>,
     /// The commands that the cues play. Any others were issued by the lecturer.
     pub script: Vec<Logged>,
     /// Where playback stops: right before each cue, and at the end.
     pub stops: Vec<Stop>,
-    /// The header and the stops without the lecturer's changes.
+    /// The demo's header as written, without the lecturer's changes.
     pub written: Rc<Header>,
     pub written_stops: Vec<Stop>,
     /// The story that `script` is from, once the lecturer has changed it.
     pub varied: Option<PlayedStory>,
-    /// Whether the script has played to its end, so that it holds no surprise.
+    /// Whether the script has played to its end, so that its result is no longer a surprise.
     pub has_ended: bool,
     /// Says how `script` ends differently from the demo as written.
     pub contrast: Option<String>,
@@ -87,9 +87,9 @@ pub(in crate::app) struct OpenDemo {
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,
-    /// Names a result before the question that the rule changed.
+    /// A sentence about a result that the new rule changed before the question is asked, if any.
     pub earlier_change: Option<String>,
-    /// Names a step that sets the rule again.
+    /// A sentence about a step of the demo that sets the same rule again, if any.
     pub overridden: Option<String>,
 }
 
@@ -119,7 +119,7 @@ impl OpenDemo {
     }
 }
 
-/// A moment of a demo as written.
+/// A moment in a demo's original run, without the lecturer's changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Bookmark {
     pub slot: Rc<Slot>,
@@ -139,23 +139,24 @@ pub(crate) struct DemoPanel {
     pub slot: Rc<Slot>,
     pub title: String,
     pub state: DemoState,
-    /// Set until the first cue plays.
+    /// The demo's question, until the first cue plays.
     pub question: Option<Rc<str>>,
-    /// The steps so far that couldn't be played as written, and at the end what the changes came to.
+    /// Sentences about the steps so far that couldn't be played as written. At the end, they also say what the
+    /// lecturer's changes led to.
     pub remarks: Vec<String>,
-    /// Set after a what-if.
+    /// Where to return to in the original demo, after a what-if has changed or replaced its run.
     pub way_back: Option<Bookmark>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum DemoState {
-    /// Holds the next cue's label.
+    /// Playback waits for the lecturer to start the next cue, which has this label.
     Waiting(Rc<str>),
     Playing,
     Over,
-    /// The lecturer changed something that the script can be played with.
+    /// The lecturer made a change that the demo can be replayed with, as a what-if.
     Changed,
-    /// The lecturer did anything else.
+    /// The lecturer left the script in a way that can't be replayed as a what-if.
     Left,
 }

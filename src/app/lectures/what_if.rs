@@ -30,7 +30,8 @@ fn is_rule(logged: &Logged) -> bool {
     matches!(*logged.command, Command::Set(_))
 }
 
-/// Returns true if `contrast` is about a request that `varied` sends before its first stop.
+/// Returns true if `contrast` is about a request that the `varied` story sends before the demo's question, which is its
+/// first stop.
 fn precedes_question(
     contrast: &Contrast,
     before: &Ending<'_>,
@@ -43,7 +44,8 @@ fn precedes_question(
 }
 
 impl Model {
-    /// Replays the demo as soon as a rule changes, unless the lecturer has sent requests that it would drop.
+    /// Replays the demo as soon as the lecturer changes a rule, unless they have also sent requests, which the replay
+    /// would drop.
     pub(in crate::app) fn follow_demo_rule(&mut self) {
         let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
         let is_due =
@@ -62,8 +64,8 @@ impl Model {
         has_changed
     }
 
-    /// Returns the header whose setup has the lecturer's new rules. A rule that only undoes one of the demo's own steps
-    /// changes nothing there.
+    /// Returns a header with the lecturer's new rules in its setup. Returns `None` if the setup stays the same, as when
+    /// a rule only undoes one of the demo's own steps.
     fn header_with_rules(&mut self, own: &[Logged]) -> Option<Rc<Header>> {
         let (first, last) =
             (own.iter().find(|it| is_rule(it))?, own.iter().rfind(|it| is_rule(it))?);
@@ -72,9 +74,10 @@ impl Model {
         Some(Rc::new(self.header.with(scenario))).filter(|it| it.setup != self.header.setup)
     }
 
-    /// Replays the story with the lecturer's changes, and goes to the cue in which they were made. It goes to the
-    /// question if the last cue is over, or if a rule or a clock changed: results under the old one would pass for the
-    /// new one's. A clock's change also replays the first write that it stamped. Returns false if there's no change.
+    /// Replays the story with the lecturer's changes, and goes to the cue in which they were made. Returns false if
+    /// there's no change. It goes to the question instead if the last cue is over, or if a rule or a clock changed, so
+    /// that old results aren't mistaken for new ones. After a clock change, it also replays the first write that this
+    /// clock stamped.
     fn vary_demo(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);

@@ -89,7 +89,7 @@ impl OpenLesson {
         }
     }
 
-    /// Returns the step's sentence about the message that playback holds at.
+    /// Returns the step's sentence about the message at which playback is waiting, if it's waiting at one.
     fn held_text(&self) -> Option<&Text> {
         self.hold.message()?;
         Some(&self.lesson.steps().get(self.at)?.stop.as_ref()?.say)
@@ -217,7 +217,7 @@ impl Lessons {
             .is_some_and(|open| open.speaker_note().is_some() || self.lecture_note(open).is_some())
     }
 
-    /// Returns the teacher's note for this part of a lecture. It belongs to the lesson's first step.
+    /// Returns the teacher's note if the lesson is part of a lecture. Only the lesson's first step has it.
     fn lecture_note(&self, open: &OpenLesson) -> Option<&str> {
         if open.at > 0 {
             return None;

@@ -19,7 +19,8 @@ pub struct Listed {
     /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
-    /// In a host's own list, links number the lesson after the one before it, as in `3a`.
+    /// Whether links number this lesson by the previous one plus a letter, as in `3a`. This applies only in a host's
+    /// own list of lessons.
     #[serde(default)]
     pub is_inserted: bool,
     /// The title of the chapter that begins with this lesson. It lasts until another begins.
@@ -28,18 +29,19 @@ pub struct Listed {
     /// The name of the lesson that solves this one's problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     cure: Option<Rc<str>>,
-    /// What the lesson's last screen says to raise the next lesson's problem.
+    /// The text on the lesson's last screen that introduces the next lesson's problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     next_problem: Option<Rc<str>>,
     /// The lesson's closing sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     point: Option<Rc<str>>,
-    /// The exam's words for what it teaches.
+    /// The terms, as exams use them, for what the lesson teaches.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) terms: Vec<Rc<str>>,
 }
 
-/// The numbers that the list once showed. Links still use them, so this table never changes.
+/// The numbers that the lesson list used to show, each with its lesson's name. Links still use them, so this table
+/// never changes.
 const RELEASED_NUMBERS: [(&str, &str); 21] = [
     ("1", "tour"),
     ("2", "one-leader"),
@@ -64,7 +66,8 @@ const RELEASED_NUMBERS: [(&str, &str); 21] = [
     ("19", "regions"),
 ];
 
-/// Pairs each lesson with the number that old links use for it. A host's own list is counted in order.
+/// Pairs each lesson with the number that old links use for it. If a host supplies its own list, the lessons are
+/// numbered in that list's order.
 fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
     let is_built_in =
         RELEASED_NUMBERS.iter().all(|(_, name)| lessons.iter().any(|one| *one.name == **name));

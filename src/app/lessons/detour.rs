@@ -28,7 +28,8 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Compares the script that has just been played with the lesson's own run.
+    /// Records whether the learner's off-script moves changed the result of the script that has just played, compared
+    /// with the lesson's own run.
     pub(super) fn judge_detour(&mut self) {
         let (Some(detour), ScriptState::Plays(performance, _)) = (self.detour, &self.script_state)
         else {
@@ -47,7 +48,8 @@ impl OpenLesson {
         self.detour = Some(Detour { changes_result, ..detour });
     }
 
-    /// Forgets the snapshots that include the detour, so that a restarted step is the lesson's own.
+    /// Ends the detour and forgets the snapshots that include its moves, so that a restarted step plays as the lesson
+    /// wrote it.
     pub(super) fn end_detour(&mut self) {
         if let Some(detour) = self.detour.take() {
             self.begun.retain(|at, _| *at <= detour.began_in);

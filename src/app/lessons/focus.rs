@@ -33,7 +33,7 @@ impl Lessons {
         })
     }
 
-    /// Goes back to the key that the puzzle is about, if the steps had moved on to others.
+    /// Selects the key that the puzzle is about, if the lesson's steps have since selected another key.
     pub(super) fn recall_puzzle_key(&self, selection: &mut Selection) {
         let Some(lesson) = self.open().map(|open| &open.lesson) else {
             return;
@@ -138,8 +138,8 @@ impl OpenLesson {
         self.lesson.lists_shown() && !self.shows(ShowWord::Repair)
     }
 
-    /// Counts the requests before the step's script that belong to its picture: those of its setup. A step that
-    /// changes nothing keeps the picture of the last one that did.
+    /// Counts the requests before the step's script that the stage should show with it, namely those of the step's
+    /// setup. A step that changes nothing also counts those of the last step that changed something.
     fn own_requests(&self) -> usize {
         let requests = |script: Option<&Script>| {
             script.iter().flat_map(|it| it.commands()).filter(|it| it.request().is_some()).count()

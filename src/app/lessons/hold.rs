@@ -15,8 +15,8 @@ impl OpenLesson {
         is_open && self.phase.review().is_none() && matches!(self.script_state, ScriptState::Ready)
     }
 
-    /// Finds the deciding message of the script that is about to play. After a learner's own move, the stop's
-    /// sentence could be false.
+    /// Finds the message at which the step's script should pause. Finds none after a learner's off-script move, which
+    /// could make the step's sentence about that message false.
     pub(super) fn plan_hold(&mut self, history: &History, time: SimTime) {
         if let Part::Step(step) = self.part()
             && let (Some(stop), Some(script)) = (&step.stop, step.script())
@@ -27,7 +27,7 @@ impl OpenLesson {
         }
     }
 
-    /// Decides whether playback waits for a press. Returns true if that has changed.
+    /// Decides whether playback is waiting for the learner to press a button. Returns true if that has changed.
     pub(super) fn follow_hold(&mut self, time: SimTime, is_paused: bool, is_midway: bool) -> bool {
         let is_at_message = self.hold.deciding.is_some_and(|it| it.at == time)
             && matches!(self.script_state, ScriptState::Plays(..));
@@ -37,13 +37,15 @@ impl OpenLesson {
     }
 }
 
-/// A read repair doesn't count: it's what the learner's get was for, so they should see it land.
+/// Returns true if the message sends a write to a replica. A read repair doesn't count: it's what the learner's get was
+/// for, so they should see it land.
 fn is_copy(message: &Message) -> bool {
     matches!(message, Message::ReplicaPut { purpose, .. } if *purpose != Purpose::Repair)
 }
 
 /// Returns true if a puzzle should pause: a client has got its reply since `first_event`, and copies are still in
-/// flight. If the solution needs a move in mid-flight, that's whenever messages have arrived and others are on their way.
+/// flight. A puzzle whose solution needs a timed move pauses instead whenever some messages have arrived and others are
+/// on their way.
 pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
     let Some(open) = model.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
     else {

@@ -48,7 +48,8 @@ impl OpenLesson {
         }
     }
 
-    /// Returns true if any step has N, R, W or a rule above its stage. The others then keep that line free.
+    /// Returns true if any step shows N, R, W or a rule above the stage. The lesson's other steps then leave room for
+    /// that line.
     pub(super) fn has_counts(&self) -> bool {
         let lesson = &self.lesson;
         let has_any = |part| {

@@ -18,10 +18,10 @@ const IDLE_US_MAX: u64 = 1_200_000;
 const HOP: SimDuration = SimDuration::from_ms(15);
 /// The shortest stretch that gets a "time passes" caption.
 const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
-/// The number of stretches between speed doublings, once `SPEED_UP_AFTER` is reached.
+/// How many idle stretches play between doublings of the speed, once there have been `SPEED_UP_AFTER` of them.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
-/// A puzzle's test repeats what the steps have shown slowly.
+/// The extra speed multiplier during a puzzle's test, which only repeats what the steps have already shown slowly.
 const TEST_PACE: u64 = 3;
 /// The look-ahead limit, in simulation steps.
 const LOOK_AHEAD_MAX: u32 = 50_000;
@@ -50,7 +50,7 @@ impl Pace {
         is_here.then_some(stretch.pace)
     }
 
-    /// Begins a stretch, faster if many came before it. Returns its speed multiplier.
+    /// Starts playing an idle stretch, and speeds it up if many came before it. Returns its speed multiplier.
     pub(super) fn begin(&mut self, mut stretch: Stretch) -> u64 {
         self.stretches += 1;
         let repeated = self.stretches.saturating_sub(SPEED_UP_AFTER);

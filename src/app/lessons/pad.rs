@@ -16,7 +16,7 @@ use crate::sim::world::{Health, World};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// These moves need the workbench's forms.
+/// The moves that need the workbench's forms. A part that allows one gets no pad of buttons.
 const FORM_MOVES: [MoveWord; 11] = [
     MoveWord::Add,
     MoveWord::Increment,
@@ -31,11 +31,12 @@ const FORM_MOVES: [MoveWord; 11] = [
     MoveWord::Capacity,
 ];
 
-/// Short words that no built-in lesson's puzzle uses.
+/// Items to add to a cart to make it differ from earlier ones: short words that no built-in lesson's puzzle uses.
 const SPARE_ITEMS: [&str; 8] = ["rice", "figs", "ham", "oil", "nuts", "salt", "peas", "corn"];
 
 impl OpenLesson {
-    /// Returns `None` if the part gets the workbench's cards instead.
+    /// Chooses the pad: the buttons for the open puzzle or task. Returns `None` if the part gets the workbench's cards
+    /// instead.
     pub(super) fn choose_pad(&self) -> Option<Pad> {
         let allowed = self.allowed_moves()?;
         let allows = |word| allowed.contains(&word);
@@ -78,7 +79,7 @@ impl OpenLesson {
     }
 }
 
-/// Returns true if a node's menu has this move, and a pad has no button for it.
+/// Returns true if a node's menu offers this move, and the pad of buttons doesn't.
 pub(super) fn is_in_menu(pad: &Pad, word: MoveWord) -> bool {
     match word {
         MoveWord::Put
@@ -134,8 +135,8 @@ impl Lessons {
         }
     }
 
-    /// A pad has no field for items, so this changes a cart that was written before. Two equal carts would look
-    /// like one version.
+    /// Changes the client's cart if an equal one was written before, because two equal carts would look like one
+    /// version. The learner can't do that, since a pad of buttons has no field for items.
     pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
         let Some(open) = self.shown().filter(|open| open.pad.is_some()) else { return };
         let solution = open.script().map(|it| it.commands()).unwrap_or_default();

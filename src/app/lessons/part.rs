@@ -44,7 +44,7 @@ impl OpenLesson {
         self.pad = self.choose_pad().map(Rc::new);
     }
 
-    /// Keeps the run that the part starts from, and chooses its panels.
+    /// Saves a snapshot of the run at the part's start, and chooses the part's panels.
     pub(super) fn start_from(&mut self, history: &History, time: SimTime) {
         let is_scripted =
             matches!(self.part(), Part::Step(step) if !matches!(step.act, Act::You(_)));
@@ -94,7 +94,8 @@ impl OpenLesson {
         self.phase.ask(prediction, is_as_described);
     }
 
-    /// Predicts again if the learner has changed the run. With traffic, that's too slow for every frame.
+    /// Computes the question's answers again, but only if the learner has changed the run. With traffic, doing so on
+    /// every frame would be too slow.
     pub(super) fn update_prediction(&mut self, history: &History, time: SimTime) {
         let holds = self.phase.quiz().is_some_and(|quiz| quiz.is_as_described)
             && self.described(history).is_some();

@@ -192,7 +192,8 @@ impl Model {
         false
     }
 
-    /// Readies a puzzle's run for a move. Returns false if the move only takes back the last one, and is done.
+    /// Prepares a puzzle's run for a move. Returns false if the move only cancels the previous move, which has then
+    /// been undone, so that nothing is left to apply.
     pub(in crate::app) fn prepare_move(&mut self, command: &Command) -> bool {
         let Some(open) = self.shown_lesson().filter(|open| open.phase.board().is_some()) else {
             return true;
@@ -212,8 +213,8 @@ impl Model {
         true
     }
 
-    /// Skips to the replies that are on their way, so that a get doesn't depend on how soon it's pressed. A learner
-    /// who has paused means that very moment.
+    /// Skips ahead until the learner's pending requests have their replies, so that a get's result doesn't depend on
+    /// how soon it's pressed. Skips nothing while paused, since the learner then wants that exact moment.
     fn finish_requests(&mut self) {
         let is_live = !self.playback.is_paused() && self.history.is_at_edge();
         let Some(own) = self.lessons.awaited_by_get(&self.history).filter(|_| is_live) else {
@@ -297,8 +298,8 @@ impl Model {
         self.lesson_changed();
     }
 
-    /// Moves on once a script has ended: from a shown solution to its test, or from a case to the verdict.
-    /// Returns false unless the part is a puzzle with tests.
+    /// Continues a puzzle's test once a script has ended: starts the test after a shown solution, or ends the test case
+    /// that has played. Returns false unless the part is a puzzle with tests.
     fn continue_test(&mut self) -> bool {
         let Some(open) = self.lessons.open_mut() else { return false };
         if !matches!(open.part(), Part::Puzzle(puzzle) if puzzle.has_tests()) {
@@ -311,7 +312,7 @@ impl Model {
         true
     }
 
-    /// Lets real time pass between two cases. Returns true if the next one has begun.
+    /// Counts down the pause between two test cases, in real time. Returns true if the next case has begun.
     pub(in crate::app) fn rest_between_cases(&mut self, passed_us: u64) -> bool {
         let test = self.lessons.open_mut().and_then(OpenLesson::test_mut);
         let is_due = test.is_some_and(|test| test.rest(passed_us));

@@ -16,8 +16,8 @@ use crate::time::SimTime;
 use std::ops::RangeFrom;
 
 impl Lessons {
-    /// Gives each client the cart that it first puts in the solution, so that a put changes something. The steps'
-    /// conditions don't carry over.
+    /// Gives each client the cart of its first put in the solution, so that a put changes something. Also turns off
+    /// conditional puts that earlier steps left on.
     pub(super) fn prepare_drafts(&self, editor: &mut Editor) {
         let Some(Part::Puzzle(puzzle)) = self.open().map(|open| open.part()) else {
             return;
@@ -38,8 +38,8 @@ impl Lessons {
         self.shown().is_some_and(|open| open.phase.board().is_some())
     }
 
-    /// Returns the requests whose replies a get waits for, which are the learner's own. Where the solution is
-    /// timed, or the puzzle is a teacher's, the overlap may be the point.
+    /// Returns the IDs of the learner's own requests, which must finish before a get starts. Returns `None` if the
+    /// solution has a timed move or the puzzle is a teacher's, since overlapping requests may then be the point.
     pub(super) fn awaited_by_get(&self, history: &History) -> Option<RangeFrom<OpId>> {
         let open = self.shown().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
         let Part::Puzzle(puzzle) = open.part() else { return None };
@@ -48,9 +48,9 @@ impl Lessons {
         (!puzzle.solution.has_timed_move()).then_some(first..)
     }
 
-    /// Returns true if the learner's own moves wait for the cluster to recover from an outage. They don't where the
-    /// delay is the subject: the solution is timed, or the lesson is about suspicions or hints. A teacher's own
-    /// puzzle may depend on the delay in other ways.
+    /// Returns true if the learner's moves wait for the cluster to recover from an outage. They don't wait if the delay
+    /// could matter: the solution has a timed move, the lesson is about suspicions or hints, or the puzzle is a
+    /// teacher's own.
     pub(in crate::app) fn waits_for_recovery(&self) -> bool {
         let Some(open) = self.shown().filter(|open| open.is_being_solved()) else { return false };
         let Part::Puzzle(puzzle) = open.part() else { return false };

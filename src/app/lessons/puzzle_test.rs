@@ -23,8 +23,8 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Judges new moves once the cluster is idle, and offers their test. Right moves count at once, and wrong ones
-    /// get their verdict only from the test. Returns true if new moves solve the puzzle.
+    /// Judges the learner's new moves once the cluster is idle, and offers to test them. Returns true if they solve the
+    /// puzzle. A solution counts at once, but wrong moves get their verdict only when the test plays.
     pub(super) fn judge_by_tests(
         &mut self,
         history: &History,
@@ -55,7 +55,8 @@ impl OpenLesson {
         self.phase.board().is_some_and(|board| board.offers_test)
     }
 
-    /// Goes from a case to the rest after it, or to the verdict. Returns false if no test has begun.
+    /// Ends a test case, and starts the pause before the next one, or gives the verdict after the last. Returns false
+    /// if no test has begun.
     pub(super) fn end_case(&mut self) -> bool {
         self.script_state = ScriptState::Ready;
         let Phase::Puzzle { board, is_shown, .. } = &mut self.phase else { return false };

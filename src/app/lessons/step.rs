@@ -186,7 +186,8 @@ impl Model {
         }
     }
 
-    /// Undoes any playback past that moment. It could deliver a message that the lesson says is late.
+    /// Undoes any playback past the moment that the step's text describes. Such playback could deliver a message that
+    /// the lesson says is late.
     fn return_to_described(&mut self) {
         let described = self.lessons.open().and_then(|open| open.described(&self.history));
         if described.is_some_and(|run| self.history.edge() > run.history.edge())
@@ -392,7 +393,7 @@ impl Model {
         self.lessons.count_answer(exercise);
     }
 
-    /// Opens a link's question. The link's reader has already reported an unknown kind.
+    /// Opens the practice question that a link names. An unknown kind was already reported when the link was read.
     pub(in crate::app) fn open_practice_link(&mut self, kind: &str, seed: Option<u32>) {
         let kind = PracticeKind::meant(kind).unwrap_or_default();
         match seed {

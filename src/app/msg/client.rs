@@ -45,7 +45,7 @@ pub(crate) enum IntentMsg {
     SetBlind(bool),
     /// Works like `PutOrAsk`, but first adds the item that the bar proposes.
     PutProposed,
-    /// Repeats the change whose condition failed, on the value that the reply showed.
+    /// Retries a put whose condition failed, applying the same change to the value that the reply showed.
     TryAgain,
     SerialGet,
     Update(UpdateMsg),

@@ -29,11 +29,11 @@ pub enum ClusterMsg {
         text: String,
     },
     AddNode,
-    /// Makes the Keys view's preview real.
+    /// Applies the Keys view's preview to the cluster.
     UsePreview,
     /// Changes the Repair view's key with a put.
     ChangeShownKey,
-    /// Wipes the Repair view's key from the right replica.
+    /// Wipes the Repair view's key from the replica shown on the right.
     WipeShownKey,
     /// Stores the carts `cart:1` up to this number.
     Fill(u16),

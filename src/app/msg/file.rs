@@ -35,12 +35,12 @@ pub enum FileMsg {
     /// Downloads the run as a file.
     Save,
     LinkCopied,
-    /// The copied link only works on this computer.
+    /// A link was copied, but it only works on this computer.
     LocalLinkCopied,
     BrowserFailed(BrowserFailure),
     /// Sets the text of the form for your own ring.
     TypeRing(String),
-    /// Starts a new run with that ring.
+    /// Starts a new run with the ring that was typed in the form.
     UseRing,
     /// An action in the form for typed clocks.
     #[expect(private_interfaces, reason = "new messages are no promise")]

@@ -13,22 +13,23 @@ pub(crate) enum HomeworkMsg {
     ToggleLesson(String),
     AddOwnLesson(Vec<u8>),
     SetPractice(PracticeKind, u8),
-    /// Starts or resumes this student's work. An empty name asks again.
+    /// Starts or resumes this student's work. An empty name makes the page ask for the name again.
     SetStudent(String),
     OpenTask(Task),
     /// Merges the work that this or another tab has stored.
     Recall(String),
     AddFiles(Vec<Submission>),
     ClearFiles,
-    /// Holds the file's name and bytes.
+    /// Loads the teacher's gradebook from a file's name and bytes.
     SetGradebook(String, Vec<u8>),
     ChooseColumn(Option<usize>),
     MarkReceived,
     ContinueReceived,
     Teach(TeachMsg),
-    /// Says what was set. Holds a decoded link, or nothing.
+    /// Sets the assignment to mark against, from a decoded link. Empty text clears it, and a hand-in's link is added to
+    /// the hand-ins instead.
     TypeAssignment(String),
-    /// Shows one student's work, or the table.
+    /// Shows the work of the student in this row, or the whole table if `None`.
     OpenRow(Option<usize>),
     ShowSheet(Sheet),
     /// Marks a few files, or draws a part of the worksheet.

@@ -77,7 +77,7 @@ pub enum PracticeMsg {
     Shuffle(u32),
     /// Opens a question of this kind.
     Switch(crate::scene::PracticeKind),
-    /// Tries to open something that has to wait for the answer.
+    /// The learner tried to open something that stays closed until they have answered.
     Peek,
 }
 

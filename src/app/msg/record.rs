@@ -23,7 +23,7 @@ pub enum RecordField {
     Question,
     Say(usize),
     Ask(usize),
-    /// The wrong answer to offer.
+    /// The wrong answer that the step's question offers.
     Wrong(usize),
     /// The explanation shown for the wrong answer.
     Because(usize),

@@ -6,9 +6,9 @@ use crate::app::teach::record::StepEdit;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TeachMsg {
     NewLecture,
-    /// Opens a lecture's or a lesson's file or link in its form.
+    /// Opens a lecture or a lesson for editing, from the bytes of its file or link.
     Edit(Vec<u8>),
-    /// Does the same for the lesson or lecture on the stage.
+    /// Opens the lesson or lecture on the stage for editing.
     EditShown,
     Remove(u32),
     RemovePart(usize),
@@ -18,7 +18,7 @@ pub(crate) enum TeachMsg {
     EditPart(usize, PartEdit),
     /// Opens a part's run in the workbench.
     EditSteps(usize),
-    /// Puts the run on the stage into the part that it was opened from.
+    /// Saves the run on the stage to the lecture part that it was opened from.
     SaveToPart,
     AddDemo(String),
     AddLesson {

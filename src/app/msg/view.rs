@@ -16,13 +16,14 @@ pub enum ViewMsg {
     ChoosePair([u16; 2]),
     /// Shows what a hash covers while the pointer is on it.
     PointAtHash(Option<TreePlace>),
-    /// Keeps showing what a hash covers, and selects one of its keys. Pinning it again lets go.
+    /// Pins a Merkle tree's hash, which keeps showing what it covers and selects one of its keys. Pinning it again
+    /// unpins it.
     PinHash(Option<TreePlace>),
     /// Makes this the key on the stage and in every client's draft.
     SelectKey(Rc<str>),
     SelectNode(Option<u16>),
     SelectMessage(Option<u64>),
-    /// `None` follows the newest request.
+    /// Selects the request with this number. With `None`, the page follows the newest request.
     SelectRequest(Option<u32>),
     /// Shows or hides background traffic such as gossip.
     ShowBackground(bool),

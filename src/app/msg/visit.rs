@@ -4,7 +4,7 @@ use super::Msg;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VisitMsg {
-    /// Replays a visit that began in this second of the run, one with the second's worst fate.
+    /// Replays one of the visits that began in this second of the run, choosing one with the worst outcome.
     Watch(u64),
     /// Returns to where the user was before watching.
     Leave,

@@ -7,7 +7,8 @@ use crate::time::SimTime;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WhyMsg {
     Ask(Question),
-    /// Asks about the request with this number: why it was lost if it was, or else about its reply.
+    /// Asks about the request with this number. For a lost write it asks why it was lost, and otherwise why it got its
+    /// reply.
     AskAbout(u32),
     /// Asks about the subject of the headline.
     AskAboutStage,

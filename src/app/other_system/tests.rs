@@ -291,7 +291,8 @@ fn replays_everywhere(model: &Model, name: &Path) {
     }
 }
 
-/// Systems that gossip take minutes to replay a run of days.
+/// The time limit for the runs that these tests replay. A system that gossips takes minutes to replay a run that lasts
+/// days.
 const LONGEST: SimTime = SimTime(30_000_000);
 
 #[test]

@@ -62,12 +62,12 @@ fn show(model: &mut Model, risk: Risk) {
     panic!("{risk:?} never ends");
 }
 
-/// A request as its client saw it. Its times are trace events.
+/// A request as its client saw it. Its start and end are given as trace event numbers.
 struct Exchange {
     client: u16,
     began: u32,
     written: Option<String>,
-    /// `None` unless it succeeded.
+    /// The reply's trace event and the values in it. `None` unless the request succeeded.
     reply: Option<(u32, BTreeSet<String>)>,
 }
 
@@ -115,7 +115,8 @@ fn stored(run: &History) -> BTreeSet<String> {
     values
 }
 
-/// Judges an example by its replies and its stores, without the checkers. In each, 2 is put after 1.
+/// Returns true if the example's replies and stored copies show the risk, without using the checkers. In every example,
+/// the value 2 is put after the value 1.
 fn has_happened(risk: Risk, run: &History) -> bool {
     let all = exchanges(run);
     let last = all.last().expect("a request");

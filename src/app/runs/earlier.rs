@@ -21,10 +21,11 @@ pub(crate) struct EarlierRun {
 /// The run that this tab last stored, or read from storage.
 #[derive(Debug)]
 struct OwnRun {
-    /// `None` for a run that was only read. It may still be loading, or have failed to load.
+    /// The run's header. `None` if the run was only read from storage: it may still be loading, or have failed to load.
     header: Option<Rc<Header>>,
     text: Rc<str>,
-    /// A demo can be opened again, so its what-ifs don't crowd out the user's runs.
+    /// Whether the run is a demo. A demo can be opened again, so it isn't kept, and its what-ifs don't crowd out the
+    /// user's runs.
     is_demo: bool,
 }
 
@@ -41,15 +42,16 @@ impl OwnRun {
 
 #[derive(Debug, Default)]
 pub(crate) struct EarlierRuns {
-    /// The newest first.
+    /// The earlier runs, newest first.
     runs: Vec<EarlierRun>,
     own: Option<OwnRun>,
-    /// How many of the newest runs are being displaced, and have no other copy.
+    /// How many of the newest `runs` are about to be overwritten elsewhere, so that this list has their only copy.
     displaced: usize,
 }
 
 impl EarlierRuns {
-    /// Returns the runs to offer. Another tab may have displaced the one that is open here.
+    /// Returns the earlier runs to offer, without the one that is open in this tab. Another tab may have moved that one
+    /// to the list.
     pub(crate) fn others(&self) -> Vec<EarlierRun> {
         let is_own = |run: &&EarlierRun| self.own.as_ref().is_some_and(|own| own.text == run.text);
         self.runs.iter().filter(|run| !is_own(run)).cloned().collect()
@@ -59,7 +61,7 @@ impl EarlierRuns {
         json::or_panic(json::compact(&self.runs))
     }
 
-    /// Takes over what this or another tab has stored.
+    /// Loads the earlier runs that this or another tab has stored.
     pub(crate) fn recall(&mut self, stored: &str) {
         self.runs = serde_json::from_str(stored).unwrap_or_default();
     }
@@ -106,7 +108,7 @@ impl EarlierRuns {
         self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Gives up the oldest run, for lack of space. Returns false if only those are left that are being displaced.
+    /// Drops the oldest run to free space. Returns false if the only runs left are the newly displaced ones.
     pub(crate) fn drop_oldest(&mut self) -> bool {
         self.runs.len() > self.displaced && self.runs.pop().is_some()
     }
@@ -123,7 +125,8 @@ fn run_in(text: &str) -> Option<Scenario> {
 }
 
 impl EarlierRun {
-    /// Returns `None` for a run in which nothing happened. One that can't be read stays, for a version that can.
+    /// Creates the entry for a stored text, with a label that none of `others` has. Returns `None` if nothing happened
+    /// in the run. An unreadable run is kept, since another version of the page may read it.
     fn of(text: &str, others: &[Self]) -> Option<Self> {
         let label = match run_in(text) {
             Some(run) if run.is_blank() => return None,

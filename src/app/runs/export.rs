@@ -8,7 +8,7 @@ use crate::projection::View;
 use crate::text::page::export::file_name;
 use std::rc::Rc;
 
-/// An index into `FORMATS`.
+/// The index in `FORMATS` of the stage as a PNG.
 const STAGE_PNG: usize = 0;
 
 impl Model {

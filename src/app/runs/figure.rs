@@ -4,7 +4,7 @@ use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 
 impl Model {
-    /// Returns the link to embed. An unchanged demo goes by its name, so that the figure has its cues.
+    /// Returns the link to embed. An unchanged demo is linked by its name, so that the figure has its cues.
     pub(in crate::app) fn embed_link(&self) -> String {
         if let Some(lesson) = self.lesson_link() {
             return lesson;

@@ -60,7 +60,8 @@ pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
     }
 }
 
-/// A pasted link can bring direction controls along. Those inside a run's JSON may be its author's.
+/// Removes the Unicode direction controls that a pasted link can bring along. Those inside a run's JSON stay, since its
+/// author may have put them there.
 fn without_overrides_around_run(text: &str) -> String {
     let (before, rest) = text.split_at(text.find('{').unwrap_or(text.len()));
     let (run, after) = rest.split_at(rest.rfind('}').unwrap_or_default());
@@ -110,7 +111,8 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
     parts.into_iter().map(move |part| part.trim_matches(is_gap)).filter(|part| !part.is_empty())
 }
 
-/// Returns the scenario if any part was understood, and the other parts with their reasons.
+/// Applies a link's settings to the default cluster. Returns the scenario, if any setting was understood, and each
+/// refused setting with the reason.
 fn apply<'a>(parts: &[&'a str]) -> (Option<Scenario>, Vec<(&'a str, String)>) {
     let mut settings: Vec<_> = parts.iter().map(|part| (*part, Setting::read(part))).collect();
     settings.order_by_key(|(_, setting)| setting.rank());
@@ -176,7 +178,7 @@ fn sentences(all: Vec<String>) -> String {
     different.map(|(_, one)| one.as_str()).take(4).collect::<Vec<_>>().join(" ")
 }
 
-/// Makes a link open with this kind of value.
+/// Adds an option to a link, so that its clients write this kind of value. With `None`, returns the link unchanged.
 pub(super) fn with_values(link: String, values: Option<ValueKind>) -> String {
     match values {
         Some(kind) => format!("values={}&{link}", kind.name()),

@@ -4,8 +4,8 @@ use crate::scenario::Scenario;
 use crate::text::forms::{Context, Style};
 use crate::text::page::{setup, workbench as words};
 
-/// Returns `label` if no other run has it. Otherwise, adds what sets `run` apart from one with a like label, or else a
-/// number. Each of `others` is a label, and a text that `read` makes a run of.
+/// Returns `label` if no other run has it. Otherwise adds what sets `run` apart from a run with a similar label, or
+/// else a number. Each of `others` is a label and a text, which `read` parses as a run.
 pub(in crate::app) fn distinct_label(
     label: &str,
     run: &Scenario,
@@ -20,7 +20,7 @@ pub(in crate::app) fn distinct_label(
     std::iter::once(label.to_owned()).chain(detailed).find(is_free).unwrap_or_default()
 }
 
-/// Names the setting of `run`, or else its first step, that `other` doesn't have.
+/// Names a setting of `run` that `other` doesn't have, or else the first such step.
 fn difference(other: &Scenario, run: &Scenario) -> Option<String> {
     let [old, new] = [other, run].map(|it| (it.preset(), it.setup()));
     if old != new {

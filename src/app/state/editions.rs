@@ -19,15 +19,17 @@ use std::rc::Rc;
 pub(in crate::app) struct Return {
     pub position: TakenBack,
     pub time: SimTime,
-    /// Each client's draft there, and after leaving.
+    /// Two drafts for each client: the one that it had at this position, and the one that it had right after leaving
+    /// it.
     pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
-/// A story, and the commands of the run that it describes. A run that lacks some of them has only the story's start.
+/// A story, with the commands of the run that it describes. If a run has only the first of these commands, only the
+/// story's start applies to it.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct KeptStory {
     pub played: Rc<PlayedStory>,
-    /// A file may have more than its story covers.
+    /// The run's commands. A run from a file may have more of them than its story covers.
     commands: Vec<Rc<Command>>,
 }
 
@@ -36,7 +38,7 @@ impl KeptStory {
         Self { played, commands: commands.iter().map(|it| Rc::clone(&it.command)).collect() }
     }
 
-    /// Counts the first commands of `run` that are these very ones.
+    /// Counts how many of the first commands of `run` are the same as this story's, by pointer.
     pub fn shared_with(&self, run: &History) -> usize {
         let both = self.commands.iter().zip(run.commands());
         both.take_while(|(own, other)| Rc::ptr_eq(own, &other.command)).count()
@@ -57,19 +59,19 @@ pub(in crate::app) struct Summary {
     pub name: Rc<str>,
     /// The titles of the run before the edit and after it.
     pub sides: [Rc<str>; 2],
-    /// `None` if neither story has a step.
+    /// The sentence that compares the run before the edit with the run after it. `None` if either story has no steps.
     pub comparison: Option<Rc<str>>,
-    /// From the replay's last result to its end.
+    /// The time from the replay's last result to the replay's end.
     pub ending: RangeInclusive<SimTime>,
-    /// The request that the headline is about, unless it's the usual one.
+    /// The request that the headline should be about after the edit, or `None` for the usual headline.
     pub request: Option<OpId>,
     /// Whether the replay loses a write that was kept before.
     pub has_new_loss: bool,
     pub old_arrival: Option<OldArrival>,
     pub old_results: BTreeMap<StepId, Rc<str>>,
-    /// The replay's number for each request that both runs have.
+    /// Maps each request that both runs have from its ID in the old run to its ID in the replay.
     pub counterparts: BTreeMap<OpId, OpId>,
-    /// Makes the same change to the setup at the old run's end instead.
+    /// The command that makes the same change at the old run's end, as an alternative to changing the setup.
     pub from_now: Option<Command>,
 }
 
@@ -100,9 +102,9 @@ struct Edition {
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Editions {
-    /// Empty until the first edit.
+    /// The run's editions. Empty until the first edit.
     all: Vec<Edition>,
-    /// What the run had when it came on the stage.
+    /// The story and the commands that the run had when it came on the stage.
     pub opened: Option<KeptStory>,
     /// How many commands the run had at its last edit before a reload. The run before that edit is gone.
     pub edited_before_reload: Option<usize>,
@@ -121,7 +123,7 @@ impl Editions {
         self.all.iter_mut().map(|it| &mut it.header)
     }
 
-    /// Notes a root's header, unless it's known.
+    /// Records the edition that begins with the branch `root`, and its header, unless it's already recorded.
     pub fn add(&mut self, root: BranchId, header: &Rc<Header>) {
         if self.of(root).is_none() {
             self.all.push(Edition { root, header: Rc::clone(header), edit: None });
@@ -152,7 +154,7 @@ impl Editions {
         Rc::ptr_eq(&own.command, last).then_some(edit)
     }
 
-    /// Counts the commands that the last edit left. Only later ones can be undone one by one.
+    /// Returns how many commands the run had right after its last edit. Only later commands can be undone one by one.
     pub fn commands_at_edit(&self, run: &History) -> Option<usize> {
         match self.of(run.root()).and_then(|it| it.edit.as_ref()) {
             Some(_) => self.latest(run).map(|it| it.story.played.commands),

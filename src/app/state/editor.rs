@@ -27,18 +27,19 @@ const FIRST_ITEMS: [&str; 4] = ["milk", "bread", "eggs", "jam"];
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Editor {
-    /// One per client. Empty until `begin`.
+    /// One draft per client. Empty until `begin`.
     drafts: Vec<Rc<Draft>>,
     /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
     readings: Vec<Option<PendingRead>>,
-    /// Each client's last request that may fail over, since its coordinator was chosen.
+    /// Each client's last request that may fail over to another node. It's cleared when the user chooses the client's
+    /// coordinator.
     connecting: Vec<Option<OpId>>,
     /// The clients whose carts the user has changed since their last request.
     edited: Vec<u16>,
     /// The cart that each client had at its first request.
     first_carts: BTreeMap<u16, Vec<Rc<str>>>,
     proposals: values::Proposals,
-    /// Whether a new value must differ from those of the steps after the playhead too.
+    /// Whether a proposed value must also differ from the values that steps after the playhead write.
     pub sees_later_steps: bool,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
@@ -121,7 +122,7 @@ impl Editor {
         selection.key = key;
     }
 
-    /// Forgets the contexts of the clients that always write without one.
+    /// Makes the clients that always write without a context forget theirs again.
     pub fn keep_blind(&self, selection: &mut Selection) {
         for (draft, client) in self.drafts.iter().zip(0..) {
             if draft.is_blind && !selection.blind_clients.contains(&client) {
@@ -155,14 +156,14 @@ impl Editor {
         }
     }
 
-    /// A seat keeps its client's name.
+    /// Empties the client's cart. A draft that books a seat is left alone, since it holds the client's name.
     pub fn empty_cart(&mut self, client: u16) {
         if let Some(draft) = self.draft_mut(client).filter(|it| seat_number(&it.key).is_none()) {
             draft.items.clear();
         }
     }
 
-    /// Notes that a client has sent a request, which uses up its edits.
+    /// Notes that a client has sent a request, so that its cart no longer counts as edited by the user.
     pub fn note_request(&mut self, client: u16) {
         self.set_edited(client, false);
         if let Some(draft) = self.drafts.get(usize::from(client)) {
@@ -199,7 +200,8 @@ impl Editor {
         }
     }
 
-    /// Forgets the reads whose replies were followed by another before the drafts saw them. Returns true if any was.
+    /// Forgets the reads that got their reply, and then a later one, before the drafts were updated. Returns true if
+    /// there were any.
     pub fn drop_overtaken_reads(&mut self, world: &World) -> bool {
         let mut has_dropped = false;
         for (reading, client) in self.readings.iter_mut().zip(world.clients()) {

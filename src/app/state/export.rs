@@ -23,7 +23,7 @@ pub struct ExportedFile {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ExportSettings {
     pub choice: ExportChoice,
-    /// Takes the place of the choice's format.
+    /// The series of pictures to export, if any. It overrides the format in `choice`.
     pub series: Option<SeriesKind>,
     pub omits_caption: bool,
 }
@@ -32,7 +32,7 @@ pub(crate) struct ExportSettings {
 pub(crate) enum ExportMsg {
     /// Opens the dialog with the previous settings.
     Open,
-    /// Opens it at the stage's PNG.
+    /// Opens the dialog with the stage's PNG selected.
     OpenPicture,
     OpenSeries(SeriesKind),
     Choose(ExportSettings),
@@ -41,7 +41,7 @@ pub(crate) enum ExportMsg {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ExportPreview {
     pub settings: ExportSettings,
-    /// Of a series, this holds only the last picture.
+    /// The exported file. For a series, it's only the last picture.
     pub file: Rc<ExportedFile>,
     pub series: Option<Result<Rc<Series>, Refusal>>,
     pub offers_caption: bool,

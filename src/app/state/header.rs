@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// A run's title and initial cluster configuration.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Header {
-    /// Shared by all headers of one run, however its setup changes.
+    /// Identifies the run. All its headers share this pointer, however its setup changes.
     identity: Rc<()>,
     pub title: String,
     /// False if the title is empty, or was inherited from the default cluster.
@@ -34,16 +34,16 @@ pub(in crate::app) struct Header {
     pub setup: Setup,
     /// True if the run was opened with a script.
     pub has_script: bool,
-    /// The header that this one is on another system, if nothing else has changed since.
+    /// The header from before the user began switching systems, if nothing else has changed since.
     pub first_system: Option<Rc<Self>>,
     pub more_nodes: Option<MoreNodes>,
     /// Set while the user edits the steps of a lecture's part.
     pub part: Option<Rc<LecturePart>>,
-    /// Initialized lazily for the default cluster, and eagerly for all others.
+    /// The whole scenario. It's initialized lazily for the default cluster, and eagerly for all others.
     source: OnceCell<Scenario>,
 }
 
-/// Who will open a saved run. Only this browser has the drafts of its lectures.
+/// Who will open a saved run. That matters because lecture drafts exist only in this browser.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::app) enum Reader {
     ThisBrowser,

@@ -13,10 +13,11 @@ pub(in crate::app) struct Hurry {
 
 #[derive(Clone, Copy, Debug)]
 pub(in crate::app) enum Goal {
-    /// The nodes have noticed that an outage is over, and the hints are home.
+    /// Waits until the nodes have noticed that an outage is over, and all hints are delivered.
     Recovery,
-    /// No node suspects a peer that is within reach.
+    /// Waits until no node suspects a peer that it can reach.
     Trust,
-    /// A replica's copy has changed. The trace events before this one had no such change.
+    /// Waits until a replica's copy changes. The trace events before `unread` have been checked, and had no such
+    /// change.
     Repair { unread: u32 },
 }

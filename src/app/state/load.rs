@@ -11,7 +11,7 @@ use crate::time::SimTime;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// About 15 ms in a browser.
+/// How much work the plot's measurement does in each frame, in steps. This many take about 15 ms in a browser.
 const STEPS_IN_A_FRAME: u32 = 5_000;
 
 #[derive(Debug, Default)]
@@ -31,7 +31,7 @@ impl LoadTools {
     }
 }
 
-/// "How far does it scale?", under way or done.
+/// The measurement behind the "How far does it scale?" plot, under way or done.
 #[derive(Debug)]
 pub(in crate::app) struct Measurement {
     pub plan: ScalePlan,

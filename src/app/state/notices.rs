@@ -16,7 +16,7 @@ pub(in crate::app) enum Topic {
     AnswerFirst,
     /// How much time passed by itself, or why none did.
     Time,
-    /// Undo brings the replaced run back, which holds only until the next action.
+    /// The notice that Undo brings the replaced run back. That's true only until the next action.
     NewRun,
     /// A classic setting has turned Sloppy off.
     Sloppy,
@@ -84,7 +84,7 @@ impl Notices {
         self.show(tone, text);
     }
 
-    /// Gives the newest notice a button that sends these messages, and dismisses it.
+    /// Adds a button to the newest notice. Pressing it sends these messages and dismisses the notice.
     pub fn add_button(&mut self, label: &'static str, mut messages: Vec<Msg>) {
         let Some(notice) = self.shown.last().map(|it| it.id) else { return };
         messages.insert(0, ViewMsg::DismissNotice(notice).into());

@@ -24,11 +24,11 @@ pub(in crate::app) struct OtherSystem {
     pub presets: [&'static str; 2],
     /// The other system's empty run.
     pub scenario: Scenario,
-    /// The branch that is replayed, and its number of commands. A change ends the replay.
+    /// The branch that is replayed, and its number of commands. If either changes, the replay ends.
     pub run: (BranchId, usize),
     pub command_feed: CommandFeed,
     pub sides: SideBySide,
-    /// Both are empty until the runs are complete.
+    /// The notes about the replay. These and `skipped` are empty until both runs are complete.
     pub notes: Rc<[Rc<str>]>,
     pub skipped: Rc<[SkippedStep]>,
 }
@@ -136,8 +136,8 @@ impl OtherSystem {
     }
 }
 
-/// Returns when the named clients' open requests will have ended, if there are any. Requests whose messages
-/// are held would only time out, so they stay open.
+/// Returns the time by which the clients' pending requests will have ended, not counting traffic. Returns `None` if
+/// none is pending, or if messages are held, since the requests would then only time out.
 fn answered_at(run: &History) -> Option<SimTime> {
     let is_waiting =
         |world: &World| world.clients().iter().any(|client| !client.pending.is_empty());

@@ -2,7 +2,7 @@
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {
-    /// The cards, or on a phone a folded sheet.
+    /// The default: the cards, or on a phone a folded sheet.
     #[default]
     Home,
     /// The non-empty cards: request, versions, and the selected node or message.

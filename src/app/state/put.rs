@@ -31,9 +31,9 @@ pub struct PutOption {
     pub items: Vec<Rc<str>>,
     /// The other siblings' items that the cart lacks.
     pub dropped: Vec<Rc<str>>,
-    /// `items` as a sentence.
+    /// A sentence that names the `items`.
     pub saves: String,
-    /// `dropped`, and any delete that the put undoes, as sentences.
+    /// Sentences that name the `dropped` items, and any delete that the put undoes.
     pub drops: String,
 }
 

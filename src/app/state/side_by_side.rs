@@ -19,17 +19,17 @@ const TRAFFIC_SLICE_STEPS: u32 = 2_500;
 
 #[derive(Debug)]
 pub(in crate::app) struct SideBySide {
-    /// The user's run comes first.
+    /// The two runs, with the user's own first.
     pub runs: [Replay; 2],
     pub end: SimTime,
-    /// `None` until both runs have been played.
+    /// What the view says about both runs. `None` until both have been played.
     pub summary: Option<Summary>,
     /// The request that the stages show at the first difference.
     pub differing: Counterparts,
     pub selection: Selection,
     pub now: SimTime,
     pub is_playing: bool,
-    /// `None` until there is a summary.
+    /// The picture of both runs. `None` until there is a summary.
     pub scene: Option<Rc<scene::Comparison>>,
 }
 
@@ -84,7 +84,8 @@ impl Replay {
         is_built
     }
 
-    /// Draws the run at `time`. With a request, it shows that one, and leaves out the actions that follow at once.
+    /// Draws the run at `time`. If `request` is given, selects that request, and stops before any later action at the
+    /// same time.
     fn draw(
         &mut self,
         time: SimTime,
@@ -136,7 +137,8 @@ impl SideBySide {
         }
     }
 
-    /// Starts or stops the clock. From the end, it restarts at the last command before the runs part.
+    /// Starts or stops the shared clock. At the end, it restarts from the last command before the two runs first
+    /// differ.
     pub fn toggle(&mut self) {
         self.is_playing = !self.is_playing;
         if self.now >= self.end {

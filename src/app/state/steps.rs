@@ -21,7 +21,7 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// More trace events than a frame adds, unless playback hurries.
+/// How many trace events to search back for a stored copy. It's more than a frame adds, unless playback hurries.
 const RECENT_EVENTS: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub(crate) struct StepList {
     pub rows: Rc<[Rc<StepRow>]>,
     /// How many of the rows have begun at the playhead.
     pub begun: usize,
-    /// How many steps a long run has before and after the rows.
+    /// How many steps of a long run aren't listed: first those before the rows, then those after them.
     pub unlisted: [usize; 2],
     pub lock: Option<Lock>,
     pub open: Option<Rc<OpenStep>>,
@@ -38,25 +38,25 @@ pub(crate) struct StepList {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StepRow {
     pub id: StepId,
-    /// As `export --steps` counts.
+    /// The step's number, as `export --steps` counts it.
     pub number: Option<usize>,
     pub phrase: Phrase,
     /// The whole cart of a put whose phrase names only a change.
     pub cart: Option<String>,
     pub result: Option<(Rc<str>, CardTone)>,
-    /// The result before the last edit, if it was another.
+    /// The step's result before the last edit, if it was different.
     pub old_result: Option<Rc<str>>,
     pub verdict: Option<VerdictLine>,
     /// Why the step doesn't apply.
     pub skipped: Option<String>,
-    /// Whether it began while a client waited, or during a wait.
+    /// Whether the step began while a client was waiting for a reply, or during a wait step.
     pub is_during: bool,
     pub request: Option<u32>,
-    /// Its part of the trace. The last step's is open-ended.
+    /// The step's range of trace events. The last step's range is open-ended.
     pub events: Range<u32>,
-    /// Where its command is. A skipped step has the place of the step before it.
+    /// The cursor at which the step's command is applied. A skipped step has the cursor of the step before it.
     pub(in crate::app) after: Option<Cursor>,
-    /// `None` for the run's end.
+    /// Where the step ends, or `None` if it lasts to the run's end.
     pub(in crate::app) end: Option<Stop>,
 }
 
@@ -65,12 +65,13 @@ pub(crate) struct StepRow {
 pub(crate) struct OpenStep {
     pub id: StepId,
     pub fields: Vec<StepField>,
-    /// `None` if the step has nothing to be timed by.
+    /// When the step starts. `None` if it can't be retimed: it's the first step, is read-only, or follows a message or
+    /// a script's clock.
     pub timing: Option<Timing>,
-    /// Earlier, and later.
+    /// Whether the step can move earlier, and whether it can move later.
     pub can_move: [bool; 2],
     pub is_setting: bool,
-    /// What a wait changed.
+    /// For a wait step, a sentence about what changed during the wait.
     pub note: Option<String>,
 }
 
@@ -81,9 +82,9 @@ pub(crate) enum StepField {
     Node(NodeChoice),
     Wait(SimDuration),
     Delay(SimDuration),
-    /// In microseconds.
+    /// A clock's offset, in microseconds.
     Offset(i64),
-    /// In microseconds a day.
+    /// A clock's drift, in microseconds a day.
     Rate(i64),
     /// Each side's nodes and clients.
     Sides(Vec<Vec<Rc<str>>>),
@@ -91,7 +92,7 @@ pub(crate) enum StepField {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NodeChoice {
-    /// `None` if the client picks a node itself.
+    /// The chosen node's name, or `None` if the client picks a node itself.
     pub chosen: Option<Rc<str>>,
     pub nodes: Vec<Rc<str>>,
 }
@@ -115,14 +116,14 @@ pub(crate) struct SetupPanel {
     pub has_steps: bool,
 }
 
-/// Changes whenever a step or a result may have.
+/// A cheap summary of the run's state, used as a cache key. It changes whenever a step or a result may have changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::app) struct Progress {
     branch: BranchId,
     commands: usize,
     pending: usize,
     is_quiet: bool,
-    /// The event that stored a copy just now. It can lose a write, or bring one back.
+    /// The latest trace event that stored a copy, if it's recent. Storing a copy can lose a write, or bring one back.
     store: Option<u32>,
 }
 
@@ -146,7 +147,7 @@ fn recent_store(run: &History, world: &World) -> Option<u32> {
 
 #[derive(Debug)]
 pub(in crate::app) struct Rows {
-    /// With the first listed command.
+    /// What the rows were built for: the run's progress, the index of the first listed command, and the lock.
     pub made_at: (Progress, usize, Option<Lock>),
     pub rows: Rc<[Rc<StepRow>]>,
     pub unlisted: [usize; 2],
@@ -157,28 +158,30 @@ pub(in crate::app) struct Rows {
 pub(in crate::app) struct KnownSetup {
     pub header: Rc<Header>,
     pub cluster: Rc<Cluster>,
-    /// The branch, its commands in force, and the lock.
+    /// What the panel was built for: the branch, its number of commands in force, and the lock.
     pub made_at: (BranchId, usize, Option<Lock>),
     pub panel: Rc<SetupPanel>,
 }
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Steps {
-    /// Whether actions follow the list's rules. Released messages alone always branch in the past.
+    /// Whether acting in the past inserts a step into the list. While this is off, as for programs that send only
+    /// released messages, it always creates a branch.
     pub is_on: bool,
     pub open: Option<StepId>,
     /// The end of the inserted step that is playing.
     pub until: Option<Stop>,
-    /// Where the carts last followed the playhead, and whether that was the past.
+    /// The run's progress when the carts were last synced with the playhead, and whether the playhead was in the past
+    /// then.
     pub followed: Option<(Progress, bool)>,
     /// The run before the last edit, next to the run after it.
     pub sides: Option<Box<SideBySide>>,
-    /// The story as it was last asked for, and the root of its edition.
+    /// The cached story, with the root branch of its edition.
     pub story: RefCell<Option<(BranchId, KeptStory)>>,
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
-    /// It stays while the list shows, so that nothing typed is lost.
+    /// The state of the **Text** panel. It's kept while the list is shown instead, so that nothing typed is lost.
     pub text: Option<Box<StoryText>>,
     pub typed: TypedSteps,
 }

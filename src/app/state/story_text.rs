@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// How many earlier texts Undo and Redo bring back as they were typed.
 const EARLIER_MAX: usize = 16;
 
-/// Tells whether a run is still the one that a text describes.
+/// Identifies the state of the run that a text describes, to detect later changes.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Stamp {
     header: Rc<Header>,
@@ -40,14 +40,15 @@ pub(in crate::app) struct StoryText {
     pub is_open: bool,
     /// The text as it is now, including what was typed since the last pause.
     pub text: Rc<str>,
-    /// The text at the last pause, which `reading` and `results` are of.
+    /// The text as of the last pause in typing. `reading` and `results` were computed from it.
     pub read: Rc<str>,
     pub reading: Reading,
     pub results: Vec<Option<StepResult>>,
     /// The rows of the run's steps that the text lacks.
     pub omitted: Vec<String>,
     pub stamp: Stamp,
-    /// The edition that this visit has made. The next pause replaces it, so that a visit is one Undo.
+    /// The edition that typing has made since the panel opened. The next pause in typing replaces it, so that one Undo
+    /// takes back all the typing.
     pub edition: Option<BranchId>,
     pub earlier: Vec<(Stamp, Rc<str>)>,
 }
@@ -61,7 +62,7 @@ pub(crate) struct TextPanel {
     /// Warnings, and the reasons for skipped steps.
     pub notes: Vec<String>,
     pub lock: Option<Lock>,
-    /// Whether there's neither a step nor a try at one.
+    /// Whether the text has no step, not even an invalid one.
     pub is_blank: bool,
 }
 
@@ -132,9 +133,9 @@ pub(crate) struct TypedSteps {
     pub rows: Vec<String>,
     pub error: Option<String>,
     pub warnings: Vec<String>,
-    /// Whether a form fits, so that the text is no search even if it has an error.
+    /// Whether a line has the form of a step. If so, the text isn't treated as a search, even if it has an error.
     pub is_nearly_read: bool,
-    /// Whether Enter has refused this text.
+    /// Whether the user pressed Enter on this text, and it was refused.
     pub is_refused: bool,
     /// The rows that Enter has just added.
     pub added: Vec<String>,

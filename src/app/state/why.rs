@@ -12,7 +12,7 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(in crate::app) struct Why {
     pub inquiry: Inquiry,
-    /// The branch that was asked about, and its number of commands. A change ends the inquiry.
+    /// The branch that was asked about, and its number of commands. If either changes, the explanation closes.
     pub run: (BranchId, usize),
     pub panel: Rc<WhyPanel>,
     pub comparison: Option<Comparison>,

@@ -11,16 +11,17 @@ use crate::sim::world::Health;
 use crate::text::page::{self, actions as words};
 use std::rc::Rc;
 
-/// As many as the Keys view stores.
+/// How many carts the action that fills the cluster stores. The Keys view stores the same number.
 const CARTS: u16 = 300;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Offered {
-    /// The action needs no choice.
+    /// The action needs no choice, and sends this message at once.
     AtOnce(Msg),
-    /// Each has its label. Without any, the action isn't possible now.
+    /// The action's possible targets, each with its label and message. If there are none, the action isn't possible
+    /// now.
     Choices(Vec<(Rc<str>, Msg)>),
-    /// The page has a form for it.
+    /// The action opens a form.
     Form,
 }
 
@@ -140,7 +141,7 @@ impl Model {
         )
     }
 
-    /// Pairs the running replicas of the key on the stage.
+    /// Offers each pair of the shown key's running replicas as a target for anti-entropy.
     fn for_pairs(&self) -> Offered {
         let world = self.history.world();
         let (cluster, names) = (world.cluster(), world.names());

@@ -14,7 +14,8 @@ impl Model {
         self.story_of(&self.history)
     }
 
-    /// Returns the story of the current branch, or of a copy of it. It ends where the run can't be replayed anymore.
+    /// Returns the story of `run`, which is the current branch or a copy of it. The story ends where the run can't be
+    /// replayed anymore.
     pub(in crate::app) fn story_of(&self, run: &History) -> Rc<PlayedStory> {
         let (root, first) = (self.history.root(), self.editions.first_story(&self.history));
         let given = first.map_or(0, |it| it.shared_with(run));
@@ -45,7 +46,8 @@ impl Model {
         Rc::new(PlayedStory::empty(self.header.preset, &self.header.setup))
     }
 
-    /// Returns the story to save with `run`. A script that delivers messages by hand is its own story.
+    /// Returns the story to save with `run`, if it needs one. A script with manual delivery needs none, since it is its
+    /// own story.
     pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())

@@ -15,7 +15,7 @@ use std::rc::Rc;
 pub(super) enum Place {
     AtPlayhead,
     InsteadOfLast,
-    /// At the playhead, with a heal right before it.
+    /// At the playhead, right after a new step that heals the network.
     AfterHeal,
 }
 
@@ -53,8 +53,8 @@ pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool 
 }
 
 impl Model {
-    /// Adds a step by the list's rules, and says whether the run changed. Returns `None` if the command simply goes at
-    /// the run's end, or begins a part that can't be replayed.
+    /// Inserts the command as a step, and returns whether the run changed. Returns `None` if the caller should apply it
+    /// as usual: it goes at the run's end, or begins a part that can't be replayed.
     pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
         if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
             return None;
@@ -78,7 +78,8 @@ impl Model {
         None
     }
 
-    /// Counts the steps before the playhead. Skipped steps count up to the open row.
+    /// Counts the steps before the playhead. If the open row is a skipped step right at the playhead, the count
+    /// includes it and the skipped steps before it.
     pub(super) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
         let done = played.steps_before(self.history.done().len());
         let open =

@@ -23,7 +23,8 @@ impl Header {
             .unwrap_or(own)
     }
 
-    /// Returns the form for one node more or fewer. The others keep their names, and racks fix the number.
+    /// Returns the cluster form for `change` more or fewer nodes, in which the remaining nodes keep their names.
+    /// Returns `None` if the count is out of range, or if racks fix it.
     pub(super) fn resized(&self, change: isize) -> Option<ClusterDraft> {
         let names = &self.setup.names;
         let count = names.nodes.len().checked_add_signed(change);
@@ -35,7 +36,8 @@ impl Header {
         names.data_centers.is_none().then_some(draft)
     }
 
-    /// Works like [`Self::with`], and remembers or restores what a change in the number of nodes takes away.
+    /// Works like [`Self::with`], but also remembers the names and the quorum when nodes are removed, and restores the
+    /// quorum when they're added back.
     pub(super) fn with_nodes_of(&self, scenario: Scenario) -> Self {
         let (old, new) = (&self.setup.names.nodes, scenario.setup().names.nodes.clone());
         if old.len() == new.len() {

@@ -13,7 +13,8 @@ use crate::sim::story::StepId;
 use crate::text::log;
 use std::rc::Rc;
 
-/// `own` are the names that the command's numbers belong to, and `nodes` the cluster's nodes at its time.
+/// Lists a command's editable fields. `own` gives the names for the IDs in the command, and `nodes` has the cluster's
+/// nodes at the command's time.
 fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
     let choice = |node: Option<NodeId>| NodeChoice {
         chosen: node.map(|it| Rc::clone(own.node(it))),

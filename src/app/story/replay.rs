@@ -34,19 +34,19 @@ pub(in crate::app) struct Original {
 
 /// How to name an edit, and where to show its replay.
 pub(in crate::app) struct Description {
-    /// For Undo and for its branch.
+    /// The edit's name, used for Undo and for the new branch.
     name: String,
-    /// Names what the setup had instead.
+    /// Names what the setup had before the edit.
     pub was: Option<String>,
     /// The setup's rules before the edit, if the system stays.
     pub old_rules: Option<Policy>,
-    /// Whether the line begins with the name.
+    /// Whether the edit changes the setup. The line that reports it then begins with `name`.
     pub is_of_setup: bool,
     pub message: Option<(Rc<Flight>, Fate, Option<OldArrival>)>,
     pub from_now: Option<Command>,
-    /// The picture goes to the start of this step, and not to the end.
+    /// The step whose start the playhead goes to after the replay. With `None`, it goes to the run's end.
     pub shown: Option<StepId>,
-    /// Set if there's nothing to compare, as for a step at the end.
+    /// Whether the page skips comparing the replay with the old run, as for a step added at the end.
     pub is_unspoken: bool,
 }
 
@@ -79,7 +79,8 @@ impl Description {
 }
 
 impl Model {
-    /// Records the current branch. A scene's later cues stay a surprise.
+    /// Copies the current branch and its story, as the starting point of an edit. A demo's unplayed cues are left out,
+    /// so that they stay a surprise.
     pub(in crate::app) fn original(&self) -> Option<Original> {
         let run = match self.has_unplayed_cue() && self.has_cue_ahead() {
             true => self.history.aside(),
@@ -132,7 +133,7 @@ impl Model {
         Some(())
     }
 
-    /// Makes the run a new branch, which Undo leads back from.
+    /// Shows the replayed run as a new branch. Undo leads back to the old one.
     pub(super) fn show_replay(&mut self, replayed: Replayed) -> Option<()> {
         let Replayed { run, played, header, stop, summary } = replayed;
         let story = KeptStory::new(Rc::new(played), run.commands());

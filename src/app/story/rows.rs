@@ -21,7 +21,7 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A long run lists this many steps around the playhead.
+/// A long run lists two pages of this many steps around the playhead.
 const PAGE: usize = 20;
 
 /// A run, as far as its results may be shown.
@@ -110,7 +110,8 @@ impl Known<'_> {
         }
     }
 
-    /// Puts the rows in their story's order, with its skipped steps. The commands that it doesn't cover follow.
+    /// Puts the rows in the story's order, and adds rows for its skipped steps. Rows for commands that the story
+    /// doesn't cover come last.
     fn in_story_order(&self, mut rows: Vec<StepRow>) -> Vec<StepRow> {
         let mut all: Vec<StepRow> = Vec::new();
         for (step, played) in self.story.iter() {
@@ -228,7 +229,7 @@ impl Model {
         rows
     }
 
-    /// Returns where a row ends, unless it's a scene's that hasn't begun.
+    /// Returns the position at which a row's step ends. Returns `None` for a demo's step that hasn't begun yet.
     fn end_of_row(&self, id: StepId) -> Option<Stop> {
         let list = self.step_list();
         let at = list.rows.iter().position(|it| it.id == id)?;

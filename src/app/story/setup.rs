@@ -28,7 +28,8 @@ const LEAD_US: u64 = 60_000_000;
 
 const SWITCHES: [Knob; 3] = [Knob::ReadRepair, Knob::HintedHandoff, Knob::AntiEntropy];
 
-/// Returns a switch, unless the system has no such rule. It switches on the system's own kind, or else Dynamo's.
+/// Returns a rule's switch: the rule, whether it's on, and the value that a press sets. "On" is the system's own value,
+/// or else Dynamo's. Returns `None` if the system has no such rule.
 fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
     let off = words::off(knob);
     let usual = [preset, System::Dynamo.name()].map(|it| knob.value(&Policy::of_new_cluster(it)));
@@ -37,7 +38,7 @@ fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
     Some((knob, is_on, if is_on { off } else { on }))
 }
 
-/// Returns the switch that lets clients ask the replicas, which only Dynamo has.
+/// Returns the switch that lets clients send requests straight to the replicas. Only Dynamo has it.
 fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
     let is_on = policy.clients_ask_replicas();
     let topology = if is_on { Topology::Masterless } else { Topology::ClientCoordinated };
@@ -66,7 +67,8 @@ impl ClusterMsg {
 }
 
 impl Msg {
-    /// Makes a setting hold from the start. Any other message stays as it is.
+    /// Wraps a message that changes a setting, so that it changes the setup and holds from the start. Returns any other
+    /// message unchanged.
     pub(crate) fn for_setup(self) -> Self {
         let is_setting = match &self {
             Self::Cluster(msg) => msg.is_setting(),
@@ -95,7 +97,8 @@ fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
     (network != *now).then(|| Command::Network(Box::new(network)))
 }
 
-/// Names the first step of `run` that sets one of the rules again in which its setup differs from `old`.
+/// Names the first step of `run` that overrides a rule that was just changed in its setup. `old` has the rules from
+/// before that change.
 pub(in crate::app) fn overriding_step(old: &Policy, run: &History) -> Option<String> {
     let first = run.beginning().cluster();
     let numbered = run.commands().iter().filter(|it| it.command.is_numbered());
@@ -172,7 +175,7 @@ impl Model {
         self.history.last_done().is_none() && self.adds_steps()
     }
 
-    /// Returns true if the run changed.
+    /// Applies a setting to the setup, and replays the story with it. Returns true if the run changed.
     pub(super) fn change_setup(&mut self, msg: Msg) -> bool {
         let header = match &msg {
             _ if !self.can_edit() => None,
@@ -195,7 +198,8 @@ impl Model {
         self.replay_with_setup(&original, story, header).is_some()
     }
 
-    /// Returns the setup that an empty run has after a setting, which is refused for the same reasons as anywhere.
+    /// Applies a setting to an empty copy of the run, and returns the resulting setup. That way, a setting is refused
+    /// for the same reasons as anywhere else.
     fn after_setting(&mut self, msg: Msg) -> Option<Scenario> {
         let mut empty = Self::new();
         (empty.header, empty.history) = (Rc::clone(&self.header), History::new(&self.header.setup));
@@ -227,8 +231,8 @@ impl Model {
         scenario.map_err(|it| self.notify(Tone::Error, refusal(&it))).ok()
     }
 
-    /// Returns the same ring under another system, unless only a new run can have it. Going from system to system starts
-    /// from the first, so that the way back restores the settings that the others lack.
+    /// Returns the header for the same ring under another system, or `None` if that needs a new run. Repeated switches
+    /// all start from the first system, so that switching back restores the settings that the others lack.
     fn on_system(&self, preset: &str) -> Option<Rc<Header>> {
         let preset = System::named(preset)?.name();
         let first = self.header.first_system.as_ref().unwrap_or(&self.header);
@@ -264,7 +268,7 @@ impl Model {
         self.replay_story(original, story, header, description)
     }
 
-    /// Returns the setup with the fields that a setting changed in the world `then`.
+    /// Returns the setup with the same fields changed that `setting` changed when it was applied to the world `then`.
     pub(in crate::app) fn setup_with_change(
         &mut self,
         then: &World,

@@ -49,7 +49,7 @@ impl Model {
         .is_some()
     }
 
-    /// Returns the step of the only partition, if nothing has been done since.
+    /// Returns the step that made the current partition, if that's the only partition and the last command.
     fn unused_split(&self) -> Option<StepId> {
         let last =
             self.history.last_done().filter(|it| matches!(*it.command, Command::Partition(_)))?;

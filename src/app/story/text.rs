@@ -48,7 +48,7 @@ impl Model {
         self.lock().filter(|it| !(is_typed && *it == Lock::TooLong))
     }
 
-    /// Returns true if the run changed.
+    /// Handles a message of the **Text** panel, or of the field under **Add a step**. Returns true if the run changed.
     pub(super) fn update_text(&mut self, msg: TextMsg) -> bool {
         match msg {
             TextMsg::Open => self.show_text(),
@@ -98,7 +98,7 @@ impl Model {
         (printed.text, printed.omitted)
     }
 
-    /// Makes this the text of the run as it is.
+    /// Sets the panel's text, which describes the run as it is now, without replaying the run.
     fn set_text(&mut self, text: Rc<str>, omitted: Vec<String>) {
         let mut reading = notation::read(&text);
         // A scene must not give its results away, and the text of any other locked run may play differently.

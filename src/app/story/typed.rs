@@ -15,7 +15,7 @@ impl Model {
         &self.steps.typed
     }
 
-    /// Returns true if the text brings its own setup, and there is no step that it would replace.
+    /// Returns true if the text has its own setup, and the run has no steps that it would replace.
     fn is_whole_story(&self, text: &str) -> bool {
         !self.has_steps() && notation::has_setup(text)
     }

@@ -53,7 +53,7 @@ impl Form {
 
 #[derive(Debug, Default)]
 pub(crate) struct Desk {
-    /// The one that was opened last comes first.
+    /// The stored drafts, with the most recently opened one first.
     pub drafts: Vec<StoredDraft>,
     /// The open draft's number and form.
     pub(in crate::app) open: Option<(u32, Form)>,
@@ -72,7 +72,8 @@ impl Desk {
         json::or_panic(json::compact(&self.drafts))
     }
 
-    /// Takes over what this or another tab has stored. If storing has failed, nothing is rolled back.
+    /// Loads the drafts that this or another tab has stored. Does nothing if the stored text is unchanged, so that a
+    /// failed store doesn't roll back any edits.
     pub(super) fn recall(&mut self, stored: String) {
         if stored != self.recalled
             && let Ok(drafts) = serde_json::from_str(&stored)

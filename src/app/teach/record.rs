@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The maximum number of steps in a recorded lesson.
 const STEPS_MAX: usize = 24;
 
-/// A change to a step. A `usize` indexes its wrong answers.
+/// A change to a step. Any `usize` in it is the index of one of the step's wrong answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StepEdit {
     Say(String),
@@ -39,7 +39,7 @@ pub(in crate::app) struct Recording {
     lesson: Lesson,
     /// The steps whose questions are switched off. They keep what was typed.
     pub muted: Vec<usize>,
-    /// One for each step.
+    /// The answers that the editor offers for each step.
     menus: Vec<Menu>,
     faults: Vec<Rc<str>>,
 }
@@ -59,14 +59,15 @@ impl Recording {
         Some((Self::open(file, Vec::new())?, left_out))
     }
 
-    /// Returns `None` if the file has no steps, or if they can't be played.
+    /// Opens a lesson's file for editing. Returns `None` if it has no steps, or if they can't be played.
     pub fn open(mut file: File, muted: Vec<usize>) -> Option<Box<Self>> {
         let lesson = file.lesson.take().filter(|lesson| !lesson.steps.is_empty())?;
         let menus = menu::menus(&file, &lesson)?;
         Some(Box::new(Self { file, lesson, muted, menus, faults: Vec::new() }))
     }
 
-    /// Adds the further steps of a recording, and counts them. Returns `None` if it's of another run.
+    /// Appends the extra steps of `longer`, a later recording of the same run, and returns their number. Returns `None`
+    /// if it's a recording of a different run.
     pub fn append(&mut self, mut longer: Self) -> Option<usize> {
         let own = &mut self.lesson.steps;
         let count = self.menus.len();
@@ -117,7 +118,8 @@ impl Recording {
         }
     }
 
-    /// Programs may fill in a question before they switch it on.
+    /// Edits a step's question even while it's switched off, since other programs may fill one in before they switch it
+    /// on.
     fn edit_first_option(&mut self, at: usize, edit: StepEdit) {
         let is_asking = self.is_asking(at);
         self.set_asking(at, true);

@@ -25,7 +25,7 @@ use std::rc::Rc;
 const SECOND_PUT: u32 = 1;
 const GET: u32 = 2;
 
-/// Alice puts twice and Bob gets. By hand, the messages for Bob's node arrive first.
+/// Makes Alice put twice and Bob get. If messages are delivered by hand, those for Bob's coordinator arrive first.
 fn two_puts_and_a_get(model: &mut Model) {
     let bobs = Endpoint::Node(NodeId(replicas(model)[1]));
     let act = |model: &mut Model, msg: Msg| {
@@ -69,7 +69,8 @@ fn record(model: &Model, op: u32) -> OpRecord {
     Ledger::of(model.history.trace()).get(OpId(op)).expect("the request").clone()
 }
 
-/// Returns a put's message to the replica at this place of the preference list. Bob asks the one at 1.
+/// Returns the ID of a put's message to the replica at this index of the preference list. Bob's coordinator is at index
+/// 1.
 fn copy(model: &Model, op: u32, replica: usize) -> u64 {
     let wanted = (Some(OpId(op)), MessageKind::Put, NodeId(replicas(model)[replica]).into());
     let mut flights = model.history.trace().iter().filter_map(TraceEvent::flight);
@@ -278,7 +279,7 @@ fn traffic_offers_no_changes() {
     assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
 }
 
-/// With R = 1, Bob reads the second of Alice's two carts.
+/// Returns a model with R = 1, in which Bob reads the second of Alice's two carts.
 pub(super) fn bob_reads_two_items() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });

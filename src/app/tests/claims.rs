@@ -52,7 +52,7 @@ enum Claim {
 struct Claims {
     checked: BTreeMap<Claim, u32>,
     false_ones: Vec<String>,
-    /// The seed and its actions so far.
+    /// The seed and the actions so far, for a failure's report.
     place: String,
 }
 
@@ -123,7 +123,7 @@ impl Claims {
         self.check(Claim::MustOverlap, !fork.can_read(&model.selection.key), said);
     }
 
-    /// A fault is the cause if the same visits go better without any.
+    /// Checks the shop's headline. It may blame a fault only if the same visits go better in a run without faults.
     fn headline(&mut self, model: &Model) {
         let scene = model.scene();
         let figures = scene.strip.as_ref().and_then(|strip| strip.figures.as_ref());
@@ -151,7 +151,8 @@ impl Claims {
         self.check(Claim::FaultIsTheCause, is_true, &headline.text);
     }
 
-    /// Reads every string in the scene. The strip is left out, because it also writes "0 lost".
+    /// Checks every string in the scene for words that must not appear. The traffic strip is left out, because it also
+    /// writes "0 lost".
     fn words(&mut self, model: &Model) {
         let whole = format!("{:?}", Scene { strip: None, ..Scene::clone(&model.scene()) });
         let policy = &model.history.world().cluster().policy;

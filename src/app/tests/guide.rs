@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A phone of 390 px shows this unscaled. Like the letters, it's in tenths of a pixel.
+/// The figures' width in tenths of a pixel, the unit of font sizes too. A phone that is 390 px wide shows it unscaled.
 const WIDTH: i32 = 3600;
 const LEAST_LETTERS: i32 = 120;
 const TERMS_HEADING: &str = "\n## Terms\n";
@@ -26,11 +26,11 @@ const TERMS_HEADING: &str = "\n## Terms\n";
 struct GuideFigure {
     name: String,
     lesson: String,
-    /// In pixels. The picture may need more.
+    /// The figure's height in pixels. The picture grows if it needs more.
     height: i32,
     #[serde(default)]
     omits: Vec<Omit>,
-    /// How many requests only prepare the run, and stay out of a Sequence.
+    /// How many requests only prepare the run, and are left out of the Sequence view.
     #[serde(default)]
     skips: u32,
     /// The two puts whose clocks are lined up. Requests count from 0.
@@ -103,7 +103,7 @@ fn color_rules(figure: &Figure) -> impl Iterator<Item = String> {
     })
 }
 
-/// A run's expectations are what its caption claims.
+/// Also checks each run's expectations, which state what its figure's caption claims.
 #[test]
 fn the_figures_and_their_links_are_current() {
     let (mut links, mut rules) = (String::new(), BTreeSet::new());

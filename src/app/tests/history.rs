@@ -39,7 +39,7 @@ fn actions(model: &Model) -> Vec<(HistoryAction, String, bool)> {
     buttons.collect()
 }
 
-/// Returns each rung, what it says, and whether its proof is drawn.
+/// Returns each guarantee in the History view's ladder, its verdict, and whether its proof is drawn.
 fn rungs(model: &Model) -> Vec<(Guarantee, RungAnswer, bool)> {
     let rung = |(action, label, is_chosen)| {
         let HistoryAction::Choose(choice) = action else { return None };
@@ -155,7 +155,8 @@ fn the_demo_hides_its_ladder_until_it_has_played() {
     assert_eq!(asks.count(), 3, "every request that has ended");
 }
 
-/// Plays a lesson to its puzzle. Returns each step's ladder at its end, with the chosen rung's place.
+/// Plays a lesson up to its puzzle. Returns, for the end of each step, the verdict on each guarantee and the index of
+/// the chosen one.
 fn ladders(model: &mut Model) -> Vec<(Vec<RungAnswer>, Option<usize>)> {
     let mut found = BTreeMap::new();
     while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {

@@ -27,7 +27,7 @@ pub(super) fn visits(visits_per_second: u16, hot_percent: u8) -> Msg {
         .into()
 }
 
-/// Six even nodes, in the Load view.
+/// Returns a cluster of six evenly spaced nodes, shown in the Load view.
 fn begun(preset: &'static str) -> Model {
     let mut model = Model::new();
     let cluster =
@@ -69,7 +69,7 @@ fn one_click_gives_busy_nodes_and_each_control_has_its_bottleneck() {
     assert!(matches!(bottleneck(&model), Some(Bottleneck::HotCart(_))), "{}", headline(&model));
 }
 
-/// `OVERLOAD_SECONDS=600` runs the ten minutes.
+/// The overload lasts five seconds. Set `OVERLOAD_SECONDS=600` for a ten-minute overload.
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_cluster_recovers_from_twice_its_ceiling() {

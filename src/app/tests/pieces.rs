@@ -37,7 +37,7 @@ fn stage_of(cache: &mut SceneCache, history: &History, selection: &Selection) ->
     cache.stage(&View { history, time: history.world().now(), selection })
 }
 
-/// The stages of phones, laptops and a projector, and then any size between them.
+/// Returns a selection with a random stage size: that of a phone, a laptop or a projector, or any size in between.
 fn selection(dice: &mut Dice) -> Selection {
     let usual = [
         (390, 411),
@@ -64,7 +64,7 @@ fn selection(dice: &mut Dice) -> Selection {
     }
 }
 
-/// Returns what must stay the same for the discs to keep their places.
+/// Returns the inputs that decide where the nodes' discs go. While they stay the same, the discs must not move.
 fn placement(history: &History, stage: &Stage) -> impl PartialEq + use<> {
     let holds = |node: usize| {
         stage.nodes[node].replica.is_some() || truth::holds_a_copy(history.world(), node)

@@ -94,7 +94,7 @@ fn merged_siblings() -> Model {
     model
 }
 
-/// With R = 1, Bob asks the node that was down for Alice's second cart.
+/// Returns a model with R = 1, in which Bob asks the node that was down for Alice's second put.
 fn stale_read() -> Model {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));

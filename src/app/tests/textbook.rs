@@ -13,13 +13,13 @@ use crate::text::log;
 use std::collections::BTreeMap;
 
 const DEMOS: u64 = 2_000;
-/// An ordinary run plays one demo in this many.
+/// An ordinary test run plays only one in this many demos.
 const STRIDE: usize = 25;
 const ACTIONS: usize = 24;
 const CLIENTS: usize = 2;
-/// A request that runs out of time while it finds the dead has to succeed by this try.
+/// The most tries that a request may need, if it times out while its coordinator discovers dead nodes.
 const TRIES: usize = 3;
-/// Dynamo finds this many nodes dead within one request's time-out.
+/// The largest ring in which Dynamo discovers all dead nodes within one request's time-out.
 const SMALL_RING: usize = 8;
 
 /// The ways in which a request may differ from the textbook.
@@ -45,7 +45,7 @@ impl Exception {
     }
 }
 
-/// What the class knows: the settings, and what the lecturer did.
+/// What a class would know about a random demo: the settings, and what the lecturer did.
 struct Demo {
     model: Model,
     system: System,

@@ -5,7 +5,8 @@ use crate::scene::LogLine;
 use std::rc::Rc;
 
 impl Model {
-    /// Returns a line's text. A request's result also gets its quorum, which the stage only draws.
+    /// Returns the text to announce for a log line. A request's result also gets its quorum in words, since the stage
+    /// only draws it.
     pub(crate) fn announcement(&self, line: &LogLine) -> Rc<str> {
         let mut cache = self.cache.borrow_mut();
         match cache.index(&self.history).quorum_of(&self.history, line) {

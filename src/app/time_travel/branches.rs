@@ -45,7 +45,8 @@ impl Model {
         self.history.name_of(edit.before.position.branch()).filter(|_| is_newest).map(|_| edit)
     }
 
-    /// With the list of steps, the playhead only says where the user looks, so Undo takes back the last step.
+    /// Returns the command that Undo would take back. With the list of steps, that's the run's last one, wherever the
+    /// playhead is. Otherwise it's the last one before the playhead.
     fn command_to_undo(&self) -> Option<&Logged> {
         match self.adds_steps() && !self.has_replaced_run() {
             true => self.history.commands().last().filter(|_| !self.ends_with_lost_edit()),
@@ -53,7 +54,8 @@ impl Model {
         }
     }
 
-    /// Returns true if the last action was an edit before a reload. Removing the last step wouldn't undo that.
+    /// Returns true if the last action was an edit made before a reload. Undo can't take it back, since the run before
+    /// it is gone.
     fn ends_with_lost_edit(&self) -> bool {
         self.editions.latest(&self.history).is_none()
             && self.editions.commands_at_edit(&self.history) == Some(self.history.commands().len())

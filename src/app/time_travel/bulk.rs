@@ -9,7 +9,7 @@ use crate::limits::KEYS_NAMED_MAX;
 use crate::sim::flight::Flight;
 use crate::sim::world::World;
 
-/// The most real time that the work should take at the default speed.
+/// The most real time, in seconds, that a transfer or an exchange should take at the default speed.
 const SECONDS: u64 = 12;
 
 /// The size of a transfer or exchange, including the part that is done.
@@ -62,7 +62,7 @@ impl Bulk {
         self.hops.saturating_mul(self.hop_us).div_ceil(SECONDS * Speed::COMMON_US_A_SECOND).max(1)
     }
 
-    /// Returns the steps to take at each beat of reduced motion, which lasts a second.
+    /// Returns how many steps to simulate at each tick under reduced motion. A tick comes once a second.
     pub(super) fn steps_a_beat(&self) -> u64 {
         self.messages.div_ceil(SECONDS)
     }

@@ -10,9 +10,9 @@ use crate::sim::trace::{TraceKind, find};
 
 /// The speed multiplier while a request's messages go to further dead nodes.
 const ASKING: u64 = 4;
-/// The same while it waits for a time-out.
+/// The speed multiplier while the request waits for a time-out.
 const TIMING_OUT: u64 = 3 * WAITING;
-/// Connections speed up again after this many, because a large ring can have dozens.
+/// The number of connection attempts between speed-ups of playback. A large ring can take dozens of attempts.
 const FASTER_EVERY: u64 = 4;
 
 /// What the newest request does after it has run into a dead node.
@@ -35,7 +35,8 @@ impl Search {
 }
 
 impl Model {
-    /// Returns the search for live nodes, unless there's more to watch. Lessons set their own pace.
+    /// Returns how the newest request is searching for live nodes. Returns `None` if there's something else to watch,
+    /// and in lessons, which set their own pace.
     pub(super) fn search(&self) -> Option<Search> {
         if self.is_in_lesson() || self.is_in_first_minute() {
             return None;

@@ -17,11 +17,12 @@ use crate::text::log;
 use crate::text::page::switched_off;
 use crate::time::{SimDuration, SimTime};
 
-/// The speed multiplier: 20 simulated seconds take one at the default speed.
+/// The speed multiplier. At the default speed, it plays 20 simulated seconds in one real second.
 pub(super) const PACE: u64 = 2_000;
 
 impl Model {
-    /// Returns true at the live edge of the workbench and of most puzzles. Scripts keep their own timing.
+    /// Returns true if playback may fast-forward through a recovery: at the live edge of the workbench and of most
+    /// puzzles. Scripts keep their own timing.
     fn may_hurry(&self) -> bool {
         self.history.is_at_edge()
             && (!self.is_in_lesson() || self.lessons.waits_for_recovery())
@@ -48,7 +49,8 @@ impl Model {
         }
     }
 
-    /// Makes playback go on while a suspicion lapses, as a story's next step would wait for that.
+    /// Keeps playback going until the nodes' suspicions have expired, since a story's next step would wait for that
+    /// too.
     fn await_trust(&mut self) {
         let world = self.history.world();
         let Some(since) = self.history.done().last().map(|it| it.at) else { return };

@@ -15,7 +15,7 @@ use crate::time::{SimDuration, SimTime};
 
 /// The speed multiplier while no messages are in flight.
 pub(in crate::app) const WAITING: u64 = 20;
-/// The same while a request's messages are in flight, in a view that doesn't draw them.
+/// The speed multiplier while a request's messages are in flight, in a view that doesn't draw them.
 const UNSEEN: u64 = 3;
 /// Twice the default speed, so that the first minute fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
@@ -229,7 +229,8 @@ impl Model {
         !moves && !self.shows_loss()
     }
 
-    /// Returns true while a cross fades. In the Sequence view it stays, so playback needn't wait for it.
+    /// Returns true while the cross that marks a lost message is fading. In the Sequence view the cross stays, so
+    /// playback needn't wait for it.
     pub(in crate::app) fn shows_loss(&self) -> bool {
         if self.selection.view == StageView::Sequence {
             return false;
@@ -311,7 +312,8 @@ impl Model {
         self.time = stop.at;
     }
 
-    /// Simulates on to `time` and moves the playhead there. A stored run ends at its last command.
+    /// Simulates the run up to `time`, and moves the playhead there. A stored run needs this, because it ends at its
+    /// last command.
     pub(in crate::app) fn run_on_to(&mut self, time: SimTime) {
         self.history.seek(self.history.edge());
         for _ in 0..JUMP_MAX {

@@ -8,7 +8,8 @@ use crate::projection::news::{self, Topic};
 use crate::scene::StageView;
 use crate::time::SimDuration;
 
-/// The real time per round at the default speed, in milliseconds: while news spreads, and otherwise.
+/// The real time that a round takes at the default speed while news spreads, in milliseconds. `WAITING_MS` applies
+/// otherwise.
 const SPREADING_MS: u64 = 2_500;
 const WAITING_MS: u64 = 500;
 /// What counts as a round while nodes wait for a lost connection.

@@ -20,7 +20,7 @@ pub(in crate::app) enum Destination<'a> {
     Return(&'a Return),
     /// The end of a branch.
     Branch(BranchId),
-    /// The end of the branch that the current one leaves when it's deleted.
+    /// Deletes the current branch, and goes to the end of the branch that takes its place.
     WithoutBranch,
     BeforeLastCommand,
 }
@@ -88,7 +88,8 @@ impl Model {
         Some(())
     }
 
-    /// A typed story brings its own key, so the stage leaves one that the new edition lacks.
+    /// Switches to the new edition's first key, if that has changed and the selected key is gone. A typed story can
+    /// bring its own key.
     fn follow_first_key(&mut self, before: Option<Rc<str>>) {
         let world = self.history.edge_world();
         let is_gone = world.names().find_key(&self.selection.key).is_none();
@@ -103,7 +104,8 @@ impl Model {
         }
     }
 
-    /// Another edition may have another cluster, and numbers its requests and messages anew.
+    /// Fits the header, the selection, the drafts and the caches to another edition. It may have a different cluster,
+    /// and numbers its requests and messages anew.
     fn enter_edition(&mut self) {
         if let Some(header) = self.editions.header(self.history.root()) {
             self.header = Rc::clone(header);

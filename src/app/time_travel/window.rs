@@ -5,7 +5,7 @@ use crate::app::model::Model;
 use crate::projection::{Stretch, TimeWindow, View};
 use crate::time::SimTime;
 
-/// The zoom ratio per button press.
+/// The zoom ratio per button press, as a numerator and a denominator.
 const STEP: (u32, u32) = (2, 3);
 /// The margin on each side when zooming to a request, as a percentage of its duration.
 const MARGIN: u64 = 12;

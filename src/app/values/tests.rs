@@ -154,7 +154,8 @@ fn a_join_gives_shares_only_of_many_keys() {
     }
 }
 
-/// Checks every string in a value, so that a new field is covered too.
+/// Asserts that no string in a value's debug output mentions carts or items. That covers fields that are added later
+/// too.
 fn assert_no_carts(shown: &dyn std::fmt::Debug) {
     for text in format!("{shown:?}").replace("\\\"", "").split('"').skip(1).step_by(2) {
         let lower = text.to_ascii_lowercase();

@@ -10,7 +10,7 @@ use crate::sim::traffic::{Fate, Phase, Sample, request_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::iter::successors;
 
-/// Playback skips a longer wait between a put and its reload or loss.
+/// Playback skips the wait between a put and its reload or loss if it's longer than this.
 const GAP_MIN: SimDuration = SimDuration::from_ms(100);
 /// Playback shows this much of what leads up to a loss.
 const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
@@ -21,13 +21,13 @@ const WAIT_SECONDS_MAX: u64 = 3;
 pub(super) struct Clip {
     pub fate: Fate,
     pub sample: Sample,
-    /// The first request that is shown, and its invocation.
+    /// The first request that is shown. `first_event` is the trace event of its invocation.
     first: OpId,
     pub first_event: u32,
     pub start: SimTime,
-    /// The invocation of the sample's request.
+    /// The trace event at which the request of `sample` was invoked.
     sample_event: u32,
-    /// The time that playback skips.
+    /// The start and the end of the wait that playback skips, if any.
     pub gap: Option<(SimTime, SimTime)>,
 }
 
@@ -81,7 +81,8 @@ impl Clip {
         WAITING.max(length.as_us() / (WAIT_SECONDS_MAX * Speed::COMMON_US_A_SECOND))
     }
 
-    /// Returns true if no message that matters is on its way. Other visits don't decide a failure.
+    /// Returns true if no message that matters to the visit is in flight. For a failed put, only its own messages
+    /// matter.
     pub fn is_waiting(self, history: &History) -> bool {
         !history.world().flights().any(|flight| {
             let message = &flight.envelope.message;

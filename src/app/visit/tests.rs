@@ -42,7 +42,7 @@ fn open(preset: &str, rules: &str, script: &str) -> Model {
     model
 }
 
-/// Returns the seconds whose worst fate this is.
+/// Returns each second of the run whose worst outcome is `fate`, with a sample visit from it.
 fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
     let all = model.history.edge_world().shop().unwrap().seconds().iter();
     let fitting = all.filter(|second| second.worst() == Some(fate));

@@ -5,7 +5,8 @@ use super::order::{Budget, Precedence, Searched, find_for_each_client};
 use super::{Access, INITIAL, Order, Request, RequestSet};
 use crate::sort::Sorted;
 
-/// A history in which each write has a value of its own, and a read counts once it has a source.
+/// A history with a partial choice of which write each read saw. Each write gets a unique value, and a read counts only
+/// once its write is chosen.
 #[derive(Clone)]
 struct Attribution {
     requests: Vec<Request>,

@@ -5,8 +5,8 @@ use super::{Consistency, Request, RequestSet, find_orders};
 use crate::sort::Sorted;
 use std::cmp::Reverse;
 
-/// A read keeps every write that it may have seen, or any history would shrink to one read of an unwritten value.
-/// If the steps run out, the clash is true but longer than it need be.
+/// Returns a few requests of `clash` that still violate `model`, or more than needed if the steps run out. A read keeps
+/// every write that it may have seen, or else any history would shrink to one read of an unwritten value.
 pub(super) fn shrink(
     requests: &[Request],
     model: Consistency,

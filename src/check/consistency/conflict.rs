@@ -11,20 +11,22 @@ pub(crate) enum Link {
     /// A read returned the write's value.
     Source,
     RealTime,
-    /// A read returned what was there before the write.
+    /// A read returned the value from before the write, so it must come first.
     Missed,
 }
 
-/// Requests are named by their index in the history.
+/// Why some requests have no legal order. Requests are given by their index in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Conflict {
     /// No write explains what this request found.
     Unwritten(usize),
-    /// The links lead from a write to a read that returned an older value. Each names the request that it reaches.
+    /// A read missed `write` and returned an older value. The `links` lead from the write to the read, each with the
+    /// request that it reaches.
     Missed {
         write: usize,
         links: Vec<(Link, usize)>,
-        /// The older value's write, and the writer's read of it, if that is what makes it older.
+        /// Why the returned value is older, if that's because the client of `write` had read it: first the older
+        /// value's write, then that read.
         cause: Option<[usize; 2]>,
     },
     /// A read has to come before the only write of its value.
@@ -72,7 +74,8 @@ impl Clash<'_> {
         })
     }
 
-    /// Returns the write that a read saw, with `None` for the initial value, unless it could be several.
+    /// Returns the write that a read saw, or `Some(None)` for the initial value. Returns `None` unless there is exactly
+    /// one candidate.
     fn source(&self, read: usize) -> Option<Option<usize>> {
         let Access::Read(value) = self.requests[read].access else { return None };
         let writes =

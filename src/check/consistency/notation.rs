@@ -30,21 +30,23 @@ pub(crate) struct TypedHistory {
     pub requests: Vec<Request>,
     pub clients: Vec<ClientName>,
     pub keys: Vec<String>,
-    /// The entry for [`INITIAL`] isn't used, because each key has its own.
+    /// Each value's text, by its number. The entry for [`INITIAL`] isn't used, because each key has its own start
+    /// value.
     pub values: Vec<String>,
-    /// One for each key.
+    /// Each key's value before its first write.
     pub starts: Vec<Start>,
     /// The clients and start values that the text names, but no request uses.
     pub unused: Vec<String>,
     pub assumptions: Vec<Assumption>,
 }
 
-/// How requests got their clients, where the text has a second reading.
+/// What the parser assumed to assign requests to clients, where the text could be read in another way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Assumption {
     NamesOverNumbers,
     NumbersAreClients,
-    /// The first indented line without a name. It may only have wrapped.
+    /// An indented line without a name was taken as another client, although it may only have wrapped. Holds the first
+    /// such line.
     IndentedClient(usize),
 }
 
@@ -59,7 +61,7 @@ impl TypedHistory {
         if value == INITIAL { &self.starts[key].value } else { &self.values[value] }
     }
 
-    /// Finds a value that may hold a request, like the one in "W(x)aRxa".
+    /// Finds a value that may really contain another request, such as "aRxa" in "W(x)aRxa".
     pub fn doubtful_value(&self) -> Option<&str> {
         self.values.iter().map(String::as_str).find(|value| {
             let mut verbs = value.match_indices(['W', 'R']);
@@ -101,7 +103,8 @@ fn settle(draft: &Draft<'_>) -> Result<TypedHistory, NotationError> {
     Ok(history)
 }
 
-/// Finds a name or a value that the rest of the history shows to be something else.
+/// Fails if the whole history shows that a part was probably misread: a client's name that resembles a request, or a
+/// read's value that really reports a failure.
 fn refuse_doubts(draft: &Draft<'_>, history: &TypedHistory) -> Result<(), NotationError> {
     for place in &draft.bare_names {
         if name::resembles_request(place.found, &history.keys) {

@@ -4,7 +4,7 @@ use super::{Consistency, INITIAL, Order, Request, RequestSet};
 use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `Ok(None)` proves that there's nothing to find.
+/// The result of a search. `Ok(None)` means that it has proved that there's no solution.
 pub(super) type Searched<T> = Result<Option<T>, OutOfSteps>;
 
 #[derive(Debug, PartialEq, Eq)]
@@ -21,12 +21,13 @@ impl Budget {
     }
 }
 
-/// For each request, all that must come before it. It's transitive.
+/// For each request, all the requests that must come before it, directly or not.
 #[derive(Clone)]
 pub(super) struct Precedence(Vec<RequestSet>);
 
 impl Precedence {
-    /// A client's own order includes requests that touch. Between clients, equal times overlap.
+    /// Computes which requests must precede which under `model`. If one request ends just as another begins, they're
+    /// ordered if they have the same client, and overlap otherwise.
     pub fn of(requests: &[Request], model: Consistency) -> Self {
         let precedes = |one: usize, other: usize| {
             let is_own = requests[one].client == requests[other].client;
@@ -95,17 +96,18 @@ pub(super) fn find(
 struct Search<'a> {
     requests: &'a [Request],
     before: &'a Precedence,
-    /// The others are unanswered writes that nothing waits for.
+    /// The requests that an order must include. All others are unanswered writes that nothing waits for.
     required: RequestSet,
     /// For each request, the writes that it could see.
     sources: Vec<RequestSet>,
     budget: &'a mut Budget,
-    /// The requests that were left in earlier states, by the required ones among them and the keys' values.
+    /// The states already tried. Maps the required requests that were left, and the keys' values, to each full set of
+    /// requests that was left then.
     tried: BTreeMap<(RequestSet, Vec<usize>), Vec<RequestSet>>,
 }
 
 impl Search<'_> {
-    /// Orders the requests that are left, and returns the last one first.
+    /// Finds a legal order for the requests in `left`, given the keys' current `values`. Returns it in reverse.
     fn complete(&mut self, left: RequestSet, values: Vec<usize>) -> Searched<Vec<usize>> {
         self.budget.spend(1)?;
         if !left.meets(self.required) {

@@ -8,14 +8,14 @@ pub(crate) struct Request {
     pub client: usize,
     pub key: usize,
     pub access: Access,
-    /// Either all requests of a history have one, or none has.
+    /// The times of the call and the reply. Either all requests of a history have them, or none has.
     pub span: Option<Span>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Span {
     pub call: u64,
-    /// A write without a reply takes effect at any later time, or never.
+    /// The reply's time, or `None` if there was none. A write without a reply takes effect at any later time, or never.
     pub reply: Option<u64>,
 }
 
@@ -23,7 +23,7 @@ pub(crate) struct Span {
 pub(crate) enum Access {
     Write(usize),
     Read(usize),
-    /// A read whose value is asked for.
+    /// A read whose value is left open, as a question for the checker.
     OpenRead,
     /// A compare-and-set that succeeded or got no reply.
     Swap {
@@ -44,12 +44,12 @@ impl Access {
         }
     }
 
-    /// Returns the value that it wrote, or else the one that it read.
+    /// Returns the value that the request wrote, or else the one that it read.
     pub fn value(self) -> Option<usize> {
         if let Self::Read(value) = self { Some(value) } else { self.written() }
     }
 
-    /// Returns true if it's legal while its key has this value.
+    /// Returns true if the request is legal while its key has this value.
     pub(super) fn fits(self, value: usize) -> bool {
         match self {
             Self::Write(_) | Self::OpenRead => true,
@@ -72,7 +72,7 @@ impl Request {
         self.access.written().is_some() || self.is_answered() && self.access != Access::OpenRead
     }
 
-    /// Returns true if that write would explain what this request found.
+    /// Returns true if `write` would explain the value that this request found.
     pub(super) fn could_see(&self, write: &Self) -> bool {
         self.key == write.key
             && self.access.reads()

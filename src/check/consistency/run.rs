@@ -29,13 +29,13 @@ pub(crate) enum Unfit {
 /// The requests of a run up to its cursor.
 #[derive(Debug)]
 pub(crate) struct RunHistory {
-    /// In the order in which they began. If there are too many, only the last ones.
+    /// The requests' records, in the order in which they began. If there are too many, only the last ones are kept.
     pub ops: Vec<OpRecord>,
     /// One for each of `ops`. A request without an effect or a result is an unanswered read.
     pub requests: Vec<Request>,
     pub rungs: Result<[Rung; 4], Unfit>,
-    /// The first violations of read your writes and of monotonic reads, as the earlier request and the read.
-    /// `None` if the guarantees don't apply.
+    /// The first violation of read your writes, and then of monotonic reads, if any. Each is a pair of the earlier
+    /// request and the read. `None` if the guarantees don't apply.
     pub sessions: Option<[Option<[usize; 2]>; 2]>,
     /// Whether other keys were left out.
     pub is_narrowed: bool,
@@ -44,12 +44,13 @@ pub(crate) struct RunHistory {
 struct Keys<'a> {
     history: &'a History,
     ledger: &'a Ledger,
-    /// In ascending order, each with its initial value.
+    /// The keys in ascending order, each with its initial value.
     all: Vec<(KeyId, Option<Value>)>,
 }
 
 impl RunHistory {
-    /// Judges the keys together. If they can't be, it judges only `fallback`.
+    /// Judges all keys that `is_meant` accepts as one history. If the models don't apply to that history, judges only
+    /// the key `fallback`.
     pub fn of(
         history: &History,
         is_meant: &dyn Fn(KeyId) -> bool,
@@ -135,7 +136,8 @@ impl<'a> Keys<'a> {
         found.into_iter().find(|it| it.1).map(|it| it.0)
     }
 
-    /// `values` has those that were numbered so far, with `None` for no value.
+    /// Converts a ledger's record into a request, with its values as numbers. `values` has the values numbered so far,
+    /// with `None` for "no value".
     fn request(&self, op: &OpRecord, values: &mut Vec<Option<Value>>) -> Request {
         let mut number = |value: Option<&Value>| {
             let value = value.and_then(Value::living);

@@ -113,7 +113,8 @@ fn holds(all: &[Request], model: Consistency) -> bool {
     definitions(all, model).iter().any(|way| clients.iter().all(|it| way.can_complete(*it, &[])))
 }
 
-/// Reads return written values, since the others make every model fail.
+/// Returns a small random history. Its reads return only written or initial values, since any other would make every
+/// model fail.
 fn random_history(seed: u64) -> Vec<Request> {
     let mut dice = Stream::new(seed, StreamPurpose::Practice);
     let mut below = |bound: usize| dice.below(bound as u64) as usize;

@@ -17,13 +17,14 @@ use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// An excerpt starts from this many reads and this many writes.
+/// How many recent reads, and how many recent writes, an excerpt includes at first.
 const RECENT: usize = 12;
 /// A read that needs more writes than this is only checked for staleness.
 const WRITES_MAX: usize = 64;
 const SEARCH_STEPS: u32 = 1_000;
 
-/// `key` is the name of the read's key.
+/// Checks one read against the requests shortly before it, and returns what is wrong with it, if anything. `key` is the
+/// name of the read's key.
 pub(crate) fn check_read(
     ledger: &Ledger,
     (key, policy): (&Rc<str>, &Policy),
@@ -101,7 +102,8 @@ impl Excerpt<'_> {
         Some(Finding::BackwardRead { earlier: OpId(found.earlier.0) })
     }
 
-    /// Returns true if a deleted value had been gone. Otherwise its replica is only behind.
+    /// Returns true if a deleted value really came back after it had been gone. Otherwise the read only reached a
+    /// replica that hadn't seen the delete yet.
     fn is_back(&self, found: &ResurrectedDelete) -> bool {
         let (read, delete) = (self.ledger.get(self.read), self.ledger.get(OpId(found.delete.0)));
         read.zip(delete).is_some_and(|(read, delete)| {

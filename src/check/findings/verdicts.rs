@@ -14,18 +14,18 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Default)]
 pub(crate) struct Judged {
     pub findings: BTreeMap<OpId, Finding>,
-    /// The acknowledged writes that are gone, or whose items are.
+    /// The acknowledged writes that are lost, entirely or in some of their items.
     pub lost: BTreeSet<OpId>,
 }
 
-/// Remembers one branch's replies, because each is checked only once.
+/// Caches the findings for one branch's replies, so that each reply is checked only once.
 #[derive(Debug, Default)]
 pub(crate) struct Verdicts {
     branch: BranchId,
     checked: BTreeMap<OpId, Option<Finding>>,
 }
 
-/// The ledger has only a few of the requests for a shop's cart, and the checkers need them all.
+/// Returns false for a shop's cart. The ledger has only a few of its requests, and the checkers need them all.
 fn can_judge(world: &World, key: KeyId) -> bool {
     world.shop().is_none_or(|shop| !shop.has_key(key))
 }

@@ -21,7 +21,7 @@ pub(super) enum Kind {
 pub(super) struct Entry {
     pub line: usize,
     pub kind: Kind,
-    /// For a setting, the word that named it.
+    /// The name of the node or key. For a setting, the word that named it.
     pub name: String,
     pub numbers: Vec<i64>,
 }
@@ -55,7 +55,7 @@ fn keyword(word: &str) -> Option<Kind> {
     })
 }
 
-/// Returns the setting that a word is one slip away from.
+/// Returns the setting's name that `word` is one typo away from, if any.
 fn meant(word: &str) -> Option<&'static str> {
     let is_close = |known: &&str| strsim::damerau_levenshtein(&word.to_lowercase(), known) == 1;
     ["copies", "replicas", "replication", "range"].into_iter().find(is_close).filter(|_| {
@@ -168,8 +168,8 @@ fn numbers(values: &[Token], kind: Kind) -> Result<Vec<i64>, Mistake> {
     }
 }
 
-/// Decides whether `N=3`, `R=2` and `W=2` are settings or nodes. A letter is a node if its number is no
-/// possible count, or if a neighbor in the alphabet is a node.
+/// Decides whether `N=3`, `R=2` and `W=2` are settings or nodes. Such a letter is a node if its number can't be a
+/// replica count, or if the letter before or after it in the alphabet names a node.
 pub(super) fn find_counts(all: &mut [Entry]) {
     let named = |letter: &str, entry: &Entry| entry.name.eq_ignore_ascii_case(letter);
     let is_node = |entry: &&Entry| matches!(entry.kind, Kind::Bare | Kind::Node);
@@ -198,7 +198,7 @@ pub(super) fn find_counts(all: &mut [Entry]) {
     }
 }
 
-/// Makes `k1` and `key2` keys, as in most books, unless all names are like that.
+/// Treats names such as `k1` and `key2` as keys, as most books do, unless that would leave no nodes.
 pub(super) fn find_keys(all: &mut [Entry]) {
     let is_key = |entry: &Entry| entry.kind == Kind::Bare && is_key_name(&entry.name);
     if all.iter().any(|entry| matches!(entry.kind, Kind::Bare | Kind::Node) && !is_key(entry)) {

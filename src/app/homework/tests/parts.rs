@@ -6,7 +6,7 @@ use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Tab, TeachMsg, TimeMsg, Tone};
 use crate::sim::story::Timing;
 
-/// Has the same run twice, with a scene between.
+/// Returns a teacher's browser with a lecture of three parts: a run, a built-in demo, and the same run again.
 fn with_a_lecture() -> Browser {
     let mut teacher = Browser::with_a_run();
     teacher.send(TeachMsg::AddShown);
@@ -94,7 +94,8 @@ fn a_change_in_class_says_that_it_is_not_saved() {
     assert!(says_so(&hall));
 }
 
-/// Makes a part of these requests. One that is `true` is sent once the earlier ones are over.
+/// Returns a teacher's browser whose lecture has a run of these requests. A request paired with `true` is sent once the
+/// earlier ones are over.
 fn with_requests(requests: &[(ClientMsg, bool)]) -> Browser {
     let mut teacher = Browser::at("preset=dynamo");
     for (request, waits) in requests {

@@ -13,9 +13,9 @@ pub(in crate::app) struct Board {
     pub foreseen: Option<((BranchId, usize), Judgment)>,
     /// The branch and command count of the moves that the tests have judged.
     pub tested: Option<(BranchId, usize)>,
-    /// Whether the main button plays the test of those moves.
+    /// Whether the main button plays the test of the moves in `tested`.
     pub offers_test: bool,
-    /// The test that has taken the moves' place on the stage.
+    /// The test that is on the stage instead of the learner's moves, if any.
     pub test: Option<Box<super::puzzle_test::PuzzleTest>>,
 }
 

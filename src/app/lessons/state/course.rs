@@ -10,7 +10,8 @@ use crate::text::page::lesson as words;
 use std::rc::Rc;
 
 impl Lessons {
-    /// Returns the lesson after the open one. Homework and lectures have their own order.
+    /// Returns the course's lesson after the open one. Returns `None` in homework and lectures, which have their own
+    /// order.
     pub fn next(&self) -> Option<&Listed> {
         let open = self.current.open.as_ref()?;
         let is_in_course = open.task.is_none() && self.current.slot.is_none();
@@ -29,7 +30,7 @@ impl Lessons {
         stored.max(open.furthest).min(open.parts())
     }
 
-    /// Names each part that the progress bar leads to.
+    /// Returns the names of the parts that the learner can revisit from the progress bar.
     pub fn seen(&self, open: &OpenLesson) -> Vec<Rc<str>> {
         if open.phase.review().is_some() || open.exercise.is_some() {
             return Vec::new();
@@ -37,8 +38,8 @@ impl Lessons {
         (0..=self.furthest(open)).map(|at| open.part_title(at).into()).collect()
     }
 
-    /// Returns false if the learner hasn't seen this part. Otherwise brings back their stored answers, which a
-    /// fresh start would replace.
+    /// Prepares to revisit part `at` by restoring the learner's stored answers, which a fresh start would replace.
+    /// Returns false if they haven't seen that part.
     pub fn prepare_revisit(&mut self, at: usize) -> bool {
         let is_seen = self.current.open.as_ref().is_some_and(|open| at < self.seen(open).len());
         if is_seen && let Some(open) = &mut self.current.open {

@@ -9,13 +9,13 @@ use serde::{Deserialize, Serialize};
 /// How many lessons are kept.
 const LESSONS_MAX: usize = 32;
 
-/// The lesson that was answered last comes first.
+/// The stored answers for each lesson, with the most recently answered lesson first.
 #[derive(Debug, Default)]
 pub(crate) struct KeptAnswers(Vec<Kept>);
 
 #[derive(Debug, Serialize, Deserialize)]
 struct Kept {
-    /// A digest of the lesson's file, since another edition may have other steps.
+    /// Identifies the lesson by a digest of its file, since another version of the file may have different steps.
     lesson: String,
     answers: Vec<(usize, Answered)>,
     solution: Option<String>,
@@ -27,7 +27,8 @@ impl Kept {
     }
 }
 
-/// Returns the lesson's digest, and the one without direction controls, as release 0.5.0 saved it.
+/// Returns two digests of the lesson's file: as it is, and without Unicode direction controls, which is how release
+/// 0.5.0 saved it.
 fn digests(open: &OpenLesson) -> [String; 2] {
     [digest(&open.text), digest(&without_overrides(&open.text))]
 }
@@ -75,7 +76,7 @@ impl KeptAnswers {
         json::or_panic(json::compact(&self.0))
     }
 
-    /// Replaces all but the first lesson with the stored ones.
+    /// Replaces the kept answers with the `stored` ones, except for the most recently answered lesson.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn merge(&mut self, stored: &str) {
         let kept = &mut self.0;

@@ -18,7 +18,7 @@ pub struct Offer {
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     pub(in crate::app::lessons) knows_mode: bool,
     pub(crate) has_conditions: bool,
-    /// Whether a serial get is in sight even while the client's puts have no condition.
+    /// Whether the serial get is offered even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
     /// Whether a node can be promoted without fencing the old leader.
     pub(crate) has_unfenced: bool,

@@ -42,14 +42,15 @@ pub(in crate::app) struct OpenLesson {
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
     pub phase: Phase,
-    /// Steps of every kind and puzzles play scripts, so this and `hold` are no part of `phase`.
+    /// The playback state of the part's script. This and `hold` are kept outside `phase`, because puzzles and every
+    /// kind of step play scripts.
     pub script_state: ScriptState,
     pub detour: Option<Detour>,
     pub hold: Hold,
     pub pad: Option<Rc<Pad>>,
     /// The nodes that hold a copy in any step.
     pub holders: Vec<NodeId>,
-    /// Whether any part does without a rule of the lesson's system.
+    /// Whether any part switches off a rule that the lesson's system normally has.
     pub switches_rules_off: bool,
     /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
@@ -71,7 +72,7 @@ pub(in crate::app) struct OpenLesson {
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
 
-/// What the card says in one part, besides the lesson's own words. Each part begins without any.
+/// The hints and prompts that the card shows in one part, besides the lesson's own text. Each part begins without any.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Prompts {
     /// Whether the learner was asked to try first.
@@ -84,12 +85,12 @@ pub(in crate::app) struct Prompts {
     pub outdated: Vec<Answer>,
 }
 
-/// Moves that no step asked for.
+/// A learner's off-script moves, which no step asked for.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::app) struct Detour {
-    /// The index of the step with the first such move.
+    /// The index of the step in which the learner made the first off-script move.
     pub began_in: usize,
-    /// Whether the current step ended otherwise than its text says.
+    /// Whether the moves made the current step end differently from what its text says.
     pub changes_result: bool,
 }
 
@@ -193,7 +194,8 @@ impl OpenLesson {
         self.came_by_link < self.parts() && has_solved
     }
 
-    /// Returns the number of the step that a link or a reload opened, if the score has no answer from before it.
+    /// Returns the number of the step that the score counts from, if a link or a reload opened the lesson there and no
+    /// earlier step has an answer.
     pub fn counted_from(&self) -> Option<usize> {
         let has_all = self.task.is_some()
             || self.receipt.is_some()
@@ -211,7 +213,8 @@ impl OpenLesson {
         self.phase.board_mut()?.test.as_deref_mut()
     }
 
-    /// Homework keeps its own answers, and a receipt's are someone else's.
+    /// Returns true if the learner's answers are stored with their course progress. They aren't in practice, in
+    /// homework, which stores its own, or in a receipt, whose answers are someone else's.
     pub fn keeps_answers(&self) -> bool {
         self.task.is_none() && self.receipt.is_none() && self.exercise.is_none()
     }

@@ -8,7 +8,7 @@ use crate::sim::world::World;
 
 #[derive(Debug)]
 pub(in crate::app) enum Phase {
-    /// A step that only tells, or plays its script.
+    /// A step that only shows text or plays its script, and asks nothing of the learner.
     Story,
     Question(Box<Quiz>),
     Task {
@@ -33,7 +33,8 @@ pub(in crate::app) enum Phase {
 #[derive(Debug)]
 pub(in crate::app) struct Quiz {
     pub prediction: Prediction,
-    /// Whether `prediction` comes from the run that the step describes. Then moving in time needs no new one.
+    /// Whether `prediction` was computed from the run as the step describes it. If so, moving the playhead doesn't
+    /// require a new prediction.
     pub is_as_described: bool,
     pub draft: AnswerDraft,
     /// Audience votes per option.
@@ -84,7 +85,7 @@ impl Phase {
         matches!(self, Self::Task { is_shown: true, .. } | Self::Puzzle { is_shown: true, .. })
     }
 
-    /// Opens the question, or renews its answers and keeps what was entered.
+    /// Opens the question. If it's already open, replaces its prediction and keeps what the learner has entered.
     pub fn ask(&mut self, prediction: Prediction, is_as_described: bool) {
         if let Self::Question(quiz) = self {
             quiz.prediction = prediction;

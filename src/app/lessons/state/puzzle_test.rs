@@ -5,11 +5,11 @@ use crate::text::page::lesson as words;
 
 #[derive(Debug)]
 pub(in crate::app) struct PuzzleTest {
-    /// The run that each case continues.
+    /// The run with the learner's moves. Each test case continues from it.
     pub moves: LessonRun,
     pub judgment: Judgment,
     pub cases: Vec<TestCase>,
-    /// The case on the stage, and the last one to play.
+    /// The index of the test case on the stage. `last` is the index of the last one to play.
     pub shown: usize,
     pub last: usize,
     pub phase: TestPhase,
@@ -23,7 +23,7 @@ pub(in crate::app) enum TestPhase {
 }
 
 impl PuzzleTest {
-    /// Plans to play the first case that fails, or else all.
+    /// Creates a test that plays only the first failing case, or all cases if none fails.
     pub fn new(moves: LessonRun, mut judgment: Judgment, cases: Vec<TestCase>) -> Self {
         let failed =
             cases.iter().position(|case| judgment.still.iter().any(|it| it.index == case.index));
@@ -45,7 +45,7 @@ impl PuzzleTest {
         self.is_over() && !self.judgment.is_solved
     }
 
-    /// Lets real time pass between two cases. Returns true if the next one is due.
+    /// Counts down the pause between two test cases, in real time. Returns true if the next case is due.
     pub fn rest(&mut self, passed_us: u64) -> bool {
         let TestPhase::Rests { left_us } = &mut self.phase else { return false };
         *left_us = left_us.saturating_sub(passed_us);

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 pub(in crate::app) struct Sitting {
     /// The page's latest random number.
     pub shuffled: u32,
-    /// Whether the first answer to a question was right. `None` if the learner looked it up.
+    /// Whether the first answer to each question was right, by kind and seed. `None` if the learner looked the answer
+    /// up.
     pub results: BTreeMap<(PracticeKind, u32), Option<bool>>,
 }
 
@@ -21,7 +22,7 @@ impl Sitting {
         PracticeCard { kind, seed, answered, right }
     }
 
-    /// Returns the first seed from `seed` on whose answer the learner hasn't seen.
+    /// Returns the first seed, counting up from `seed`, for a question whose answer the learner hasn't seen.
     pub fn unseen(&self, kind: PracticeKind, mut seed: u32) -> u32 {
         while self.results.contains_key(&(kind, seed)) {
             seed = seed.wrapping_add(1);

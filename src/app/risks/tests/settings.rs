@@ -15,7 +15,8 @@ fn report(cluster: &Value) -> RiskReport {
     RiskReport::begin(&scenario, &World::new(scenario.setup()), "x").expect("a start").finished()
 }
 
-/// Each data center is one rack, and has its nodes and its N.
+/// Returns a Cassandra cluster with a one-rack data center for each pair in `sizes`, which gives its number of nodes
+/// and its N.
 fn centers(sizes: &[(usize, u8)], r: &str, w: &str) -> Value {
     let center = |(at, (nodes, n)): (usize, &(usize, u8))| {
         let nodes = Vec::from_iter((0..*nodes).map(|it| format!("n{at}{it}")));
@@ -50,7 +51,7 @@ fn clusters() -> Vec<Value> {
     all
 }
 
-/// Returns true if the reason's numbers give the answer's, and those of the example.
+/// Returns true if the numbers in the answer's reason agree with the answer's count and with its example run.
 fn adds_up(it: &Assessment, members: usize) -> bool {
     let RiskAnswer::Yes(_, cause) = it.answer else { return true };
     let (run, _) = it.play().expect("an example");

@@ -4,7 +4,7 @@ use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::scene::StageView;
 use std::collections::BTreeSet;
 
-/// What all tabs share.
+/// The browser's storage, which all tabs share.
 #[derive(Default)]
 struct Storage {
     run: Option<String>,
@@ -39,7 +39,8 @@ impl Tab {
         assert_eq!(self.model.notices(), []);
     }
 
-    /// Acts and stores the run as the page does. Returns its text, and whether the user is told of another.
+    /// Sends a message and stores the run as the page does. Returns the stored text, and whether the user is told that
+    /// another run was displaced.
     fn act(&mut self, msg: impl Into<Msg>, storage: &mut Storage) -> (String, bool) {
         update(&mut self.model, msg);
         let run = self.model.snapshot();
@@ -114,7 +115,7 @@ fn a_lecture_full_of_what_ifs_crowds_out_no_run() {
     assert_eq!(offered_after_reload(storage), [own]);
 }
 
-/// Takes more steps than the page simulates at once.
+/// A link to a run that takes more steps than the page simulates at once.
 const LONG: &str = r#"at=0&run={"version": 1, "cluster": {"preset": "cassandra", "nodes": 3}, "network": {"loss": "1/50"},
     "clients": ["Ida"], "script": [{"put": {"key": "k", "value": "7"}}, {"wait": "150m"}]}"#;
 

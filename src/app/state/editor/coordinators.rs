@@ -18,7 +18,7 @@ impl Editor {
         self.reassign_coordinators(world);
     }
 
-    /// Gives the first client without one a draft and a coordinator, for the key on the stage.
+    /// Creates the draft of a newly added client, with the key on the stage and a coordinator.
     pub fn add_client(&mut self, world: &World, selection: &mut Selection) {
         let Some(client) = world.clients().get(self.drafts.len()) else { return };
         let like = self.drafts.iter().find(|it| it.key == selection.key).or(self.drafts.first());
@@ -36,7 +36,7 @@ impl Editor {
         selection.client_keys.push(Rc::clone(&selection.key));
     }
 
-    /// Fits the coordinators that the user didn't choose to this run and the clients' keys.
+    /// Chooses the coordinators again for this run and the clients' keys, except those that the user chose.
     pub fn reassign_coordinators(&mut self, world: &World) {
         for (draft, client) in self.drafts.iter_mut().zip(world.clients()) {
             if draft.is_assigned {
@@ -46,7 +46,8 @@ impl Editor {
         }
     }
 
-    /// Shows the node of each client's scripted request: the pending one, or else the next, or else the last.
+    /// Sets each client's automatic coordinator to the node that its scripted request asks: the pending request, or
+    /// else the next, or else the last.
     pub fn follow_script(&mut self, run: &History) {
         let (done, ahead) = run.commands().split_at(run.done().len());
         for (draft, client) in self.drafts.iter_mut().zip(run.world().clients()) {
@@ -84,8 +85,8 @@ impl Editor {
         self.connecting[usize::from(client)] = Some(op);
     }
 
-    /// Moves each client to the node that it has failed over to. That's the client's own knowledge. A client whose
-    /// node has left the ring gets another.
+    /// Makes the node that each client has failed over to its coordinator, using only what the client itself knows. A
+    /// client whose node has left the ring gets a new one.
     pub fn follow_connections(&mut self, world: &World) {
         let members = &world.cluster().view.members;
         for ((draft, awaited), client) in

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Editor {
-    /// Returns what the clients of this key would write, or else what the first client would.
+    /// Returns the kind of value that the clients of this key write, or else the first client's kind.
     pub fn values(&self, key: &str) -> ValueKind {
         let own = self.drafts.iter().find(|draft| *draft.key == *key);
         own.or(self.drafts.first()).map(|draft| draft.values).unwrap_or_default()
@@ -65,8 +65,8 @@ impl Editor {
         self.edited.extend(is_edited.then_some(client));
     }
 
-    /// Returns the item that would set the client's next put apart, unless its cart is new already, or the user has
-    /// made it so.
+    /// Returns an item to add so that the client's next put differs from earlier ones. Returns `None` if its cart
+    /// already has a new item, or the user has edited the cart.
     pub fn proposal(&self, client: u16, history: &History) -> Option<Rc<str>> {
         let draft = self.draft(client).filter(|it| it.values == ValueKind::Carts)?;
         if self.edited.contains(&client) || seat_number(&draft.key).is_some() {
@@ -94,14 +94,15 @@ impl Editor {
     }
 }
 
-/// The items that were written to the last key asked for. The bar asks in every frame.
+/// Caches the items that were written to the most recently queried key, because the bar asks for a proposal in every
+/// frame.
 #[derive(Debug, Default)]
 pub(super) struct Proposals(RefCell<Option<UsedItems>>);
 
 #[derive(Debug)]
 struct UsedItems {
     key: Rc<str>,
-    /// The last command, which stands for all before it.
+    /// The last command that `items` covers. It identifies all the commands before it too.
     until: Option<Rc<Command>>,
     items: Rc<BTreeSet<Rc<str>>>,
 }

@@ -28,7 +28,7 @@ pub(super) struct Menu {
     /// The suggested question text.
     pub ask: String,
     pub right: Rc<str>,
-    /// Each wrong answer's menu entry, and its form in a file, without a reason.
+    /// Each wrong answer twice: as the menu shows it, and as a file stores it, still without a reason.
     pub wrong: Vec<(RecordedAnswer, OtherAnswer)>,
 }
 
@@ -79,7 +79,8 @@ pub(super) fn menus(file: &File, draft: &format::Lesson) -> Option<Vec<Menu>> {
     Some(steps.iter().zip(&draft.steps).enumerate().map(menu).collect())
 }
 
-/// Replaces the teacher's texts, which may be unfinished. Each wrong answer's reason becomes its index.
+/// Returns a step that is safe to play: it gets a question if it can have one, and placeholders for the teacher's
+/// texts, which may be unfinished. Each wrong answer's reason is replaced with its index.
 fn probe((at, mut step): (usize, LessonStep)) -> LessonStep {
     if step.measure.is_none() {
         step.measure = steps::measure(&mut step, at);

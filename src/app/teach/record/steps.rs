@@ -6,7 +6,8 @@ use crate::sim::history::History;
 use crate::text::page::recording as words;
 use crate::time::{SimDuration, SimTime};
 
-/// Makes one step of the commands between two idle periods. `script` is the saved run's.
+/// Splits a run into lesson steps, with one step for the commands between each two idle periods. `script` is the run's
+/// saved script.
 pub(super) fn split(script: Vec<Step>, run: &History) -> Vec<LessonStep> {
     let mut beats = Vec::<(String, Vec<Step>)>::new();
     let mut last = SimTime::ZERO;

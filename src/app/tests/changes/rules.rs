@@ -64,7 +64,7 @@ fn scripted(cluster: &str, first: &str) -> Model {
     putting([r#""1""#, r#""two""#], cluster, first)
 }
 
-/// The second put drops an item that its client never saw.
+/// Returns a model with two puts, of which the second drops an item that its client never saw.
 fn scripted_carts() -> Model {
     putting([r#"["1"]"#, r#"["two"]"#], "", "")
 }

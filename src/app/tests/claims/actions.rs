@@ -10,7 +10,7 @@ use crate::sim::random::Stream;
 use crate::sim::traffic::Traffic;
 use crate::time::SimDuration;
 
-/// The views that claim the most come up more often.
+/// The views to pick from at random. Those that make the most claims come up more often.
 pub(super) const VIEWS: [StageView; 10] = {
     use StageView::{Gossip, Keys, Quorum, Repair, Ring, Versions};
     [Keys, Keys, Keys, Quorum, Quorum, Ring, Ring, Versions, Repair, Gossip]

@@ -15,7 +15,7 @@ use crate::sim::world::{Health, World};
 use crate::time::SimDuration;
 use std::ops::Range;
 
-/// A coordinator may need a few failed requests to notice who is down.
+/// How often a request is tried, since a coordinator may need a few failed requests to notice who is down.
 const TRIES: u32 = 4;
 const GET: ClientOp = ClientOp::Get { contact: None, cells: None };
 

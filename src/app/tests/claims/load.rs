@@ -18,7 +18,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 const ACTIONS: u32 = 3;
-/// No node that is called full may have been less busy, in percent.
+/// The least percentage of the time that a node must have been busy, if the page calls it full.
 const FULL_PERCENT: u64 = 79;
 
 /// Replays a run with edited commands. Returns each node's percentage of these seconds with a job.

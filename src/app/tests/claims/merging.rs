@@ -27,7 +27,7 @@ fn next(data_type: DataType, dice: &mut Stream) -> Vec<Msg> {
 }
 
 impl Claims {
-    /// The last copy in the picture is what every replica holds after healing and repair.
+    /// Checks that the merged value in the picture is what every replica holds after healing and repair.
     fn merged(&mut self, model: &Model) {
         let scene = model.scene();
         let said = &*scene.stage.drawing.description;

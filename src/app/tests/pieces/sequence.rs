@@ -44,7 +44,7 @@ fn copies(host: &Host, key: KeyId, has_hints: bool) -> BTreeSet<(Rc<str>, u16)> 
     .collect()
 }
 
-/// Replays the run, and returns the length of the trace at which a band is first wrong.
+/// Replays the run, and returns the trace's length when a band first disagrees with its node's copies or health.
 fn first_wrong_band(history: &History, sequence: &Sequence, key: KeyId) -> Option<u32> {
     let mut replay = history.aside();
     (0..=history.cursor().0).find_map(|step| {
@@ -66,7 +66,7 @@ fn first_wrong_band(history: &History, sequence: &Sequence, key: KeyId) -> Optio
     })
 }
 
-/// Returns true if each arrow is a message, and their ends stand in the trace's order.
+/// Returns true if each arrow is a message, and the arrows' ends are drawn in the trace's order.
 fn arrows_agree(trace: &[TraceEvent], sequence: &Sequence) -> bool {
     let lane = |endpoint| match endpoint {
         Endpoint::Node(node) => End::Node(node.0),
@@ -182,7 +182,8 @@ fn by_hand(dice: &mut Dice, file: &serde_json::Value) -> History {
     history
 }
 
-/// Rewinds the run on a stage of a usual size, and on one that shows everything.
+/// Rewinds the run in several steps, and lists what is wrong with the diagram at each. It draws a stage of a usual
+/// size, and one that shows everything.
 fn faults_on_the_way(
     history: &mut History,
     usual: &Selection,
@@ -230,7 +231,7 @@ fn the_diagram_agrees_with_random_runs() {
     assert!(wrong.is_empty(), "{wrong:?}");
 }
 
-/// These have what the random runs lack, such as wipes, expiry, joins, Paxos and sets.
+/// The scenario files have what the random runs lack, such as wipes, expiry, joins, Paxos and sets.
 #[test]
 fn the_diagram_agrees_with_every_scenario() {
     let paths = BTreeSet::from_iter(

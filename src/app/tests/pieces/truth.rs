@@ -62,7 +62,7 @@ pub fn faults(history: &History, stage: &Stage) -> Vec<&'static str> {
     checks.into_iter().filter(|(holds, _)| !holds).map(|(_, fault)| fault).collect()
 }
 
-/// The runs have only one key.
+/// Returns true if the node stores a copy or a hint. It needs no key, since these runs have only one.
 pub fn holds_a_copy(world: &World, node: usize) -> bool {
     let store = world.hosts()[node].node.store();
     store.own_count() > 0 || store.has_hints() && !world.cluster().policy.has_leaders()
@@ -149,7 +149,8 @@ fn is_inside(path: &str, point: Point) -> bool {
     edges.all(|(a, b)| (b[0] - a[0]) * (y - a[1]) >= (b[1] - a[1]) * (x - a[0]))
 }
 
-/// A disc's tint is the ground under it, and a client's is on its card.
+/// Returns true if the tints agree with the network's partitions. A node's tint is the background under its disc, and a
+/// client's is on its card.
 fn sides_agree(world: &World, stage: &Stage) -> bool {
     let mut tints = Vec::new();
     for node in stage.nodes.iter() {

@@ -12,12 +12,12 @@ use crate::text::page::{pieces, ring::Errand};
 use crate::time::SimDuration;
 use serde_json::{Value, json};
 
-/// A stage's width and height, and the presenter view's least type size, in tenths of a CSS pixel.
+/// A stage's width and height, and the presenter view's minimum font size, all in tenths of a CSS pixel.
 pub(super) type Room = (i32, i32, i32);
 
 pub(super) const LAPTOP: Room = (10_220, 4_200, 0);
 pub(super) const PRESENTER: Room = (12_800, 5_560, 189);
-/// A demo's cue takes a row.
+/// The presenter view's stage during a demo, which is lower because the cue takes a row.
 const DEMO: Room = (12_800, 5_250, 189);
 const ROOMS: [Room; 5] = [PRESENTER, LAPTOP, DEMO, (9_300, 5_560, 189), (10_240, 5_700, 201)];
 const CLIENTS: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];

@@ -13,7 +13,7 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// Returns the steps' actions, without waits. Crashes keep their nodes.
+/// Returns the names of the steps' actions, without waits. Each crash also comes with its nodes.
 fn actions(steps: &[Value]) -> Vec<(&String, Option<&Value>)> {
     let fields = steps.iter().flat_map(|step| step.as_object().expect("a step"));
     let actions = fields

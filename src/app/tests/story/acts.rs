@@ -17,7 +17,7 @@ pub(super) const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Request {
-    /// Holds the number to put, or of the item to add.
+    /// A put. The number is the value to put, or identifies the item to add.
     Put(u32),
     Get,
     Delete,
@@ -35,12 +35,12 @@ pub(super) enum Act {
     Restart(u16),
     Wipe(u16),
     CutOff(u16),
-    /// Bob's side has one or two nodes, one bit for each.
+    /// Splits the network. The bits select the one or two nodes on Bob's side.
     Split(u8),
     Heal,
     Wait(u64),
     StoreCarts,
-    /// Holds the percentage.
+    /// Makes the network duplicate this percentage of the messages.
     Duplicates(u32),
 }
 
@@ -56,7 +56,8 @@ impl Dice {
         self.below(NAMES.len()) as u16
     }
 
-    /// Two changes of the network in a row would make one step.
+    /// Picks a random act. It never changes the network's settings twice in a row, since the two changes would merge
+    /// into one step.
     pub fn act_after(&mut self, previous: Option<Act>) -> Act {
         let (client, via) = (self.below(2) as u16, self.node());
         let request = match self.below(25) {
@@ -80,7 +81,7 @@ impl Dice {
     }
 }
 
-/// A single leader's clients pick their nodes themselves.
+/// Returns true if a request can name its coordinator. With a single leader, clients pick their nodes themselves.
 pub(super) fn has_via(model: &Model) -> bool {
     model.header.preset != "mysql"
 }
@@ -116,7 +117,7 @@ fn split(model: &Model, far: u8) -> ClusterMsg {
     ClusterMsg::Partition { groups: vec![side(0), side(1)], one_way: false }
 }
 
-/// Returns true if the act was possible.
+/// Performs the act through the page's controls. Returns true if it was possible.
 fn press(model: &mut Model, act: Act) -> bool {
     let before = model.history.commands().len();
     let msg: Msg = match act {

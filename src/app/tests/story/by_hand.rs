@@ -135,7 +135,8 @@ fn edit_step(
     Some(())
 }
 
-/// Makes an edit of this kind, in the first step from a random one on that it fits.
+/// Makes an edit of this kind both on the page and in `acts`. It starts at a random step, and uses the first one that
+/// the edit fits.
 fn edit_both(model: &mut Model, acts: &mut Acts, kind: Kind, dice: &mut Dice) {
     if kind >= Kind::System {
         return change_setup(model, kind, dice);

@@ -24,7 +24,7 @@ pub(super) fn listed(model: &Model) -> Vec<String> {
     rows(model).iter().map(row).collect()
 }
 
-/// Opens the run as a link, a file and the stored run. The bar has the same key and kind of values.
+/// Reopens the run from a link, from a file and from storage. Each copy gets the original's key and kind of values.
 pub(super) fn reopened(model: &Model) -> [Model; 3] {
     let file = scenario::written_for_people(&scenario::fields_of(&model.saved_run()).unwrap());
     let messages = [

@@ -100,7 +100,8 @@ fn a_what_if_in_why_gives_the_result_of_setup() {
     assert!(compared > 5, "only {compared} what-ifs");
 }
 
-/// Alice's second put misses a dead node, and Bob then reads that node. `between` comes after her first put.
+/// Returns a lecture in which Alice's second put misses a dead node, and Bob then reads that node. The change `between`
+/// comes after her first put.
 fn lecture_about_a_stale_read(between: Option<ClusterMsg>) -> Model {
     let mut model = workbench("values=numbers&nodes=3&r=1&sloppy=off");
     let via = |node, msg| ClientMsg::AskOnce(node, Box::new(msg));

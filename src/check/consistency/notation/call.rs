@@ -14,7 +14,7 @@ pub(super) enum Verb {
     Swap,
 }
 
-/// A word comes before its own prefix.
+/// The spellings of each verb. A word is listed before any prefix of it, so that the longest one matches.
 const VERBS: [(&str, Verb); 10] = [
     ("writes", Verb::Write),
     ("write", Verb::Write),
@@ -33,11 +33,12 @@ pub(super) struct Call<'a> {
     verb: Verb,
     /// The client's number, as in "W1(x)a".
     pub number: Option<u64>,
-    /// The key comes first, unless the history has none.
+    /// The request's arguments. The key comes first, unless the history names no keys.
     arguments: Vec<&'a str>,
     result: Option<&'a str>,
     pub span: Option<Span>,
-    /// "Week 3" and "Rel(L)" only look like requests to the keys "eek" and "el".
+    /// Whether this may be an ordinary word and no request: "Week 3" and "Rel(L)" only look like requests to the keys
+    /// "eek" and "el".
     pub may_be_word: bool,
 }
 
@@ -45,18 +46,19 @@ fn is_number(text: &str) -> bool {
     text.parse::<i64>().is_ok()
 }
 
-/// Returns true if it can follow the key of a short form.
+/// Returns true if this character can follow the key in a short form such as "Wx1".
 fn begins_value(letter: char) -> bool {
     letter.is_ascii_digit() || "(?=".contains(letter)
 }
 
-/// Returns true if it reports that a request failed. "False" can be what a read found.
+/// Returns true if the word reports that a request failed. "False" doesn't count, since it can be a value that a read
+/// found.
 pub(super) fn is_failure(word: &str) -> bool {
     is_among(word, &FAILURES) && !is_among(word, &["false"]) || is_among(word, &["timeout"])
 }
 
 impl<'a> Call<'a> {
-    /// Returns true if it only makes sense without a key, like "put(5)" and "get()".
+    /// Returns true if the request only makes sense without a key, like "put(5)" and "get()".
     pub fn is_keyless(&self) -> bool {
         match (self.verb, &self.arguments[..]) {
             (_, []) => true,
@@ -71,7 +73,8 @@ impl<'a> Call<'a> {
         self.arguments.len() > 1 || self.result.is_some() || self.is_keyless()
     }
 
-    /// Returns true if this shows that the other's key is really one.
+    /// Returns true if this request shows that the key of `other` is a real key, and not the rest of a word. It must
+    /// have the same key, and be unambiguous or have a different verb.
     pub fn confirms(&self, other: &Self) -> bool {
         self.arguments.first() == other.arguments.first()
             && (!self.may_be_word || self.verb != other.verb)
@@ -85,7 +88,7 @@ impl<'a> Call<'a> {
         self.span.is_some_and(|it| it.reply.is_none())
     }
 
-    /// Returns its key and what it did. `register` is the key in a history that names none.
+    /// Returns the request's key and what it did. `register` is the key to use if the history names none.
     pub fn meaning(
         &self,
         register: Option<&'a str>,
@@ -135,7 +138,8 @@ impl<'a> Call<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Reads a request without its times. It `is_expected` after a name or inside a bar, where a title can't be.
+    /// Reads a request without its times. `is_expected` is true after a name or inside a bar, where the text can't be a
+    /// title.
     pub fn call(&mut self, is_expected: bool) -> Option<Call<'a>> {
         let object = self.attempt(Self::object);
         let start = *self;
@@ -253,7 +257,7 @@ impl<'a> Cursor<'a> {
         Some(())
     }
 
-    /// An arrow leads either to the result, or to the next request.
+    /// Reads a request's result, if one follows. An arrow may lead to the result, or just to the next request.
     fn result(&mut self, call: &Call<'_>, takes_word: bool) -> Option<&'a str> {
         let has_arrow = self.arrow();
         let has_sign = has_arrow || self.equals();

@@ -5,7 +5,7 @@ use super::name::{has_title_word, is_title};
 use super::{Assumption, ClientName, Mistake, NotationError, TypedHistory};
 use crate::check::consistency::CLIENTS_MAX;
 
-/// "P1", "p 1" and "P_1" are one client, but "p" and "P" are two.
+/// Returns true if two names mean one client. "P1", "p 1" and "P_1" do, but the single letters "p" and "P" don't.
 fn is_same(one: &str, other: &str) -> bool {
     let letters = |name: &str| {
         name.to_lowercase().replace(|it: char| it.is_whitespace() || "_{}".contains(it), "")
@@ -18,7 +18,7 @@ fn number_in(name: &str) -> Option<u64> {
     name.split(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse().ok())
 }
 
-/// Fills in the history's clients, and returns each entry's.
+/// Fills in the history's list of clients, and returns the index of each entry's client.
 pub(super) fn settle(
     draft: &Draft<'_>,
     history: &mut TypedHistory,
@@ -83,7 +83,8 @@ fn find(clients: &[ClientName], name: &str) -> Option<usize> {
     clients.iter().position(|it| matches!(it, ClientName::Given(known) if is_same(known, name)))
 }
 
-/// Returns true if a name has two numbers, or a number two names. The numbers then count requests, not clients.
+/// Returns true if one client name appears with two request numbers, or one number with two names. The numbers, as in
+/// "W1", then count requests, not clients.
 fn numbers_cross_names(all: &[Entry<'_>]) -> bool {
     let mut pairs = Vec::new();
     all.iter().filter_map(|it| it.name.zip(it.call.number)).any(|(name, number)| {
@@ -92,7 +93,8 @@ fn numbers_cross_names(all: &[Entry<'_>]) -> bool {
     })
 }
 
-/// Returns false if a line has two reads or two writes with one number, which can only be a client's.
+/// Returns true if the numbers, as in "W1", could count requests. They can't if a line has two reads or two writes with
+/// the same number, which must then name a client.
 fn may_count_requests(all: &[Entry<'_>]) -> bool {
     !all.iter().enumerate().any(|(at, entry)| {
         all[..at]

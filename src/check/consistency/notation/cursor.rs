@@ -4,7 +4,7 @@ use super::is_among;
 use super::start::NIL;
 use crate::sim::names::composed;
 
-/// Word processors and diagrams turn hyphens into the others.
+/// The hyphen, and the dashes and lines that word processors and diagrams use in its place.
 pub(super) const DASHES: [char; 8] =
     ['-', '–', '—', '\u{2012}', '\u{2015}', '\u{2500}', '\u{2501}', '\u{2550}'];
 pub(super) const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
@@ -12,7 +12,7 @@ pub(super) const FILLER_WORDS: [&str; 2] = ["then", "and"];
 const COMMENTS: [&str; 3] = ["#", "//", "```"];
 const TAB_COLUMNS: u64 = 8;
 
-/// Gives one spelling to text that looks the same.
+/// Normalizes line endings and look-alike characters, so that texts that look the same are equal.
 pub(super) fn cleaned(text: &str) -> String {
     let text = String::from_iter(text.replace("\r\n", "\n").chars().filter_map(plain_letter));
     composed(&text).into_owned()
@@ -50,13 +50,14 @@ pub(crate) fn needs_quotes(value: &str) -> bool {
     Cursor::new(value).value() != Some(value)
 }
 
-/// Covers Unicode's blocks of arrows, and its triangles that point right.
+/// Returns true for `>`, the characters in Unicode's blocks of arrows, and its triangles that point right.
 fn is_arrowhead(letter: char) -> bool {
     matches!(letter, '>' | '\u{2190}'..='\u{21ff}' | '\u{25b6}'..='\u{25bb}')
         || matches!(letter, '\u{2794}'..='\u{27bf}' | '\u{27f5}'..='\u{27ff}')
 }
 
-/// Separators, lines, arrows, bullets, and the marks of Markdown and TeX.
+/// Returns true for characters that carry no meaning: separators, lines, arrows, bullets, and the marks of Markdown and
+/// TeX.
 pub(super) fn is_filler(letter: char) -> bool {
     letter.is_whitespace()
         || DASHES.contains(&letter)
@@ -77,7 +78,7 @@ impl<'a> Cursor<'a> {
         Self { whole, rest: whole }
     }
 
-    /// Moves on only if the rule finds something.
+    /// Applies a parsing rule, and advances the cursor only if the rule succeeds.
     pub fn attempt<T>(&mut self, rule: impl FnOnce(&mut Self) -> Option<T>) -> Option<T> {
         let mut ahead = *self;
         let found = rule(&mut ahead)?;
@@ -147,7 +148,8 @@ impl<'a> Cursor<'a> {
         self.take_while(|it| it.is_ascii_digit())
     }
 
-    /// A value ends where a line or the next request begins, as in "W(x)1R(x)2".
+    /// Reads a value. It ends where a drawn line such as "--" begins, or where the next request does, as in
+    /// "W(x)1R(x)2".
     pub fn value(&mut self) -> Option<&'a str> {
         if let Some(quoted) = self.rest.strip_prefix(QUOTES) {
             let (value, rest) = quoted.split_once(QUOTES)?;
@@ -180,7 +182,7 @@ impl<'a> Cursor<'a> {
         &self.rest[..self.rest.len() - later.rest.len()]
     }
 
-    /// Skips spaces and this text in any case, or nothing.
+    /// Skips spaces and then `text`, in any letter case. Returns false, without moving, if `text` isn't there.
     pub fn eat(&mut self, text: &str) -> bool {
         match self.rest.trim_start().split_at_checked(text.len()) {
             Some((found, rest)) if found.eq_ignore_ascii_case(text) => {

@@ -27,7 +27,7 @@ pub(super) const EVENT_WORDS: [&str; 13] = [
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct NotationError {
-    /// Counts from 1.
+    /// The number of the wrong line, counted from 1.
     pub line: usize,
     /// The rest of the line, from the part that is wrong.
     pub found: String,
@@ -72,7 +72,7 @@ impl Place<'_> {
 }
 
 impl NotationError {
-    /// Names the cause if the text is in a form that we know, but don't read.
+    /// Makes the error more specific if the text is in a known but unsupported form, such as an event log or a table.
     pub(super) fn diagnosed(mut self, text: &str) -> Self {
         let lines = || text.lines().filter(|it| !is_comment(it));
         let own = text.lines().nth(self.line - 1).unwrap_or_default();
@@ -98,7 +98,8 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty())
 }
 
-/// Returns true for a call that says so, or a reply without its request.
+/// Returns true if the line looks like part of an event log: a request marked "invoke", or an event word without a
+/// request.
 fn is_log_line(line: &str) -> bool {
     let marks: &[&str] = if has_request(line) { &["invoke"] } else { &EVENT_WORDS };
     words(line).any(|it| is_among(it, marks))

@@ -11,22 +11,23 @@ pub(super) struct Entry<'a> {
     pub place: Place<'a>,
     pub name: Option<&'a str>,
     pub call: Call<'a>,
-    /// Its line begins to the right of the name above it.
+    /// Whether the entry's line begins to the right of the name above it.
     pub is_indented: bool,
 }
 
-/// All that the text says, in its own words.
+/// Everything that was read from the text, with names and values still as they were typed.
 #[derive(Default)]
 pub(super) struct Draft<'a> {
     pub entries: Vec<Entry<'a>>,
     pub starts: StatedStarts<'a>,
     /// The names that no request follows on their line.
     pub lone_names: Vec<&'a str>,
-    /// The names without a colon. Only the keys tell whether one may be a request.
+    /// The names typed without a colon. Each may really be a request, which can only be decided once the keys are
+    /// known.
     pub bare_names: Vec<Place<'a>>,
-    /// The latest name, if it's such a one. The lines below it are that client's.
+    /// The latest name, if it stood alone on its line. The lines below it belong to that client.
     heading: Option<&'a str>,
-    /// Where the latest name that begins a line stands.
+    /// The column of the latest name that began a line.
     name_column: Option<u64>,
 }
 

@@ -5,7 +5,7 @@ use super::cursor::{Cursor, is_filler};
 use super::error::EVENT_WORDS;
 use super::is_among;
 
-/// These begin like requests: "Writer1" isn't a write of 1.
+/// Client names that begin like a request. "Writer1", for example, isn't a write of 1.
 const ROLES: [&str; 4] = ["reader", "writer", "replica", "worker"];
 const USUAL_KEYS: [char; 4] = ['k', 'x', 'y', 'z'];
 const TITLES: [&str; 8] =
@@ -19,7 +19,7 @@ pub(super) fn has_title_word(name: &str) -> bool {
     is_among(first_word(name), &TITLES)
 }
 
-/// Returns true if it could name the whole history.
+/// Returns true if a name could be the title of the whole history, and not a client.
 pub(super) fn is_title(name: &str) -> bool {
     has_title_word(name) || name.split_whitespace().count() > 2
 }
@@ -82,7 +82,7 @@ impl<'a> Cursor<'a> {
         Some(name)
     }
 
-    /// Without a colon, it has to look like a name, and a request has to follow.
+    /// Reads a client's name that has no colon. It has to look like a name, and a request has to follow.
     fn bare_name(&mut self) -> Option<&'a str> {
         let start = *self;
         let first = self.word();

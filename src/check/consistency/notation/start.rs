@@ -9,9 +9,9 @@ use crate::check::consistency::{Access, Consistency, INITIAL, REQUESTS_MAX, Requ
 pub(super) const NIL: &str = "nil";
 /// The words for "no value", with the signs for bottom and the empty set.
 const NOTHING: [&str; 5] = [NIL, "\u{22a5}", "\u{2205}", "null", "none"];
-/// A read of one of these that nobody wrote finds the start value.
+/// The usual start values. If a read returns one that no request wrote, it's taken as the key's start value.
 const USUAL: [&str; 3] = [NIL, "0", "v0"];
-/// One of these words makes a line state start values.
+/// The words that mark a line as one that gives start values.
 const MARKERS: [&str; 7] =
     ["initial", "initially", "init", "initialized", "initialised", "start", "starts"];
 const EQUALS: [&str; 4] = ["is", "are", "to", "at"];
@@ -42,7 +42,8 @@ pub(super) fn plain(value: &str) -> &str {
     if is_among(value, &NOTHING) { NIL } else { value }
 }
 
-/// A litmus test has no marker, but braces: "{ x=0; y=0 }".
+/// Returns true if the line gives start values. It has a marker word such as "initially", or else braces, as in a
+/// litmus test: "{ x=0; y=0 }".
 pub(super) fn is_start_line(line: &str) -> bool {
     let line = line.split(['#', '/']).next().unwrap_or(line);
     let label = line.split_once(':').map_or(line, |it| it.0);
@@ -91,7 +92,7 @@ fn tokens(mut cursor: Cursor<'_>) -> Option<Vec<Token<'_>>> {
 }
 
 struct Stated<'a> {
-    /// `None` for all keys that aren't named.
+    /// The key that this start value is for. `None` means all keys that aren't named.
     key: Option<&'a str>,
     value: &'a str,
 }
@@ -183,8 +184,8 @@ impl<'a> StatedStarts<'a> {
 }
 
 impl TypedHistory {
-    /// Finds a key, and a value that may be meant as its start. That's only advice, because an exercise can also
-    /// show a read that nothing explains.
+    /// Finds a key, and a value that the author may have meant as its start value. That's only advice, because an
+    /// exercise can also show a read that nothing explains.
     pub fn likely_start(&self) -> Option<(usize, usize)> {
         let all = &self.requests;
         let before = Precedence::of(all, Consistency::Linearizable);

@@ -56,7 +56,7 @@ enum Times {
 
 struct Sample {
     text: String,
-    /// What [`meaning`] must say, made without the reader.
+    /// What [`meaning`] must return for `text`, computed without the parser.
     meaning: Vec<String>,
 }
 
@@ -89,7 +89,7 @@ fn sample(dice: &mut Dice) -> Sample {
     Sample { text, meaning }
 }
 
-/// Returns the times that it gave the request.
+/// Appends a request to `text`, with times in the given style. Returns those times, as in "@2-9".
 fn write_timed(text: &mut String, request: &str, times: Times, dice: &mut Dice) -> String {
     if times == Times::Bars {
         let line = text.chars().rev().take_while(|it| *it != '\n');

@@ -3,7 +3,7 @@
 use crate::check::consistency::notation::{Assumption, ClientName, Mistake, TypedHistory, read};
 use crate::check::consistency::{Access, INITIAL, Request};
 
-/// The texts of a group mean the same.
+/// Groups of texts. All texts in a group mean the same history.
 pub(super) const SPELLINGS: &[&[&str]] = &[
     &[
         "P: W(x)1 R(x)2",
