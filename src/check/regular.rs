@@ -39,7 +39,7 @@ pub struct IrregularRead {
 /// The result of the regularity check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Regularity {
-    /// In invocation order.
+    /// The reads that violate regularity, in invocation order.
     pub irregular_reads: Vec<IrregularRead>,
 }
 

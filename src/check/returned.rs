@@ -12,7 +12,8 @@ use std::rc::Rc;
 pub(super) struct Returned<Id> {
     /// The writers of the returned versions, tombstones included.
     pub versions: Vec<Id>,
-    /// The writes that the reply satisfies without showing them, such as a delete if it's "not found".
+    /// The writes that the reply accounts for without returning their versions. For example, "not found" accounts for a
+    /// delete.
     pub implied: Vec<Id>,
 }
 
@@ -27,7 +28,8 @@ impl<Id: Copy> Returned<Id> {
     }
 }
 
-/// Returns `None` if the key behaved as a register at any time before the reply.
+/// Returns the writes that a read's reply shows or implies. Returns `None` if the key behaved as a register at any time
+/// before the reply.
 pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId>> {
     let end = read.completed_event?;
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);

@@ -28,7 +28,8 @@ use roles::Roles;
 use search::Search;
 use strum::{IntoStaticStr, VariantArray};
 
-/// An example takes a few hundred steps of the simulator, and a large cluster's gossip a few thousand more.
+/// The most steps of the simulator for one example. It takes a few hundred, and a large cluster's gossip adds a few
+/// thousand.
 const STEPS_MAX: u64 = 50_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
@@ -46,7 +47,7 @@ pub(crate) enum Risk {
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum RiskAnswer {
     Yes(Fault, Cause),
-    /// It assumes fixed members and settings, no lost disk, and no deletes or expiry.
+    /// A safeguard rules the risk out, assuming fixed members and settings, no lost disk, and no deletes or expiry.
     No(Safeguard),
     Unknown,
 }
@@ -56,7 +57,7 @@ pub(crate) enum RiskAnswer {
 pub(crate) enum Fault {
     /// At most, messages are slow.
     Mild,
-    /// They're so slow that a put is still waiting.
+    /// Messages are so slow that a put is still waiting.
     PutUnderWay,
     NodesDown,
     Failover,
@@ -74,12 +75,12 @@ pub(crate) enum Cause {
         needed: usize,
         of: usize,
     },
-    /// The same, for PR or PW, although stand-ins could fill R or W.
+    /// `needed` of the key's `of` replicas must answer to meet PR or PW, although stand-ins could fill R or W.
     TooFewPrimaries {
         needed: usize,
         of: usize,
     },
-    /// The same, within one data center.
+    /// `needed` of the key's `of` replicas in one data center must answer.
     TooFewInCenter {
         needed: usize,
         of: usize,
@@ -100,7 +101,7 @@ pub(crate) enum Cause {
     NoMajority,
     /// The put's quorum and the get's share no replica.
     Gap,
-    /// They share one, but the rule for conflicts lets the older copy win.
+    /// The put's quorum and the get's share a replica, but the rule for conflicts lets the older copy win.
     OlderCopyWins,
     /// A put is saved as a hint, on no replica.
     OnlyHint,
@@ -128,9 +129,9 @@ pub(crate) enum Cause {
 pub(crate) struct Assessment {
     pub risk: Risk,
     pub answer: RiskAnswer,
-    /// The fewest nodes down or disks lost. `None` unless the example gets by with that few.
+    /// The fewest nodes down or disks lost that make the risk happen. `None` unless the example needs only that many.
     pub count: Option<usize>,
-    /// The example of a Yes, or the best attempt against a No.
+    /// For a Yes, a story that shows the risk. For a No, the best failed attempt to show it.
     pub story: Option<Story>,
 }
 
@@ -153,7 +154,7 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    /// `setup` needs two clients, and a network that loses nothing.
+    /// Prepares the search for all six answers. `setup` needs two clients, and a network that loses nothing.
     pub fn new(preset: &'static str, setup: &Setup) -> Self {
         Self { roles: Roles::new(preset, setup), search: None, assessments: Vec::new() }
     }

@@ -41,7 +41,7 @@ pub(super) fn cell_names<'a>(
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rows {
     pub names: BTreeSet<Rc<str>>,
-    /// By [`ValueId`].
+    /// The row that each value stands for, indexed by [`ValueId`].
     pub values: Vec<Row>,
 }
 
@@ -52,7 +52,7 @@ impl Rows {
         self.values.iter().any(|row| row.len() < self.names.len())
     }
 
-    /// Returns one cell's history. A text has the ID of the first row that holds it.
+    /// Returns one cell's history. Each text of the cell is identified by the ID of the first row that holds it.
     fn of_cell(&self, history: &KeyHistory, name: &str) -> Option<KeyHistory> {
         let cell = |value: &ValueId| {
             let text = self.values.get(value.0 as usize)?.get(name)?;
@@ -81,7 +81,8 @@ impl Rows {
         KeyHistory::new(history.initial().as_ref().and_then(cell), operations).ok()
     }
 
-    /// Replaces the verdicts on single reads with those of the cells.
+    /// Replaces the verdict's stale reads and session guarantees with those found cell by cell. If rows are partial, it
+    /// replaces the irregular reads too.
     pub fn judge_cells(&self, history: &KeyHistory, verdict: &mut Verdict) {
         let (mut irregular, sessions) = (Vec::new(), &mut verdict.sessions);
         *sessions = super::SessionGuarantees::default();
@@ -121,8 +122,8 @@ impl Rows {
         compare_and_set::search_among(history, &marked, step_limit, Some(&mut overlay))
     }
 
-    /// Turns each expiry into removals of its own put's cells, and returns those cells too. A cell that another
-    /// put set to the same text may be that put's by now, so it gets a removal of its own.
+    /// Returns the operations, with each expiry turned into removals of its put's cells, and the cells of each removal.
+    /// If another put set a cell to the same text, it may own the cell by now, so that cell is removed separately.
     fn with_marked_expiries(&self, history: &KeyHistory) -> (Vec<Operation>, Vec<Row>) {
         let puts = history.operations().iter().filter_map(|put| match put.kind {
             OperationKind::Write { value } => Some((put.id, &self.values[value?.0 as usize])),
@@ -156,7 +157,7 @@ impl Rows {
     }
 }
 
-/// Marks a value as the index of some cells to remove.
+/// A bit that marks a value ID as an expiry. The other bits are the index of the cells that it removes.
 const EXPIRY_BIT: u32 = 1 << 31;
 
 /// Keeps the first finding about each operation, in the order of their IDs.

@@ -17,10 +17,10 @@ use std::rc::Rc;
 pub(crate) const SIZES: [u16; 4] = [3, 6, 9, 12];
 /// A rate passes if this percentage of its visits is saved.
 pub(crate) const SAVED_PERCENT: u32 = 99;
-/// How long a trial's shop is open. A queue holds 5% of that, so a rate that is further above the nodes'
-/// capacity overflows it.
+/// How long a trial's shop is open. A node's queue holds 5% of that time's work, so it overflows at a rate more than 5%
+/// above the nodes' capacity.
 pub(crate) const TRIAL_SECONDS: u32 = 5;
-/// With fewer carts, the busiest node's share depends on luck.
+/// How many carts the visits are spread over. With fewer, the busiest node's share would depend on luck.
 pub(crate) const CARTS: u16 = 1_000;
 /// The search ends once the highest rate that passed is within a 25th of the lowest that failed.
 const PRECISION: u16 = 25;
@@ -104,7 +104,7 @@ impl Search {
         Self { passed: 0, failed: None, stride, trial: Trial::new(candidate, guess) }
     }
 
-    /// Takes the trial's verdict. Returns the next rate to try, unless the search is over.
+    /// Records whether the current trial passed. Returns the next rate to try, unless the search is over.
     fn narrow(&mut self, has_passed: bool) -> Option<u16> {
         match has_passed {
             true => self.passed = self.trial.rate,
@@ -125,7 +125,7 @@ impl Search {
 #[derive(Debug)]
 pub(crate) struct Scaling {
     pub candidates: Vec<Candidate>,
-    /// The most visits a second of the first candidates. Zero if even one a second fails.
+    /// The most visits a second for each candidate measured so far. Zero if even one a second fails.
     pub rates: Vec<u16>,
     search: Option<Search>,
 }

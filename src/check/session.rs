@@ -56,8 +56,8 @@ pub struct DetachedWrite {
     pub read: OperationId,
 }
 
-/// The observed violations of each guarantee: at most one per read for the first two, and one per write for
-/// the others.
+/// The observed violations of each session guarantee. Read your writes and monotonic reads list at most one per read,
+/// and the other two at most one per write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SessionGuarantees {
     pub read_your_writes: Vec<ForgottenWrite>,

@@ -134,7 +134,8 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 
-/// Judges a read that succeeded at trace event `answered` by the ledger alone, without the shop's rule.
+/// Returns the write that a read missed, given that it succeeded at trace event `answered`. It uses the ledger alone,
+/// not the separate rule for the shop's reads.
 pub(crate) fn missed_in_history(
     ledger: &Ledger,
     read: &OpRecord,

@@ -22,11 +22,11 @@ use replay::Replay;
 pub(crate) struct Tally {
     /// The visits that weren't saved, out of all visits.
     pub failed: Rate,
-    /// Out of the reloads that succeeded.
+    /// The stale reloads, out of the reloads that succeeded.
     pub stale: Rate,
-    /// Out of all reloads.
+    /// The reloads that failed, out of all reloads.
     pub failed_reloads: Rate,
-    /// Out of the saved visits.
+    /// The visits that were saved and then lost, out of all saved visits.
     pub lost: Rate,
     pub put: Option<Percentiles>,
     pub get: Option<Percentiles>,
@@ -67,7 +67,8 @@ pub(crate) struct Sweep {
     pub plan: Plan,
     /// One for each finished replay, in the order of [`Plan::settings`].
     pub tallies: Vec<Tally>,
-    /// With several data centers, each setting's trial without the last one. It runs before the other trial.
+    /// With several data centers, each setting's result while the last data center is down. This trial runs before the
+    /// one in `tallies`.
     pub outages: Vec<Tally>,
     replay: Option<Replay>,
 }

@@ -73,7 +73,8 @@ impl Read<'_> {
     }
 }
 
-/// An entry in a list of writes with equal content, with the running maximum of their completions.
+/// An entry in a list of writes with equal content. It holds one write, and the latest completion of any write up to it
+/// in the list.
 #[derive(Clone, Copy, Debug)]
 struct ReadSource {
     write: usize,

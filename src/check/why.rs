@@ -83,7 +83,7 @@ pub struct Inquiry {
     /// The write that the explanation is mostly about.
     write: Option<OpId>,
     setting: Option<Setting>,
-    /// The request whose delay is left to a second question.
+    /// A slow request whose delay this explanation leaves out. `second_question` asks about it.
     untold_delay: Option<OpId>,
     suspects: Suspects,
     /// `None` until every suspect has been tested.
@@ -120,7 +120,7 @@ impl Inquiry {
         Some(inquiry)
     }
 
-    /// Takes every fact that the trace suggests as a step, without running a fork.
+    /// Makes a step of every fact that the trace suggests, without testing any in a fork.
     #[cfg(test)]
     pub(crate) fn unranked(mut self) -> Self {
         self.steps = Some(self.suspects.facts.iter().map(|it| it.step.clone()).collect());
@@ -162,8 +162,8 @@ impl Inquiry {
         &self.evidence.ledger
     }
 
-    /// Returns the key's replicas and their faults, once the explanation is complete. It leaves out the
-    /// faults that a step tells.
+    /// Returns the key's replicas and their faults, once the explanation is complete. It leaves out the faults that a
+    /// step already mentions.
     pub fn setting(&self) -> Option<Setting> {
         Some(self.setting.as_ref()?.besides(self.steps()?))
     }
@@ -191,7 +191,8 @@ impl Inquiry {
         self.steps.is_some() && self.untried_suggestion().is_none()
     }
 
-    /// Makes the forks treat each put as its step does. Otherwise they guess, as for a file.
+    /// Tells the forks what each put's step in the story adds to its cart or removes. Otherwise they guess that, as
+    /// they do for a file.
     pub(crate) fn follow_story(&mut self, story: &PlayedStory) {
         for (step, played) in story.iter() {
             if let Some(scripted) = played.command.and_then(|it| self.evidence.script.get_mut(it)) {

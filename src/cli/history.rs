@@ -6,7 +6,7 @@ use crate::check::consistency::{Judged, LADDER, Order, Rung, STEPS_MAX, notation
 use crate::text::history as words;
 use serde_json::{Value, json};
 
-/// The JSON names of the ladder's models.
+/// The JSON names of the consistency models, in the order of `LADDER`.
 const FIELDS: [&str; 4] = ["linearizable", "sequential", "causal", "pram"];
 
 pub(super) fn history(file: &str, json: bool) -> CommandOutput {
@@ -24,7 +24,8 @@ pub(super) fn history(file: &str, json: bool) -> CommandOutput {
 }
 
 impl Judged {
-    /// Begins with what was understood. That part is itself a history.
+    /// Returns the report's lines. They begin with the history as it was understood, in a form that can be read in
+    /// again.
     fn lines(&self) -> Vec<String> {
         let mut lines =
             vec![format!("# {}", words::summary(&self.history)), words::written(&self.history)];

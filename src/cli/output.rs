@@ -95,7 +95,8 @@ fn behind_links(path: &Path) -> Option<PathBuf> {
     None
 }
 
-/// Gives it the usual permissions of a new file. The library's own are only for the owner.
+/// Creates a temporary file in the folder of `path`, with the usual permissions of a new file. By default, `tempfile`
+/// allows only the owner.
 fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
     Builder::new().prefix(".quorumscope-").make_in(folder_of(path), |it| File::create_new(it))
 }
@@ -130,7 +131,7 @@ fn lacks_access_list(path: &Path) -> bool {
     }
 }
 
-/// Every file on Windows has one, and macOS doesn't list it among the attributes.
+/// Always returns false. Every file on Windows has an access list, and macOS doesn't show it among the attributes.
 #[cfg(not(target_os = "linux"))]
 const fn lacks_access_list(_: &Path) -> bool {
     false
@@ -148,7 +149,8 @@ fn take_over(new: &File, old: &Metadata) -> bool {
     new.set_permissions(old.permissions()).is_ok()
 }
 
-/// Writes in place, and puts the old bytes back if that fails. They keep their room on the disk until the end.
+/// Writes in place, and puts the old bytes back if that fails. The file isn't truncated first, so the old bytes keep
+/// their room on the disk.
 fn overwrite(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let Ok(mut file) = File::options().read(true).write(true).open(path) else {
         return fs::write(path, bytes);

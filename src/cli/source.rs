@@ -24,7 +24,7 @@ pub(super) struct Source {
     pub text: String,
     /// The link that contained the text, if any.
     pub link: Option<ReadLink>,
-    /// Set if `text` is the scenario of a story. Holds that story's warnings.
+    /// If the input was a story, that story's warnings. `text` is then the scenario made from it.
     pub story: Option<Vec<Problem>>,
 }
 

@@ -8,14 +8,14 @@ use super::policy::{Policy, ReadContacts};
 use super::quorum::level::Level;
 use crate::time::SimDuration;
 
-/// The capacity that the page offers. A job takes 10 ms, which is about as long as a message.
+/// The capacity that the page offers, in jobs a second. A job then takes 10 ms, about as long as a message travels.
 pub(crate) const WATCHABLE: u32 = 100;
-/// A queue holds a quarter of a second's jobs.
+/// How many full queues a node serves in a second. So a queue holds a quarter of a second's jobs.
 const QUEUES_A_SECOND: u32 = 4;
-/// The default time-outs with a capacity. A replica's must outlast a full queue.
+/// The default replica time-out when nodes have a capacity. It must outlast a full queue.
 const REPLICA_TIMEOUT: SimDuration = SimDuration::from_ms(400);
 const REQUEST_TIMEOUT: SimDuration = SimDuration::from_s(1);
-/// One sender's hints in flight may fill a sixth of their target's queue.
+/// One sender's hints in flight may fill 1 / `HINTS_IN_A_QUEUE` of their target's queue.
 const HINTS_IN_A_QUEUE: usize = 6;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -48,7 +48,7 @@ impl Update {
         if let Self::Increment(by) = self { *by } else { 0 }
     }
 
-    /// Returns what stands for the update where a put has its value, as in "+eggs" or "−2".
+    /// Returns the text that is shown for the update in place of a put's value, such as "+eggs" or "−2".
     pub(crate) fn label(&self) -> Value {
         Value::Text(Rc::from(match self {
             Self::Add(item) => format!("+{item}"),
@@ -90,7 +90,7 @@ pub(crate) struct Writer {
     pub clock_us: i64,
 }
 
-/// One run of an update on a coordinator's copy. A retried update has several.
+/// One application of an update to a coordinator's copy. A retried update has several.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
     pub(crate) op: OpId,
@@ -119,8 +119,8 @@ impl Effect {
     }
 }
 
-/// The state of a set or a counter. With `{:#}`, equal texts mean equal states. The trace uses `{}`, which
-/// leaves out the columns' clocks.
+/// The state of a set or a counter. Formatted with `{:#}`, two states give the same text only if they're equal. The
+/// trace uses `{}`, which leaves out the columns' clocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Crdt(State);
 

@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// A data center's index, in the order of the scenario file.
 pub(crate) type CenterId = u8;
 
-/// The one unlisted client that uses the last data center instead of the first.
+/// The client ID for the shop's reloads from the last data center. Every other client that isn't listed uses the first.
 pub(crate) const FAR_CLIENT: ClientId = ClientId(u16::MAX);
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use std::fmt;
 pub struct NodeId(pub u16);
 
 impl NodeId {
-    /// A client that coordinates runs a node that is no member. Such nodes have the ids from here on.
+    /// The first ID for clients' nodes. A client that coordinates its own requests runs a node that isn't a member.
     const FIRST_OF_CLIENTS: u16 = 1 << 15;
 
     pub(crate) const fn of_client(client: ClientId) -> Self {
@@ -65,7 +65,7 @@ pub enum Endpoint {
 }
 
 impl Endpoint {
-    /// Returns the node that coordinates at this end. A client's is its own.
+    /// Returns the node itself or, for a client, the node that it runs to coordinate its own requests.
     pub(crate) const fn acting_node(self) -> NodeId {
         match self {
             Self::Node(node) => node,

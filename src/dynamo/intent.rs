@@ -38,7 +38,7 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Returns the condition that this copy meets.
+    /// Returns the condition that the key still has this copy's value, or `Absent` if the copy has none.
     pub(crate) fn of(copy: Option<&Record>) -> Self {
         copy.and_then(|copy| copy.values().next()).cloned().map_or(Self::Absent, Self::Equals)
     }
@@ -61,8 +61,8 @@ impl fmt::Display for Condition {
     }
 }
 
-/// The bits of a write ID that hold the attempt. Named clients' operations stay below them, and shoppers',
-/// which have no intents, start above them.
+/// The lowest of the eight bits that hold the attempt in a write ID. Named clients' operation IDs fit below those bits.
+/// Shoppers' requests, which have no intents, set the bit above them.
 const ATTEMPT_SHIFT: u32 = 23;
 const ATTEMPT_MASK: u32 = 0xff << ATTEMPT_SHIFT;
 const SHOPPER_BIT: u32 = 1 << 31;

@@ -46,7 +46,7 @@ pub enum ChangePhase {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub stage: ChangePhase,
-    /// The inactive ring for reads: the new ring while transferring, and the old ring while handing over.
+    /// The ring that reads don't use: the new ring while transferring, and the old ring while handing over.
     pub other: Rc<Ring>,
     pub joins: Rc<[NodeId]>,
     pub leaves: Rc<[NodeId]>,
@@ -245,9 +245,9 @@ impl MembershipView {
         others
     }
 
-    /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy.
-    /// A dead node's successor gets the key from all replicas, because the dead node may have acknowledged a
-    /// write that only one of them holds. So does a node that adds a replica to a key with fewer than N.
+    /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy. All
+    /// replicas stream to a dead node's successor, because the dead node may have acknowledged a write that only one of
+    /// them holds. They also all stream to a new replica of a key that had fewer than N.
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
             return Vec::new();
@@ -345,7 +345,7 @@ impl MembershipView {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }
 
-    /// Returns the first version that had the current write targets.
+    /// Returns the ring version since which writes have gone to the nodes that they go to now.
     fn joint_since(&self) -> RingVersion {
         match &self.change {
             Some(Change { stage: ChangePhase::HandingOver, .. }) => {

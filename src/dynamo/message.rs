@@ -163,11 +163,12 @@ pub enum Message {
         key: Key,
         replica: Replica,
         purpose: Purpose,
-        /// The stored copy, echoed if there is no `op`. The original sender may hold a newer one by now.
+        /// The copy that was sent, echoed for a hint, a transfer or a catch-up. The original sender may hold a newer
+        /// one by now.
         home: Option<Rc<Record>>,
         /// The latest promised term. A leader with an older term can't count this acknowledgement.
         term: Term,
-        /// Which of the client's attempts the copy includes, if its leader tells them apart. Otherwise 0.
+        /// Which of the client's attempts the copy includes. 0 unless the key's leader tells attempts apart.
         attempt: u8,
     },
     /// Starts a term. Asks the replica for its copy and a promise to reject older terms.
@@ -257,7 +258,8 @@ pub enum Message {
         /// The sequence number of the `FollowRequest` being answered, if any.
         asked: Option<u32>,
         copies: Vec<(Key, Rc<Record>)>,
-        /// The first copy that the receiver missed, for each key whose copy no longer lists all its writes.
+        /// For each key whose copy lists only its latest writes, the first copy that the receiver missed. The receiver
+        /// looks for its own writes in that one.
         first_missed: Vec<(Key, Rc<Record>)>,
     },
     LeaderAnnounceAck {

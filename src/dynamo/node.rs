@@ -75,7 +75,7 @@ pub struct Cluster {
     pub policy: Policy,
     /// The newest membership view on any node, as an operator sees it. Each node acts on its own view.
     pub view: Rc<MembershipView>,
-    /// Whether delivery is manual. If so, suspicions change and post-read work runs only on command.
+    /// Whether delivery is manual. If so, only commands change suspicions or start the work after a read.
     pub manual: bool,
     /// Whether nodes retry only a few hints at a time. Traffic turns this on, because each retry
     /// would otherwise resend everything that a dead node has missed.
@@ -98,7 +98,8 @@ impl Env<'_> {
         self.cluster.manual || deadline <= self.now
     }
 
-    /// Returns true if replies and silence tell a node which peers are up, not heartbeats or the script.
+    /// Returns true if a node learns which peers are up from their replies and silence, rather than from heartbeats or
+    /// the script.
     fn judges_by_replies(self) -> bool {
         !self.cluster.policy.judges_by_heartbeats() && !self.cluster.manual
     }
@@ -122,8 +123,8 @@ pub struct Node {
     /// The number of times the node has started gossiping.
     generation: u32,
     clock: WallClock,
-    /// The write IDs of the requests with an intent that reached this node. This stands for TCP, which
-    /// delivers no duplicates, not even after a crash.
+    /// The write IDs of the requests with an intent that reached this node, so that it can ignore duplicates. This
+    /// models TCP, which delivers none, not even after a crash.
     received: OpSet,
     volatile: Volatile,
 }
@@ -164,7 +165,8 @@ impl Node {
         &self.view
     }
 
-    /// Gives a client's node the newest view. Returns false if a request under way must [learn](Input::Learn) it.
+    /// Gives a client's node the newest view, unless it has a request under way. Returns false if the node still has to
+    /// [learn](Input::Learn) the view.
     pub(crate) fn adopt_view_if_idle(&mut self, view: &Rc<MembershipView>) -> bool {
         if self.volatile.work.is_empty() {
             self.view = Rc::clone(view);

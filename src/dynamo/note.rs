@@ -323,7 +323,7 @@ pub enum Note {
     /// The node also sends keys that don't differ, because they share a leaf with one that does.
     StreamsLeaves {
         peer: NodeId,
-        /// The number of those keys.
+        /// How many keys are sent although they don't differ.
         keys: u32,
     },
     /// All differing keys have been repaired.

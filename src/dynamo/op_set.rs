@@ -3,12 +3,12 @@
 
 use super::ids::OpId;
 
-/// Blocks of 64 IDs, sorted by block number.
+/// A set of operation IDs. Each entry is a block number and a bit mask of that block's 64 IDs, sorted by block number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct OpSet(Vec<(u32, u64)>);
 
 impl OpSet {
-    /// Returns the place of the ID's block, or where it belongs, and the ID's bit.
+    /// Returns the index of the ID's block (or in `Err`, where to insert it), and the mask of the ID's bit.
     fn find(&self, op: OpId) -> (Result<usize, usize>, u64) {
         (self.0.binary_search_by_key(&(op.0 / 64), |(block, _)| *block), 1 << (op.0 % 64))
     }
@@ -18,7 +18,7 @@ impl OpSet {
         place.is_ok_and(|place| self.0[place].1 & bit != 0)
     }
 
-    /// Returns true if the ID is new.
+    /// Adds the ID, and returns true if it's new.
     pub fn insert(&mut self, op: OpId) -> bool {
         let is_new = !self.contains(op);
         match self.find(op) {

@@ -44,7 +44,7 @@ impl Phase {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Proposal {
     pub ballot: Ballot,
-    /// `None` for the empty update of a failed condition or a serial read.
+    /// The proposed update. `None` for the empty update of a failed condition or a serial read.
     pub update: Option<Rc<Record>>,
 }
 
@@ -116,7 +116,8 @@ impl PaxosMessage {
     }
 }
 
-/// Enough for a duplicate that arrives within a request's time-out. Older proposals get no answer.
+/// How many accepted ballots a replica remembers. That's enough to recognize a duplicate that arrives within a
+/// request's time-out. Older proposals get no answer.
 const REMEMBERED_BALLOTS: usize = 32;
 
 /// A replica's Paxos state for one key. It's on disk, so it survives a crash.
@@ -124,7 +125,7 @@ const REMEMBERED_BALLOTS: usize = 32;
 pub(crate) struct Acceptor {
     promised: Option<Claim>,
     past: Past,
-    /// The last ballots that it accepted, lowest first, to recognize a message that the network duplicated.
+    /// The last ballots that the replica accepted, lowest first, to recognize a message that the network duplicated.
     accepted: Vec<Ballot>,
 }
 
@@ -145,8 +146,9 @@ impl Acceptor {
         Ok(self.past.clone())
     }
 
-    /// Accepts a proposal, unless it has promised a higher ballot. Returns `None` if it may have accepted the
-    /// same message earlier: a rejection would tell the coordinator that nobody can finish its proposal.
+    /// Accepts a proposal, unless the replica has promised a higher ballot. Returns `None`, for no answer, if it may
+    /// have accepted the same message earlier. A rejection would wrongly tell the coordinator that nobody can finish
+    /// its proposal.
     pub(crate) fn propose(&mut self, op: OpId, proposal: Proposal) -> Option<Result<(), Claim>> {
         let ballot = proposal.ballot;
         let is_full = self.accepted.len() == REMEMBERED_BALLOTS;

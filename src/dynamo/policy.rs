@@ -143,7 +143,7 @@ impl Policy {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
 
-    /// Takes the settings that depend on the data centers from `other`, if it has any.
+    /// Copies the quorum and the time-outs from `other` if it has data centers, because those settings depend on them.
     pub(crate) fn adopt_distance(&mut self, other: &Self) {
         if other.quorum.centers.has_any() {
             self.quorum = other.quorum;
@@ -261,7 +261,7 @@ impl Policy {
         self.uses_stand_ins().then_some(self.repeats)
     }
 
-    /// Returns the quorum mode in effect. Leaders and data centers have none to choose.
+    /// Returns the quorum mode in effect, or `None` with leaders or data centers, where there's no mode to choose.
     pub(crate) fn effective_mode(&self) -> Option<QuorumMode> {
         let mode = if self.uses_stand_ins() { QuorumMode::Sloppy } else { QuorumMode::Strict };
         (!self.has_leaders() && !self.quorum.counts_by_center()).then_some(mode)

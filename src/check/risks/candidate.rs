@@ -16,23 +16,23 @@ use crate::time::SimDuration;
 
 /// The delays to try, from the mildest. The first is still below a replica's usual time-out.
 const DELAYS_MS: [u64; 7] = [50, 100, 200, 500, 1_000, 2_000, 5_000];
-/// Long enough for a get to overtake a copy.
+/// The delay of slow links in an attempt to disprove a No. It's long enough for a get to overtake a copy.
 const ATTEMPT_DELAY: SimDuration = SimDuration::from_ms(100);
 
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub fault: Fault,
     pub cause: Cause,
-    /// The nodes that it takes down, or the disks that it loses.
+    /// How many nodes the candidate takes down, or how many disks it loses.
     pub count: Option<usize>,
     steps: Vec<(Command, Pace)>,
-    /// Only these nodes should know the first put, until the end of the last request in `secret_for`.
+    /// The only nodes that should know the first put, until the first `secret_for` requests have ended.
     insiders: Vec<NodeId>,
     secret_for: usize,
     /// If set, answers and repairs stay fast, so that the requests still succeed.
     slows_only_writes: bool,
     slow_links: Vec<SlowLink>,
-    /// `None` outlasts the candidate.
+    /// The delay of the slow links. `None` means eight request time-outs, which outlasts the candidate.
     delay: Option<SimDuration>,
 }
 
@@ -97,7 +97,7 @@ impl Candidate {
         Self { slows_only_writes: true, delay: Some(ATTEMPT_DELAY), ..self }
     }
 
-    /// The links turn slow just before the first request.
+    /// Returns the candidate as a story, in which the links turn slow just before the first request.
     pub fn story(&self, roles: &Roles) -> Story {
         let timeout = roles.policy().request_timeout;
         let delay = self.delay.unwrap_or(SimDuration::from_us(8 * timeout.as_us()));
@@ -111,8 +111,8 @@ impl Candidate {
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
     }
 
-    /// Returns false if the run tells another story than the candidate's. Its put may have ended early, or a slow
-    /// message may have arrived in the middle of the last request, where it seems to matter.
+    /// Returns false if the run doesn't show what the candidate intends: a put that should still be waiting has ended,
+    /// or a slow message has arrived. Arriving during the last request, that message would seem to matter.
     pub fn is_faithful(&self, run: &History, ledger: &Ledger) -> bool {
         let (Some(first), Some(last)) = (ledger.iter().next(), ledger.iter().next_back()) else {
             return false;
@@ -128,7 +128,8 @@ impl Candidate {
         !ends_early && !run.trace().iter().any(|it| is_slow_arrival(&it.kind))
     }
 
-    /// Slows the links on which a run gave the put away. Returns false if there are no new ones.
+    /// Slows the links on which the put reached a node outside `insiders` in this run. Returns false if there are no
+    /// new ones.
     pub fn stop_leaks(&mut self, run: &History, ledger: &Ledger) -> bool {
         let known = self.slow_links.len();
         let Some(last) = self.secret_for.checked_sub(1).and_then(|at| ledger.iter().nth(at)) else {
@@ -166,7 +167,7 @@ impl Candidate {
         (tells && is_outward).then(|| SlowLink { ends: [*from, *to], kind: Some(message.kind()) })
     }
 
-    /// Lists what to try, the last first.
+    /// Lists the simplifications to try, in reverse order: the last entry is tried first.
     pub fn simplifications(&self) -> Vec<Simplification> {
         let delays = DELAYS_MS.into_iter().rev().map(SimDuration::from_ms);
         let links = || self.slow_links.iter().copied();
@@ -177,7 +178,7 @@ impl Candidate {
         all
     }
 
-    /// Returns `None` if the change doesn't apply anymore.
+    /// Returns a copy of the candidate with the change made, or `None` if the change doesn't apply anymore.
     pub fn simplified(&self, change: Simplification) -> Option<Self> {
         let mut candidate = self.clone();
         let links = &mut candidate.slow_links;

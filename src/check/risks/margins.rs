@@ -9,13 +9,14 @@ use crate::sim::world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Margins {
-    /// How many nodes a put can do without. The leader fails first, and then the key's replicas.
+    /// How many nodes can be down while a put still succeeds. It assumes that the leader fails first, and then the
+    /// key's replicas.
     pub puts: usize,
-    /// The same for a get.
+    /// How many nodes can be down while a get still succeeds.
     pub gets: usize,
     /// The fewest disks that hold a saved put.
     pub disks: usize,
-    /// For puts, and for gets.
+    /// How many racks and data centers can fail, as `[for puts, for gets]`.
     pub outages: [Outages; 2],
     /// The rules that `puts` and `gets` come from.
     pub causes: [Cause; 2],

@@ -11,9 +11,10 @@ use crate::dynamo::quorum::level::Level;
 /// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Outages {
-    /// `None` unless a data center has several racks.
+    /// How many racks can fail. `None` unless a data center has several racks.
     pub racks: Option<usize>,
-    /// `None` unless there are several data centers. Their own clients fail with them.
+    /// How many data centers can fail, or `None` unless there are several. A failed data center's own clients fail with
+    /// it.
     pub data_centers: Option<usize>,
     /// Whether the level needs more replicas than there are nodes for.
     pub lacks_nodes: bool,
@@ -45,7 +46,7 @@ fn worst_spread(mut sizes: Vec<usize>, replicas: usize) -> Vec<usize> {
     spread
 }
 
-/// Returns the number of nodes that requests at this level can lose, and the same for larger places.
+/// Returns how many nodes requests at this level can do without, and how many whole racks and data centers.
 pub(super) fn spare(
     all: &DataCenters,
     members: &[NodeId],

@@ -11,7 +11,7 @@ use crate::sim::setup::Setup;
 use crate::sim::world::World;
 
 pub(crate) const NUMBER_KEY: &str = "x";
-/// Only a cart shows what one of two writers has lost.
+/// The key for candidates with two writers. It holds a cart, because only a cart shows what one writer has lost.
 pub(crate) const CART_KEY: &str = "cart:42";
 
 #[derive(Debug)]
@@ -20,7 +20,7 @@ pub(super) struct Roles {
     pub setup: Setup,
     pub first: World,
     pub margins: Margins,
-    /// All members, in the order of the number's preference list.
+    /// All members, in the order of the preference list of `NUMBER_KEY`.
     pub walk: Vec<NodeId>,
     replicas: usize,
 }
@@ -64,7 +64,8 @@ impl Roles {
         self.first.cluster().view.ring.primaries(key, self.policy().quorum.n)
     }
 
-    /// Lists the orders in which the replicas may get a put, or go down. Each data center comes first in one.
+    /// Lists the orders in which the replicas may get a put, or go down. For each data center, one order begins with
+    /// its replicas.
     pub fn replica_orders(&self) -> Vec<Vec<NodeId>> {
         let (policy, mut replicas) = (self.policy(), self.replicas().to_vec());
         // Such a get asks the first replicas, so those are the ones to miss the put.
@@ -80,7 +81,7 @@ impl Roles {
         policy.quorum.centers.ids().map(starting_in).collect()
     }
 
-    /// Lists the same orders with the replicas that save a put first, and how many those are.
+    /// Lists each of `replica_orders` with a count. That many replicas at its front are enough to save a put.
     pub fn write_orders(&self) -> Vec<(Vec<NodeId>, usize)> {
         let quorum = self.policy().quorum;
         let all = self.first.cluster().data_centers.as_ref();

@@ -47,7 +47,8 @@ pub(super) struct Rules {
     pub repairs_first: bool,
 }
 
-/// `margins.rs` and `places.rs` know how each of these counts.
+/// Names every level, so that a new one fails to compile here. `margins.rs` and `places.rs` must know how each level
+/// counts.
 fn name_levels(level: Level) {
     let (Level::Count(_)
     | Level::One

@@ -12,7 +12,7 @@ use crate::dynamo::quorum::level::Level;
 pub(crate) enum Safeguard {
     /// A put's quorum and a get's share a replica.
     Overlap,
-    /// They do so even if every other node stands in.
+    /// A put's quorum and a get's share a replica, even if every other node stands in.
     FewStandIns,
     /// A get asks a leader that has every saved put.
     Leader,

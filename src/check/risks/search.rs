@@ -20,16 +20,16 @@ const STEPS_PER_NODE: usize = 8;
 pub(super) struct Search {
     risk: Risk,
     safeguard: Option<Safeguard>,
-    /// The next one is last.
+    /// The candidates still to play, in reverse order: the next one is last.
     candidates: Vec<Candidate>,
     convicted: Option<Candidate>,
     simplifications: Vec<Simplification>,
-    /// The last candidate that came to nothing.
+    /// The last candidate whose run didn't show the risk.
     acquitted: Option<Candidate>,
 }
 
 impl Search {
-    /// If there's a reason for a No, only the likeliest candidate is played.
+    /// Prepares the search for one risk. If a safeguard rules the risk out, only the likeliest candidate is played.
     pub fn new(risk: Risk, roles: &Roles) -> Self {
         let safeguard = Safeguard::against(risk, roles);
         let mut candidates = candidates::of(risk, roles);
@@ -86,7 +86,8 @@ impl Search {
     }
 }
 
-/// Ends a candidate at its point, because the repairs after it would crowd the picture.
+/// Returns a candidate's story for display. If its last step is a request, it stops at the reply, because later repairs
+/// would crowd the picture.
 fn shown(candidate: &Candidate, roles: &Roles) -> Story {
     let story = candidate.story(roles);
     if candidate.ends_with_request() { story.until_last_reply() } else { story }

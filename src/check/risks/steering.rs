@@ -9,7 +9,8 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::story::Pace;
 use crate::time::SimDuration;
 
-/// Returns the replicas whose answers must be slow, for a get to hear from the side of the node that it names.
+/// Returns the replicas whose answers to a get must be slow. If its `via` node is an insider, the get must hear from an
+/// insider. Otherwise it must hear from none.
 fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> {
     let (inside, outside): (Vec<NodeId>, _) =
         roles.replicas().iter().partition(|it| insiders.contains(it));
@@ -23,7 +24,8 @@ fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> 
     }
 }
 
-/// Returns the steps as they are, unless clients ask the replicas. `insiders` are the nodes that have the put.
+/// Adds slow links that decide which replicas a get hears from, if clients ask the replicas directly. `insiders` are
+/// the nodes that have the put.
 pub(super) fn steered(
     steps: &[(Command, Pace)],
     insiders: &[NodeId],

@@ -13,7 +13,8 @@ use crate::dynamo::ids::OpId;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sort::Sorted;
 
-/// Judges each read by the rule of the store that answered it.
+/// Lists the stale reads. A read is judged by the rule for siblings if the store kept siblings when it answered, and
+/// otherwise by the rule for a register.
 pub(in crate::check) fn stale_reads(history: &KeyHistory, order: VersionOrder) -> Vec<StaleRead> {
     let table = Table::new(history);
     let relation = Supersession::new(history, &table, VersionOrder::Causal);
@@ -32,7 +33,7 @@ pub(in crate::check) fn stale_reads(history: &KeyHistory, order: VersionOrder) -
     table.reads.iter().filter_map(judge).collect()
 }
 
-/// Credits a reply with every write that its values are consistent with.
+/// Guesses from a reply's values which writes it returned. Every write that is consistent with those values counts.
 fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Returned<usize> {
     let is_undone = |delete: usize| {
         let mut values = read.values.iter();
@@ -45,8 +46,8 @@ fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Retu
     }
 }
 
-/// Returns true if the key keeps siblings, and the reply accounts for each acknowledged write in its frontier.
-/// Those replace all other writes, so [`missed_write`] would find nothing.
+/// Returns true if the key keeps siblings, and the reply accounts for each acknowledged write in `Ledger::frontier`.
+/// The frontier's writes replace all others, so [`missed_write`] would find nothing.
 pub(super) fn shows_frontier(ledger: &Ledger, read: &OpRecord) -> bool {
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
     let is_returned = |write: &OpRecord| versions.iter().any(|it| it.origin == write.op);

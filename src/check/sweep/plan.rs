@@ -12,9 +12,10 @@ use std::rc::Rc;
 
 /// A run with fewer visits goes on until it has this many.
 pub(super) const VISITS_LEAST: u32 = 1_000;
-/// The visits of a trial without the last data center. Nearly always, all of them end alike.
+/// How many visits a trial gets while the last data center is down. Nearly always, all of them end the same way.
 pub(crate) const OUTAGE_VISITS: u32 = 200;
-/// Only a long run's latest visits count, in whole seconds. These two limits bound the work.
+/// The most visits that count. A longer run counts only its latest, in whole seconds. This and `SECONDS_MOST` bound the
+/// work.
 const VISITS_MOST: u32 = 5_000;
 const SECONDS_MOST: u64 = 600;
 
@@ -30,7 +31,7 @@ pub(crate) struct Plan {
     pub earlier_visits: u32,
     /// The run just before `first_second`.
     pub(super) start: Rc<World>,
-    /// The run at its live edge, wherever the playhead is. A link holds as much.
+    /// The world at the run's latest moment, wherever the playhead is. A link to the run also goes that far.
     pub end: Rc<World>,
     pub(super) commands: Vec<Logged>,
 }
@@ -75,7 +76,7 @@ impl Plan {
         }
     }
 
-    /// Returns the data centers, if there are several and so levels are compared.
+    /// Returns the data centers, if there are several. The comparison then uses consistency levels instead of numbers.
     pub fn centers(&self) -> Option<&DataCenters> {
         self.start.names().several_centers()
     }

@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The accrual detector convicts a dead node after at most 37 gossip rounds.
+/// How many gossip rounds a trial waits for an outage to be noticed. The accrual detector needs at most 37.
 const DETECTION_ROUNDS: u64 = 40;
 
 /// A replay stops after this many steps. 5,000 visits at N = 16 need about 600,000.
@@ -60,8 +60,8 @@ impl Replay {
         replay
     }
 
-    /// Opens the shop under the run's final rules and network. The last data center is either known to be down,
-    /// or serves the reloads.
+    /// Starts a trial under the run's final rules and network. With `is_outage`, the last data center crashes, and the
+    /// shop waits until the nodes notice. Otherwise that data center serves the reloads.
     fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
         let now = self.world.now();
         self.stage = Stage::MoreVisits;
@@ -147,7 +147,8 @@ impl Replay {
         }
     }
 
-    /// Replaces the run's disks in later restores with this replay's, which hold other versions.
+    /// Backs up this replay's disks for the later commands that restore from `as_of`. The run's own backups would hold
+    /// other versions.
     fn back_up(&mut self, as_of: SimTime) {
         for Logged { command, .. } in &mut self.commands {
             if let Command::Restore(disks) = &**command

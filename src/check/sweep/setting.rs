@@ -27,7 +27,8 @@ impl Setting {
         Self { r: plain(quorum.r), w: plain(quorum.w) }
     }
 
-    /// Lists the levels that people with several data centers choose between, and then the quorum's own.
+    /// Lists the usual pairs of levels for several data centers, and then the pair that `quorum` has, if it's a
+    /// different one.
     pub(super) fn levels(quorum: Quorum) -> Vec<Self> {
         use Level::{EachQuorum, LocalOne, LocalQuorum};
         let mut all =
@@ -60,7 +61,8 @@ impl Setting {
         all
     }
 
-    /// Sets R and W, but not above N. A named level that means the same stays, so it still scales with N.
+    /// Sets the policy's R and W, but not above N. If a named level already gives that number, it's kept, so that it
+    /// still scales with N.
     pub fn apply_to(self, policy: &mut Policy) {
         let (before, quorum) = (Self::of(policy.quorum), &mut policy.quorum);
         // A single leader's N follows its members, and it may wait for more of them than are left.

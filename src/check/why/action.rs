@@ -20,18 +20,19 @@ pub(crate) struct Action {
     /// Never empty.
     pub places: Vec<Endpoint>,
     pub kind: ActionKind,
-    /// For a request before a refused one: each coordinator, and a node that it found silent.
+    /// The silent nodes that this action's request met, each as (coordinator, silent node). Empty unless the request in
+    /// question was refused.
     pub silences: Vec<(NodeId, NodeId)>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum ActionKind {
-    /// With the network that it replaced, if it did.
+    /// A command, and the earlier network if the command replaced it.
     Command(Scripted, Option<Network>),
     Setting(Adjustment),
 }
 
-/// A fork's commands are left out, and its settings are put back.
+/// The actions that a fork takes back: it leaves out their commands, and restores the settings that they changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Undo {
     pub actions: Vec<Rc<Action>>,
@@ -190,7 +191,7 @@ impl Action {
     }
 }
 
-/// What an action is for. The first have the best claim to a step of their own.
+/// What an action is for. Actions with an earlier variant are the first to get their own step in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
     Fault,

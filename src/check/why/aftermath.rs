@@ -9,11 +9,13 @@ use crate::sim::history::History;
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Commands are named by their trace events.
+/// The commands that a fork skips or reroutes, because they depended on something that it changed. Each is named by its
+/// trace event.
 #[derive(Debug, Default)]
 pub(super) struct Aftermath {
     skipped: BTreeSet<u32>,
-    /// The requests that were meant for the leader, and the fork's leader. With `None`, the client finds it.
+    /// Maps each request that was meant for the leader to the fork's leader. With `None`, the client finds the leader
+    /// itself.
     detours: BTreeMap<u32, Option<NodeId>>,
 }
 
@@ -47,7 +49,8 @@ impl Aftermath {
         aftermath
     }
 
-    /// If the first command promotes a node, sends its requests to the fork's leader until the next promotion.
+    /// If the first command promotes a node, reroutes the requests for that node to the fork's leader, until the next
+    /// promotion.
     fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
         let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
             return;

@@ -13,9 +13,9 @@ use crate::sort::Sorted;
 use crate::time::SimDuration;
 
 const TRIED_MAX: usize = 8;
-/// More than this wouldn't fit a projector.
+/// The most alternatives that are shown. More wouldn't fit on a projector.
 const LISTED_MAX: usize = 4;
-/// Anti-entropy runs about this often in a fork, or more often if only the run's end is free of faults.
+/// Anti-entropy runs about this many times in a fork, or more if only the run's end is free of faults.
 const ROUNDS: u64 = 20;
 const ROUNDS_MAX: u64 = 200;
 /// The intervals to try in a long run, so that their labels are round.
@@ -58,13 +58,13 @@ impl Suggestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listing {
     IfItDiffers,
-    /// Another quorum is also worth showing for the time that it costs or saves.
+    /// Show the change if it gives another answer, or if it costs or saves time, as another quorum may.
     IfItDiffersOrDelays,
     /// A program asked for it.
     Always,
 }
 
-/// Returns the trials to show, those that change the answer first, and among those the cures.
+/// Returns the trials to show. Those that change the answer come first, led by the suggestions marked `is_cure`.
 pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec<&'a Trial> {
     let tried =
         |it: &Suggestion| Some((trials.iter().find(|t| t.change == it.change)?, it.listing));
@@ -252,7 +252,7 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns the changes that take a step away, if somebody could make them.
+    /// Returns the changes that would prevent a candidate's step, if a user could make them.
     fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
         let is_offered = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {

@@ -20,22 +20,22 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Bounds the forks of one explanation.
+/// The most facts that are collected for one explanation, which limits its forks.
 const CANDIDATES_MAX: usize = 10;
 
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub step: Step,
-    /// Ways to take the step away, the smallest first.
+    /// The changes that would prevent the step in a fork, the smallest first.
     pub tests: Vec<Change>,
     pub relevance: Relevance,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Relevance {
-    /// The trace shows that the fact belongs to the story.
+    /// The trace shows that the fact is relevant to the answer.
     Shown,
-    /// Only a fork can show that, as for a rule that was off.
+    /// Only a fork can show whether the fact is relevant, as with a rule that was off.
     Guessed,
 }
 
@@ -125,7 +125,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds a step. The same fact at another place joins the earlier step.
+    /// Adds a step for a fact. If a step already states the same fact about another node or client, `place` is added to
+    /// that step instead.
     pub fn add(
         &mut self,
         event: u32,
@@ -197,7 +198,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Takes out the steps that others make pointless.
+    /// Removes the steps that other steps make redundant.
     fn remove_repeats(&mut self) {
         let missed_writes: Vec<(Obstacle, Vec<Endpoint>)> = (self.list.iter())
             .filter_map(|it| match it.step.fact {
@@ -219,7 +220,8 @@ impl<'a> Candidates<'a> {
         });
     }
 
-    /// Adds that faults overlapped, if chance had a part in them. No action stands for a random loss.
+    /// Adds a step saying that several faults overlapped, if one was a lost message. A random loss has no user action
+    /// that could be named instead.
     fn add_overlap(&mut self) {
         if !self.has(|fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Lost, .. })) {
             return;
@@ -304,7 +306,7 @@ impl<'a> Candidates<'a> {
         if let TraceKind::Invoked(sent, _) = &event.kind { Some(sent) } else { None }
     }
 
-    /// Returns true if the members have been told to change before an event.
+    /// Returns true if a command changed the cluster's members before `event`. Always false under a single leader.
     fn is_moving(&self, event: u32) -> bool {
         self.policy.topology != Topology::SingleLeader
             && self.run.commands_until(event).any(|one| one.command.changes_members())

@@ -15,7 +15,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     Skip(Vec<u32>),
-    /// These crashes or pauses spare these nodes. What followed from them doesn't happen either.
+    /// Each pair is the event of a crash or pause, and a node that it no longer hits. What followed from that fault
+    /// doesn't happen either.
     KeepUp(Vec<(u32, NodeId)>),
     /// Lost messages arrive after their usual latency, late and held ones at once.
     Deliver(Vec<Rc<Flight>>),
@@ -136,7 +137,8 @@ impl Change {
         if let Self::Internal(undo) = self { Some(undo) } else { None }
     }
 
-    /// Returns false for the test of a cause. If carts adapted there, every earlier put would be a cause of its items.
+    /// Returns whether the fork rebuilds each put's cart from what its client has seen there. A fork that tests a cause
+    /// doesn't, or every earlier put would be a cause of its items.
     pub(super) fn adapts_carts(&self) -> bool {
         !matches!(self, Self::Skip(_)) && self.undo().is_none_or(|it| !it.keeps_draws)
     }

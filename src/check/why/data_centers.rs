@@ -66,8 +66,8 @@ impl Candidates<'_> {
         Some(changes)
     }
 
-    /// Returns whether a stale read and the write that it missed must overlap if one of them has this level.
-    /// Other levels can only help by luck.
+    /// Returns whether the quorums of a stale read and of the write that it missed must overlap, if `request` (one of
+    /// the two) had this level. A level without overlap can only help by luck.
     fn overlaps(&self, request: &OpRecord, level: Level) -> Option<bool> {
         let (write, read) =
             (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);

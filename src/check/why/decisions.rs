@@ -31,7 +31,8 @@ impl<'a> Candidates<'a> {
             && !self.notes(request.invoked_event..self.end).any(|(.., note)| lacks_commit(note))
     }
 
-    /// Returns false if the reply still needs the explanation of a plain request.
+    /// Adds the facts behind a conditional put or a serial read. Returns false if the reply also needs to be explained
+    /// as a plain request.
     pub(super) fn explain_decision(&mut self, request: &OpRecord) -> bool {
         let steps = self.steps_of(request);
         for (event, node, step) in &steps {

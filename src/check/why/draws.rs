@@ -18,16 +18,16 @@ use crate::time::SimTime;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// What makes a message the same in two runs.
+/// Identifies a message across two runs: its sender, receiver and kind, and its request or else the time it was sent.
 type Identity = (Endpoint, Endpoint, MessageKind, Result<OpId, SimTime>);
 
 #[derive(Debug, Default)]
 pub(super) struct Draws {
     /// The run's messages that the fork hasn't sent yet, in order.
     unsent: BTreeMap<Identity, VecDeque<Rc<Flight>>>,
-    /// The run's number for each request of the fork that has another.
+    /// Maps a request's number in the fork to its number in the run, where the two differ.
     requests: BTreeMap<OpId, OpId>,
-    /// The commands that give the fork's newest messages the run's fate.
+    /// The commands that drop or delay the fork's newest messages, so that they fare as they did in the run.
     pub corrections: VecDeque<Command>,
 }
 
@@ -58,7 +58,8 @@ impl Draws {
         self.requests.insert(in_fork, in_run);
     }
 
-    /// Compares the messages that the fork has just sent with the run's.
+    /// Compares the messages that the fork has just sent with the run's, and queues a correction for each that fares
+    /// differently.
     pub fn read(&mut self, events: &[TraceEvent]) {
         for flight in sent(events) {
             let id = identity(flight, |op| self.requests.get(&op).copied().unwrap_or(op));
@@ -81,7 +82,8 @@ fn identity(flight: &Flight, in_run: impl Fn(OpId) -> OpId) -> Identity {
     (envelope.from, envelope.to, message.kind(), message.op().map(in_run).ok_or(flight.sent_at))
 }
 
-/// Returns `None` if both messages fare the same, or if a fault rather than chance decided for either.
+/// Returns the command that drops or delays `flight` to match `original`. Returns `None` if they already match, or if a
+/// fault rather than chance decided for either.
 fn correction(flight: &Flight, original: &Flight) -> Option<Command> {
     let due = flight.sent_at + original.ends_at?.since(original.sent_at);
     let is_off = flight.ends_at? != due;

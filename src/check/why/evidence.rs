@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 #[derive(Debug)]
 pub(super) struct Evidence {
-    /// A [`Question::Delay`] is kept as the reply that it is about.
+    /// What was asked. A [`Question::Delay`] is stored as the question about that request's reply.
     pub question: Question,
     pub is_about_delay: bool,
     pub key: Option<Key>,
@@ -116,7 +116,8 @@ impl Evidence {
         }
     }
 
-    /// "Why 2 siblings?" asks about their number, whatever they hold.
+    /// Returns true if two answers count as the same. For "Why 2 siblings?", only the number of siblings matters, not
+    /// their values.
     fn is_alike(&self, one: &Answer, other: &Answer) -> bool {
         let counts = matches!(self.question, Question::Reply(_) | Question::Copy { .. });
         match (one, other) {

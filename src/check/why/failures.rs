@@ -125,7 +125,7 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Returns when, where and how a node gave up on a request.
+    /// Returns the event at which a node gave up on a request, that node, and the fact that says why.
     fn decision(&self, request: &OpRecord) -> Option<(u32, NodeId, Fact)> {
         self.events(request.invoked_event..self.end).iter().rev().find_map(|event| {
             let TraceKind::Noted(node, note) = &event.kind else { return None };

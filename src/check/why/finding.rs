@@ -16,71 +16,74 @@ use std::rc::Rc;
 pub(crate) enum Finding {
     /// The run ends differently without this action.
     Action(Rc<Action>, ForkResult),
-    /// The same for each of these, which had no room for a step each. The most telling is first.
+    /// The run ends differently without any one of these actions. They share a step for lack of room, the most
+    /// important first.
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only without all of these.
     OverlappingFaults(Vec<Rc<Action>>),
     /// The longest wait on the way to the reply.
     Waited { wait: Wait, length: SimDuration },
-    /// The place coordinated a read that fetched full copies or repaired replicas before it replied.
+    /// The step's node coordinated a read that fetched full copies or repaired replicas before it replied.
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
-    /// The place gave this write a count that an earlier write had.
+    /// The step's node gave this write a vector clock count that an earlier write already had.
     ReusedCount(OpId),
-    /// The place's clock had drifted to this offset when it stamped the write. `wait` is the longest wait meanwhile.
+    /// The clock of the step's node had drifted to this offset when it stamped the write. `wait` is the longest wait
+    /// during the drift.
     Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
-    /// The places kept a copy when they lost its range, and served it when the range came back.
+    /// The step's nodes kept a copy when they lost its range, and served it when the range came back.
     Leftover,
-    /// This write's TTL had run out by the place's clock, in a run whose clocks differ.
+    /// This write's TTL had run out by the clock of the step's node, in a run whose clocks differ.
     ExpiredByClock(OpId),
     /// This write's TTL had run out, but the store deletes expired values only later.
     ExpiredButKept(OpId),
-    /// The place answered a read with `older`, which lost to a write that had expired.
+    /// The step's node answered a read with `older`, which lost to a write that had expired.
     HiddenByExpired { older: OpId, expired: OpId },
-    /// This write had expired on the places, and its grace period was over too, so it hid nothing.
+    /// This write had expired on the step's nodes, and its grace period was over too, so it no longer hid older values.
     GraceOver { write: OpId, is_purged: bool },
     /// A refused put's context didn't cover this many siblings.
     Unmerged { put: OpId, siblings: usize, has_context: bool },
     /// A row shows only the `kept` cells of `write`. In the `lost` ones, `winner` has a later timestamp.
     CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
-    /// The places answered "not found", which didn't count, and the read ended short of R.
+    /// The step's nodes answered "not found", which didn't count, and the read ended short of R.
     Uncounted {
         needed: u8,
-        /// Whether `basic_quorum` ended it while enough replicas were left.
+        /// Whether `basic_quorum` ended the read early, while enough replicas could still have answered.
         is_early: bool,
     },
-    /// The place acknowledged a write at level ANY that no replica had confirmed.
+    /// The step's node acknowledged a write at level ANY that no replica had confirmed.
     HintCounted,
-    /// The place read the key before a delete, and found no value.
+    /// The step's node read the key before a delete, and found no value.
     NothingToDelete,
-    /// The places could have answered a read that had no speculative retry left.
+    /// The step's nodes could have answered a read, but it had no speculative retry left to ask them.
     NotAsked,
     /// A read had its answers, and timed out waiting for a blocking repair.
     Unrepaired { filled: u8, needed: u8 },
     /// A change of members raised the number of confirmations that a write needed to this.
     PendingReplica(u8),
-    /// The place answered a read that missed nothing, and isn't the leader.
+    /// The step's node answered a read that missed nothing, and isn't the leader.
     FromFollower,
     /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
     Truncated { write: OpId, other: OpId },
-    /// The place answered a read with a write that this leader doesn't have.
+    /// The step's node answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
-    /// The place has writes that this leader lacks, so it follows nobody until it's rebuilt.
+    /// The step's node has writes that this leader lacks, so it follows nobody until it's rebuilt.
     Detached(NodeId),
-    /// The place won an election without having this write.
+    /// The step's node won an election without having this write.
     ElectedWithout(OpId),
     /// The client's last read before its own write didn't show this earlier write.
     ReadMissed { read: OpId, write: OpId },
-    /// This read repaired the copy that the place held for `primary`.
+    /// This read repaired the copy that the step's node held as a stand-in for `primary`.
     RepairedStandIn { read: OpId, primary: NodeId },
-    /// This command had brought the places back, and `by` still suspected them.
+    /// This command had brought the step's nodes back, and `by` still suspected them.
     Unnoticed { by: NodeId, recovery: Rc<Command> },
-    /// The places were gaining the key, but a read couldn't use them. The change waited for the `down` nodes.
+    /// The step's nodes were becoming replicas of the key, but a read couldn't use them yet. The change of members
+    /// waited for the `down` nodes.
     NotServing { has_copy: bool, down: Vec<NodeId> },
     #[strum(transparent)]
     Merging(super::MergingFact),
-    /// The place was deciding a conditional put or a serial read.
+    /// The step's node was deciding a conditional put or a serial read.
     Decided(Deciding),
-    /// A job of this kind found this many others waiting at the place.
+    /// A job of this kind found `waiting` other jobs in the queue of the step's node.
     Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
 }
 
@@ -94,7 +97,7 @@ pub(crate) enum Deciding {
         expected: Option<Value>,
         found: Option<Value>,
     },
-    /// The same, and the request's earlier attempt had written the value.
+    /// The condition failed on a value that the request's own earlier attempt had written.
     FailedOnItself,
     /// A serial read found this value.
     Read(Option<Value>),
@@ -112,14 +115,14 @@ pub(crate) enum Deciding {
         phase: Phase,
         needed: u8,
     },
-    /// The places accepted this put's proposal.
+    /// The step's nodes accepted this put's proposal.
     Accepted(OpId),
     /// Another request committed a put's proposal.
     FinishedBy {
         put: OpId,
         by: OpId,
     },
-    /// A phase needed this many votes, and waited for the place in another data center.
+    /// A phase needed this many votes, and waited for the step's node, which is in another data center.
     FarVote {
         needed: u8,
         one_way: SimDuration,
@@ -140,7 +143,7 @@ pub(crate) enum QueueEffect {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ForkResult {
     Answer(Question, Answer),
-    /// The action only supplied the value that was read, so the rest goes without saying.
+    /// The action only supplied the value that was read, so the fork's result needs no mention.
     Obvious,
     /// This request had the same result, after this time.
     Sooner(OpId, SimDuration),

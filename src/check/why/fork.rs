@@ -27,10 +27,9 @@ use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A fork gives up after this many steps more than twice the run's. A change can start retries
-/// that never end.
+/// A fork gives up after twice the run's steps plus this many, because a change can start retries that never end.
 const EXTRA_STEPS_MAX: u64 = 50_000;
-/// A fork doesn't replay more events of a run with traffic. That's about two minutes at 50 visits a second.
+/// The most events that a fork replays of a run with traffic. That's about two minutes at 50 visits a second.
 const TRAFFIC_EVENTS_MAX: u32 = 600_000;
 /// Reading an event into the ledger costs about a tenth of a step.
 pub(super) const EVENTS_PER_STEP: u32 = 10;
@@ -42,7 +41,7 @@ pub struct Trial {
     /// `None` if the fork gave up.
     pub answer: Option<Answer>,
     pub differs: bool,
-    /// The question with the fork's numbers, unless its subject is absent there.
+    /// The question, with the IDs that its subject has in the fork. `None` if the subject doesn't exist there.
     pub question: Option<Question>,
     /// The fork's whole script. Played from the start until `end`, it gives `answer`.
     pub commands: Vec<(SimTime, Rc<Command>)>,
@@ -54,7 +53,7 @@ pub struct Trial {
     /// How much longer the request in question took in the fork, if the change is about its quorum or
     /// undoes an action.
     pub(crate) slower_by: SimDuration,
-    /// How much sooner it ended.
+    /// How much sooner the request in question ended in the fork.
     pub(crate) faster_by: SimDuration,
     /// The leader that the request in question went to, instead of the node that it named.
     pub(crate) rerouted_to: Option<NodeId>,
@@ -98,7 +97,7 @@ pub(super) struct Fork {
     world: World,
     ledger: Ledger,
     reading: Reading,
-    /// The fork's own events, until the ledger has read them. It reads the shared ones first.
+    /// The fork's own events that the ledger hasn't read yet. The ledger first reads the events shared with the run.
     trace: Trace,
     /// Whether the fork gives up at once.
     is_hopeless: bool,
@@ -261,7 +260,8 @@ impl Fork {
         }
     }
 
-    /// Steps until the fork is idle, if the run was. Suspicions expire, so they can't wait.
+    /// Returns the next move toward an idle fork, if the run was idle too. A question about a suspicion gets none,
+    /// because suspicions expire.
     fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
         if let Some(visit) = run.visit() {
             return self.move_through_visit(visit);
@@ -283,7 +283,7 @@ impl Fork {
             .filter(|_| self.world.shop().is_some_and(|shop| shop.is_under_way(visit)))
     }
 
-    /// Returns `None` if the request has ended, or can't.
+    /// Returns the next move toward the end of a request, or `None` if the request has ended or can't.
     fn move_toward_end(&self, op: OpId, run: &Evidence) -> Option<Move<'static>> {
         let own = *self.ops.get(&op).filter(|_| self.outcome(op).is_none())?;
         if let Some((visit, _)) = visit_of(own) {
@@ -323,7 +323,8 @@ impl Fork {
         }
     }
 
-    /// Returns a command of the run with the fork's numbers, unless its subject is absent here.
+    /// Returns the fork's version of one of the run's commands, with the fork's IDs. Returns `None` if the fork leaves
+    /// it out or lacks its subject.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
         let command =
             self.change.edit(scripted.event, scripted.op, &self.with_context(scripted))?;

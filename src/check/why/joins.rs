@@ -15,12 +15,13 @@ pub(super) fn added_by(history: &History, one: &Scripted) -> Range<u16> {
     count(one.event)..count(one.event + 1)
 }
 
-/// The run's nodes that a fork never gets. Those that join later move up.
+/// The run's nodes that never join in a fork. Nodes that join after them get lower numbers there.
 #[derive(Debug, Default)]
 pub(super) struct Absentees(BTreeSet<u16>);
 
 impl Absentees {
-    /// A node that replaces an absent one is absent too.
+    /// Finds the nodes whose join or replacement the change leaves out. A node that replaces an absent one is absent
+    /// too.
     pub fn of(history: &History, script: &[Scripted], change: &Change) -> Self {
         let mut absent = BTreeSet::new();
         for one in script {
@@ -49,7 +50,7 @@ impl Absentees {
         if let Endpoint::Node(node) = end { self.keeps(node) } else { true }
     }
 
-    /// Returns a command with the fork's numbers, unless it's about an absent node.
+    /// Returns a command with the fork's node numbers, unless it's about an absent node.
     pub fn edit(&self, mut command: Command) -> Option<Command> {
         if self.0.is_empty() {
             return Some(command);
@@ -119,7 +120,7 @@ impl Absentees {
         stays.then_some(command)
     }
 
-    /// Returns a question with the fork's numbers, unless it's about an absent node.
+    /// Returns a question with the fork's node numbers, unless it's about an absent node.
     pub fn question(&self, mut question: Question) -> Option<Question> {
         let stays = match &mut question {
             Question::Copy { node, .. }
@@ -132,7 +133,7 @@ impl Absentees {
         stays.then_some(question)
     }
 
-    /// Returns a fork's answer with the run's numbers.
+    /// Returns a fork's answer with the run's node numbers.
     pub fn answer(&self, mut answer: Answer) -> Answer {
         if let Answer::Nodes(nodes) = &mut answer {
             for absent in &self.0 {

@@ -37,7 +37,7 @@ impl Candidates<'_> {
         })
     }
 
-    /// Adds the change of leader that a request had to wait for, or that is still news.
+    /// Adds the last change of leader, if the request had to wait for it or the old leader is still unreachable.
     pub fn add_election(&mut self, request: &OpRecord) {
         let mut elections = self.elections(self.end).rev();
         let Some((event, new)) = elections.next() else { return };
@@ -168,7 +168,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds why the leader lacks a write that a follower's answer had. Returns the follower's fact if it does.
+    /// Adds why the leader lacks a write that a follower's answer had, and returns the fact that the follower was
+    /// ahead. Returns `None` in any other case.
     pub fn explain_lead(&mut self, read: &OpRecord) -> Option<Fact> {
         let Fact::FromFollower { leader } = self.role_in_read(read)? else { return None };
         let write = self.ledger.get(read.record.as_ref()?.siblings.last()?.origin)?;

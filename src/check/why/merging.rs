@@ -30,19 +30,20 @@ pub(crate) enum MergingFact {
         remove: OpId,
         seen: Vec<Dot>,
     },
-    /// The remove had no context, so the place dropped the tags that it had seen. It lacked `unseen`.
+    /// The remove had no context, so the step's node dropped the tags that it knew. It didn't know `unseen`.
     BlindRemove {
         remove: OpId,
         seen: Vec<Dot>,
         unseen: Option<Dot>,
     },
-    /// A total consists of these increments, each with its amount, and of earlier ones that add up to `earlier`.
+    /// A counter's `total` consists of the increments in `last`, each with its amount, and of older ones that add up to
+    /// `earlier`.
     Amounts {
         earlier: Option<i64>,
         last: Vec<(OpId, i64)>,
         total: i64,
     },
-    /// The place had no tag of the item, and the remove had no context.
+    /// The step's node had no tag of the item, and the remove had no context.
     NothingToRemove(OpId),
     /// These nodes each applied the update, in this order.
     RanAgain {

@@ -11,7 +11,7 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use std::rc::Rc;
 
-/// What kept a message from its place.
+/// What kept a message from arriving.
 pub(super) struct Blockage {
     event: u32,
     place: Endpoint,
@@ -20,7 +20,8 @@ pub(super) struct Blockage {
 }
 
 impl Obstacle {
-    /// Returns an outage as the other end of a message sees it.
+    /// Turns the obstacle "down" or "paused" into "the peer is down" or "the peer is paused", as seen from a message's
+    /// other end.
     fn of_peer(self) -> Self {
         if self == Self::Down { Self::PeerDown } else { Self::PeerPaused }
     }
@@ -181,7 +182,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the fault that stood between two ends at an event. A request needs both directions, and a copy one.
+    /// Returns the fault that stood between `peer` and `place` at an event. A request needs the link to work in both
+    /// directions, but a copy only toward `place`.
     pub fn fault(
         &self,
         peer: Endpoint,

@@ -145,8 +145,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds where a write's timestamp came from, unless that was a correct clock. `matters` says whether a
-    /// clock's offset is bound to be part of the story.
+    /// Adds where a write's timestamp came from, unless that was a correct clock. `matters` says whether a clock's
+    /// offset is certainly relevant. If not, a fork has to show that.
     pub fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
         let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
         if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)

@@ -16,7 +16,8 @@ fn delay(job: &Job, effect: QueueEffect) -> Delay {
     (job.event, job.node, Finding::Queue { waiting: job.waiting, kind: job.message_kind(), effect })
 }
 
-/// Returns what a job's last event says, unless the job was served or its node crashed.
+/// Describes a job that, at its last event, was still queued or was dropped. Returns `None` if it was served or its
+/// node crashed.
 fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
     match step {
         JobStep::Queued => Some(delay(job, QueueEffect::Unserved)),

@@ -16,7 +16,7 @@ use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// An action made a request slow if a fork without it saves one part in this many.
+/// An action made a request slow if a fork without it saves at least 1 / `SAVING` of the request's time.
 const SAVING: u64 = 4;
 
 /// Everything that may have caused an answer.
@@ -27,14 +27,15 @@ pub(super) struct Suspects {
     pub actions: Vec<Rc<Action>>,
     /// How long the request in question took, if that is part of the answer.
     pub duration: Option<SimDuration>,
-    /// False if other shoppers' draws decide how a fork ends.
+    /// Whether a fork can refute a fact. It can't if other shoppers' random draws decide how the fork ends.
     pub can_refute: bool,
 }
 
 /// The order in which steps get room in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
-    /// Other steps may be causes only of the duration, and make no sense without it.
+    /// The step about the request's wait. It comes first, because other steps may only explain that wait, and make no
+    /// sense without it.
     Wait,
     Cause,
     Fault,
@@ -116,8 +117,8 @@ impl Suspects {
         Ok(fact)
     }
 
-    /// Returns true if a fork that makes the read fail proves nothing. Any R fails once it's too large, so that
-    /// counts only if it would have stopped a read from missing a write.
+    /// Returns true if a fork confirms this fact only by reading other values, not by making the read fail. Any R fails
+    /// once it's too large, so a failure counts only if it stops a read from missing a write.
     fn needs_values(&self, fact: &Candidate) -> bool {
         let is_missed = |it: &Candidate| {
             matches!(it.step.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
@@ -153,7 +154,7 @@ impl Suspects {
     }
 }
 
-/// Makes a cause of the fact that names an action, unless one is already.
+/// Marks a fact that names the action as a cause. It prefers a fact that is a cause already.
 fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change>) {
     let tellers = facts.iter_mut().filter(|it| it.tells(action));
     if let Some(teller) = tellers.min_by_key(|it| it.step.is_background()) {
@@ -279,7 +280,8 @@ fn is_filler(step: &Step, all: &[Step]) -> bool {
     step.is_background() && all.iter().filter(|other| other.fact != step.fact).any(is_implied_by)
 }
 
-/// Drops a starting value if a later change of that setting is named, which gives the value too.
+/// Drops a setting's starting value from the culprits if a later change of that setting is among them. That change's
+/// step gives the starting value too.
 fn remove_superseded(culprits: &mut Vec<Culprit>) {
     let adjustments = culprits.iter().filter_map(|it| it.action.adjustment());
     let changed: Vec<_> =

@@ -12,7 +12,7 @@ pub(super) enum Contribution {
     Link,
     /// A state or an action. It's background unless a fork confirms it, but it's worth a step even then.
     Circumstance,
-    /// The same, and the first to go when room is short.
+    /// Background like `Circumstance`, but the first to be dropped when there are too many steps.
     Context,
 }
 

@@ -19,11 +19,12 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// A person's run has at most about this many actions, and may be long. A script's has more.
+/// A run with at most this many actions gets the larger budget for forks. A person's run usually has this few and may
+/// be long, while a script's has more.
 const FEW_ACTIONS: usize = 16;
 /// The trace events that the forks of a run with few actions may replay together.
 const FEW_EVENTS_MAX: u64 = 80_000;
-/// The same for a run with more.
+/// The trace events that the forks of a run with more than `FEW_ACTIONS` actions may replay together.
 const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
 /// The most faults that are undone together.
@@ -31,7 +32,8 @@ const GROUP_MAX: usize = 6;
 /// A fork waits this many times longer, to see whether a time-out decided the answer.
 const PATIENCE: u64 = 20;
 
-/// A setting, another value to try from an event on, and the nodes concerned.
+/// A default setting that decided something: the rule, another value to try, the event to try it from, and the nodes
+/// concerned.
 type DecidingDefault = (Knob, KnobValue, u32, Vec<NodeId>);
 
 /// Returns the finished fork of a change, or else the change to try.
@@ -39,8 +41,8 @@ pub(super) fn tried(trials: &[Trial], change: Change) -> Result<&Trial, Change> 
     trials.iter().find(|trial| trial.change == change).ok_or(change)
 }
 
-/// Finds the fewest of these faults that change the answer only together. Returns none if even all
-/// of them don't, or the change to try next.
+/// Finds the fewest of these faults that change the answer only when undone together. The list is empty if undoing all
+/// of them changes nothing. `Err` holds a change that a fork must try first.
 pub(super) fn overlapping(
     mut faults: Vec<Rc<Action>>,
     trials: &[Trial],
@@ -141,7 +143,8 @@ impl Candidates<'_> {
         is_join.then(|| super::joins::added_by(self.history, one)).into_iter().flatten()
     }
 
-    /// An action on the whole cluster is shown where the question is.
+    /// Creates an action. One that affects the whole cluster has no `places`, so it's shown at the node or client of
+    /// the latest step.
     fn action(
         &self,
         event: u32,

@@ -19,7 +19,7 @@ pub(crate) enum Parameter {
 /// Where a setting's value came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// It was set before the first request, and the preset has another.
+    /// It was set before the first request, and differs from the preset's value.
     Setup,
     Command,
     /// Nobody changed it, but it decided something in the request.

@@ -72,8 +72,8 @@ impl Evidence {
         Command::Set(Box::new(policy))
     }
 
-    /// Returns whether a shopper's request ended better or worse in a fork. Other items in the cart don't
-    /// count, and neither does a request that the visit never got to.
+    /// Returns whether a shopper's request ended better or worse in a fork. Other items in the cart don't count as a
+    /// difference, and neither does a request that the fork's visit never sent.
     pub fn differs_for_shopper(&self, answer: &Answer, fork: &Ledger) -> Option<bool> {
         let op = self.visit().and(self.question.op())?;
         match (self.question, answer) {
@@ -102,7 +102,8 @@ impl Candidates<'_> {
         self.has(|fact| matches!(*fact, Fact::Unreached { obstacle, .. } if fits(obstacle)))
     }
 
-    /// Drops the facts that only a fork could confirm. Stand-ins do help against a fault.
+    /// Drops the facts that only a fork could confirm. After a fault, it keeps "no sloppy quorum", because stand-ins do
+    /// help against a fault.
     pub fn remove_guesses(&mut self) {
         let has_fault = self.has_obstacle(|obstacle| !is_chance(obstacle));
         self.list.retain(|it| {

@@ -21,10 +21,10 @@ pub struct Step {
     /// The nodes or the client that it happened to. Never empty.
     pub places: Vec<Endpoint>,
     pub fact: Fact,
-    /// A change that takes this step away and gives another answer.
+    /// A change that prevents this step and gives another answer.
     pub proof: Option<Change>,
     pub(super) standing: Standing,
-    /// The setting that gave the number of confirmations in the fact.
+    /// Which setting decided how many confirmations the fact's write needed.
     pub(crate) counted: Counted,
     /// The actions that the step mentions in passing, such as the restart after its crash.
     pub(crate) asides: Vec<Rc<Action>>,
@@ -32,11 +32,11 @@ pub struct Step {
     pub(crate) counting: Option<Counting>,
     /// The record of `event`, unless it was thinned out.
     pub(crate) source: Option<TraceEvent>,
-    /// The event at which the fact held for each place.
+    /// Each of the step's nodes or clients, with the event at which the fact held for it.
     pub(crate) moments: Vec<(Endpoint, u32)>,
-    /// The time of the last of those.
+    /// The time of the last event in `moments`.
     pub(crate) until: SimTime,
-    /// The two ends of each message that an `Unreached` fact is about: its peer, and the place.
+    /// The two ends of each message that an `Unreached` fact is about: the fact's peer, and one of `places`.
     pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
     pub(crate) write: Option<OpId>,
@@ -48,9 +48,9 @@ pub struct Step {
 pub(crate) enum Counted {
     #[default]
     W,
-    /// A hint would do.
+    /// The level was ANY, so a hint was enough.
     Any,
-    /// DW is larger than W.
+    /// The write waited for DW confirmations, because DW is larger than W.
     Dw,
     /// Semi-synchronous replication had timed out.
     LeaderAlone,
@@ -63,7 +63,7 @@ pub(crate) enum Counted {
 pub(super) enum Standing {
     /// A fork without it gives another answer, or a much faster one.
     Confirmed,
-    /// No fork can take it away.
+    /// No fork can prevent it, so it's neither confirmed nor refuted.
     Open,
     /// The answer is the same without it.
     Refuted,
@@ -90,7 +90,8 @@ impl Step {
         }
     }
 
-    /// Returns true if the step only begins at its time. Copies that are sent together arrive within 100 ms.
+    /// Returns true if the step covers a period that begins at its time. Up to 100 ms counts as one moment, because
+    /// copies that are sent together arrive within that.
     pub(crate) fn is_lasting(&self) -> bool {
         self.fact.is_lasting() || self.until.since(self.at).as_us() > 100_000
     }
@@ -117,7 +118,7 @@ impl Step {
         (self.standing, self.proof) = (Standing::Confirmed, self.proof.take().or(proof));
     }
 
-    /// Stops blaming R + W if overlapping quorums give the same answer.
+    /// Turns a `NoOverlap` fact into a plain `Answered` if a fork with overlapping quorums gave the same answer.
     pub(super) fn withdraw_unproven_blame(&mut self) {
         if let (Fact::NoOverlap { r, .. }, Standing::Refuted) = (&self.fact, self.standing) {
             self.fact = Fact::Answered { needed: *r, behind: Vec::new() };
@@ -227,7 +228,7 @@ impl Fact {
     }
 }
 
-/// What happened, or didn't happen, at a step's places.
+/// What happened, or didn't happen, at a step's nodes or client.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantNames))]
@@ -238,11 +239,11 @@ pub enum Fact {
         write: OpId,
         needed: u8,
     },
-    /// The places stored a write that is itself the question.
+    /// The step's nodes stored the write that the question is about.
     Stored {
         needed: u8,
     },
-    /// The places answered a read. Those in `behind` lacked what it returned.
+    /// The step's nodes answered a read. Those in `behind` lacked what it returned.
     Answered {
         needed: u8,
         behind: Vec<NodeId>,
@@ -255,7 +256,7 @@ pub enum Fact {
     },
     NotLeader,
     NoReply(OpId),
-    /// A message between `peer` and the places didn't arrive.
+    /// A message between `peer` and the step's nodes or client didn't arrive.
     Unreached {
         peer: Endpoint,
         cargo: Cargo,
@@ -266,13 +267,13 @@ pub enum Fact {
         kind: MessageKind,
     },
     NotReplica,
-    /// The places are the first N nodes clockwise from the key.
+    /// The step's nodes are the first N nodes clockwise from the key.
     Placement,
     /// The coordinator gave a write its clock.
     Clocked(OpId),
-    /// The places stood in for a read, without having seen the write.
+    /// The step's nodes stood in for a read, without having seen the write.
     EmptyStandIn,
-    /// Nobody had sent the write to the places.
+    /// Nobody had sent the write to the step's nodes.
     NotSent,
     Hinted {
         targets: Vec<NodeId>,
@@ -298,32 +299,32 @@ pub enum Fact {
         write: OpId,
         winner: OpId,
     },
-    /// The places received the write, but didn't keep it.
+    /// The step's nodes received the write, but didn't keep it.
     Ignored,
-    /// The places purged a tombstone.
+    /// The step's nodes purged a tombstone.
     Purged,
-    /// The places answered a read with a deleted value.
+    /// The step's nodes answered a read with a deleted value.
     Survived,
-    /// Released, but no longer produced.
+    /// The value's TTL ran out. No longer produced, but kept because it's part of a released API.
     Expired,
     Suspected(NodeId),
     /// A fault, an operator's action or an initial value.
     Commanded(Rc<Command>),
     /// This rule wasn't in force.
     Without(Rule),
-    /// The last resort, if no single step is confirmed.
+    /// Several faults overlapped. This is the last resort, if no fork confirms a single step.
     OverlappingFaults,
-    /// The places acknowledged a write, but some didn't keep it.
+    /// The step's nodes acknowledged a write, but some didn't keep it.
     Confirmed {
         needed: u8,
     },
-    /// The places answered a read, and none of them had confirmed the write.
+    /// The step's nodes answered a read, and none of them had confirmed the write.
     NoOverlap {
         r: u8,
         w: u8,
         n: u8,
     },
-    /// The places answered a read without the leader.
+    /// The step's nodes answered a read without the leader.
     FromFollower {
         leader: NodeId,
     },
@@ -332,11 +333,11 @@ pub enum Fact {
         /// Whether the read had asked for the leader.
         is_strong: bool,
     },
-    /// The place couldn't confirm its term for a strongly consistent read.
+    /// The step's node couldn't confirm its term for a strongly consistent read.
     Unconfirmed,
     /// The leader had a newer write, but too few replicas had confirmed it.
     Withheld,
-    /// The place was promoted, and `old` kept taking writes.
+    /// The step's node was promoted, and `old` kept taking writes.
     Unfenced {
         old: NodeId,
     },
@@ -344,44 +345,44 @@ pub enum Fact {
     Unacknowledged(OpId),
     /// This earlier read had returned the write that is now missing.
     ReadBefore(OpId),
-    /// The place stored hints for a write at level ANY, but only after it had waited for the replicas.
+    /// The step's node stored hints for a write at level ANY, but only after it had waited for the replicas.
     LateHints,
-    /// A sloppy quorum was refused.
+    /// A request with a sloppy quorum was refused, because too few nodes seemed up even with stand-ins.
     TooFewStandIns {
         op: OpId,
         needed: u8,
     },
-    /// The places stored a write that timed out.
+    /// The step's nodes stored a write that timed out.
     KeptAnyway,
     /// The single leader was down or paused.
     LeaderOut(Obstacle),
     Elected {
         old: NodeId,
     },
-    /// The place became the leader without having this write.
+    /// The step's node became the leader without having this write.
     PromotedWithout(OpId),
     /// The leader had given up on semi-synchronous replication.
     StoppedWaiting,
-    /// The places got a write from before a purge, which `from` had kept for them.
+    /// The step's nodes got a write from before a purge, which `from` had kept for them.
     OldHint {
         from: Endpoint,
         write: OpId,
     },
     /// Semi-synchronous replication timed out on this write, and the leader acknowledged it alone.
     WaitedInVain(OpId),
-    /// The wiped places got their data back from this single leader.
+    /// The step's wiped nodes got their data back from this single leader.
     Refilled {
         leader: NodeId,
     },
-    /// The places both accepted writes as leader.
+    /// The step's nodes both accepted writes as leader.
     TwoLeaders,
-    /// The places hold a write back until an earlier one in the log arrives.
+    /// The step's nodes hold a write back until an earlier one in the log arrives.
     Deferred,
-    /// This read repaired the places.
+    /// This read repaired the step's nodes.
     Repaired(OpId),
-    /// The places dropped their copy after handing it over.
+    /// The step's nodes dropped their copy after handing it over.
     PassedOn,
-    /// The places weren't replicas yet when the write was made.
+    /// The step's nodes weren't replicas yet when the write was made.
     NewReplica,
     /// This put took out items that a merge brought back.
     Removed(OpId),
@@ -404,28 +405,28 @@ pub enum Fact {
     },
     /// A row has cells from several writes.
     CellsCombined,
-    /// The places come first in a preference list that the scenario pinned.
+    /// The step's nodes come first in a preference list that the scenario pinned.
     FixedList,
     /// Under a single leader, every node is a replica.
     FullCopies,
-    /// A change of members left the key on the places.
+    /// A change of members left the key on the step's nodes.
     Unmoved,
-    /// The places stay the replicas until a change of members has moved the data.
+    /// The step's nodes stay the replicas until a change of members has moved the data.
     ChangeUnderWay,
-    /// A change of members waits for the places, which are down.
+    /// A change of members waits for the step's nodes, which are down.
     ChangeWaits,
-    /// This request waited for the place, which is in another data center.
+    /// This request waited for the step's node, which is in another data center.
     Distant {
         op: OpId,
         one_way: SimDuration,
     },
-    /// One copy of a write left for the place's data center, and didn't get there.
+    /// One copy of a write left for the data center of the step's node, and didn't get there.
     Relayed {
         relay: Endpoint,
         /// `None` if the copy is lost or held.
         one_way: Option<SimDuration>,
     },
-    /// The places are all of the key's replicas, because there are too few nodes for this N.
+    /// The step's nodes are all of the key's replicas, because there are too few nodes for this N.
     FewerThanN(u8),
     #[expect(private_interfaces, reason = "new facts are no promise")]
     #[strum(transparent)]
@@ -439,7 +440,7 @@ pub enum Cargo {
     Tombstone,
     Hint,
     Request,
-    /// An answer from the step's places. All other cargo travels to them.
+    /// An answer from the step's nodes. Every other kind of cargo travels to them instead.
     Answer,
 }
 
@@ -455,6 +456,6 @@ pub enum Obstacle {
     Lost,
     Late,
     Held,
-    /// The peer suspected the places, and sent nothing.
+    /// The peer suspected the step's nodes, and sent nothing.
     Suspected,
 }

@@ -16,7 +16,7 @@ use crate::time::SimDuration;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// An explanation has room for this many writers.
+/// The most writers that an explanation names.
 pub(super) const WRITERS_MAX: usize = 3;
 
 impl<'a> Candidates<'a> {

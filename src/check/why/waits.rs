@@ -53,7 +53,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the request in question if it was slow and no fact says why. A lost update is about two requests.
+    /// Returns the request in question if it was slow and no fact says why. For a lost update, the put that dropped the
+    /// items is checked first.
     pub fn untold_delay(&mut self) -> Option<OpId> {
         let (Question::Reply(op)
         | Question::LostUpdate(op)
@@ -80,7 +81,8 @@ impl<'a> Candidates<'a> {
         slow
     }
 
-    /// Returns false for a stale read or a long story, which are more pressing than a duration.
+    /// Returns true if the explanation can also say why the request was slow. A stale read or many other causes take
+    /// priority, unless the question is about the delay.
     fn has_room_for_wait(&self) -> bool {
         let all = self.list.iter();
         let told = all.filter(|it| it.relevance == Relevance::Shown && !it.step.is_background());
@@ -105,7 +107,8 @@ impl<'a> Candidates<'a> {
         path.take_while(|event| event.number > request.invoked_event).filter_map(wait).collect()
     }
 
-    /// Compares with the network that the run started with, so that a later change shows.
+    /// Returns true if a message took over `SLOW` times its link's mean latency. The mean comes from the run's first
+    /// network, so that a later slowdown shows.
     fn is_slow(&self, flight: &Flight, took: SimDuration) -> bool {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         self.history.beginning().network().is_some_and(|network| {

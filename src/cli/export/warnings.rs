@@ -7,7 +7,7 @@ use crate::scenario::did_you_mean;
 use crate::scene::StageView;
 use crate::text::program::output as words;
 
-/// `steps` are the chosen ones.
+/// Returns the warnings about an export's options. `steps` are the steps chosen for the export.
 pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<String> {
     let (name, has_stage, is_picture) = match options.to {
         Target::Single(format) => (format.name, format.has_caption(), is_picture(format)),

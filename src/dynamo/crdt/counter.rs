@@ -32,7 +32,7 @@ pub(crate) struct Column {
     /// Cassandra's real version: the node's clock at its last increment, or one more than before if that's
     /// higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
     pub clock_us: i64,
-    /// The number of increments, which pictures show. It orders copies as the clock does, until a restore.
+    /// The number of increments, which pictures show. It orders copies as `clock_us` does, until a restore.
     pub version: u64,
     pub up: u64,
     pub down: u64,
@@ -48,7 +48,7 @@ impl Column {
 #[derive(Clone, Copy, Debug)]
 struct Increment {
     write: OpId,
-    /// The increments in all columns before it. With a leader, that's its position in the log.
+    /// How many increments all columns had before this one. With a leader, that's its position in the log.
     position: u64,
     before: Column,
 }
@@ -122,7 +122,8 @@ impl Counter {
         (earlier != *self).then_some(earlier)
     }
 
-    /// Counts the columns, and the increments of one: a copy shares the others with its predecessor.
+    /// Estimates the memory in entries: the columns, plus the recent increments of one column. A copy shares the other
+    /// columns' increments with its predecessor.
     pub fn size(&self) -> usize {
         self.columns.len() + self.recent.values().map(|it| it.len()).max().unwrap_or(0)
     }
@@ -158,7 +159,7 @@ impl Counter {
         self.rule
     }
 
-    /// Returns zeros if this copy has nothing from the actor.
+    /// Returns the actor's column, which is all zeros if this copy has nothing from the actor.
     pub fn column(&self, actor: Actor) -> Column {
         self.columns.get(&actor).copied().unwrap_or_default()
     }

@@ -89,7 +89,7 @@ impl AddWinsSet {
         self.items.keys()
     }
 
-    /// Returns no tags if the item isn't in the set.
+    /// Returns the item's tags, or none if it isn't in the set.
     pub fn tags(&self, item: &str) -> &[Dot] {
         self.items.get(item).map_or(&[], Vec::as_slice)
     }

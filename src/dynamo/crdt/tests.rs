@@ -141,7 +141,8 @@ fn merging_is_commutative_associative_and_idempotent() {
     }
 }
 
-/// An add replaces its item's tags here and in Riak, and the crate keeps them. The items are the same.
+/// Compares only the items, not their tags. Here and in Riak an add replaces its item's tags, while the `crdts` crate
+/// keeps them.
 #[test]
 fn the_set_agrees_with_a_model_and_with_the_crdts_crate() {
     let mut has_waited = false;

@@ -179,7 +179,7 @@ impl LocalPause {
         Self { last_asked: now, last_pause: None }
     }
 
-    /// Keeps skipped rounds from counting as a pause.
+    /// Moves the last check `length` later, so that skipped gossip rounds don't count as a pause.
     pub(crate) fn skip(&mut self, length: SimDuration) {
         self.last_asked += length;
     }

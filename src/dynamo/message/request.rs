@@ -62,8 +62,8 @@ impl ClientRequest {
         self.update().is_some() && policy.counter_rule() == Some(CounterRule::HigherVersion)
     }
 
-    /// Returns the ID by which nodes recognize this request. A plain put's retry is the same request. With an
-    /// intent, a retry runs again, and only a duplicate in the network doesn't.
+    /// Returns the ID by which nodes recognize a repeat of this request. A plain put's retries share one ID. With an
+    /// intent, each attempt has its own, so a retry runs again but a duplicated message doesn't.
     pub(crate) fn write_id(&self) -> OpId {
         if self.intent.is_some() { self.op.with_attempt(self.attempt) } else { self.op }
     }

@@ -13,8 +13,8 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// Opens a write that the leader is about to store. It's visible immediately if the leader's copy is
-    /// enough and no earlier write is open.
+    /// Records a write that the leader is about to store as open, which hides it until it's acknowledged. It's visible
+    /// at once if the leader's copy is enough and no earlier write is open.
     pub(super) fn open_write(
         &mut self,
         env: Env<'_>,

@@ -85,7 +85,8 @@ impl AntiEntropy {
         (*exchange == initiator.anti_entropy.begun).then_some(tree)
     }
 
-    /// Forgets the exchanges. The pattern names every field, so that a new one needs a decision.
+    /// Forgets the exchanges. The code names every field, so that a new field won't compile until someone decides
+    /// whether it survives a crash.
     pub(super) fn crash(&mut self) {
         let Self { begun: _, turn: _, last, answering } = self;
         *last = None;

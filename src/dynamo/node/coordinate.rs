@@ -17,9 +17,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Pins the current N, R and W on a request, unless a forwarding node already did. Local levels refer to
-/// this node's data center. A single leader's put that has waited takes them anew, because W is a setting of
-/// that server.
+/// Pins the current N, R and W on a request, unless a forwarding node already did. Local levels refer to this node's
+/// data center. A single leader pins them again for a put that has waited, because W is that server's setting.
 fn pin_quorum(
     request: &Rc<ClientRequest>,
     cluster: &super::Cluster,
@@ -72,9 +71,9 @@ impl Node {
         plan
     }
 
-    /// Returns the failures that a request steers around once a stand-in has failed it. A node remembers who
-    /// failed until it hears from them (section 4.8.3). If every request retried them all, a long row of dead
-    /// nodes would use up each time-out.
+    /// Returns this node's record of failed peers if one of the request's stand-ins has already failed, so that the
+    /// request avoids them. A node remembers a failed peer until it hears from it (section 4.8.3). Retrying them all
+    /// would let a long row of dead nodes use up every request's time-out.
     fn avoided(&self, has_lost_stand_in: bool) -> Option<&Beliefs> {
         has_lost_stand_in.then_some(&self.volatile.failure_detector)
     }

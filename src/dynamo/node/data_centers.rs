@@ -19,8 +19,8 @@ pub(super) fn center_quorum(env: Env<'_>, request: &ClientRequest) -> Option<Box
     CenterQuorum::of(centers, request.counts_by(policy), request.level(policy))
 }
 
-/// Returns a write's quorum by data center, and the extra answers that it needs because `besides` gain or
-/// lose the key.
+/// Returns a write's quorum by data center, and how many extra answers it needs for `besides`, the nodes that are
+/// gaining or losing the key.
 pub(super) fn with_pending(
     env: Env<'_>,
     request: &ClientRequest,
@@ -41,7 +41,7 @@ fn relay_index(op: OpId, count: usize) -> usize {
 }
 
 impl Node {
-    /// Returns the nearest of these nodes. The earliest wins a tie, and without data centers.
+    /// Returns the nearest of these nodes. On a tie, or without data centers, that's the first one.
     pub(super) fn nearest(
         &self,
         env: Env<'_>,

@@ -12,7 +12,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Returns a copy as a clock that shows `clock_us` sees it. A slow clock may still be before zero.
+/// Returns the copy with exactly those values expired whose TTL has run out at `clock_us`. That time can be negative on
+/// a slow clock.
 pub(super) fn as_of(record: &Rc<Record>, clock_us: i64) -> Rc<Record> {
     let record = record.revived(clock_us);
     let expired = u64::try_from(clock_us).ok().and_then(|us| record.expired(SimTime(us)));
@@ -49,7 +50,7 @@ impl Node {
         self.volatile.expires_next = None;
     }
 
-    /// Returns true if the wall clock shows `time` or later. A slow clock may still be before zero.
+    /// Returns true if the wall clock shows `time` or later. A slow clock can show a negative time.
     fn clock_has_reached(&self, now: SimTime, time: SimTime) -> bool {
         u64::try_from(self.wall_clock_us(now)).is_ok_and(|shown_us| shown_us >= time.as_us())
     }

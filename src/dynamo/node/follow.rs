@@ -20,9 +20,9 @@ struct LeaderAnnouncement<'a> {
     term: u32,
     leader_term: u32,
     asked: Option<u32>,
-    /// Sorted by key.
+    /// The sender's copies, sorted by key.
     copies: &'a [(Key, Rc<Record>)],
-    /// Sorted by key.
+    /// The first copy that the receiver missed, for each key whose copy lists only its latest writes. Sorted by key.
     first_missed: &'a [(Key, Rc<Record>)],
 }
 
@@ -31,7 +31,8 @@ impl LeaderAnnouncement<'_> {
         find(self.copies, key)
     }
 
-    /// Returns a copy that lists the receiver's writes to the key, if the sender has them.
+    /// Returns the copy in which to look for the receiver's writes to the key: the first one that it missed, or else
+    /// the sender's current one.
     fn oldest_copy_of(&self, key: KeyId) -> Option<&Rc<Record>> {
         find(self.first_missed, key).or_else(|| self.copy_of(key))
     }

@@ -138,7 +138,8 @@ impl Node {
         }));
     }
 
-    /// Acts as if the rounds of the `length` after `from` had run: the peers that were heard of then still are.
+    /// Skips `length` of gossip that began at `from`, as if its rounds had run. A peer that wasn't convicted at `from`
+    /// counts as heard from throughout.
     pub(crate) fn skip_gossip(&mut self, from: SimTime, length: SimDuration, now: SimTime) {
         let Some(gossip) = &mut self.volatile.gossip else { return };
         let gossip = Rc::make_mut(gossip);

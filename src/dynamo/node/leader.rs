@@ -55,7 +55,8 @@ pub enum Following {
 }
 
 impl Leadership {
-    /// Forgets the early writes. The pattern names every field, so that a new one needs a decision.
+    /// Forgets the writes that arrived out of order. The code names every field, so that a new field won't compile
+    /// until someone decides whether it survives a crash.
     pub(super) fn crash(&mut self) {
         let Self {
             leader: _,

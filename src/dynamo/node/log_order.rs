@@ -61,8 +61,8 @@ impl Node {
         in_flight.max().max(kept).map(|(_, write)| write)
     }
 
-    /// Returns true if `follower` has a capacity and is still being sent earlier writes. It then gets a new
-    /// write from the log too. Sent at once, the write would cost it a job, time out, and cost another.
+    /// Returns true if `follower` has a capacity and is still being sent earlier writes. A new write then waits in the
+    /// log too. If it were sent at once, it would cost the follower a job, time out, and cost another when resent.
     pub(super) fn is_catching_up(&self, env: Env<'_>, follower: NodeId) -> bool {
         env.cluster.policy.topology == Topology::SingleLeader
             && env.cluster.capacity_of(follower).is_some()
@@ -112,7 +112,8 @@ impl Node {
         }
     }
 
-    /// Returns `after` if this node has to wait for it. A copy that's already applied waits for nothing.
+    /// Returns `after`, the write that must be applied before `copy`, if this node still lacks it. Returns `None` if
+    /// `copy` itself is already applied.
     fn missing_before(&self, key: KeyId, copy: &Record, after: Option<WriteId>) -> Option<WriteId> {
         let has = |(key, op): WriteId| {
             self.store.get(key, Replica::own(self.id)).is_some_and(|own| own.has_taken(op))

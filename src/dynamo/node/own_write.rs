@@ -16,7 +16,8 @@ pub struct OwnWrite {
 }
 
 impl Node {
-    /// Queues any write that this node is about to check or store. Returns false if it needn't wait.
+    /// Puts a write that this node is about to check or store into the node's own queue. Returns false if it needn't
+    /// wait there.
     pub(super) fn queue_own_write(
         &mut self,
         env: Env<'_>,

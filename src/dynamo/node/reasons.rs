@@ -10,7 +10,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::put::Asked;
 
 impl Node {
-    /// Sorts `nodes` into those that seem to be up, and the rest.
+    /// Returns a reason that records which of `nodes` this node believes to be up, and which down.
     #[cold]
     pub(super) fn belief(
         &self,
@@ -26,7 +26,8 @@ impl Node {
         Reason::Believed(RollCall { op: request.op, goal, needed, present, absent })
     }
 
-    /// Returns `None` if no node's health had a part in the refusal.
+    /// Returns which nodes seemed up and down when a request was refused, or `None` if that played no part in the
+    /// refusal.
     pub(super) fn reason_to_refuse(
         &self,
         env: Env<'_>,
@@ -76,7 +77,8 @@ impl Node {
 }
 
 impl RequestInFlight {
-    /// `awaits_term` says that a leader is still confirming its term for this read.
+    /// Returns which replicas had answered when the coordinator gave up, and which hadn't. `awaits_term` says that a
+    /// leader is still confirming its term for this read.
     pub(super) fn reason_to_give_up(&self, awaits_term: bool) -> Reason {
         let (needed, filled) = self.progress();
         let goal = match self.coordination {

@@ -13,12 +13,12 @@ use std::rc::Rc;
 /// The puts that wait for a row lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct LockQueue {
-    /// Oldest first.
+    /// The waiting puts, oldest first.
     puts: Vec<Rc<ClientRequest>>,
     /// When each client that still waits gets its time-out, by operation and attempt.
     deadlines: BTreeMap<(OpId, u8), SimTime>,
-    /// How many keys were locked after the last step. Traffic can queue thousands of plain puts, and none
-    /// can go until this number falls.
+    /// How many keys were locked after the last step. No plain put can leave the queue until this number falls, which
+    /// matters because traffic can queue thousands.
     locked_keys: usize,
 }
 
@@ -38,7 +38,8 @@ impl LockQueue {
 }
 
 impl Node {
-    /// Returns true if the key has an open write, or a condition's earlier attempt is still in progress.
+    /// Returns true if a put must wait: its key has an unacknowledged write, or it has a condition and its earlier
+    /// attempt is still in progress.
     pub(super) fn is_locked(&self, request: &ClientRequest) -> bool {
         self.store.unacknowledged().withholds(request.key.id)
             || request.condition().is_some() && self.volatile.work.contains_key(&request.op)

@@ -122,9 +122,9 @@ impl Node {
         effects.note(Note::Forgot { key, replica: Replica::own(self.id) });
     }
 
-    /// Returns false if peers use a newer ring, because a copy that looks stray may belong here on that ring.
-    /// The node then waits for the newer ring, even during an older change. Otherwise it would send streamed
-    /// keys back, and both nodes would delete them. On a departed node, every copy is stray.
+    /// Returns true if the node can tell which of its copies are stray: no peer is known to use a newer ring, or the
+    /// node has left and all are stray. Otherwise it must wait for the newer ring, even during an older change, or it
+    /// would send streamed keys back and both nodes would delete them.
     fn knows_what_is_stray(&self) -> bool {
         self.view.version >= self.heard_of || self.has_left()
     }

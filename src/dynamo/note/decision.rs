@@ -17,9 +17,11 @@ pub(crate) enum DecisionStep {
     Queues {
         behind: Option<OpId>,
     },
-    /// The put's deadline passed in that queue. A plain put stays there, without its client.
+    /// The put's deadline passed while it waited for the key's lock. A plain put keeps waiting, although its client has
+    /// timed out.
     LeavesQueue,
-    /// The node has the key's current value, from these replicas. `holds` is false for a serial read.
+    /// The node has read the key's current value from these replicas. `holds` says whether the put's condition is true,
+    /// and is false for a serial read.
     Checks {
         found: Option<Rc<Record>>,
         from: Rc<[NodeId]>,
@@ -30,7 +32,7 @@ pub(crate) enum DecisionStep {
         phase: Phase,
         ballot: Ballot,
         asked: Rc<[NodeId]>,
-        /// Zero for a commit that nobody waits for.
+        /// How many replicas must answer. Zero for a commit that nobody waits for.
         needed: u8,
         /// The only data center that votes, at LOCAL_SERIAL.
         center: Option<CenterId>,
@@ -38,7 +40,8 @@ pub(crate) enum DecisionStep {
         /// Whether the update is an unfinished one that a promise reported.
         is_inherited: bool,
     },
-    /// A replica promised, sent its copy, accepted or stored an inherited commit.
+    /// A replica's answer counts toward the current phase: it promised, sent its copy, accepted, or stored the commit
+    /// of an earlier, unfinished update.
     Counts {
         from: NodeId,
         filled: u8,
@@ -60,7 +63,7 @@ pub(crate) enum DecisionStep {
 pub(crate) enum Restart {
     /// This request had a higher ballot.
     Overtaken(OpId),
-    /// It has committed this put's unfinished proposal.
+    /// The transaction has committed this put's unfinished proposal.
     Finished(OpId),
     /// These replicas lacked the last commit, and were sent it.
     Lagging(Rc<[NodeId]>),

@@ -6,9 +6,9 @@ use crate::dynamo::paxos::Phase;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
-    /// A node planned or refused a request. It believed that the absent nodes were down.
+    /// A node planned or refused a request. It believed that the nodes in `absent` were down.
     Believed(RollCall),
-    /// A node stopped waiting. It had asked the absent nodes too, and lacked their answers.
+    /// A node stopped waiting. It had also asked the nodes in `absent`, but had no answer from them.
     Heard(RollCall),
     /// This node's crash lost a message.
     Down(NodeId),

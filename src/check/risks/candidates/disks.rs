@@ -12,12 +12,13 @@ use crate::sim::story::Pace;
 use crate::sort::Sorted;
 use crate::time::SimDuration;
 
-/// Each suspicion is a step, so a larger cluster does without them.
+/// The most dead nodes that a candidate tells its coordinator to suspect. Each suspicion is a step, so with more dead
+/// nodes it adds none.
 const SUSPICIONS_MAX: usize = 32;
-/// Each lost copy is a step too. For more, it's shorter to take their nodes down.
+/// The most copies of a put that a candidate drops, at one step each. For more, it's shorter to take their nodes down.
 const LOST_COPIES_MAX: usize = 2;
 
-/// A candidate up to its saved put.
+/// The first part of a candidate, which ends once its put is saved.
 struct Saved {
     candidate: Candidate,
     holders: Vec<NodeId>,
@@ -28,7 +29,8 @@ struct Saved {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Loss {
     AtOnce,
-    /// The nodes go down with them. Otherwise the coordinator sends a stand-in another copy, from its memory.
+    /// The nodes also crash and restart as their disks are lost. Otherwise the coordinator would send a stand-in
+    /// another copy, from its memory.
     WithOutage,
     WhenQuiet,
 }
@@ -59,7 +61,8 @@ impl Saved {
         }
     }
 
-    /// Lists the endings with a get. It may need the nodes that were down.
+    /// Lists the candidates that wipe the disks and then get the key. If nodes are down, a second candidate restarts
+    /// them first, because the get may need them.
     fn read(&self, loss: Loss, roles: &Roles) -> Vec<Candidate> {
         let (candidate, via) = (self.wiped(loss, roles), self.holders[0]);
         let get = get(roles.clients([via, via])[1], via, NUMBER_KEY);
@@ -105,7 +108,8 @@ pub(super) fn lost(roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Loses the copies for all but the first `count` replicas.
+/// Saves a put whose messages to all but the first `count` replicas are dropped. Returns `None` if that drops none, or
+/// too many.
 fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, kind) = (holders[0], Some(MessageKind::Put));

@@ -19,7 +19,7 @@ struct Sides {
     writer: ClientId,
     reader: ClientId,
     inside: NodeId,
-    /// It's an insider too if there are no other nodes.
+    /// A node that doesn't get the put. If all nodes are insiders, it's one of them.
     outside: NodeId,
 }
 
@@ -99,7 +99,7 @@ fn with_fast_clock(sides: &Sides) -> Candidate {
         .then(sides.put(1))
 }
 
-/// Saves a put while the others are down, and then kills the nodes that have it. `between` comes before that.
+/// Saves a put while all nodes but the insiders are down, runs `between`, and then kills the insiders.
 fn with_nodes_down(
     sides: &Sides,
     cause: Cause,
@@ -129,7 +129,8 @@ fn with_nodes_down(
     candidate.paced(Pace::WhenQuiet, sides.get(sides.outside))
 }
 
-/// Lists the outages to try. A single leader can save a put alone, once semi-sync has timed out.
+/// Lists the candidates that take nodes down, one for each way to save a put. That includes a single leader saving it
+/// alone, once semi-sync has timed out.
 fn outages(roles: &Roles, between: impl Fn(&Sides) -> Option<Command>) -> Vec<Candidate> {
     let mut all = write_quorums(roles);
     if roles.policy().topology == Topology::SingleLeader && roles.policy().quorum.writes() > 1 {

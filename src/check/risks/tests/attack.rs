@@ -273,7 +273,7 @@ fn has_happened(risk: Risk, run: &History) -> bool {
     }
 }
 
-/// Returns true if a request fails with one node fewer down, although every node suspects those.
+/// Returns true if a request already fails with `count - 1` nodes down, even though every running node suspects them.
 fn fails_sooner(risk: Risk, count: usize, mut attack: Attack<'_>) -> bool {
     let mut up = attack.dice.nodes(attack.nodes, attack.nodes);
     let down = up.split_off(attack.nodes + 1 - count);

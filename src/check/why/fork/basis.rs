@@ -23,8 +23,8 @@ impl Fork {
         }
     }
 
-    /// Gives a put the cart that its change makes in the fork, and a named context the clock that its request got there.
-    /// Without that reply, the write is blind.
+    /// Returns the command, with a put's cart rebuilt from what its client has seen in the fork. A context that names a
+    /// request gets the clock of that request's reply in the fork, and is empty without a reply.
     pub(super) fn with_context(&self, scripted: &Scripted) -> Command {
         let mut command = Command::clone(&scripted.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, &scripted.cart_change)

@@ -13,13 +13,14 @@ pub(super) enum Reading {
     /// Only what the clients sent and received, from event `since` on.
     Replies {
         since: u32,
-        /// The requests that began before that, in order. Each had ended when the fork left the run.
+        /// The requests that began before `since`, in order, with their outcomes. Each had ended when the fork left the
+        /// run.
         earlier: Vec<(OpId, Outcome)>,
     },
 }
 
 impl Reading {
-    /// Decides for a fork that has the run's first `shared` events.
+    /// Decides how much to read for a fork that shares the run's first `shared` events.
     pub fn of(run: &Evidence, shared: u32) -> Self {
         let Question::Reply(asked) = run.question else { return Self::Everything };
         // A shopper's stale read, and the context of an unanswered write, show only in the nodes' notes.

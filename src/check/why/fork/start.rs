@@ -6,7 +6,8 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use std::rc::Rc;
 
-/// A restore uses backups from the original run. They would still contain a write that the fork leaves out.
+/// Returns true if the change undoes a write that a later restore could bring back. A restore uses backups from the
+/// original run, which would still contain the write.
 pub(super) fn undoes_backed_up_write(run: &Evidence, change: &Change) -> bool {
     let undone = change.undo().into_iter().flat_map(|undo| undo.commands());
     let mut writes = undone.filter_map(|it| run.ledger.get(it.op?)).filter(|it| it.is_write());

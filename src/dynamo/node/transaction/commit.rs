@@ -62,8 +62,8 @@ impl Node {
         None
     }
 
-    /// Sends the last commit to the replicas that promised without it, and returns them. A read of any
-    /// majority then finds it.
+    /// Sends the last commit to the replicas whose promises showed that they lack it, and returns those replicas. A
+    /// read of any majority then finds the commit.
     pub(super) fn send_last_commit(
         &self,
         it: &Transaction,

@@ -22,7 +22,7 @@ pub(super) struct Voters {
     pending: u8,
     /// The replicas that seemed to be up at the start.
     live_replicas: Rc<[NodeId]>,
-    /// The same, followed by the pending nodes that seemed to be up.
+    /// `live_replicas`, followed by the pending nodes that seemed to be up.
     live: Rc<[NodeId]>,
 }
 
