@@ -38,7 +38,7 @@ pub struct Format {
     pub name: &'static str,
     pub label: &'static str,
     pub render: fn(&View<'_>, Look) -> Content,
-    /// Set if it shows the stage, and wraps that picture.
+    /// For a format that shows the stage, turns the stage's picture into the file's contents. Otherwise `None`.
     of_stage: Option<fn(Picture) -> Content>,
 }
 
@@ -47,7 +47,8 @@ impl Format {
         self.render_part(view, style, Part::default()).0
     }
 
-    /// Also returns how many requests a diagram leaves out, before and after those that it shows.
+    /// Renders `part` of the run in this format. Also returns how many requests a sequence diagram leaves out before
+    /// and after those that it shows.
     pub(crate) fn render_part(
         &self,
         view: &View<'_>,

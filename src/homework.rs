@@ -23,7 +23,7 @@ use crate::scene::PracticeKind;
 use crate::text::page;
 use practice::Exercise;
 
-/// Returns the lesson of a student's practice question, with a title that doesn't show its seed.
+/// Returns a student's practice question and its lesson file, with a title that doesn't show the seed.
 pub(crate) fn exercise(kind: PracticeKind, student: &str, number: u8) -> (Exercise, String) {
     let seed = work::seed(student, kind, number);
     let (exercise, file) = Exercise::generate(kind, seed);

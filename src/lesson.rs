@@ -144,7 +144,7 @@ struct Other {
 /// Where a wrong answer comes from.
 #[derive(Clone, Debug)]
 enum OtherSource {
-    /// Computed by running these steps first.
+    /// The answer is what the question's script gives if these steps run first.
     Changed(Script),
     /// Written in the file.
     Given(Answer),

@@ -18,7 +18,7 @@ pub const REPLICAS_MAX: u8 = 16;
 pub(crate) const DATA_CENTERS_MAX: usize = 8;
 pub const SCRIPT_STEPS_MAX: u32 = 4_096;
 pub const SCENARIO_BYTES_MAX: u32 = 1_048_576;
-/// A file before decoding: two bytes per character for UTF-16, plus three for a byte order mark.
+/// The size of a scenario file before decoding: two bytes per character for UTF-16, plus three for a byte order mark.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) const FILE_BYTES_MAX: u32 = 2 * SCENARIO_BYTES_MAX + 3;
 /// The characters of a link's compressed run. Incompressible data grows by just over a third in base64.
@@ -27,7 +27,7 @@ pub(crate) const LINK_PACKED_MAX: usize = 2 * SCENARIO_BYTES_MAX as usize;
 pub(crate) const LINK_SETTINGS_MAX: usize = 64;
 /// Decimal places in an expectation's number, which is stored in millionths.
 pub(crate) const DECIMAL_PLACES_MAX: usize = 6;
-/// Applies to the names of nodes, clients, keys and operations.
+/// The length of the name of a node, a client, a key or an operation.
 pub const NAME_BYTES_MAX: u32 = 64;
 /// The size of one value, including all its items.
 pub const VALUE_BYTES_MAX: u32 = 4_096;
@@ -54,7 +54,7 @@ pub(crate) const VISITS_PER_SECOND_MAX: u16 = 1_000;
 pub(crate) const CAPACITY_MAX: u32 = 1_000_000;
 /// Visits under way at once.
 pub(crate) const SHOPPERS_MAX: u16 = 2_000;
-/// The seconds in which a visit may begin: four hours. Each has its own totals.
+/// The number of seconds in which visits may begin: four hours. The shop keeps totals for each second.
 pub(crate) const SHOP_SECONDS_MAX: usize = 14_400;
 /// The siblings that a shopper may read. Riak refuses writes beyond the same number (`max_siblings`).
 pub(crate) const CART_SIBLINGS_MAX: usize = 100;
@@ -76,10 +76,11 @@ pub const LESSON_STEPS_MAX: u64 = 200_000;
 pub(crate) const LESSON_MINUTES_MAX: u8 = 60;
 /// Highlights per step of a lesson.
 pub(crate) const LESSON_HIGHLIGHTS_MAX: usize = 3;
-/// Characters and sentences per text of a lesson, so that each is quick to read.
+/// Characters per text of a lesson. This and the limit on sentences keep each text quick to read.
 pub(crate) const LESSON_LETTERS_MAX: usize = 240;
 pub(crate) const LESSON_SENTENCES_MAX: usize = 2;
-/// Rows and columns of a lesson's table, headings included, and the characters in a cell.
+/// Rows, and also columns, of a lesson's table, headings included. `LESSON_CELL_LETTERS_MAX` limits a cell's
+/// characters.
 pub(crate) const LESSON_TABLE_MAX: usize = 6;
 pub(crate) const LESSON_CELL_LETTERS_MAX: usize = 80;
 /// The options of a multiple-choice question.
@@ -88,31 +89,34 @@ pub(crate) const OPTIONS_MAX: usize = 5;
 /// Scenes, lessons and runs per lecture.
 pub(crate) const LECTURE_PARTS_MAX: usize = 64;
 
-/// Lessons, and practice questions of one kind, per assignment.
+/// Lessons per assignment. `PRACTICE_QUESTIONS_MAX` limits its practice questions of one kind.
 pub(crate) const ASSIGNED_LESSONS_MAX: usize = 128;
 pub(crate) const PRACTICE_QUESTIONS_MAX: u8 = 20;
 /// Characters of a student's name.
 pub(crate) const STUDENT_LETTERS_MAX: usize = 100;
-/// One file that a student hands in. It may be a document with pictures.
+/// The size of one file that a student hands in. It may be a document with pictures.
 pub(crate) const HAND_IN_BYTES_MAX: u64 = 10_000_000;
 /// The links in one file that the teacher gives, which may hold a whole class.
 pub(crate) const LINKS_PER_FILE_MAX: usize = 50_000;
-/// The cells of such a file's sheets, without empty rows. A text that many cells share counts for each.
+/// The total size of the spreadsheet cells in one file that the teacher gives, without empty rows. A text that many
+/// cells share counts once for each.
 pub(crate) const CELL_BYTES_MAX: usize = 50_000_000;
-/// Its documents' XML and its emails' bodies. A million formatted empty rows can take 300 MB.
+/// The total size of the documents' XML and the emails' bodies in one file that the teacher gives. A million formatted
+/// empty rows can take 300 MB.
 pub(crate) const DECODED_BYTES_MAX: u64 = 500_000_000;
-/// Its messages and their parts.
+/// The emails and their parts in one file that the teacher gives.
 pub(crate) const MAIL_PARTS_MAX: usize = 100_000;
-/// Parts of an email inside each other. Forwarding as an attachment adds two levels.
+/// How deeply an email's parts may be nested. Forwarding as an attachment adds two levels.
 pub(crate) const MAIL_DEPTH_MAX: u8 = 32;
 
-/// A zip of hand-ins, with the pictures that stay packed.
+/// The size of a zip of hand-ins, including the pictures, which are never unpacked.
 pub(crate) const PACKED_BYTES_MAX: u64 = 500_000_000;
 
-/// What is unpacked from such a zip, including the zips inside it, or from one file's links.
+/// The total size unpacked from one zip of hand-ins, including the zips inside it, or from one file's links.
 pub(crate) const ARCHIVE_BYTES_MAX: u64 = 100_000_000;
 pub(crate) const ARCHIVE_FILES_MAX: usize = 10_000;
-/// A learning system's zip, a student's zip in it, and one more. Word files and workbooks don't count.
+/// How deeply zips may be nested: a learning system's zip, a student's zip in it, and one more. Word files and
+/// workbooks don't count.
 pub(crate) const ARCHIVE_DEPTH_MAX: u8 = 3;
 /// The approximate memory budget for a run's traces and checkpoints, enough for several hundred thousand
 /// active steps. Idle steps are eventually pruned.

@@ -45,7 +45,7 @@ const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xFF, 0xFF];
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
-/// Padding is optional, because email clients and chat apps may add or strip it.
+/// The base64 codec for links. Padding is optional, because email clients and chat apps may add or strip it.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &URL_SAFE,
     GeneralPurposeConfig::new()
@@ -63,7 +63,7 @@ pub struct PageLink {
     pub at: Option<SimTime>,
     /// Overrides the run's own view.
     pub view: Option<StageView>,
-    /// The Keys view's choice, as written.
+    /// The settings for the Keys view, as the link's unparsed text.
     pub preview: Option<String>,
     pub theme: Option<Theme>,
     /// Whether to open in presentation mode.
@@ -93,9 +93,9 @@ pub enum Opens {
     },
     /// A practice question.
     Practice {
-        /// As written, and empty if the link names none.
+        /// The kind of question, as written in the link. Empty if the link names none.
         kind: String,
-        /// `None` asks for a fresh question.
+        /// The question's seed. `None` asks for a fresh question.
         seed: Option<u32>,
     },
     /// Vector clocks to compare, as typed.
@@ -342,9 +342,9 @@ pub fn unpack(packed: &str) -> Result<String, LinkFault> {
 #[derive(Default)]
 struct PartReader {
     opens: Option<Opens>,
-    /// Left unparsed until we know what the link opens.
+    /// The link's `step=`, left unparsed until we know what the link opens.
     step: Option<String>,
-    /// The whole part, for the same reason.
+    /// The link's whole `seed=` part, left unparsed until we know what the link opens.
     seed: Option<String>,
     at: Option<SimTime>,
     theme: Option<Theme>,

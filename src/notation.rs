@@ -64,7 +64,7 @@ impl Remarks {
 /// What a text says, up to its first bad line.
 #[derive(Clone, Debug)]
 pub(crate) struct Reading {
-    /// It has no script.
+    /// The story's setup, as a scenario without a script.
     pub scenario: Scenario,
     pub story: Story,
     /// The line of each step, from 1.
@@ -75,16 +75,16 @@ pub(crate) struct Reading {
     pub remarks: Remarks,
 }
 
-/// A place in a run, where typed steps go on from.
+/// A point in an existing run, from which typed steps continue.
 pub(crate) struct Sequel<'a> {
     pub scenario: &'a Scenario,
     pub world: &'a World,
-    /// The steps before that place.
+    /// The run's steps before this point.
     pub earlier: &'a [Step],
     pub next_id: StepId,
     pub key: &'a str,
     pub values: ValueKind,
-    /// Whether the typed steps may decide between carts and plain values.
+    /// Whether the run has no writes yet, so the typed steps may still decide between carts and plain values.
     pub is_unwritten: bool,
 }
 
@@ -118,7 +118,7 @@ pub(crate) fn read(text: &str) -> Reading {
     composer.compose(&parsed, remarks)
 }
 
-/// Reads steps to add to a run. A setting holds from then on.
+/// Reads typed steps that continue a run. A line with a setting changes it from that point on.
 pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
     let mut remarks = Remarks::default();
     let all = statements(text, &mut remarks);
@@ -145,7 +145,7 @@ pub(crate) fn has_setup(text: &str) -> bool {
     Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
 }
 
-/// Tells a story from a scenario file, even from a broken one in JSON or YAML.
+/// Returns true if the text is a story and not a scenario file, even a broken one in JSON or YAML.
 pub(crate) fn is_meant(text: &str) -> bool {
     const FIELDS: [&str; 5] = ["version", "cluster", "script", "lesson", "parts"];
     let is_of_file = |line: &str| {
@@ -171,7 +171,8 @@ pub(crate) fn has_step(text: &str) -> bool {
     tokens::statements(text, STEPS_MAX, &mut Remarks::default()).iter().any(parse::is_worded)
 }
 
-/// A story in which a client adds, removes, merges or lists items has carts. Returns `None` without a write.
+/// Returns the kind of value that the steps write, or `None` if none writes. It's carts if any client adds, removes,
+/// merges or lists items.
 fn values_of(steps: &[Parsed]) -> Option<ValueKind> {
     let has_fill = steps.iter().any(|it| it.form == Some(Form::Fill));
     let kinds = Vec::from_iter(steps.iter().filter_map(Parsed::values));
@@ -183,7 +184,8 @@ fn values_of(steps: &[Parsed]) -> Option<ValueKind> {
         .or(has_fill.then_some(ValueKind::Carts))
 }
 
-/// Returns the first key, and the key of the steps that name none. That is the first too, unless a step names x or a cart.
+/// Returns the story's first key, and the default key for steps that name none. The default is `x` or `cart` if a step
+/// names that, and otherwise the first key.
 fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String, String) {
     let named = || steps.iter().filter_map(|it| it.key.as_deref());
     let usual = named().find(|it| {
@@ -196,7 +198,7 @@ fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String
 }
 
 impl Reading {
-    /// A step that takes too long to play is a bad line too, so the story ends before it.
+    /// Plays the story. A step that takes too long to play is reported as an error, and the story is cut off before it.
     pub fn play(&mut self) -> (History, PlayedStory) {
         let (run, played) = self.story.play(2 * EVENTS_MAX);
         let last = played.steps.iter().rposition(|it| it.command.is_some());

@@ -167,8 +167,8 @@ pub fn update(
     update_with_skew(versioning, local, write, actor, now, 0)
 }
 
-/// Works like [`update`] on a coordinator whose clock is `skew_us` microseconds ahead, which shifts the end
-/// of a time to live.
+/// Works like [`update`] on a coordinator whose clock is `skew_us` microseconds ahead. The skew shifts when a value
+/// with a time to live expires.
 pub(crate) fn update_with_skew(
     versioning: Versioning,
     local: Option<&Record>,
@@ -292,7 +292,8 @@ fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
     with_history_of(mine, theirs, Record::of_row(row))
 }
 
-/// Adds to `merged` what leaders recorded in two copies from the same term.
+/// Returns `merged` with the leaders' bookkeeping from two copies of the same term: the term, the applied writes and
+/// the later log position.
 fn with_history_of(mine: &Record, theirs: &Record, merged: Record) -> Record {
     let log_position = mine.log_position.max(theirs.log_position);
     Record { term: mine.term, taken: mine.taken_with(theirs), log_position, ..merged }

@@ -38,7 +38,7 @@ pub struct Store {
     /// The latest promised term for each key.
     promised: BTreeMap<KeyId, Term>,
     acceptors: BTreeMap<KeyId, Acceptor>,
-    /// A lower bound on the next expiry, by the wall clock. `None` if nothing expires.
+    /// No value expires before this wall-clock time. `None` if nothing expires.
     expires_at: Option<SimTime>,
     /// The highest log position ever stored. It outlasts a wipe, so that a leader never reuses a position.
     log_end: u64,
@@ -133,7 +133,7 @@ impl Store {
         self.log_end + 1
     }
 
-    /// Returns a lower bound on the next expiry, by the wall clock.
+    /// Returns a wall-clock time before which no value expires, or `None` if nothing expires.
     pub fn expires_at(&self) -> Option<SimTime> {
         self.expires_at
     }

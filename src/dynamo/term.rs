@@ -9,7 +9,7 @@ use std::fmt;
 /// A leader's term. The default value marks copies written without a leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Term {
-    /// One more than the highest number that the leader had seen.
+    /// The term's number: one more than the highest that its leader had seen.
     pub number: u32,
     pub leader: NodeId,
 }

@@ -26,7 +26,7 @@ pub struct Version {
     /// operation.
     pub origin: OpId,
     pub value: Value,
-    /// `None` if the policy has no clocks.
+    /// The clock entry of the write that created this version. `None` if the policy has no clocks.
     pub dot: Option<Dot>,
     /// The events that the writer had seen, which this version supersedes.
     pub context: VectorClock,
@@ -113,8 +113,8 @@ impl Version {
         other.dot.is_some_and(|dot| self.context.contains(dot))
     }
 
-    /// Returns true if this version's counters are higher than `other`'s only because its coordinator skipped
-    /// that number. Its writer's context doesn't cover `other`.
+    /// Returns true if this version's clock dominates `other`'s although its writer never saw `other`. That happens
+    /// when one actor wrote both, and its counter skipped past `other`'s number.
     pub(crate) fn skips(&self, other: &Self) -> bool {
         let actor = |version: &Self| version.dot.map(|dot| dot.actor);
         actor(self) == actor(other)
@@ -396,7 +396,7 @@ impl Record {
             && other.siblings.iter().all(|version| holds(self, version))
     }
 
-    /// Returns true if the records are the same and also list the same writers.
+    /// Returns true if the records are equal by `same_as`, and the same requests wrote their versions.
     pub fn is_remembered_as(&self, other: &Self) -> bool {
         let writers = |record: &Self| {
             let all = record.siblings.iter().flat_map(|version| version.writers());

@@ -11,7 +11,8 @@ pub(crate) const PPM: i64 = DAY_US / 1_000_000;
 /// The greatest rate, in microseconds a day. It keeps a slow clock moving forward.
 pub(crate) const RATE_MAX: i64 = DAY_US / 2;
 
-/// Returns the size of a rate in parts per million, if that is the rounder way to write it.
+/// Converts a drift rate to parts per million, without its sign. Returns `None` if that isn't a whole number, or if the
+/// rate is whole seconds a day.
 pub(crate) fn whole_ppm(us_per_day: i64) -> Option<u64> {
     (us_per_day % PPM == 0 && us_per_day % 1_000_000 != 0)
         .then(|| (us_per_day / PPM).unsigned_abs())
@@ -21,13 +22,13 @@ pub(crate) fn whole_ppm(us_per_day: i64) -> Option<u64> {
 pub(crate) struct Drift {
     /// When the clock's offset or rate was last set.
     since: SimTime,
-    /// Negative if the clock loses time.
+    /// The microseconds that the clock gains a day. Negative if it loses time.
     pub us_per_day: i64,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct WallClock {
-    /// The offset when it or the rate was last set, in microseconds.
+    /// The clock's offset in microseconds, as of the last time that its offset or rate was set.
     pub skew_us: i64,
     pub drift: Drift,
 }
@@ -50,13 +51,14 @@ impl WallClock {
         self.skew_us.saturating_add(saturate(gained / i128::from(DAY_US)))
     }
 
-    /// Returns the offset to print. A drifting clock's is in whole milliseconds, because its last digits keep changing.
+    /// Returns the offset to print. It's rounded to whole milliseconds if the clock drifts, because the last digits
+    /// keep changing.
     pub fn rounded_offset_us(self, now: SimTime) -> i64 {
         let unit = if self.drifts() { 1_000 } else { 1 };
         self.offset_us(now).saturating_add(unit / 2).div_euclid(unit) * unit
     }
 
-    /// Returns what the clock shows. A slow one may still be before zero.
+    /// Returns the time that the clock shows, in microseconds. It can be negative if the clock is behind.
     pub fn read_us(self, now: SimTime) -> i64 {
         saturate::<i64>(now.as_us()).saturating_add(self.offset_us(now))
     }

@@ -4,7 +4,7 @@ use super::printable;
 use crate::projection::{View, whole_log};
 use crate::scene::{Importance, LogLine};
 
-/// Excel needs the byte order mark to read the file as UTF-8.
+/// The header row. It starts with a byte order mark, which Excel needs to read the file as UTF-8.
 const HEADER: &str = "\u{feff}time_us,event,level,text\r\n";
 
 /// Lists every log line up to the playhead, including details.

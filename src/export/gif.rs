@@ -5,9 +5,9 @@ use crate::checked::{narrow, saturate};
 use crate::sort::Sorted;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
 
-/// The usual width in pixels, and the most for a slide that had to grow.
+/// A GIF's usual width in pixels, and its greatest width if the slide had to grow to fit the stage.
 const WIDTHS: (u16, u16) = (1_280, 1_920);
-/// The palette's transparent entry, which follows its colors.
+/// The palette index of a pixel that didn't change. It's transparent, and comes after the colors.
 const UNCHANGED: u8 = u8::MAX;
 /// This many of the commonest colors stay exact, so that flat areas never show patches.
 const EXACT: usize = 48;
@@ -17,7 +17,7 @@ type Rgba = [u8; 4];
 #[derive(Default)]
 pub(super) struct Animation {
     size: [u16; 2],
-    /// Their pixels are already compressed.
+    /// The frames so far, with their pixels already compressed.
     frames: Vec<Frame<'static>>,
     last_figures: Vec<Figure>,
     last_pixels: Vec<u8>,
@@ -58,7 +58,7 @@ impl Animation {
     }
 }
 
-/// Returns a frame with the rows that differ, if any do.
+/// Returns a frame that covers the rows in which `after` differs from `before`, or `None` if no pixel differs.
 fn changes(before: &[Rgba], after: &[Rgba], width: u16) -> Option<Frame<'static>> {
     let length = usize::from(width);
     let mut changed = Vec::new();
@@ -103,8 +103,8 @@ fn changes(before: &[Rgba], after: &[Rgba], width: u16) -> Option<Frame<'static>
     Some(frame)
 }
 
-/// Thins out colors, given the commonest first, until they fit. The library's quantizer is made for photos, and
-/// shifts flat colors.
+/// Reduces `colors`, which are sorted commonest first, to a GIF's palette by dropping similar ones. The library's
+/// quantizer won't do: it's made for photos, and shifts flat colors.
 fn palette(colors: &[Rgba]) -> Vec<Rgba> {
     let mut tolerance = 0;
     'coarser: loop {

@@ -22,7 +22,7 @@ impl Picture {
     }
 }
 
-/// Holds the fonts, which take long to load.
+/// The rasterizer outside the browser. It holds the fonts, which are slow to load.
 pub(crate) struct Resvg(FontdbResolver);
 
 impl Resvg {

@@ -64,18 +64,18 @@ pub(crate) type Encoded<T = Vec<u8>> = Result<T, Box<dyn std::error::Error>>;
 #[derive(Debug)]
 pub(crate) struct Series {
     kind: SeriesKind,
-    /// Ends with the last picture, so that no view leaves room for what comes later.
+    /// A copy of the run that ends at the last picture, so that no view leaves room for later events.
     run: History,
     selection: Selection,
     style: SlideStyle,
-    /// Never empty.
+    /// The moment of each picture, in order. Never empty.
     shots: Vec<Shot>,
-    /// The messages that each of the first shots leaves out.
+    /// The messages that each shot leaves out, by the shot's index. Shots past the end of this list hide none.
     hidden: Vec<Vec<FlightId>>,
     skipped: usize,
-    /// The trace's length in the first picture.
+    /// How many events the trace has at the first picture.
     start: u32,
-    /// Where a diagram begins.
+    /// The trace event at which a sequence diagram begins.
     first_event: u32,
 }
 
@@ -138,7 +138,8 @@ impl Series {
         Ok(Self { kind, run, selection, style, shots, hidden, skipped, start, first_event })
     }
 
-    /// Shows one key in all pictures, instead of each request's own.
+    /// Makes all pictures show the selected key, instead of each request's own key. A single request's GIF is left as
+    /// it is.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn of_key(mut self, selection: &Selection) -> Self {
         if self.kind != SeriesKind::RequestGif {
@@ -215,7 +216,7 @@ mod tests {
         viewed(history, view, |view| Series::plan(kind, view, 0, Look::White.into()))
     }
 
-    /// Reads every moment on the slide that holds them all.
+    /// Sizes a slide to fit all of the series' shots, and then returns the result of `read` for each shot.
     fn each_shot<T>(series: &Series, read: impl Fn(&mut Slide, &View<'_>, &Shot) -> T) -> Vec<T> {
         let (mut run, mut slide) = (copy(&series.run), series.slide());
         let mut selection = series.selection.clone();
@@ -354,7 +355,7 @@ mod tests {
         }
     }
 
-    /// `gift` shares no code with the encoder, not even LZW.
+    /// Decodes the GIF with the `gift` crate, which shares no code with the encoder, not even LZW.
     #[test]
     #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_gif_of_a_put_with_a_dead_node_is_small_and_ends_with_the_still() {

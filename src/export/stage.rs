@@ -16,17 +16,18 @@ use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
 
-/// How often a slide grows, and by how much for each ninth of its height.
+/// How many times a slide may grow. Each time, every ninth of its height gains `GROWTH`.
 const GROWTHS_MAX: i32 = 12;
 const GROWTH: i32 = 300;
-/// How often a still is widened for its story. A wider stage can have another scale, and then lack a little again.
+/// How many times a still picture may be widened to fit its sequence diagram. Once may not be enough, because a wider
+/// stage can have another scale.
 const WIDENINGS_MAX: usize = 4;
 
 #[derive(Clone, Debug)]
 pub(crate) struct SlideStyle {
     pub look: Look,
     pub has_caption: bool,
-    /// The history and the rung that the page shows.
+    /// The history and the consistency model that the page shows.
     pub history: HistoryFocus,
 }
 
@@ -39,7 +40,7 @@ impl From<Look> for SlideStyle {
 /// The steps that a picture shows, by their commands' trace events. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Part {
-    /// Where a diagram begins.
+    /// The trace event at which a sequence diagram begins.
     pub first: u32,
     /// The step that the caption names.
     pub last: Option<u32>,
@@ -49,7 +50,8 @@ pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
     still(view, style, Part::default()).0
 }
 
-/// Also returns how many requests a diagram leaves out, before and after those that it shows.
+/// Draws a still picture of the stage. Also returns how many requests a sequence diagram leaves out before and after
+/// those that it shows.
 pub(super) fn still(view: &View<'_>, style: SlideStyle, part: Part) -> (Picture, [usize; 2]) {
     let mut slide = Slide::new(style, None, part.first);
     slide.make_room(view);
@@ -65,18 +67,19 @@ fn needs_key(view: &View<'_>) -> bool {
     shown.shows_one_key() && has_others && !is_shop && !key.is_empty()
 }
 
-/// Draws moments of one run at 16:9 and without controls, whatever the size of the window. Only a still with a long
-/// story is wider.
+/// Draws moments of one run at 16:9 and without controls, whatever the size of the window. Only a still picture of a
+/// long sequence diagram is wider.
 pub(super) struct Slide {
     cache: SceneCache,
     style: SlideStyle,
     /// A ninth of the height that the stage is laid out for.
     unit: i32,
-    /// Tall carts hang below a stage of any height, and need this much room.
+    /// The extra room below the stage for tall carts, which hang over its edge whatever its height.
     spare: i32,
-    /// The picture's least unit, if the stage fits no slide and gets a wider margin instead.
+    /// A lower bound on the picture's `unit`. It's set if the stage fits no slide, so that the picture grows around the
+    /// stage instead.
     outer_unit: i32,
-    /// The width that a still's story needs beyond 16:9.
+    /// The width beyond 16:9 that a still picture needs for its sequence diagram.
     widening: i32,
     names_key: bool,
     /// Whether it's an animation, which people watch from afar instead of reading it.
@@ -102,7 +105,7 @@ impl Slide {
         }
     }
 
-    /// Grows until it also holds this moment, because a slide can't scroll.
+    /// Grows the slide until the moment in `view` fits too, because a slide can't scroll.
     pub fn make_room(&mut self, view: &View<'_>) {
         self.names_key |= needs_key(view);
         let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
@@ -116,7 +119,7 @@ impl Slide {
         }
     }
 
-    /// Returns the stage's new height.
+    /// Lays the stage out again with this `unit` and at least this `spare` room, and returns its new height.
     fn resize(&mut self, view: &View<'_>, unit: i32, spare: i32) -> i32 {
         (self.unit, self.spare, self.widening) = (unit, spare, 0);
         self.widen(view);
@@ -172,7 +175,7 @@ impl Slide {
         self.cache.hide_messages(messages);
     }
 
-    /// `step` is the trace event of the command that the caption names.
+    /// Draws the moment in `view` as a slide. `step` is the trace event of the command that the caption names.
     pub fn draw(&mut self, view: &View<'_>, step: Option<u32>) -> Picture {
         let selection = self.selection(view);
         let scene = self.cache.captioned(&View { selection: &selection, ..*view }, step);

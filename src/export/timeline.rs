@@ -24,9 +24,10 @@ const TOP: i32 = 520;
 const BOTTOM: i32 = 680;
 const LETTERS: i32 = 130;
 const NAME_LETTERS: i32 = 150;
-/// In ems.
+/// The greatest width of a lane's name, in ems.
 const NAME_WIDTH_MAX: f32 = 13.0;
-/// With more messages than this, labels would hide the arrows. Values show for twice as many.
+/// The most messages that still get labels, because more labels would hide the arrows. Labels that show a value get
+/// twice this limit.
 const LABELED_MAX: usize = 24;
 const LABEL_WIDTH_MAX: f32 = 1_600.0;
 
@@ -68,7 +69,7 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     draw(drawing, &names.texts, Terms::of_policy(&world.cluster().policy), texts)
 }
 
-/// `texts` returns an arrow's possible labels, longest first.
+/// Draws the axis, the lanes and the messages. `texts` returns an arrow's possible labels, longest first.
 fn draw(
     mut drawing: Drawing<'_>,
     names: &[String],
@@ -103,7 +104,7 @@ struct Drawing<'a> {
     colors: &'static Palette,
     /// The margin for the lanes' names.
     left: i32,
-    /// The last time to draw, and its position in the lanes.
+    /// The last time to draw. `end` is its horizontal position in the lanes.
     until: SimTime,
     end: i32,
     /// The number of messages that still wait for manual delivery.
@@ -129,8 +130,8 @@ impl Drawing<'_> {
         has_room
     }
 
-    /// Labels a line in the lanes, and returns true if there is room. The spot is clear of all messages except
-    /// `own`, of crosses, and of the lanes that the line crosses.
+    /// Tries to put a label on the line from `from` to `to`, and returns true if there was room. The label avoids the
+    /// lanes that the line crosses, the crosses of lost messages, and all messages except `own`.
     fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) -> bool {
         let (at, Timeline { lanes, strokes, .. }) = (self.placer(), self.timeline);
         let along = |part: i32, whole: i32| Point {
@@ -282,7 +283,7 @@ impl Drawing<'_> {
     }
 }
 
-/// Slides an end of a stroke along it until it's between 0 and `end`.
+/// Moves `point`, one end of the stroke, along the stroke until its x is between 0 and `end`.
 fn clipped(Stroke { from, to, .. }: &Stroke, point: Point, end: i32) -> Point {
     let x = point.x.min(end).max(0);
     let rise = i64::from(to.y - from.y) * i64::from(x - point.x) / i64::from(to.x - from.x).max(1);

@@ -8,7 +8,8 @@ use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::io::Write;
 
 pub(crate) static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
-/// 1 January 2000. A fixed date keeps exports reproducible, and the default has a month 0.
+/// The modification time of every file: 1 January 2000. A fixed date keeps exports reproducible, and the default date
+/// has the invalid month 0.
 const MODIFIED: i64 = 946_684_800;
 
 pub(super) fn pack(files: &[(String, Vec<u8>)]) -> Encoded {

@@ -16,7 +16,7 @@ pub(crate) struct AnswerDraft {
     /// The selected multiple-choice option.
     pub chosen: Option<Answer>,
     pub nodes: BTreeSet<u16>,
-    /// Counters by actor name. `None` until one is edited.
+    /// The vector clock being entered, as counters by actor name. `None` until a counter is edited.
     pub clock: Option<Clock>,
     pub number: String,
 }

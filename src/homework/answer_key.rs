@@ -23,10 +23,10 @@ pub(crate) struct AnswerKey {
     board: Option<SavedBoard>,
 }
 
-/// A question as the lesson's own scripts lead to it.
+/// A lesson's question, with the world that the lesson's own scripts have produced by then.
 #[derive(Debug)]
 pub(crate) struct Asked {
-    /// Starts at 1.
+    /// The number of the question's lesson step, counted from 1.
     pub step: usize,
     /// The narration before the question.
     pub says: String,
@@ -39,7 +39,7 @@ pub(crate) struct Asked {
 #[derive(Debug)]
 pub(crate) struct SavedBoard {
     file: String,
-    /// A saved file has one step for each command.
+    /// How many commands set up the board. That's also the file's number of steps, since it has one for each command.
     commands: usize,
     operations: Vec<OpId>,
 }

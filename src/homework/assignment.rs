@@ -30,7 +30,7 @@ pub(crate) struct SetLesson {
     /// The title of a teacher's own lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own: Option<String>,
-    /// Its file. A hand-in leaves this out, because only the teacher's copy counts.
+    /// The file of a teacher's own lesson. A hand-in leaves this out, because only the teacher's copy counts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) text: Option<String>,
 }
@@ -99,7 +99,8 @@ impl Assignment {
         Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
     }
 
-    /// Returns true if a hand-in's outline is of this assignment, apart from direction controls.
+    /// Returns true if `outline`, from a hand-in, describes this assignment. Unicode text-direction controls are
+    /// ignored.
     pub(crate) fn has_outline(&self, outline: &Self) -> bool {
         let title = |lesson: &SetLesson| lesson.own.as_deref().map(without_overrides);
         let is_same = |(set, named): (&SetLesson, &SetLesson)| {
@@ -111,7 +112,8 @@ impl Assignment {
             && self.lessons.iter().zip(&outline.lessons).all(is_same)
     }
 
-    /// Returns the key for a copy of a teacher's own lesson, which may differ in its direction controls.
+    /// Returns the key under which this assignment lists the teacher's lesson `json`, ignoring Unicode text-direction
+    /// controls. An unlisted lesson gets its own key.
     pub(crate) fn key_of(&self, json: &str) -> String {
         let key = own_key(json);
         if self.lessons.iter().any(|set| set.key == key) {
@@ -188,7 +190,7 @@ pub(crate) fn own_key(json: &str) -> String {
     digest(&canonical(json))
 }
 
-/// Returns the key that a lesson has without its direction controls, as release 0.5.0 saved it.
+/// Returns a lesson's key, computed without its Unicode text-direction controls, as release 0.5.0 saved it.
 fn bare_key(json: &str) -> String {
     own_key(&without_overrides(&canonical(json)))
 }

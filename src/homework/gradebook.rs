@@ -12,14 +12,14 @@ use matching::{Index, Match};
 const MAXIMUM_COLUMN: &str = "Maximum Grade";
 /// Brightspace appends this to a column's title.
 const POINTS_SUFFIX: &str = " Points Grade";
-/// Cells without a mark. Blackboard writes the words for work that waits for one.
+/// Cell texts that mean "no mark yet". Blackboard writes the three phrases for work that is waiting to be marked.
 const NO_MARK: [&str; 5] = ["", "-", "needs grading", "needs marking", "in progress"];
 
 #[derive(Debug)]
 pub(crate) struct Gradebook {
     sheet: Sheet,
     roster: Roster,
-    /// The indexes of the header's row and the students' rows.
+    /// The index of the header's row in the sheet. `students` has the indexes of the students' rows.
     header: usize,
     students: Vec<usize>,
 }
@@ -71,7 +71,8 @@ impl Gradebook {
         })
     }
 
-    /// Finds the only column with this title. It may lack what a system appends, as in "Week 3 (812)".
+    /// Returns the column with the title `name`, if there is exactly one. `name` may omit a suffix that the learning
+    /// system adds, such as the "(812)" of "Week 3 (812)".
     pub fn column(&self, name: &str) -> Option<usize> {
         fn short(title: &str) -> &str {
             title
@@ -124,7 +125,8 @@ impl Gradebook {
         Filled { file: self.sheet.with_numbers(column, &numbers), summary, ..filled }
     }
 
-    /// Returns the hand-ins for each row of the sheet, and lists every other one as left out.
+    /// Matches hand-ins to students, and returns the hand-ins for each row of the sheet. Records the rest in `filled`
+    /// as left out.
     fn assign<'a>(
         &self,
         column: usize,
@@ -175,7 +177,8 @@ impl Gradebook {
         first.is_some_and(|row| self.roster.issued(row, Issuer::Moodle).is_some())
     }
 
-    /// Returns the column's maximum, if the sheet states it. Each system has its own place, in every language.
+    /// Returns the column's maximum mark, if the sheet states it. Each learning system puts it in its own place,
+    /// whatever the language.
     fn maximum(&self, column: usize) -> Option<&str> {
         let rows = &self.sheet.rows;
         let first = *self.students.first()?;
@@ -196,7 +199,7 @@ impl Gradebook {
     }
 }
 
-/// Returns a cell that is one number, without a fraction of zeros.
+/// Returns the cell's text if it's a single number, dropping a fraction such as ".00".
 fn amount(cell: &str) -> Option<&str> {
     let number = whole(cell);
     number.splitn(2, ['.', ',']).all(is_number).then_some(number)

@@ -30,17 +30,17 @@ use links::LinkReader;
 
 const PICTURES: [&str; 12] =
     ["jpg", "jpeg", "png", "heic", "heif", "gif", "webp", "tif", "tiff", "bmp", "mp4", "mov"];
-/// How a PDF begins, and Office's files from before 2007.
+/// The first bytes of a PDF, and of an Office file from before 2007.
 const OTHER_FORMATS: [&[u8]; 2] = [b"%PDF", b"\xd0\xcf\x11\xe0"];
-/// Each row copies its path, so a longer one is cut.
+/// The most letters of a path to keep, because each row has its own copy of the path.
 const PATH_LETTERS_MAX: usize = 1_000;
 
-/// One file, part of a message, row or link, and what that holds.
+/// One piece of handed-in input (a file, a part of an email, a row or a link) and what was found in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Submission {
     /// Its path, starting with the file, folder or zip that the teacher gave.
     pub(super) file: String,
-    /// Set if the file has a row for each student.
+    /// The line in the file, if the file has a row for each student.
     pub(super) line: Option<usize>,
     pub(super) sender: Sender,
     pub(super) content: Content,
@@ -48,7 +48,7 @@ pub(crate) struct Submission {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Content {
-    /// More than one if a student has several attempts.
+    /// A student's hand-ins. There is more than one if the student made several attempts.
     HandIns(Vec<HandIn>),
     Receipts(Vec<Receipt>),
     Unread(Cause),
@@ -61,7 +61,7 @@ impl Content {
         matches!(self, Self::HandIns(_) | Self::Receipts(_))
     }
 
-    /// Returns true if it was read to its end, and has no link of any kind.
+    /// Returns true if the input was read completely, and has no link of any kind.
     pub fn is_blank(&self) -> bool {
         matches!(self, Self::Unread(Cause::NoLink | Cause::Empty))
     }
@@ -72,7 +72,8 @@ impl Content {
         Some(&all.first()?.work.student)
     }
 
-    /// Returns a text that only equal work shares.
+    /// Returns a text for comparing submissions, which is the same only for identical work. It's empty if there is no
+    /// work.
     fn key(&self) -> String {
         match self {
             Self::HandIns(all) => all.iter().flat_map(serde_json::to_string).collect(),
@@ -88,7 +89,7 @@ impl Submission {
         Inbox::default().read(file, bytes, Depth::default()).into_vec()
     }
 
-    /// Returns the submission of a file that's too large to read, if it is.
+    /// Returns a submission that says "too large to open" if `bytes` exceeds the limit, and otherwise `None`.
     pub(crate) fn if_too_large(file: &str, bytes: u64) -> Option<Self> {
         (bytes > PACKED_BYTES_MAX).then(|| Self::unopened(file, Cause::TooLargeToOpen))
     }
@@ -143,7 +144,7 @@ impl Submission {
     }
 }
 
-/// How many containers enclose a file.
+/// How deeply a file is nested in zips and in parts of emails.
 #[derive(Clone, Copy, Default)]
 struct Depth {
     zips: u8,
@@ -232,7 +233,8 @@ impl Inbox {
     }
 }
 
-/// Reads a file's name as Canvas's, unless what it holds speaks against that. `cs_101_2026_hw1` has the same form.
+/// Returns the sender that a Canvas-style file name gives, unless the contents look like a whole class's and don't
+/// confirm that name. An ordinary name such as `cs_101_2026_hw1` has the same form.
 fn canvas_sender(file: &str, found: &[Submission]) -> Option<Sender> {
     let sender = Sender::in_canvas(file_name(file))?;
     let names_another = |it: &Submission| match it.sender.issuer {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub(crate) struct Library {
-    /// By key.
+    /// The loaded lessons, or why they failed to load, by the lesson's key.
     lessons: BTreeMap<String, Result<LessonCopy, LoadFailure>>,
     /// The lessons being fetched.
     awaited: BTreeSet<String>,
@@ -35,7 +35,7 @@ impl LoadFailure {
 pub(crate) struct LessonCopy {
     pub text: String,
     pub lesson: Rc<Lesson>,
-    /// What to remember. Empty if the lesson doesn't say, or says it with facts of its run.
+    /// The lesson's point to remember. Empty if the lesson has none, or if its wording depends on facts of its run.
     pub point: String,
 }
 
@@ -85,7 +85,7 @@ impl Library {
         !self.lessons.contains_key(name) && self.awaited.insert(name.to_owned())
     }
 
-    /// Takes the result of a fetch, if homework asked for it.
+    /// Stores a fetched lesson, if `ask_for` requested it. `text` is `None` if the fetch failed.
     pub(crate) fn fetched(&mut self, name: &str, text: Option<&str>) {
         if self.awaited.remove(name) {
             self.add(name, text);
@@ -97,5 +97,5 @@ impl Library {
     }
 }
 
-/// Keeps a link's own lesson from taking the place of a built-in one.
+/// The prefix for keys of lessons that come in a link, so that they can't replace a built-in lesson.
 const OWN: &str = "own/";

@@ -21,12 +21,12 @@ use pile::Pile;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How the marking knows what was set.
+/// Where the marking got its assignment from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// The teacher said.
+    /// The teacher gave the assignment.
     Given,
-    /// It's what most hand-ins name.
+    /// The assignment is the one that most hand-ins name.
     HandIns,
     /// There are only receipts, and each counts for its own lesson.
     #[default]
@@ -38,11 +38,11 @@ pub(crate) struct Marking {
     pub assignment: Assignment,
     pub origin: Origin,
     pile: Pile,
-    /// One for each lesson so far, with its title. `None` if the teacher's copy is missing.
+    /// The title and answer key of each lesson that has been solved so far. `None` if the teacher's copy is missing.
     keys: Vec<Option<(String, AnswerKey)>>,
-    /// One for each file so far.
+    /// The marks of each file that has been marked so far.
     pub rows: Vec<MarkedRow>,
-    /// The first file of each student, and of each receipt.
+    /// The first file seen for each student and for each receipt, to detect duplicates.
     seen: BTreeMap<String, String>,
     /// The row whose work the page shows.
     pub opened: Option<usize>,
@@ -53,7 +53,8 @@ pub(crate) struct MarkedRow {
     pub student: String,
     pub file: String,
     pub sender: Sender,
-    /// Lessons first, then practice. `None` for a part that isn't marked, and empty if none is.
+    /// The marks of each part of the assignment: lessons first, then practice. `None` for a part that isn't marked, and
+    /// empty if none is.
     pub parts: Vec<Option<MarkedPart>>,
     pub notes: Vec<String>,
 }
@@ -104,7 +105,8 @@ impl Marking {
         self.rows.len() == self.pile.listed.len()
     }
 
-    /// Solves one lesson, or marks one file once all are solved.
+    /// Does one step of the marking: computes the next lesson's answer key, or marks the next file once all keys are
+    /// ready.
     pub(crate) fn work(&mut self, library: &mut Library) {
         let Some(submission) = self.pile.listed.get(self.rows.len()) else { return };
         if let Some(lesson) = self.assignment.lessons.get(self.keys.len()) {
@@ -141,7 +143,8 @@ impl Marking {
         self.rows.push(row);
     }
 
-    /// Marks a file's first hand-in. Returns what a duplicate would share with it, and the note for that.
+    /// Marks a file's first hand-in for this assignment into `row`. Returns the text that identifies a duplicate of it,
+    /// and the note for such a duplicate.
     fn mark_hand_in(&self, hand_ins: &[HandIn], row: &mut MarkedRow) -> Option<Duplicate> {
         let ours = hand_ins.iter().find(|it| self.assignment.has_outline(&it.assignment));
         let HandIn { assignment, work } = ours.or(hand_ins.first())?;
@@ -221,10 +224,12 @@ impl Marking {
     }
 }
 
-/// What two files share if one is a duplicate, and the note that names the first.
+/// A text that two files share if one duplicates the other, and a function that words the note, given the first file's
+/// name.
 type Duplicate = (String, fn(&str) -> String);
 
-/// A receipt that carries a lesson is for that lesson, whichever name it gives.
+/// Returns the key of the receipt's lesson. If the receipt includes a lesson's file, that decides, whichever name the
+/// receipt gives.
 fn lesson_key(receipt: &Receipt, assignment: &Assignment) -> String {
     receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), |text| assignment.key_of(text))
 }

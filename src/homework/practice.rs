@@ -45,7 +45,7 @@ impl Exercise {
         link::to_practice(self.kind.name(), self.seed)
     }
 
-    /// Returns which of N, R and W to show above the stage.
+    /// Returns whether to show N, R and W above the stage, in that order.
     pub fn counts(self, is_answered: bool) -> [bool; 3] {
         match self.withheld {
             Withheld::Replicas => [true, false, false],

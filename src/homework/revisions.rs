@@ -52,7 +52,8 @@ const REVISIONS: &[Revision] = &[
     },
 ];
 
-/// The MD5 digests of released files that have since changed, but kept their steps, answers and puzzle.
+/// The lesson's name and the MD5 digest of each released file that has since been reworded, but kept its steps, answers
+/// and puzzle.
 const REWORDED: &[(&str, &str)] = &[
     ("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303"),
     ("any-node", "811113fd1cf399f3845832758becc3ca"),

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use whose::Whose;
 
-/// How many rows may be the header.
+/// How many rows at the top of a sheet are searched for the header.
 const TOP_ROWS: usize = 100;
 /// What spreadsheets and learning systems call the rows that aren't students.
 const LABELS: [&str; 12] = [
@@ -39,14 +39,15 @@ pub(super) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Brightspace writes "#aquill", and spreadsheets put an apostrophe before digits that are text.
+/// Returns an id without a leading `#` or apostrophe, or a fraction of zeros. Brightspace writes "#aquill", and
+/// spreadsheets put an apostrophe before digits that are text.
 fn bare_id(cell: &str) -> &str {
     whole(cell.trim_start_matches(['#', '\'']))
 }
 
 #[derive(Debug)]
 struct Column {
-    /// Only its letters and digits, in lower case.
+    /// The column's title, reduced to its letters and digits in lower case.
     title: Rc<str>,
     whose: Whose,
 }
@@ -140,7 +141,7 @@ impl Roster {
         self.clues(row).filter(move |it| it.0 == heading).map(|it| it.2)
     }
 
-    /// Returns true if the row has this id under the same title.
+    /// Returns true if the row has the guessed id in a column with the guess's title.
     pub fn confirms(&self, row: &Row, Guess { title, id }: &Guess) -> bool {
         let mut titled = self.clues(row).filter(|it| it.1.title == *title);
         !title.is_empty() && titled.any(|it| bare_id(it.2).eq_ignore_ascii_case(id))
@@ -205,7 +206,7 @@ impl Roster {
         Sender { guesses, is_name_guessed: !own().any(|it| it.0.is_name()), ..sender }
     }
 
-    /// Returns the id that this system's paths would have for the row.
+    /// Returns the id that the learning system `issuer` would put in the file paths of this row's student.
     pub fn issued<'a>(&self, row: &'a Row, issuer: Issuer) -> Option<&'a str> {
         let record = self.cells(row, Heading::RecordId).next().map(whole);
         match issuer {

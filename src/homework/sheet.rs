@@ -4,7 +4,7 @@ use crate::limits::CELL_BYTES_MAX;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::ops::Range;
 
-/// The last one wins a tie.
+/// The possible cell separators. If several fit a file equally well, the last one wins.
 const SEPARATORS: [u8; 4] = *b"|\t;,";
 /// How many rows decide the separator.
 const SAMPLE: usize = 40;
@@ -22,7 +22,7 @@ pub(super) enum Encoding {
     Utf8,
     Utf16Le,
     Utf16Be,
-    /// Any other file's bytes survive being read and written as this.
+    /// The fallback for any other file, because all bytes survive being read and written in this encoding.
     Windows1252,
 }
 
@@ -65,9 +65,9 @@ impl Encoding {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Row {
-    /// Where it begins, counted from 1.
+    /// The line on which the row begins, counted from 1.
     pub line: usize,
-    /// Without quotes and outer spaces.
+    /// The cells' texts, without quotes and outer spaces.
     pub cells: Vec<String>,
     /// Each cell's bytes in the text of a CSV file.
     spans: Vec<Range<usize>>,
@@ -92,7 +92,7 @@ pub(super) struct Sheet {
     text: String,
     encoding: Encoding,
     separator: u8,
-    /// Without the empty ones.
+    /// The rows, leaving out empty ones.
     pub rows: Vec<Row>,
 }
 
@@ -115,7 +115,8 @@ impl Sheet {
         Some(Self { rows: rows(&text, separator, usize::MAX)?, text, encoding, separator })
     }
 
-    /// Returns the file with numbers in one column. `numbers` has their rows' indexes, in ascending order.
+    /// Returns the file with numbers written into `column`. Each pair in `numbers` is a row's index and its number, in
+    /// ascending order of rows.
     pub fn with_numbers(&self, column: usize, numbers: &[(usize, usize)]) -> Vec<u8> {
         let (mut text, mut copied) = (String::new(), 0);
         for (row, number) in numbers {

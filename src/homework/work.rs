@@ -22,9 +22,9 @@ pub(crate) type Answers = BTreeMap<usize, Option<Answer>>;
 #[serde(default)]
 pub(crate) struct Work {
     pub student: String,
-    /// By the lesson's key.
+    /// The work on each lesson, by the lesson's key.
     pub lessons: BTreeMap<String, LessonWork>,
-    /// By the name of the kind.
+    /// The answers to practice questions, by the name of their kind.
     pub practice: BTreeMap<String, Answers>,
 }
 
@@ -59,16 +59,17 @@ pub(crate) struct HandIn {
 pub(crate) struct Binder {
     /// Who is working on each assignment, by its id.
     students: BTreeMap<String, String>,
-    /// By the assignment's id and the student.
+    /// Each student's work on each assignment, by the assignment's id and the student's name.
     works: BTreeMap<String, Work>,
 }
 
-/// Returns the form in which names are compared, without differences in letter case, spacing and direction controls.
+/// Normalizes a name for comparison, ignoring letter case, spacing and Unicode text-direction controls.
 pub(crate) fn same_name(student: &str) -> String {
     seed_name(&without_overrides(student))
 }
 
-/// Returns the form of a name that picks its practice questions. Stored answers depend on its direction controls.
+/// Normalizes a name for seeding the student's practice questions. It keeps Unicode text-direction controls, because
+/// stored answers depend on them.
 fn seed_name(student: &str) -> String {
     tidy(student).to_lowercase()
 }
@@ -107,7 +108,8 @@ impl LessonWork {
         receipt
     }
 
-    /// Follows the lesson's changes since the work was stored. The student can redo what has changed.
+    /// Updates the work to the lesson's current edition. It drops the answers and puzzle attempt that no longer apply,
+    /// so the student can redo them.
     fn migrate(&mut self, key: &str) {
         let moved = |(step, said)| Some((revisions::current_step(key, self.edition, step)?, said));
         self.answers = std::mem::take(&mut self.answers).into_iter().filter_map(moved).collect();
@@ -122,7 +124,8 @@ impl Work {
         self.lessons.entry(key.to_owned()).or_insert_with(new)
     }
 
-    /// Adds stored work. Its answers came first, so they win.
+    /// Merges in work from the browser's storage. Where both have an answer, the stored one wins, because it was given
+    /// first.
     fn merge(&mut self, stored: Self) {
         for (key, mut stored) in stored.lessons {
             stored.migrate(&key);

@@ -70,14 +70,16 @@ use std::rc::Rc;
 /// How often to check that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
-/// These repeat the seeds from 0 on with kills. Drawing that choice would change what the pinned seeds mean.
+/// Seeds that repeat the runs of seed 0 onward, with each crash turned into a kill. Choosing that at random would
+/// change what the pinned seeds mean.
 pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 
-/// These repeat the seeds from 0 on with clocks that drift.
+/// Seeds that repeat the runs of seed 0 onward, with clocks that drift.
 pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
-/// These repeat the seeds from 0 on with clients that ask the replicas.
+/// Seeds that repeat the runs of seed 0 onward, with clients that contact the replicas directly.
 pub(super) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
-/// Turns a drawn offset of up to a second into a rate that shows within a run of seconds.
+/// The factor that turns a random clock offset of up to a second into a drift rate large enough to show in a run of a
+/// few seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 
 /// What a range of seeds changes about the commands that are drawn.
@@ -88,7 +90,7 @@ enum Variation {
     Kills,
     /// Each clock that is set also drifts.
     Drift,
-    /// Clients ask the replicas, so a change of rules must fit that.
+    /// Clients contact the replicas directly, so each change of rules is adjusted to allow that.
     Direct,
 }
 
@@ -100,9 +102,10 @@ struct Harness {
     reached: Reached,
     one_rule: OneRule,
     log_order: LogOrder,
-    /// Set only in runs with capacities.
+    /// The checker for the nodes' queues. Set only in runs with capacities.
     queues: Option<capacity::Queues>,
-    /// `None` in the plainest runs, which have no extra faults and no feature of a later seed range.
+    /// The checker for acknowledged writes. `None` in the plainest runs, which have no extra faults and no feature of a
+    /// later seed range.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
     /// The original network conditions, restored for the liveness phase.
@@ -116,7 +119,7 @@ struct Harness {
     /// leader-per-partition clusters without anti-entropy.
     restored_nodes: BTreeSet<NodeId>,
     told_to_follow: ToldToFollow,
-    /// Set only in runs that mix features.
+    /// What clients do with each key. Set only in runs that mix features.
     mix: Option<mixed::Mix>,
     variation: Variation,
 }

@@ -84,10 +84,11 @@ pub(super) enum Measure {
     /// The number of nodes that store a write.
     Holders(OpIndex),
     Verdict(Rc<str>, FactWord),
-    /// A node's share, or the largest share divided by the mean. If the flag is set, all N replicas count.
+    /// A node's share of the ring or, without a node, the largest share divided by the mean. If the flag is set, all N
+    /// replicas count.
     Ring(Option<NodeId>, bool),
     Moved(bool),
-    /// A property of the Keys view with this choice.
+    /// A property of the Keys view, and the view's settings to measure it with.
     Keys(KeysWord, KeysChoice),
     Traffic(TrafficWord),
     Holds(Claims),
@@ -242,7 +243,7 @@ fn served(run: Observed<'_>, ops: &[OpIndex]) -> Answer {
     Answer::Clients(ops().filter(is_served).map(|op| names.client(op.client).to_string()).collect())
 }
 
-/// Returns the hashes that were asked for since event `from`.
+/// Returns the Merkle tree hashes that anti-entropy has asked for since the trace event `from`.
 fn compared(run: Observed<'_>, from: u32) -> Answer {
     let (events, shape) = (run.history().trace(), run.world().cluster().policy.merkle_tree);
     let shape = Shape::from(shape);

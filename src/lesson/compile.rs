@@ -193,7 +193,7 @@ fn step(
     Some(step.reading_its_keys())
 }
 
-/// `changed` has the compiled `if` steps of each answer.
+/// Compiles a question's wrong answers. `changed` has the compiled `if` steps of each one.
 fn wrong_answers(
     scope: &mut Scope<'_>,
     measure: &super::Measure,

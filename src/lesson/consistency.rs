@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug)]
 pub(super) struct HistoryMeasure {
-    /// Empty for all keys.
+    /// The keys whose history is judged. Empty means all keys.
     keys: Vec<Rc<str>>,
     pub typed: Option<Rc<Judged>>,
     pub model: Option<ModelWord>,
@@ -40,7 +40,8 @@ impl HistoryMeasure {
         }
     }
 
-    /// The answer is pending if the models don't apply, or if the search ran out.
+    /// Judges the history, and returns the right answer. It's `Pending` if the consistency models don't apply, or if
+    /// the search gave up.
     pub fn answer(&self, run: Observed<'_>) -> Answer {
         let is_meant =
             |key| self.keys.is_empty() || self.keys.contains(run.world().names().key(key));

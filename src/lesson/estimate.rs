@@ -11,7 +11,7 @@ use crate::checked::{narrow, saturate};
 pub enum Estimate {
     /// Exactly none.
     None,
-    /// About this many in that many.
+    /// An approximate fraction: `Share(1, 7)` is about one in seven.
     Share(u16, u16),
     /// About this multiple of a node's fair share.
     Times(u16),

@@ -51,7 +51,8 @@ fn choice(scope: &mut Scope<'_>, given: KeysShown, place: &Place<'_>) -> KeysCho
 }
 
 impl Lesson {
-    /// Returns the choice for the step at index `part`. The puzzle and the ending show the run itself.
+    /// Returns what the Keys view shows for the step at index `part`. The puzzle and the ending get the default, which
+    /// shows the run itself.
     pub(crate) fn keys(&self, part: usize, has_played: bool) -> KeysChoice {
         let keys = self.steps.get(part).map(|step| step.keys);
         keys.map(|keys| if has_played { keys.after } else { keys.before }).unwrap_or_default()
@@ -59,7 +60,8 @@ impl Lesson {
 }
 
 impl Step {
-    /// Points each text, and the measure, at the picture that it appears with.
+    /// Tells each of the step's texts, and its measure, which state of the Keys view to describe: the one before the
+    /// step plays, or the one after.
     pub(super) fn reading_its_keys(mut self) -> Self {
         let StepKeys { before, after } = self.keys;
         self.say.iter_mut().chain(&mut self.note).for_each(|text| text.read_keys(before));
@@ -80,7 +82,8 @@ impl Step {
         self
     }
 
-    /// Returns the nodes behind the step's answer, if it asks about keys.
+    /// Returns the nodes that explain the step's answer, such as the busiest node. Empty unless the step asks about the
+    /// Keys view.
     pub(crate) fn nodes_behind_answer(&self, moment: &Moment<'_>) -> BTreeSet<NodeId> {
         let Act::Ask(Question { measure: Measure::Keys(word, choice), .. }) = &self.act else {
             return BTreeSet::new();
@@ -116,7 +119,7 @@ pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> A
     })
 }
 
-/// Parses a wrong answer that is an estimate. Also returns what a valid one looks like.
+/// Parses a wrong answer that is an estimate. Also returns a description of a valid one, for an error message.
 pub(super) fn literal(word: KeysWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
         KeysWord::Busiest => {

@@ -39,7 +39,7 @@ pub struct Choice {
 /// A wrong answer that is not offered.
 #[derive(Clone, Debug)]
 pub(super) struct LeftOut {
-    /// The index in `others`.
+    /// The wrong answer's index in the question's `others`.
     pub other: usize,
     pub answer: Answer,
     /// The option with the same text, or `None` if the list was full.
@@ -58,8 +58,8 @@ impl Prediction {
         &self.choices[self.right].answer
     }
 
-    /// Puts relations in the order before, after, concurrent, and clients by name. In a series of questions,
-    /// they mustn't move.
+    /// Puts the options in a fixed order, so that they don't move in a series of questions. Relations go before, after,
+    /// concurrent, and clients go by name.
     pub(crate) fn unshuffle(&mut self) {
         let right = self.right().clone();
         self.choices.order_by_key(|choice| match &choice.answer {

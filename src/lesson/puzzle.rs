@@ -27,9 +27,9 @@ pub struct Missing {
     pub found: String,
     /// The author's feedback, if any.
     pub told: Option<String>,
-    /// Its place among the puzzle's expectations.
+    /// The expectation's index in the puzzle's list.
     pub(crate) index: usize,
-    /// Whether `told` is about this very attempt.
+    /// Whether `told` is the feedback on a specific mistake that this attempt made.
     pub(crate) is_mistake: bool,
 }
 
@@ -54,8 +54,8 @@ impl Rule {
         [Self::N, Self::R, Self::W].into_iter().chain(Knob::ALL.iter().copied().map(Self::Knob))
     }
 
-    /// Returns the setting whose control leads from one policy to the other. N comes first, because it can lower R
-    /// and W too.
+    /// Returns the setting that the user changed to get from `before` to `after`. N is checked first, because changing
+    /// it can lower R and W too.
     pub(crate) fn changed(before: &Policy, after: &Policy) -> Option<Self> {
         Self::all().find(|rule| match rule {
             Self::N => before.quorum.n != after.quorum.n,
@@ -78,7 +78,7 @@ impl Rule {
 /// Steps that a solution must survive.
 #[derive(Debug)]
 pub(crate) struct TestCase {
-    /// Its place among the puzzle's expectations.
+    /// The test's index among the puzzle's expectations.
     pub index: usize,
     pub title: Option<String>,
     pub script: Script,

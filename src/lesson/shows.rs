@@ -7,13 +7,14 @@ use crate::scenario::format::ShowWord;
 use crate::sim::command::Command;
 
 impl Lesson {
-    /// Returns true if the lesson lists what it shows. Its prose then has no effect on the picture.
+    /// Returns true if any step has a `shows` list. The words in the lesson's prose then don't affect the picture.
     pub(crate) fn lists_shown(&self) -> bool {
         self.steps.iter().any(|step| step.shows.is_some())
     }
 
-    /// Returns true if the part at this index shows `word`. Without lists, a teacher's own lesson may build on
-    /// terms from class, and a catalog's lesson shows a term once its prose has used it.
+    /// Returns true if the picture shows the concept `word` in the lesson's part at index `part`. Without `shows`
+    /// lists, a lesson from the catalog shows a term once its prose has used it, while a teacher's own lesson may
+    /// assume terms from class.
     pub(crate) fn shows(&self, word: ShowWord, part: usize, is_in_catalog: bool) -> bool {
         if part >= self.steps.len() && self.puzzle.iter().any(|it| it.shows.contains(&word)) {
             return true;
@@ -49,13 +50,13 @@ impl Lesson {
         !is_in_catalog || self.has_said(term, part)
     }
 
-    /// Lists the mechanisms that the lesson's system has, and `policy` does without.
+    /// Lists the mechanisms that the lesson's preset has on, but `policy` has off.
     pub(crate) fn switched_off(&self, policy: &Policy) -> Vec<Knob> {
         let usual = Policy::named(self.scenario().preset()).unwrap_or_default();
         Knob::ALL.iter().copied().filter(|it| it.is_off(policy) && !it.is_off(&usual)).collect()
     }
 
-    /// Returns true if any step or the puzzle does without a mechanism of the lesson's system.
+    /// Returns true if any step or the puzzle switches off a mechanism that the lesson's preset has.
     pub(crate) fn switches_any_off(&self) -> bool {
         let of_steps = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
         let scripts = of_steps.chain(self.puzzle.iter().map(|it| &it.board));

@@ -9,7 +9,7 @@ use crate::time::SimTime;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Stop {
-    /// `None` means any node.
+    /// The message's sender. `None` means any node.
     from: Option<Endpoint>,
     to: Endpoint,
     op: Option<OpIndex>,
@@ -19,7 +19,8 @@ pub(crate) struct Stop {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DecidingMessage {
     pub id: FlightId,
-    /// When it's lost, or else halfway through the part of its flight that the step plays.
+    /// The moment to show the message: when it's lost, or else halfway through the part of its flight that the step
+    /// plays.
     pub at: SimTime,
 }
 
@@ -33,7 +34,7 @@ impl Stop {
         }
     }
 
-    /// Plays `script` in a copy of the run. Returns `None` if no such message flies meanwhile.
+    /// Plays `script` in a copy of the run, and returns the message that this stop describes, if there is one.
     pub fn find(
         &self,
         lesson: &Lesson,

@@ -31,7 +31,8 @@ enum Part {
     Replicas(Rc<str>),
     Siblings(Rc<str>),
     Keys(KeysFact, KeysChoice),
-    /// The number says how many openings of the shop to go back.
+    /// A fact about the shop's traffic. The number says which opening of the shop: 0 is the latest, 1 the one before
+    /// it, and so on.
     Traffic(TrafficFact, usize),
 }
 
@@ -116,7 +117,7 @@ impl Text {
         Self(parts)
     }
 
-    /// Makes the placeholders about keys describe the picture with this choice.
+    /// Makes placeholders such as `{keys.moved}` describe the Keys view with the settings `shown`.
     pub(super) fn read_keys(&mut self, shown: KeysChoice) {
         for part in &mut self.0 {
             if let Part::Keys(_, choice) = part {

@@ -51,7 +51,7 @@ pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str>
     (!has_both).then_some("a slowdown compares two openings of the shop; both need saved visits")
 }
 
-/// Parses a wrong answer. Also returns what a valid one looks like.
+/// Parses a wrong answer. Also returns a description of a valid one, for an error message.
 pub(super) fn literal(word: TrafficWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
         TrafficWord::PutSlowdown | TrafficWord::GetSlowdown | TrafficWord::PutP99Slowdown => {

@@ -12,7 +12,7 @@ use crate::sort::Sorted;
 use crate::stage_view::{Chart, RungWord, StageView};
 use std::rc::Rc;
 
-/// A chart implies the Load view.
+/// Returns the view that a step names. If it names only a chart, that's the Load view.
 fn named_view(view: Option<StageView>, chart: Option<Chart>) -> Option<StageView> {
     view.or(chart.map(|_| StageView::Load))
 }
@@ -43,7 +43,8 @@ impl Lesson {
         view.unwrap_or_default()
     }
 
-    /// Returns the nodes that store or answer anything in the steps, if a step draws them in a row.
+    /// Returns the nodes that store or answer anything during the lesson. Empty unless the lesson has `shows` lists and
+    /// a step in the Quorum or Versions view.
     pub(crate) fn holders(&self) -> Vec<NodeId> {
         let has_row = |part| matches!(self.view(part), StageView::Quorum | StageView::Versions);
         let mut holders = Vec::new();
@@ -76,7 +77,7 @@ impl Lesson {
         LADDER.get(self.history_measure(part)?.model? as usize).copied()
     }
 
-    /// Returns the rungs that the part at this index shows. None means all.
+    /// Returns the consistency models (rungs) to show in the lesson's part at index `part`. An empty list means all.
     pub(crate) fn rungs(&self, part: usize) -> &[RungWord] {
         let puzzle = self.puzzle.as_ref().filter(|_| part >= self.steps.len());
         let held = self.steps.iter().take(part + 1).rev().find_map(|step| step.rungs.as_deref());
@@ -130,7 +131,8 @@ impl Lesson {
 }
 
 impl Step {
-    /// Returns the two operations whose order it asks for, or else the two that it highlights, once both began.
+    /// Returns the two operations that the step compares: those whose order it asks for, or else the two that it
+    /// highlights. Returns `None` until both have begun.
     pub(crate) fn compared(&self, operations: &[OpId]) -> Option<[OpId; 2]> {
         let mut lit = self.look.iter().filter_map(|look| match look {
             Look::Messages(op) => Some(*op),

@@ -10,8 +10,8 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns true if [`Self::why`] explains the answer itself. For a count, a verdict or a comparison, it only
-    /// explains a request nearby.
+    /// Returns true if [`Self::why`] explains this question's answer itself. For a count, a verdict or a comparison, it
+    /// only explains a related request.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
             Measure::Operation(..)

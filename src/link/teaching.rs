@@ -1,6 +1,7 @@
 //! The links of lectures, homework and the teacher's tools. Each code is JSON, compressed with [`pack`](super::pack).
 
-/// One of those pages, with its code. An empty code means none.
+/// A link to a lecture, homework or a teacher's tool: the page, and the code with its data. An empty code means no
+/// data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TeachingLink {
     pub page: TeachingPage,
@@ -25,7 +26,8 @@ pub(crate) enum TeachingPage {
     Teach,
     /// Plays a lecture. Without a code, it's the ready-made one.
     Lecture,
-    /// The form of a lecture or lesson. Its code is the number under which this browser stores it.
+    /// The form for editing a lecture or lesson. The link's code is the number under which this browser stores the
+    /// draft.
     Draft,
 }
 

@@ -18,9 +18,10 @@ pub(super) struct Known {
     clients: Vec<String>,
     /// How many of the clients the setup lists.
     listed: usize,
-    /// Each name's role and place, under the name itself and in lower case.
+    /// Each name's role and its index in `nodes` or `clients`. It's stored under both its own spelling and its lower
+    /// case.
     places: BTreeMap<String, (Role, usize)>,
-    /// By their lower case.
+    /// The keys' names as written, by their lower-case form.
     keys: BTreeMap<String, String>,
 }
 
@@ -70,7 +71,8 @@ impl Known {
         (0..=u16::MAX).map(letter_name).find(|it| self.find(it).is_none()).unwrap_or_default()
     }
 
-    /// Returns true if a new name looks like those that the nodes have.
+    /// Returns true if an unknown name looks like a node's: it's one letter, has a digit, or begins like a known node's
+    /// name.
     pub fn is_like_nodes(&self, name: &str) -> bool {
         let start = |name: &str| name.to_lowercase().chars().take(2).collect::<String>();
         name.chars().count() == 1

@@ -22,7 +22,7 @@ use crate::time::SimDuration;
 /// Only the first few bad lines get a suggestion, because finding one takes many tries.
 const SUGGESTIONS_MAX: usize = 20;
 
-/// A step's forms, and what stands in their slots.
+/// A parsed step: the sentence patterns (forms) that it matched, and the values in their slots.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Parsed {
     pub line: usize,
@@ -40,11 +40,12 @@ pub(super) struct Parsed {
     pub removed: Vec<String>,
     pub expected: Vec<String>,
     pub via: Option<Who>,
-    /// The nodes and clients of each slot or side, in order.
+    /// The nodes and clients that the step names, with one list for each slot of its form or side of a partition.
     pub names: Vec<Vec<Who>>,
     /// A count, or a length in microseconds.
     pub number: Option<i64>,
-    /// A request's own quorum. A level without a letter is its R or W.
+    /// A request's own quorum settings, each as a letter such as W and a level. A level without a letter is the
+    /// request's R or W.
     pub counts: Vec<(Option<String>, String)>,
     pub settings: Vec<Given>,
     pub message: Option<Message>,
@@ -88,13 +89,13 @@ impl Parsed {
     }
 }
 
-/// A statement that is partly matched. Each try works on a copy.
+/// The state of matching one statement against a form. Each attempt works on a clone.
 #[derive(Clone)]
 struct Parser<'a> {
     rest: &'a [Token],
     known: &'a Known,
     parsed: Parsed,
-    /// What is wrong with a slot. It counts only if the rest of the form fits.
+    /// An error in one of the slots. It's reported only if the rest of the form matches.
     problem: Option<String>,
 }
 
@@ -166,7 +167,8 @@ impl<'a> Parser<'a> {
         Some(())
     }
 
-    /// Tries each form of a part, and then `go_on`. The first without a problem wins.
+    /// Tries each form of `part`, and lets `go_on` match the rest. Returns the first match without a new problem, or
+    /// else the first match.
     fn best(&self, part: Part, go_on: &dyn Fn(Self, Form) -> Option<Self>) -> Option<Self> {
         let mut flawed = None;
         for (form, pattern) in Form::patterns(part) {
@@ -283,7 +285,8 @@ fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remar
     }
 }
 
-/// Parses the statements that follow the setup. `takes_settings` lets a setting do without "From now on".
+/// Parses the statements that follow the setup. If `takes_settings`, a setting counts as a step even without "From now
+/// on".
 pub(super) fn steps(
     statements: &[Statement],
     known: &mut Known,

@@ -18,7 +18,7 @@ use crate::text::notation as words;
 use crate::time::{SimDuration, SimTime};
 use head::Detail;
 
-/// After this many replays, all further steps are spelled out at once.
+/// How many times the text is read back and replayed before all remaining steps are written in full detail at once.
 const REPLAYS_MAX: usize = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub(crate) struct Printed {
 
 struct Entry<'a> {
     step: &'a Step,
-    /// The index of its last command, unless it was skipped.
+    /// The index of the step's last command in the run, or `None` if the step was skipped.
     command: Option<usize>,
     /// Whether a put lists its whole cart, and not the change.
     is_whole: bool,
@@ -59,7 +59,7 @@ struct Printer<'a> {
     names_keys: bool,
 }
 
-/// Lines, each with the index of its entry if it has one.
+/// Lines of text, each with the index of the `Entry` that it prints, if any.
 type Lines = Vec<(String, Option<usize>)>;
 
 fn text_of(lines: &Lines) -> String {
@@ -216,7 +216,8 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// Returns the number of a message's request, unless that's the one above.
+    /// Returns the number, from 1, of the request whose message the entry at `at` targets. Returns `None` if that's the
+    /// latest request before the entry.
     fn other_request(&self, at: usize) -> Option<usize> {
         let own = self.entries[at].step.target()?.request?;
         let is_request = |it: &&Entry<'_>| !it.is_omitted && it.step.command.request().is_some();
@@ -287,14 +288,16 @@ impl<'a> Printer<'a> {
         lines
     }
 
-    /// Says how a single value must be read. A list is a cart in any story.
+    /// Returns the kind of value that the text must be read with. Numbers win over carts, because a list is read as a
+    /// cart in any story.
     fn values(&self) -> Option<ValueKind> {
         let keys = self.entries.iter().filter_map(|it| it.step.command.request()).map(|it| &it.key);
         let kinds = Vec::from_iter(keys.filter_map(|key| ValueKind::of_key(self.run, key)));
         kinds.iter().copied().find(|it| *it == ValueKind::Numbers).or(kinds.first().copied())
     }
 
-    /// Spells out more of the setup if it was read as another. Returns true if it did.
+    /// Adds detail to the setup's lines if reading them back gave a different setup. Returns true if it changed
+    /// anything.
     fn mend_head(&mut self, reading: &Reading, lines: &Lines) -> bool {
         let (own, read) = (self.scenario.setup(), reading.scenario.setup());
         let has_error = reading.remarks.errors().any(|it| lines[it.line() - 1].1.is_none());
@@ -321,7 +324,8 @@ impl<'a> Printer<'a> {
         true
     }
 
-    /// Writes the steps that can't be read in JSON, or else omits them. Returns true if there were any.
+    /// Switches each step whose line can't be read back to JSON, or omits it if that fails too. Returns true if there
+    /// were any such steps.
     fn mend_errors(&mut self, reading: &Reading, lines: &Lines) -> bool {
         let mut bad =
             Vec::from_iter(reading.remarks.errors().filter_map(|it| lines[it.line() - 1].1));
@@ -347,8 +351,8 @@ impl<'a> Printer<'a> {
         (0..count).find(|it| Self::action(self.run, *it) != Self::action(again, *it))
     }
 
-    /// Spells out the step whose command differs in `again`, where `culprit` took its place. Returns false if
-    /// nothing is left to try.
+    /// Adds detail to the step whose command at `index` came out differently in the replay `again`. `culprit` is the
+    /// entry that produced a command there instead. Returns false if nothing is left to try.
     fn mend_step(
         &mut self,
         index: usize,

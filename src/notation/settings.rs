@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Given {
-    /// A name and a value, as in a link.
+    /// A setting's name and value, as in a link.
     Rule(String, String),
     Nodes(Vec<String>),
     Clients(Vec<String>),
@@ -39,7 +39,7 @@ impl Given {
 
 /// Words that hold a list together, and set nothing.
 const GLUE: &str = ",/:/(/)/-/and/with/on/using/cluster/setup/settings/steps/story";
-/// Settings that are said without a value.
+/// Phrases that set a rule without a value, each with the setting's name and the value that it implies.
 const PHRASES: [(&str, &str, &str); 15] = [
     ("last write/writer wins", "versioning", "last-write-wins"),
     ("last-write-wins/lww", "versioning", "last-write-wins"),
@@ -57,7 +57,8 @@ const PHRASES: [(&str, &str, &str); 15] = [
     ("numbers", "values", "numbers"),
     ("plain values", "values", "numbers"),
 ];
-/// Beside those that other systems have for a file's fields.
+/// Settings with their alternative names, separated by slashes. The names that other systems have for a file's fields
+/// are accepted too.
 const OTHER_NAMES: [(&str, &str); 6] = [
     ("n", "n_val"),
     ("w", "write_quorum/write_consistency/write_cl"),
@@ -66,7 +67,8 @@ const OTHER_NAMES: [(&str, &str); 6] = [
     ("hinted_handoff", "hints/handoff/hinted_hand_off"),
     ("quorum_mode", "sloppy_quorum"),
 ];
-/// Switching these on gives them Dynamo's usual value, unless they're on already.
+/// Rules that can be set to just "on", each with Dynamo's usual value, which it then gets. A rule that is already on
+/// keeps its value.
 const SWITCHES: [(Knob, &str); 3] =
     [(Knob::ReadRepair, "async"), (Knob::Gossip, "1s"), (Knob::AntiEntropy, "15s")];
 
@@ -74,7 +76,8 @@ fn knob(name: &str) -> Option<Knob> {
     Knob::ALL.iter().copied().find(|it| it.name() == name)
 }
 
-/// Returns a rule as a link would have it, or `None` if it leaves `policy` as it is.
+/// Converts a typed rule to a link's setting, replacing "on" with the usual value. Returns `None` if it switches on
+/// what `policy` already has on.
 pub(super) fn setting<'a>(name: &str, value: &'a str, policy: &Policy) -> Option<Setting<'a>> {
     let switch =
         SWITCHES.iter().find(|it| it.0.name() == name && ["on", "yes", "true"].contains(&value));
@@ -86,7 +89,7 @@ pub(super) fn setting<'a>(name: &str, value: &'a str, policy: &Policy) -> Option
     Some(Setting { name: name.to_owned(), value })
 }
 
-/// Returns `None` unless the tokens begin with a setting.
+/// Reads a list of settings. Returns `None` unless the tokens begin with a setting.
 pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
     let (mut all, mut rest) = (Vec::new(), tokens);
     while let Some((first, others)) = rest.split_first() {
@@ -136,7 +139,8 @@ fn rule(name: &str, value: &str) -> Vec<Given> {
     }
 }
 
-/// Looks only a few tokens ahead, because a list's reader asks this of each name.
+/// Returns true if the tokens begin with a setting. It looks only a few tokens ahead, because it's called for each name
+/// in a list.
 fn begins_setting(tokens: &[Token]) -> bool {
     one(&tokens[..tokens.len().min(5)]).is_some()
 }
@@ -273,7 +277,8 @@ fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     Some((given, end))
 }
 
-/// Finds the setting that the tokens begin to name. Returns its own name, the typed one, and that one's tokens.
+/// Finds the setting whose name the tokens begin with. Returns its standard name, the name as typed, and how many
+/// tokens that takes.
 fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
     let words = tokens.iter().take(4).take_while(|it| it.kind == Kind::Word).count();
     (1..=words).rev().find_map(|count| {

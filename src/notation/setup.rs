@@ -15,12 +15,12 @@ use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The workbench's ring, in degrees.
+/// The number of positions on the workbench's ring: one for each degree.
 const DEGREES: usize = 360;
 const NODES: u8 = 3;
 const FIELDS: [&str; 7] = ["cluster", "network", "clients", "seed", "title", "about", "view"];
 
-/// An object whose values stay as written, because the order of data centers counts.
+/// A JSON object whose values are kept as raw text, because the order of data centers matters.
 type Fields = BTreeMap<String, Box<RawValue>>;
 
 fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
@@ -31,7 +31,8 @@ fn fields(object: &str) -> Fields {
     serde_json::from_str(object).unwrap_or_default()
 }
 
-/// Returns the scenario after a change to its file's fields and its cluster's.
+/// Returns the scenario after `edit` has changed its JSON. `edit` gets the file's top-level fields and the cluster's
+/// fields.
 fn edited(
     scenario: &Scenario,
     edit: &dyn Fn(&mut Fields, &mut Fields),
@@ -52,7 +53,7 @@ fn setup_fields(tokens: &[Token]) -> Option<Fields> {
     (!is_step && all.keys().any(|it| FIELDS.contains(&it.as_str()))).then_some(all)
 }
 
-/// What a text says before its first step, with the lines.
+/// The title and settings before a text's first step. Each setting has its line number.
 #[derive(Default)]
 pub(super) struct Preamble {
     title: Option<String>,
@@ -61,7 +62,8 @@ pub(super) struct Preamble {
 }
 
 impl Preamble {
-    /// Returns the other statements too. First values may stand among the settings.
+    /// Splits the statements into the preamble and the steps. Steps that give a key its first value may come between
+    /// the settings.
     pub fn take(all: Vec<Statement>, remarks: &mut Remarks) -> (Self, Vec<Statement>) {
         let (mut preamble, mut steps, mut all) = (Self::default(), Vec::new(), all.into_iter());
         for statement in all.by_ref() {
@@ -125,7 +127,7 @@ impl Preamble {
         }
     }
 
-    /// Returns true if a step couldn't say all of this.
+    /// Returns true if the preamble has something that no step could set later, such as a title.
     pub fn is_only_for_start(&self) -> bool {
         let can_change = |it: &Given| it.can_change() || matches!(it, Given::Network(_));
         self.title.is_some() || self.given.iter().any(|it| !can_change(&it.1))
@@ -333,7 +335,7 @@ impl Preamble {
     }
 }
 
-/// Each setting limits those of a higher rank.
+/// Returns a setting's place in the order of applying them. A setting limits the values of those that come later.
 fn rank(given: &Given) -> usize {
     match given {
         Given::Rule(name, _) => Setting { name: name.clone(), value: "" }.rank(),

@@ -22,7 +22,7 @@ use crate::time::SimTime;
 use action::Writer;
 use std::rc::Rc;
 
-/// Finding the leader plays the story so far.
+/// How many times a text may say "the leader", because each use plays the story so far to find it.
 const LEADERS_MAX: usize = 16;
 
 pub(super) struct Composer<'a> {
@@ -200,7 +200,7 @@ impl<'a> Composer<'a> {
         writer.step(form)
     }
 
-    /// Returns what a line holds besides its command.
+    /// Returns what the user meant by a line beyond its command, such as the items added to a cart.
     fn basis(&self, parsed: &Parsed) -> Basis {
         match parsed.form {
             Some(Form::PutAgain | Form::Add | Form::Remove | Form::AddAndRemove) => {
@@ -329,7 +329,8 @@ impl<'a> Composer<'a> {
     }
 }
 
-/// Traffic and manual delivery set their own pace, and messages have no numbers before they're played.
+/// Returns true if a typed story may contain the command. Traffic and manual delivery set their own pace, and messages
+/// have no numbers before they're played.
 pub(super) fn is_for_story(command: &Command) -> bool {
     command.message().is_none()
         && !matches!(

@@ -6,10 +6,11 @@ use super::tokens::{Kind, Token, joined};
 use crate::text::forms::quoted;
 use crate::text::notation as words;
 
-/// A longer line gets only an example.
+/// The most tokens in a line for which similar lines are tried. A longer line gets only an example.
 const TOKENS_MAX: usize = 16;
 
-/// Says that no form fits, and what to write instead. Without time, that is only an example.
+/// Returns the error for a line that matches no form, with a suggestion. Unless `has_time`, it suggests an example
+/// instead of searching for a similar line.
 pub(super) fn unread(tokens: &[Token], known: &Known, has_time: bool) -> String {
     let works = |tokens: &Vec<Token>| parse::step(tokens, known).is_some_and(|it| it.is_ok());
     let near =
@@ -22,7 +23,8 @@ pub(super) fn unread(tokens: &[Token], known: &Known, has_time: bool) -> String 
     words::unread(&joined(&tokens[..tokens.len().min(TOKENS_MAX)]), &line)
 }
 
-/// Lists the lines that mend one typo, name a client, lack one word, or lack the last few.
+/// Lists variations of a line that might parse: with one typo fixed, a client added, one word removed, or the last few
+/// words removed.
 fn neighbors(tokens: &[Token], known: &Known) -> Vec<Vec<Token>> {
     let replaced = |at: usize, count: usize, new: Option<Token>| {
         tokens[..at]

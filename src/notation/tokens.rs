@@ -7,9 +7,10 @@ use crate::sim::names::composed;
 use crate::text::forms::quoted;
 use crate::text::notation as words;
 
-/// Enough for a partition that lists every node and client.
+/// The most tokens in a line. It's enough for a partition that lists every node and client.
 const TOKENS_MAX: usize = 3 * NODES_MAX as usize;
-/// A colon ends these words even without a space, unlike in `cart:42`.
+/// Words that a colon ends even if no space follows. After any other word, such a colon is part of the word, as in
+/// `cart:42`.
 const HEADINGS: [&str; 14] = [
     "split",
     "partition",
@@ -26,7 +27,7 @@ const HEADINGS: [&str; 14] = [
     "r",
     "w",
 ];
-/// The last two are Word's bullets, in a symbol font.
+/// The characters that can mark a list item. The last two are Microsoft Word's bullets, in a symbol font.
 const BULLETS: &str = ">-*+–—−•·●✓\
     \u{25e6}\u{25aa}\u{25ab}\u{2023}\u{25cb}\u{25a0}\u{25a1}\u{27a2}\u{27a4}\u{25ba}\u{f0b7}\u{f0a7}";
 
@@ -49,7 +50,8 @@ impl Token {
         Self { kind: Kind::Word, text: text.to_owned() }
     }
 
-    /// Returns true for a word or a sign among these, which are separated by slashes. Letter case doesn't count.
+    /// Returns true if the token is one of `words`, a list of words and signs separated by slashes. Letter case is
+    /// ignored.
     pub fn is(&self, words: &str) -> bool {
         matches!(self.kind, Kind::Word | Kind::Sign)
             && words.split('/').any(|it| it.eq_ignore_ascii_case(&self.text))
@@ -80,7 +82,7 @@ pub(super) struct Statement {
     pub title: Option<String>,
 }
 
-/// Stops soon after `most` statements.
+/// Splits a text into statements. It stops soon after `most` statements.
 pub(super) fn statements(text: &str, most: usize, remarks: &mut Remarks) -> Vec<Statement> {
     let mut all = Vec::new();
     let lines = text.split('\n').flat_map(|it| it.strip_suffix('\r').unwrap_or(it).split('\r'));
@@ -108,7 +110,7 @@ fn is_blank(letter: char) -> bool {
     plain(letter).is_none_or(|it| it.is_whitespace() || it.is_control())
 }
 
-/// Returns the letter that a keyboard has for this one, or `None` if it's invisible.
+/// Returns a character's plain keyboard equivalent, such as `-` for a dash, or `None` if it's invisible.
 fn plain(letter: char) -> Option<char> {
     match letter {
         _ if letter.is_ascii() => Some(letter),

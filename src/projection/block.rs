@@ -11,7 +11,7 @@ use taffy::{
 
 /// The preferred length of a part that takes all the room it gets.
 pub(crate) const ALL: i32 = 100_000;
-/// Spare room is shared by how much each part still wants, counting at most this much.
+/// Parts share spare room in proportion to how far each is below its preferred length. This caps that difference.
 const WANT_MAX: i32 = 2_000;
 
 #[derive(Clone, Copy)]
@@ -22,7 +22,7 @@ enum Axis {
 
 /// A leaf, a row or a column. Children are centered in the room that they leave.
 pub(crate) struct Block<'a> {
-    /// Indexed by [`Axis`].
+    /// The block's least width and height, indexed by [`Axis`].
     least: [i32; 2],
     preferred: [i32; 2],
     axis: Axis,
@@ -33,7 +33,7 @@ pub(crate) struct Block<'a> {
 }
 
 impl<'a> Block<'a> {
-    /// Each range goes from the least to the preferred length.
+    /// Creates a block without children. Each range goes from the least to the preferred length.
     pub(crate) fn leaf(width: RangeInclusive<i32>, height: RangeInclusive<i32>) -> Self {
         let least = [*width.start(), *height.start()];
         let preferred = [least[0].max(*width.end()), least[1].max(*height.end())];
@@ -52,7 +52,7 @@ impl<'a> Block<'a> {
         Self::leaf(width..=width, height..=height)
     }
 
-    /// A leaf as wide as it can be.
+    /// Creates a block without children that has this height, and is as wide as it can be.
     pub(crate) fn line(height: i32) -> Self {
         Self::leaf(0..=ALL, height..=height)
     }
@@ -80,7 +80,7 @@ impl<'a> Block<'a> {
         Self { least, preferred, axis, gap, children, is_at_top: false, area: None }
     }
 
-    /// Says where [`Self::arrange`] writes this block's place.
+    /// Makes [`Self::arrange`] write this block's position and size to `area`.
     pub(crate) fn at(self, area: &'a mut Area) -> Self {
         Self { area: Some(area), ..self }
     }

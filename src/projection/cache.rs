@@ -68,7 +68,7 @@ struct StepPicture {
     until: Option<SimTime>,
     since: SimTime,
     picture: Rc<Picture>,
-    /// From the shown request's start to its time-out, while it waits.
+    /// The time from the shown request's start to its time-out. Set only while the request is waiting.
     wait: Option<Range<SimTime>>,
     /// What the labels of messages may not cover.
     obstacles: Vec<Area>,
@@ -121,7 +121,8 @@ impl SceneCache {
         });
     }
 
-    /// Adds the strip, and the traffic's headline unless the stage is about something else.
+    /// Adds the traffic strip to the scene if the run has a shop. Also uses the traffic's headline, unless the stage is
+    /// about something else.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
         if view.history.edge_world().shop().is_some() && self.extras.focus.chart.is_none() {
             let (strip, headline) = self.strip.draw(view.history, view.selection);
@@ -136,8 +137,8 @@ impl SceneCache {
         scene
     }
 
-    /// Builds only a scene's stage. The first minute needs no more, which keeps the code of the panels out
-    /// of the page's first part.
+    /// Builds only a scene's stage. A visitor's first minute needs nothing more, so the panels' code can stay out of
+    /// the part of the page that loads first.
     pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
         let step = match self.step.take() {
             Some(step) if step.holds(view) => step,

@@ -44,8 +44,8 @@ pub fn carried(
     few.map(|record| live.values(source, record)).unwrap_or_default()
 }
 
-/// Returns the key of a transfer or repair in a run with many keys, unless it's the key on the stage. Its
-/// values would pass for versions of that key.
+/// Returns the key's name for a transfer or repair of another key than the `shown` one, in a run with many keys. Its
+/// values would otherwise be mistaken for versions of the shown key.
 pub(super) fn other_key<'a>(
     world: &'a World,
     message: &Message,

@@ -30,7 +30,8 @@ pub(super) fn order_under(policy: &Policy) -> Order {
     }
 }
 
-/// Returns true if the store keeps a version's dot apart, and the counters alone would claim more than its writer saw.
+/// Returns true if the version's dot must be shown separately, because the policy uses dots and plain counters would
+/// claim more than its writer saw.
 fn needs_dot(order: Order, version: &Version) -> bool {
     order == Order::Events && !version.is_contiguous()
 }
@@ -63,7 +64,7 @@ pub(super) fn counters(world: &World, of: &VectorClock) -> String {
     page::clock(&clock(world.names(), of))
 }
 
-/// Formats the writer's context, if the counters claim more than it had seen.
+/// Formats the writer's context, if the version's plain counters would claim more than the writer had seen.
 pub(super) fn saw(world: &World, order: Order, version: &Version) -> Option<Rc<str>> {
     needs_dot(order, version).then(|| page::saw(&clock(world.names(), version.past())).into())
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// The distance between two points, in CSS pixels. At this length, the corners between them don't show.
 const STEP: f64 = 6.0;
 
-/// It has at least two points.
+/// A path as a list of at least two evenly spaced points.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Curve(pub Rc<[Point]>);
 
@@ -47,12 +47,12 @@ impl Curve {
         (self.0.len() - 1) as f64
     }
 
-    /// Returns the fraction of the way that this many CSS pixels are.
+    /// Converts a `length` in CSS pixels to a fraction of the curve's length.
     pub fn part_for(&self, length: f64) -> f64 {
         length / (STEP * self.steps())
     }
 
-    /// Returns the straight piece at a fraction of the way.
+    /// Returns the straight segment at the fraction `part` of the way along the curve.
     pub fn piece(&self, part: f64) -> Route {
         let at = self.index(part);
         Route { from: self.0[at].into(), to: self.0[at + 1].into() }
@@ -66,7 +66,8 @@ impl Curve {
         self.piece(part).at(part * self.steps() - self.index(part) as f64)
     }
 
-    /// Returns the fraction of the way before the first point that passes the test.
+    /// Finds the first point that passes the test, and returns how far along the curve the point before it is, as a
+    /// fraction.
     pub fn find(&self, is_meant: &dyn Fn(Point) -> bool) -> Option<f64> {
         let at = self.0.iter().position(|point| is_meant(*point))?;
         Some(at.saturating_sub(1) as f64 / self.steps())
@@ -77,7 +78,7 @@ impl Curve {
         Self([&self.0[..=self.index(part)], &[self.at(part).point()]].concat().into())
     }
 
-    /// Returns the longest interval whose points all pass the test.
+    /// Returns the longest stretch whose points all pass the test, as fractions of the way along the curve.
     pub fn longest_run(&self, is_clear: &dyn Fn(Point) -> bool) -> Option<(f64, f64)> {
         let mut longest = 0..0;
         let mut first = 0;

@@ -40,13 +40,13 @@ pub(super) struct Facts {
     pub clients: Vec<ClientRow>,
     /// The key's replicas, in order of preference.
     pub replicas: Vec<NodeId>,
-    /// The pairs of sides where the first can't reach the second.
+    /// The pairs of a partition's sides where the first can't reach the second.
     pub blocked: Vec<(u16, u16)>,
     /// The request that the stage is about, from its start until the next action after its end.
     pub request: Option<QuorumProgress>,
-    /// Whether another client's request ran at the same time as that one.
+    /// Whether another client's request ran at the same time as `request`.
     pub has_rival: bool,
-    /// The messages that a still picture keeps.
+    /// The messages whose arrows stay in the picture after they've arrived or been lost.
     pub hops: Vec<Hop>,
     /// Whether the reader has yet to learn the field's terms.
     pub avoids_terms: bool,
@@ -54,45 +54,46 @@ pub(super) struct Facts {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct NodeRow {
-    /// Its health, side and status. It has no place or marks yet.
+    /// The node's health, side of a partition and status. Its position and marks aren't set yet.
     pub glyph: NodeGlyph,
-    /// Its own versions of the key, and then those that it keeps for others.
+    /// The node's own versions of the key, followed by those that it keeps for other nodes.
     pub carts: Vec<StoredCart>,
-    /// What it answered to the shown get, if that counted and its copy has changed since.
+    /// The node's answer to the shown get, if that answer counted and the node's copy has changed since.
     pub answered: Option<HeldValue>,
     /// The replicas whose copy of the key it keeps as a stand-in.
     pub keeps_for: Vec<NodeId>,
     /// The replicas for which it has a coordinator's hint of the key.
     pub hints_for: Vec<NodeId>,
-    /// The hint window, if it lacks a write of the key because it was away for longer.
+    /// The length of the hint window, if the node missed a write of the key because it was away for longer than that.
     pub missed_window: Option<SimDuration>,
-    /// For how many whole days it was away, if it has just returned and no headline says so.
+    /// How many whole days the node was away, if it has just returned and no headline says so.
     pub days_away: Option<u64>,
-    /// The replicas in whose place the shown request asked it.
+    /// The replicas that this node was asked to stand in for in the shown request.
     pub asked_for: Vec<NodeId>,
     pub coordinates: bool,
-    /// What it has done, besides reading and storing.
+    /// What the node has done besides reading and storing, such as forwarding or a handoff.
     pub errands: Vec<Errand>,
-    /// Its percentage of the traffic's messages.
+    /// The node's percentage of the traffic's messages.
     pub load: Option<u32>,
     pub shows_key_count: bool,
-    /// How many keys it should store, while it has fewer after a wipe.
+    /// How many keys the node should store. Set only while it has fewer after a wipe.
     pub keys_due: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ClientRow {
-    /// It has no place or marks yet.
+    /// The client's symbol on the stage. Its position and marks aren't set yet.
     pub glyph: ClientGlyph,
     pub text: CardText,
-    /// The context that its pending put has sent, or else the one that its next put would.
+    /// The context that the client's pending put has sent, or else the one that its next put would send.
     pub context: Option<String>,
     pub latest: Option<OpId>,
-    /// The pending request that its card names, unless that is the shown one.
+    /// The pending request that the client's card names, unless it's the request that the stage is about.
     pub waits_for: Option<QuorumProgress>,
 }
 
-/// Returns the request that the picture is about, unless it's no longer news.
+/// Returns the request that the picture is about. Returns `None` for an old failure that isn't selected, or if a lesson
+/// has moved past all requests so far.
 fn latest_request(moment: Moment<'_>) -> Option<RequestView<'_>> {
     let Moment { index, history, selection, extras, .. } = moment;
     let latest = RequestView::of(index, history.trace(), selection.request)?;
@@ -175,7 +176,7 @@ impl Facts {
         facts
     }
 
-    /// The Versions view's own picture has the clocks.
+    /// Removes the clocks from the nodes' carts, because the Versions view draws them in its own picture.
     fn hide_clocks(&mut self) {
         for cart in self.nodes.iter_mut().flat_map(|row| &mut row.carts) {
             cart.value.clock = None;
@@ -286,7 +287,8 @@ impl Facts {
     }
 }
 
-/// Returns the whole days of a node's last outage, from its return until the second request after that.
+/// Returns how many whole days a node's last outage lasted. It's only reported from the node's return until the second
+/// request after that.
 fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> Option<u64> {
     const DAY_US: u64 = 86_400_000_000;
     let world = history.world();
@@ -337,12 +339,12 @@ impl NodeRow {
         }
     }
 
-    /// Returns true if its carts aren't all meant for the same replicas.
+    /// Returns true if the node's carts aren't all meant for the same replicas.
     pub fn has_mixed_carts(&self) -> bool {
         self.carts.windows(2).any(|pair| pair[0].kept_for != pair[1].kept_for)
     }
 
-    /// Returns true if it has a copy of the key, or should have one.
+    /// Returns true if the node has a copy of the key, or should have one.
     pub fn is_holder(&self) -> bool {
         self.glyph.replica.is_some() || !self.carts.is_empty()
     }

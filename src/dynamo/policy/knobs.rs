@@ -10,9 +10,9 @@ pub enum KnobValue {
     /// An enum value, spelled as in scenario files.
     Word(&'static str),
     Flag(bool),
-    /// `None` means never or forever, depending on the knob.
+    /// A length of time. `None` means never or forever, depending on the knob.
     Duration(Option<SimDuration>),
-    /// `None` means no limit.
+    /// A numeric limit. `None` means no limit.
     Count(Option<u16>),
 }
 
@@ -104,7 +104,7 @@ macro_rules! knobs {
 policy_fields!(knobs);
 
 impl Knob {
-    /// Returns the values to offer, including the current one. A single leader rules out anti-entropy.
+    /// Returns the values to offer, including the current one. Anti-entropy can't be switched on with a single leader.
     pub fn choices(self, policy: &Policy) -> Vec<KnobValue> {
         let mut choices = self.common();
         if self == Self::AntiEntropy && !policy.compares_copies() {
@@ -125,7 +125,8 @@ impl Knob {
         }
     }
 
-    /// Returns true if the knob switches a mechanism of the protocol, and the policy does without it.
+    /// Returns true if this knob controls an optional mechanism, such as read repair, and the policy has it switched
+    /// off.
     pub(crate) fn is_off(self, policy: &Policy) -> bool {
         match self {
             Self::QuorumMode => policy.quorum_mode == QuorumMode::Strict,

@@ -5,7 +5,8 @@ use crate::dynamo::crdt::DataType;
 use crate::dynamo::crdt::counter::CounterRule;
 use std::fmt;
 
-/// A system's optional requests. Any leader can check a condition, so that needs no entry.
+/// The optional kinds of request that a system supports. Conditional puts through a leader aren't listed, because any
+/// leader can check a condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offers {
     /// Conditional puts and serial reads through Paxos (Cassandra's lightweight transactions).
@@ -19,7 +20,7 @@ impl Offers {
     pub(crate) const NONE: Self = Self { paxos: false, sets: false, counters: None };
 }
 
-/// Prints nothing, because what a system offers doesn't change the runs that don't ask for it.
+/// Prints nothing, because these options don't affect a run that makes no such requests.
 impl fmt::Display for Offers {
     fn fmt(&self, _: &mut fmt::Formatter<'_>) -> fmt::Result {
         Ok(())
@@ -45,8 +46,8 @@ impl Policy {
         }
     }
 
-    /// Returns true if conditional puts and serial reads go through Paxos. Its ballots become timestamps, and
-    /// only a key's own replicas can vote.
+    /// Returns true if conditional puts and serial reads go through Paxos. That needs last write wins, because ballots
+    /// become timestamps, and no stand-ins, because only a key's own replicas can vote.
     pub(crate) fn runs_paxos(&self) -> bool {
         self.offers.paxos
             && self.versioning == Versioning::LastWriteWins

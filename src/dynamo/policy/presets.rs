@@ -150,8 +150,8 @@ impl Policy {
         PRESETS.into_iter().find(|preset| preset.name == name).map(|preset| preset.policy)
     }
 
-    /// Returns the policy for a new interactive cluster. Scenario files use the unmodified preset, so a saved
-    /// cluster lists these differences explicitly.
+    /// Returns the preset's policy, adjusted for a new cluster on the page. Scenario files start from the unmodified
+    /// preset, so a saved cluster lists these adjustments explicitly.
     pub fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
         // Courses teach binary trees, and eight leaves fit on a slide.
@@ -169,7 +169,8 @@ impl Policy {
         policy.watchable()
     }
 
-    /// Returns the value that switches on a rule which the real system runs, but its preset and this policy don't.
+    /// Returns the value that would switch `knob` on, if the real system runs that rule but both its preset and this
+    /// policy have it off.
     pub(crate) fn switched_off(&self, preset: &str, knob: Knob) -> Option<KnobValue> {
         let off = KnobValue::Duration(None);
         let on = knob.value(&Self::of_new_cluster(preset));

@@ -16,14 +16,14 @@ pub(crate) type PerCenter = [u8; DATA_CENTERS_MAX];
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CenterCopies {
     copies: PerCenter,
-    /// The first data center, until a coordinator accepts the request.
+    /// The coordinator's data center. Until a coordinator accepts the request, it's the first data center.
     local: CenterId,
 }
 
 impl CenterCopies {
     pub(crate) const NONE: Self = Self { copies: [0; DATA_CENTERS_MAX], local: 0 };
 
-    /// Takes each data center's N, which is at least 1.
+    /// Creates the split from each data center's N, which must be at least 1.
     pub(crate) fn new(each: impl Iterator<Item = u8>) -> Self {
         let mut new = Self::NONE;
         new.copies.iter_mut().zip(each).for_each(|(copies, n)| *copies = n);
@@ -89,7 +89,8 @@ impl Quorum {
         self.centers.needed(self.r).or(self.centers.needed(self.w)).is_some()
     }
 
-    /// Returns the minimum overlap between a write and a read whose coordinators are in these data centers.
+    /// Returns the fewest replicas that a write and a read must share, if their coordinators are in the data centers
+    /// `writer` and `reader`.
     pub(crate) fn overlap_between(self, writer: CenterId, reader: CenterId) -> u8 {
         let (write, read) = (self.at(writer), self.at(reader));
         let shared = |w: u8, r: u8, n: u8| w.saturating_add(r).saturating_sub(n);
@@ -110,7 +111,8 @@ pub(crate) struct CenterQuorum {
 }
 
 impl CenterQuorum {
-    /// Returns `None` if any replica counts toward the level.
+    /// Works out how many answers `level` needs from each data center. Returns `None` if replicas count wherever they
+    /// are.
     #[cold]
     pub fn of(centers: &Rc<DataCenters>, quorum: Quorum, level: Level) -> Option<Box<Self>> {
         let needed = quorum.centers.needed(level)?;
@@ -122,7 +124,8 @@ impl CenterQuorum {
         self.needed[self.index(node)] > 0
     }
 
-    /// Needs one more answer for each included node that gains or loses the key. Returns how many that adds.
+    /// Requires one more answer for each of `nodes`, which are gaining or losing the key, unless its data center
+    /// needn't answer. Returns how many answers that adds.
     #[cold]
     pub fn add_pending(&mut self, nodes: &[NodeId]) -> u8 {
         let before = total(self.needed);
@@ -139,7 +142,7 @@ impl CenterQuorum {
         total(self.counted(nodes))
     }
 
-    /// Returns the first data center that has too few of these nodes.
+    /// Returns the first data center that has too few answers, given the `nodes` that answered.
     #[cold]
     pub fn shortfall(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> Option<Shortfall> {
         let mut each = (0..).zip(self.counted(nodes).into_iter().zip(self.needed));
@@ -147,7 +150,7 @@ impl CenterQuorum {
         Some(Shortfall::DataCenter { center, filled, needed })
     }
 
-    /// Returns true if an answer from `node` would count after those from `others`.
+    /// Returns true if `node`'s data center still needs an answer after `others` have answered.
     #[cold]
     pub fn has_room(&self, node: NodeId, others: &mut dyn Iterator<Item = NodeId>) -> bool {
         self.counted(others)[self.index(node)] < self.needed[self.index(node)]

@@ -19,7 +19,8 @@ impl Counting {
     pub const LEVELS: [Level; 5] =
         [Level::LocalOne, Level::LocalQuorum, Level::Quorum, Level::EachQuorum, Level::All];
 
-    /// Returns `None` without data centers. `at` is the coordinator, or else the client.
+    /// Works out how a request counts its answers, or returns `None` without data centers. The local data center is
+    /// that of `at`: the coordinator, or the client if there is none.
     pub fn of(
         centers: Option<&DataCenters>,
         request: &ClientRequest,

@@ -176,7 +176,7 @@ impl GetQuorum {
         again
     }
 
-    /// Times out and returns the pending replicas that were contacted at or before `asked_by`.
+    /// Marks as timed out the unanswered replicas that were contacted at or before `asked_by`, and returns them.
     pub fn give_up_on_waiting(&mut self, asked_by: SimTime) -> Vec<Replica> {
         silence(&mut self.asked, asked_by)
     }

@@ -71,7 +71,7 @@ impl Level {
         Self::words().find(|(_, level)| *level == self).map(|(name, _)| name)
     }
 
-    /// Resolves the level for `n` replicas in one data center. The result may exceed `n`.
+    /// Returns how many answers the level needs from `n` replicas in one data center. The result may exceed `n`.
     pub const fn of(self, n: u8) -> u8 {
         match self {
             Self::Count(count) => count,

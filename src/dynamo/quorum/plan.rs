@@ -42,7 +42,7 @@ pub fn plan(
     plan_avoiding(ring, key, n, stand_ins, trusts, None)
 }
 
-/// Works like [`plan`], but the peers that have failed in `avoided` are the last choice as stand-ins.
+/// Works like [`plan`], but picks a peer that `avoided` records as silent only as a last-choice stand-in.
 pub(crate) fn plan_avoiding(
     ring: &Ring,
     key: Key,
@@ -81,7 +81,7 @@ pub fn next_stand_in(
     next_stand_in_avoiding(ring, key, n, (primary, repeats), asked, trusts, None)
 }
 
-/// Works like [`next_stand_in`], but the peers that have failed in `avoided` are the last choice.
+/// Works like [`next_stand_in`], but picks a peer that `avoided` records as silent only as a last choice.
 pub(crate) fn next_stand_in_avoiding(
     ring: &Ring,
     key: Key,
@@ -102,8 +102,8 @@ pub(crate) fn next_stand_in_avoiding(
     failed_last(free, avoided).next().map(|holder| Replica { holder, primary })
 }
 
-/// Moves the nodes whose last attempt failed to the end. The oldest failure comes first among them, so that
-/// successive requests get through all of them.
+/// Reorders `nodes` so that those that `avoided` records as silent come last, the longest silent first. That way
+/// successive requests try each silent node in turn.
 fn failed_last(
     mut nodes: impl Iterator<Item = NodeId>,
     avoided: Option<&Beliefs>,

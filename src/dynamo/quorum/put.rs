@@ -99,7 +99,8 @@ impl PutQuorum {
         self.has_late_hint = true;
     }
 
-    /// Counts the late hints (`StorageProxy.mutate` turns a time-out at `ANY` into a success).
+    /// Handles the request's time-out: a hint for a silent replica now counts (`StorageProxy.mutate` turns a time-out
+    /// at `ANY` into a success).
     pub(crate) fn time_out(&mut self) {
         if self.has_late_hint {
             self.add_hint();
@@ -140,7 +141,7 @@ impl PutQuorum {
         note_answer(&mut self.asked, replica, state, now)
     }
 
-    /// Times out and returns the pending replicas that were contacted at or before `asked_by`.
+    /// Marks as timed out the unanswered replicas that were contacted at or before `asked_by`, and returns them.
     pub fn give_up_on_waiting(&mut self, asked_by: SimTime) -> Vec<Replica> {
         silence(&mut self.asked, asked_by)
     }
@@ -237,7 +238,7 @@ pub(super) fn note_answer(
     })
 }
 
-/// Times out and returns the pending replicas that were contacted at or before `asked_by`.
+/// Marks as timed out the unanswered replicas that were contacted at or before `asked_by`, and returns them.
 pub(super) fn silence(asked: &mut [AskedReplica], asked_by: SimTime) -> Vec<Replica> {
     let mut silent = Vec::new();
     let is_overdue =

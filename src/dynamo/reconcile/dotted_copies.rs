@@ -41,8 +41,8 @@ fn siblings(
     kept
 }
 
-/// Returns false if `other` has seen the version's dot but no longer holds it. Equal clocks with different
-/// versions indicate a reused dot, so neither copy supersedes the other.
+/// Returns true if `version` survives a merge of its `copy` with `other`. It doesn't if `other` has seen its dot but no
+/// longer holds it, unless the two clocks are equal, which indicates a reused dot.
 fn is_open((copy, version): (&Record, &Version), other: &Record) -> bool {
     let Some(dot) = version.dot else { return true };
     !other.clock.contains(dot)
@@ -126,7 +126,7 @@ mod tests {
 
     type Copies = Vec<Rc<Record>>;
 
-    /// Runs the steps and returns all copies after each one.
+    /// Runs the steps, and returns every node's copy at the start and after each step.
     fn lived(acts: &[CopyAct], clock_limit: Option<u16>) -> Vec<Copies> {
         let mut states = vec![vec![Rc::new(Record::default()); usize::from(NODES)]];
         for (number, act) in (0u32..).zip(acts) {

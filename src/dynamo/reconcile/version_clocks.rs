@@ -10,7 +10,8 @@ use crate::dynamo::version::{Record, Version, joined_clock};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Gives a write its context as a clock, with the actor's counter set to its next number.
+/// Applies a client's write to `local`. The new version's clock is the write's context, with the actor's counter raised
+/// to its next number.
 pub(super) fn update(
     local: Option<&Record>,
     write: &ClientWrite<'_>,
@@ -29,7 +30,8 @@ pub(super) fn update(
     }
 }
 
-/// Keeps each version that no other one outranks. Readers get the highest of all counters as their context.
+/// Merges two copies, keeping each version whose clock no other version's dominates. The record's clock, which readers
+/// get as their context, has the highest of each counter.
 pub(super) fn join(mine: &Record, theirs: &Record) -> Record {
     let all = || mine.siblings.iter().chain(&theirs.siblings);
     let clocks: Vec<VectorClock> = all().map(|version| version.clock()).collect();

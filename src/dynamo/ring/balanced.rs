@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The length of the ring. Tokens have 64 bits, so that every hash function can produce them.
 const WHOLE: i128 = 1 << 64;
-/// The ranges to score for one token, and the ring size from which that number shrinks.
+/// The most ranges to score when placing one token. A ring with more than `SMALL_RING` tokens scores fewer.
 const SAMPLE_MAX: usize = 48;
 const SMALL_RING: usize = 1_024;
 
@@ -49,10 +49,10 @@ fn upper(bits: u128) -> u64 {
     narrow(bits >> 64)
 }
 
-/// A data center, and a rack if that is balanced by itself.
+/// Identifies nodes that are balanced together: their data center, and their rack if each rack there holds one copy.
 type GroupId = (u8, Option<usize>);
 
-/// Returns the node's group, and the copies of each key in that group.
+/// Returns the group that the node is balanced in, and how many copies of each key that group holds.
 fn group_of(policy: &Policy, centers: Option<&DataCenters>, node: NodeId) -> (GroupId, usize) {
     let Some(centers) = centers else {
         let n = if policy.topology == Topology::SingleLeader { 1 } else { policy.quorum.n };
@@ -66,15 +66,15 @@ fn group_of(policy: &Policy, centers: Option<&DataCenters>, node: NodeId) -> (Gr
     }
 }
 
-/// The length of the ring that each node stores or would lose.
+/// A length of the ring for each node: how much it stores, or how much it would lose to a new token.
 type Loads = BTreeMap<NodeId, i128>;
 
-/// Nodes that share the same copies.
+/// Nodes whose loads are balanced against each other: a cluster, a data center or a rack.
 #[derive(Default)]
 struct Group {
     tokens: BTreeMap<u64, NodeId>,
     nodes: BTreeSet<NodeId>,
-    /// The number of copies that `all` counts.
+    /// How many copies of each key the loads in `all` count.
     copies: usize,
     all: Loads,
     first: Loads,
@@ -118,7 +118,8 @@ impl Group {
         distinct(self.after(position).map(|(_, owner)| owner), copies)
     }
 
-    /// Adds the best of some candidates as the node's token number `part.0` of `part.1`.
+    /// Scores some candidate positions, adds the best as a token of `node`, and returns it. It's the node's token
+    /// number `part.0` of `part.1`.
     fn place(&mut self, node: NodeId, part: (i128, i128), draw: &mut dyn FnMut() -> u64) -> u64 {
         if self.tokens.is_empty() {
             let position = draw();
@@ -154,7 +155,7 @@ impl Group {
         (at(self.before(position).next()), at(self.after(position).next()))
     }
 
-    /// Returns what the other nodes lose if `node` gets a token at `position`.
+    /// Returns how much of the ring each other node stops storing if `node` gets a token at `position`.
     fn losses(&self, node: NodeId, position: u64, copies: usize) -> Loads {
         let (mut losses, mut end) = (Loads::new(), position);
         let mut replicas = self.replicas(position, copies);
@@ -175,8 +176,8 @@ impl Group {
         losses
     }
 
-    /// Scores a candidate by the squared distances from a fair share. Lower is better. The new node aims for
-    /// the part of its share that its tokens so far should give it.
+    /// Scores a candidate token by how far it leaves the nodes' loads from a fair share, squared. Lower is better. With
+    /// `placed` of its `each` tokens, the new node aims for that fraction of its share.
     fn unevenness(
         &self,
         (loads, copies): (&Loads, usize),
@@ -221,7 +222,7 @@ mod tests {
     use crate::dynamo::ring::{Ring, change, placement};
     use crate::sim::random::{Stream, StreamPurpose};
 
-    /// Returns the busiest node's copies in percent of the mean, for evenly spaced keys.
+    /// Returns the busiest node's load as a percentage of the mean load, for evenly spaced keys.
     fn busiest(ring: &Ring, nodes: u16) -> usize {
         let mut loads = vec![0; usize::from(nodes)];
         for at in 0..4_096 {

@@ -136,7 +136,7 @@ fn pick(draw: u128, from: &[usize]) -> Option<usize> {
     from.get(place).copied()
 }
 
-/// Takes a fair share of tokens from the nodes that have the most.
+/// Gives `node` a fair share of the tokens, taken from the members that have the most.
 fn steal(
     tokens: &mut [Token],
     members: &[NodeId],
@@ -222,7 +222,7 @@ mod tests {
         })
     }
 
-    /// Returns the primaries on both rings for evenly spaced keys.
+    /// Returns each key's primaries on the ring `one` and on the ring `other`, for evenly spaced keys.
     fn primaries<'a>(
         one: &'a Ring,
         other: &'a Ring,

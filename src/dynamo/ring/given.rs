@@ -13,7 +13,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct GivenRing {
     pub from: i64,
-    /// Greater than `from`.
+    /// The ring's highest number, which is greater than `from`.
     pub to: i64,
     pub boundary: Boundary,
     /// Tokens by node name, including nodes that join later. If empty, each initial node gets one token.
@@ -33,7 +33,7 @@ impl GivenRing {
         Position(start(number.abs_diff(self.from).into(), self.size()))
     }
 
-    /// Returns how many numbers past `from` a token or key is.
+    /// Returns a position's distance from `from`, the ring's lowest number, in whole numbers.
     fn steps_to(&self, position: Position) -> u128 {
         // Half the least distance between two numbers covers rounding and a key's nudge.
         let place = position.0.wrapping_add(1 << 63);
@@ -47,12 +47,12 @@ impl GivenRing {
         self.from.wrapping_add_unsigned(narrow(self.steps_to(position)))
     }
 
-    /// Returns a token's number, or `None` if it joined a full ring and sits between two numbers.
+    /// Returns a token's number, or `None` if it sits between two numbers because all were taken when it joined.
     pub(crate) fn whole_number_at(&self, position: Position) -> Option<i64> {
         Some(self.number_at(position)).filter(|number| self.position(*number) == position)
     }
 
-    /// Returns a range in numbers, or `None` if it holds no whole number.
+    /// Converts a range of positions to the ring's numbers. Returns `None` if it holds no whole number.
     pub(crate) fn numbers_of(&self, range: Range) -> Option<Range<i64>> {
         // A token between two numbers owns the lower one under either boundary rule.
         let edge = |position| match (self.whole_number_at(position), self.number_at(position)) {
@@ -115,8 +115,9 @@ impl GivenRing {
         }
     }
 
-    /// Returns the middle of the largest arc, rounded down. Of equal arcs, the one after the lowest token
-    /// wins. Numbers that belong to nodes other than the `earlier` ones stay free for those nodes.
+    /// Returns a position for a new token: the middle of the largest arc, rounded down. Of equal arcs, the one after
+    /// the lowest token wins. It avoids the numbers given to nodes that haven't joined yet, which are those not in
+    /// `earlier`.
     fn split(&self, tokens: &[Token], earlier: &[Rc<str>]) -> Position {
         let size = self.size();
         let later = || self.tokens.iter().filter(|(name, _)| !earlier.contains(name));

@@ -8,14 +8,14 @@ use crate::dynamo::ids::{NodeId, by_number};
 use crate::limits::DATA_CENTERS_MAX;
 use std::rc::Rc;
 
-/// What a walk may still take from one data center.
+/// How many more replicas a walk around the ring may take from one data center, and how many of them may repeat a rack.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Quota {
     replicas: usize,
     rack_repeats: usize,
 }
 
-/// The placement rule for one set of token owners.
+/// Chooses replicas by data center and rack. It's only valid while the same nodes own tokens.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct RackAware {
     pub centers: Rc<DataCenters>,

@@ -20,7 +20,7 @@ pub(crate) struct Handover {
     pub to: NodeId,
 }
 
-/// Returns the range that ends at each distinct position.
+/// Cuts the ring at the positions `ends`, and returns the ranges in ring order.
 fn between(mut ends: Vec<Position>) -> Vec<Range> {
     ends.order();
     ends.dedup();
@@ -67,7 +67,7 @@ mod tests {
     use proptest::test_runner::RngSeed;
     use std::rc::Rc;
 
-    /// Reads a range as a student would read its brackets.
+    /// Returns true if the range contains `number`. `boundary` says which of its two ends is included.
     fn holds(Range { start, end }: Range<i64>, boundary: Boundary, number: i64) -> bool {
         let (is_after, is_before) = match boundary {
             Boundary::Own => (start < number, number <= end),
@@ -85,7 +85,8 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-        /// The third node may have no given tokens, and may then find all numbers taken.
+        /// Checks ranges and handovers against a lookup of every number. The joining third node may have no given
+        /// tokens, and may then find all numbers taken.
         #[test]
         fn ranges_and_handovers_agree_with_a_lookup_of_every_number(
             owners in prop::collection::vec(0_usize..4, 2..12),

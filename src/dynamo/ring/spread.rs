@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 /// Which copies of a key count toward a node's load.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Copies {
-    /// Only the first replica's.
+    /// Only the copy on the key's first replica.
     #[default]
     First,
     All,
@@ -17,11 +17,11 @@ pub enum Copies {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Spread(Vec<Vec<NodeId>>);
 
-/// The copies that have a new node.
+/// How many copies a change of members moves to another node, and out of how many.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Moved {
     pub count: usize,
-    /// How many copies were counted.
+    /// The total number of copies, moved or not.
     pub of: usize,
 }
 
@@ -41,7 +41,7 @@ impl Spread {
         Self(hashes.iter().map(replicas).collect())
     }
 
-    /// Returns the counted replicas of the key at this index.
+    /// Returns the replicas of the key at index `at`: all or only the first, as `copies` says.
     pub(crate) fn replicas(&self, at: usize, copies: Copies) -> &[NodeId] {
         match copies {
             Copies::First => &self.0[at][..1],
@@ -58,7 +58,8 @@ impl Spread {
         loads
     }
 
-    /// Returns the counted replicas that a key didn't have `before`.
+    /// Returns the nodes that are replicas of the key at index `at`, but weren't in `before`. `copies` says whether
+    /// only the first replica counts.
     pub(crate) fn gained<'a>(
         &'a self,
         before: &'a Self,

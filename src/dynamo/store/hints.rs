@@ -45,7 +45,7 @@ impl HintLife {
         [self.grace, grace].into_iter().flatten().min().map(|grace| self.kept_at + grace)
     }
 
-    /// Returns a life that ends no later than either.
+    /// Returns a lifetime that ends no later than `self` or `other`.
     fn or_shorter(self, other: Self) -> Self {
         let grace = [self.grace, other.grace].into_iter().flatten().min();
         Self { kept_at: self.kept_at.min(other.kept_at), grace }
@@ -55,11 +55,11 @@ impl HintLife {
 /// One node's hints, oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct Hints {
-    /// Sorted by target, and never empty.
+    /// One queue for each target that has hints, sorted by target. No queue is empty.
     queues: Vec<Queue>,
-    /// The number of hints ever kept.
+    /// How many hints the node has ever stored, including those since removed.
     kept: u64,
-    /// The ring and N of the last search for stray hints, and `kept` at that time.
+    /// The ring, N and `kept` at the last search for stray hints, whose target is no longer a replica of their key.
     searched: Option<(Rc<Ring>, u8, u64)>,
 }
 
@@ -133,7 +133,8 @@ impl Hints {
         self.take_from(0, &is_taken)
     }
 
-    /// Removes and returns the matching hints. Those numbered below `from` must not match.
+    /// Removes and returns the hints that match `is_taken`. Hints numbered below `from` must not match, so that their
+    /// pages can be skipped.
     fn take_from(&mut self, from: u64, is_taken: &dyn Fn(&Hint) -> bool) -> Vec<Hint> {
         let mut taken = Vec::new();
         for queue in &mut self.queues {
@@ -171,7 +172,8 @@ impl Hints {
         self.of(target).any(|hint| hint.key.id == key && hint.record.same_as(record))
     }
 
-    /// Returns the target's last write before a log position that isn't to `key`, with its own position.
+    /// Finds the target's last hinted write before the log position `position`, ignoring writes to `key`. Returns its
+    /// log position, key and ID.
     pub(crate) fn last_before(
         &self,
         target: NodeId,
@@ -187,12 +189,14 @@ impl Hints {
         due.map(|hint| (hint.key, hint.record, hint.life)).collect()
     }
 
-    /// Marks the target's first `count` hints as sent, with any that they depend on. Returns those that weren't.
+    /// Marks the target's first `count` hints as sent, along with any that come earlier in a single leader's log.
+    /// Returns the newly marked hints.
     pub(crate) fn send_first(&mut self, count: usize, target: NodeId) -> Vec<Hint> {
         self.place_of(target).map(|place| self.queues[place].send(count)).unwrap_or_default()
     }
 
-    /// Works like [`Self::send_first`], for a target that would drop more than `count` at once.
+    /// Works like [`Self::send_first`], but never has more than `count` hints in flight, because the target would drop
+    /// the rest.
     pub(crate) fn send_at_most(&mut self, count: usize, target: NodeId) -> Vec<Hint> {
         self.place_of(target)
             .map(|place| self.queues[place].send_at_most(count))

@@ -94,7 +94,8 @@ impl Unacknowledged {
             .collect()
     }
 
-    /// Opens a write on top of `before`. If it needs no followers, it's visible immediately.
+    /// Starts tracking a write that waits for acknowledgements. `before` is the copy that readers see meanwhile, unless
+    /// an earlier write still waits. A write that needs no followers is visible immediately.
     pub fn begin(&mut self, key: KeyId, before: Option<Rc<Record>>, write: OpenWrite) {
         let op = write.op;
         let open =

@@ -36,7 +36,7 @@ const fn as_text(bytes: &[u8]) -> &str {
     }
 }
 
-/// Returns what follows the first place where `parts` stand in a row.
+/// Finds the first place where `text` has all `parts` one after another, and returns the text after it.
 const fn after(mut text: &'static [u8], parts: &[&str]) -> &'static [u8] {
     while let [_, later @ ..] = text {
         if let Some(rest) = strip_prefixes(text, parts) {

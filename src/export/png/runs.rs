@@ -7,7 +7,8 @@ use crate::text::width::{Weight, is_in_font, width};
 use std::ops::Range;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// `measure` returns the width in pixels of a picture's only text.
+/// Returns the picture with each label split where its font changes. `measure` takes a picture with a single text, and
+/// returns that text's width in pixels.
 pub(super) fn split(picture: &Picture, measure: &dyn Fn(&Picture) -> Option<f32>) -> Picture {
     let with = |figures| Picture { size: picture.size, title: String::new(), figures };
     let mut figures = Vec::new();

@@ -11,7 +11,7 @@ use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
-/// The messages at one depth, each with the trace event that ended it.
+/// One round's messages, each with the trace event that ended its flight, if any.
 type Round = BTreeMap<FlightId, Option<u32>>;
 
 /// Returns true for a message that the diagram has no arrow for.
@@ -59,8 +59,8 @@ fn rounds_of_requests(trace: &[TraceEvent], ledger: &Ledger) -> BTreeMap<OpId, V
     all
 }
 
-/// Returns the last event of each round's picture, and the later rounds' messages, which it leaves out. A picture
-/// stops before any of those arrives, so a slow message of its own may still be on its way.
+/// Returns, for each round, the trace event that its picture ends with and the later rounds' messages, which it hides.
+/// A picture stops before any hidden message arrives, so a slow message of its own round may still be in flight.
 fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     let cut = |at: usize| {
         let later = rounds.iter().skip(at + 1).flatten();
@@ -73,7 +73,8 @@ fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     (0..rounds.len().max(1)).map(cut).collect()
 }
 
-/// Returns a picture for each round of the requests among `steps`, in the order of their moments.
+/// Returns a shot for each round of the requests among `steps`, in time order. Each comes with the later rounds'
+/// messages, which it hides.
 pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
     let (trace, first_event) = (history.trace(), steps[0].event(history));
     let ledger = Ledger::of(trace);

@@ -10,16 +10,16 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 const FRAME: u16 = 6;
-/// For what takes no simulated time, such as a crash or a delivery by hand.
+/// How long to show an event that takes no simulated time, such as a crash or a delivery by hand.
 const INSTANT: u16 = 50;
-/// For reading a step's result, and the last one before the animation repeats.
+/// How long to pause on a step's result. `LAST_REST` is the pause on the last result, before the animation repeats.
 const REST: u16 = 100;
 const LAST_REST: u16 = 300;
 const LENGTH_MAX: u16 = 6_000;
-/// The simulated time in a frame. A long wait goes faster, so that it takes only `GAP_FRAMES_MAX`.
+/// The simulated microseconds per frame. A long wait is sped up, so that it takes only `GAP_FRAMES_MAX` frames.
 const FRAME_US: u64 = 1_000;
 const GAP_FRAMES_MAX: u64 = 14;
-/// The most simulated time in a frame while traffic or gossip is the subject.
+/// The most simulated microseconds per frame while traffic runs or the gossip view is shown.
 const BUSY_FRAME_US: u64 = 250_000;
 
 /// A request or a fault, and all that happens until the next one.
@@ -29,7 +29,7 @@ pub(crate) struct Step {
     start: Cursor,
     pub end: Cursor,
     pub ends_at: SimTime,
-    /// Set for a request.
+    /// The request's key, or `None` if the step isn't a request.
     pub key: Option<KeyId>,
 }
 
@@ -54,7 +54,7 @@ impl Step {
         own.or_else(|| steps.iter().rposition(|it| it.key.is_some()))
     }
 
-    /// Returns the trace event of its command.
+    /// Returns the number of the trace event that records the step's command.
     pub fn event(&self, history: &History) -> u32 {
         history.world_at(Cursor(self.start.0 - 1)).trace_length()
     }
@@ -65,7 +65,7 @@ impl Step {
     }
 }
 
-/// Returns the last request's step, and those that came while a client still waited.
+/// Returns the last request's step, and the steps after it that came while a client was still waiting.
 pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a [Step]> {
     let (history, steps) = (view.history, &steps[Step::last_request(view, steps)?..]);
     let is_answered =
@@ -73,7 +73,7 @@ pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a
     Some(steps.iter().position(is_answered).map_or(steps, |last| &steps[..=last]))
 }
 
-/// Tells apart the moments that share a time.
+/// A shot's place in the run, which tells apart moments that share a time.
 #[derive(Clone, Copy, Debug)]
 enum Position {
     Cursor(Cursor),
@@ -87,7 +87,7 @@ pub(super) struct Shot {
     place: Position,
     pub time: SimTime,
     pub delay: u16,
-    /// The trace event of a step's command, if this is its result.
+    /// If the shot shows a step's result, the trace event of that step's command.
     pub step: Option<u32>,
     /// The key of the step's request.
     pub key: Option<KeyId>,
@@ -118,7 +118,7 @@ impl Shot {
     }
 }
 
-/// Returns `None` if the animation would last over a minute.
+/// Returns the shots that animate `steps`, or `None` if the animation would last over a minute.
 pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
     let events = Trace::eventful(view.history.trace());
     let mut film = Film { shots: Vec::new(), left: LENGTH_MAX - (LAST_REST - REST) };
@@ -151,7 +151,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
     Some(film.shots)
 }
 
-/// Returns `None` for an event that needs no frame of its own.
+/// Returns how long to show an event, or `None` if it needs no frame of its own.
 fn delay_of(event: &TraceEvent) -> Option<u16> {
     match &event.kind {
         _ if event.flight().is_some_and(|it| it.envelope.message.kind().is_background()) => None,
@@ -164,7 +164,7 @@ fn delay_of(event: &TraceEvent) -> Option<u16> {
 
 struct Film {
     shots: Vec<Shot>,
-    /// What remains of the minute.
+    /// How much is left of the minute that an animation may last.
     left: u16,
 }
 

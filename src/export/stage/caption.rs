@@ -12,7 +12,7 @@ use crate::text::width::{shortened, width, without_middle, wrap};
 /// The headline's font sizes in hundredths of a unit, each with the number of lines that fit the band.
 const SIZES: [(i32, usize); 4] = [(33, 2), (28, 2), (24, 3), (19, 4)];
 
-/// Returns the band's height. A `unit` is a ninth of the picture's.
+/// Returns the caption band's height. `unit` is a ninth of the picture's height.
 pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
 }

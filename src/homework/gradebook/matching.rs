@@ -11,12 +11,12 @@ use crate::sim::names::unaccented;
 use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Rows are indexes into the sheet.
+/// The result of looking for a hand-in's student. Each number is the index of a row in the sheet.
 pub(super) enum Match {
     Student(usize),
     /// The name matches, but the id or address doesn't.
     OnlyName(usize),
-    /// The id matches, but could be a slip or a group's, and no name confirms it.
+    /// The id matches, but no name confirms it, and it could be a typo or a group's id.
     OnlyId(usize),
     Group(Vec<usize>),
     Nobody,
@@ -28,7 +28,7 @@ pub(super) enum Match {
 enum Clue {
     Issued(Issuer),
     Id,
-    /// Spreadsheets drop a number's leading zeros.
+    /// An id without its leading zeros, which spreadsheets drop.
     UnpaddedId,
     Name,
     UnaccentedName,
@@ -58,7 +58,7 @@ impl Clue {
 
 pub(super) struct Index<'a> {
     book: &'a Gradebook,
-    /// Each list ascends.
+    /// The sheet's rows for each kind of clue and its text, in ascending order.
     rows: BTreeMap<(Clue, String), Vec<usize>>,
     /// The systems whose ids the sheet has.
     issuers: Vec<Issuer>,
@@ -124,7 +124,7 @@ impl<'a> Index<'a> {
         self.group_column.map_or("", |column| self.row(at).cell(column))
     }
 
-    /// Looks up what someone gave as their name, which may be an id.
+    /// Returns the rows that match what someone gave as their name, which may really be an id.
     fn called(&self, name: &str) -> &[usize] {
         let clues = [Clue::Id, Clue::Name, Clue::UnaccentedName].into_iter();
         clues.map(|clue| self.get(clue, name)).find(|rows| !rows.is_empty()).unwrap_or_default()
@@ -189,8 +189,9 @@ impl<'a> Index<'a> {
         }
     }
 
-    /// Returns true for a file such as `cs_101_2026_hw`, or a teacher's own column "ID". Canvas's files begin with
-    /// the student's name, and its sheets have a row of maxima.
+    /// Returns true if a match with row `at` by a Canvas id is a coincidence, as with a file `cs_101_2026_hw` or a
+    /// teacher's own column "ID". Real Canvas files begin with the student's name, and its sheets have a row of maximum
+    /// marks.
     fn only_looks_like_canvas(&self, sender: &Sender, at: usize) -> bool {
         let has_maxima = self.book.students.first() != Some(&self.book.roster.body());
         let own = self.book.roster.issued(self.row(at), Issuer::Canvas).unwrap_or_default();
@@ -199,7 +200,8 @@ impl<'a> Index<'a> {
             && (is_own_column || !names_agree(&sender.name, &self.name(at)))
     }
 
-    /// Returns true if the path has no name. In Moodle's anonymous marking, everyone is called "Participant".
+    /// Returns true if the sender's path gives no real name. In Moodle's anonymous marking, everyone is called
+    /// "Participant".
     fn is_anonymous(&self, sender: &Sender, at: usize) -> bool {
         let letters = |text: &str| words(text).concat().replace(|it: char| it.is_ascii_digit(), "");
         let mut records = self.book.roster.cells(self.row(at), Heading::RecordId).map(letters);
@@ -225,7 +227,8 @@ impl<'a> Index<'a> {
     }
 }
 
-/// Finds the column that has the most names of Moodle's folders. In its worksheet, groups stand before the grade.
+/// Finds the column of group names: the one with the most cells that match a Moodle folder's name. In Moodle's
+/// worksheet, it comes before the column `marks`.
 fn group_column(book: &Gradebook, marks: usize, handed_in: &[MarkedRow]) -> Option<usize> {
     let senders = handed_in.iter().map(|it| &it.sender).filter(|it| it.issuer == Issuer::Moodle);
     let mut folders: BTreeSet<String> = senders.map(|it| Clue::Group.key(&it.name)).gather();

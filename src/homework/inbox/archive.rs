@@ -17,16 +17,16 @@ use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
 use std::io::{self, BufReader, Read};
 
-/// The letters from byte 128 on in code page 437, which a zip's names use unless they're UTF-8. Apart from its
-/// sharp s, the rest are symbols.
+/// The characters from byte 128 on in code page 437, the encoding of a zip's names unless they're UTF-8. The later
+/// bytes are symbols, except for `SHARP_S`.
 const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥\u{20a7}\u{192}áíóúñÑ";
 const SHARP_S: u8 = 225;
-/// Info-ZIP's Unicode name follows a version byte and a checksum.
+/// The offset of the name in Info-ZIP's Unicode field, after a version byte and a checksum.
 const UNICODE_NAME_AT: usize = 5;
 /// How much XML is unpacked at a time.
 const CHUNK_BYTES: usize = 32_768;
 
-/// What a file, with everything inside it, has used so far. What is refused uses nothing.
+/// How much of each limit a file and everything inside it have used so far. Refused parts don't count.
 #[derive(Default)]
 pub(super) struct Budget {
     bytes: u64,
@@ -37,7 +37,8 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    /// Refuses a zip by the sizes that it states, before anything is unpacked.
+    /// Charges a zip's entries to the budget by their stated sizes, before anything is unpacked. Fails if they don't
+    /// fit.
     pub fn unpack(&mut self, entries: &[Entry<'_>]) -> Result<(), Cause> {
         let sizes = entries.iter().filter(|it| !is_picture(&it.name)).map(Entry::cost);
         let bytes = sizes.fold(self.bytes, u64::saturating_add);
@@ -80,7 +81,7 @@ impl Budget {
 
 pub(super) struct Entry<'a> {
     pub name: String,
-    /// `None` if the data is missing or encrypted.
+    /// The file's compressed data. `None` if it's missing or encrypted.
     packed: Option<&'a [u8]>,
     method: CompressionMethod,
     /// The unpacked size that the zip states.

@@ -36,7 +36,8 @@ pub(in crate::homework) enum Cause {
 }
 
 impl Cause {
-    /// Says what a text has instead of work.
+    /// Returns the reason to report for a text without a link to work: it has a wrong kind of link, is empty, or has no
+    /// link.
     pub(super) fn without_link(text: &str) -> Self {
         match WRONG_LINKS.iter().find(|(sign, _)| text.contains(sign)) {
             Some((_, cause)) => *cause,

@@ -40,8 +40,8 @@ pub(super) fn is_ours(target: &str) -> bool {
     links::has_link(target) || Cause::without_link(target).is_wrong_link()
 }
 
-/// Returns our links in a tag, each in parentheses. Any attribute counts, since Office moves a link's fragment to one
-/// of its own.
+/// Returns the links to Quorumscope in a tag, each in parentheses. It searches every attribute, because Office moves a
+/// link's fragment to a separate one.
 pub(super) fn hyperlinks(tag: Tag<'_>, targets: &Targets) -> String {
     let related = tag.get("id").and_then(|id| targets.get(&*id));
     let mut all = Vec::from_iter(related.map(String::as_str));
@@ -95,7 +95,8 @@ impl Prose {
         if self.text.len() as u64 > HAND_IN_BYTES_MAX { Err(Cause::TextTooLarge) } else { Ok(()) }
     }
 
-    /// A table that only lays out a page can have a whole list in one cell. So a link ends the line there too.
+    /// Starts a paragraph. Inside a table row it stays on the same line, unless the previous paragraph had a link,
+    /// because a layout table can hold a whole list in one cell.
     fn begin_paragraph(&mut self) {
         if self.is_in_row && !links::has_link(&self.text[self.paragraph..]) {
             self.text.push(' ');

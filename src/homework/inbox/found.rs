@@ -33,7 +33,8 @@ impl Found {
         self.iter().filter(|it| it.content.is_work()).count()
     }
 
-    /// Turns submissions into side files, but never the last one with a row.
+    /// Turns the submissions that match `is_extra` into side files, which get no row in the marks. At least one
+    /// submission keeps its row.
     pub fn set_aside(&mut self, is_extra: impl Fn(&Submission) -> bool) {
         let mut rows = self.iter().filter(|it| it.content != Content::SideFile).count();
         for submission in self.iter_mut().rev() {

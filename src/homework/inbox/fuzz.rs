@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 mod zip;
 
 const NAMES: [&str; 4] = ["Ann Lee", "Bo Li", "Cy Ray", "Zoë Ünal"];
-/// What a mutation inserts, separated by bars.
+/// The snippets that a mutation may insert into an email, separated by `|`.
 const MAIL_TOKENS: &str = "Content-Type: message/rfc822\n\n|Content-Type: multipart/digest; boundary=b1\n\n--b1\n|\
     Content-Type: multipart/alternative; boundary=\"\"\n|Content-Transfer-Encoding: base64\n|--b0\n|--b1--\n|\n|\r|=\n|\
     Content-Transfer-Encoding: quoted-printable\n|From - Mon\nFrom: <\n|=?utf-8?b?w6k=?=|; name*0*=utf-8''%e9|\
@@ -101,7 +101,8 @@ fn assert_accounted(file: &str, bytes: &[u8]) -> Marking {
     marking
 }
 
-/// Returns a part that holds the link at this depth. `damage` may change each body before it's encoded.
+/// Returns a MIME part in which the link is nested `depth` levels deep. `damage` may change each body before it's
+/// encoded.
 fn mail_part(
     dice: &mut Dice,
     link: &str,

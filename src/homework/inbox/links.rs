@@ -10,11 +10,13 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 const HAND_IN: &str = "handin";
 const WORK: [&str; 2] = [HAND_IN, "receipt"];
-/// An equals sign: plain, in quoted-printable mail and after its soft break, in a redirecting link and in HTML.
+/// The ways an equals sign can be written: plain, in quoted-printable mail (also after a soft line break),
+/// percent-encoded in a redirecting link, and as an HTML entity.
 const EQUALS: [&str; 8] = ["=", "=3d", "==3d", "%3d", "%253d", "&#61;", "&#x3d;", "&equals;"];
-/// Line breaks, with mail's soft breaks and quoting. Any of them can split a link's name.
+/// The forms of a line break, including mail's soft breaks and quoted lines. Any of them can split a link's name, such
+/// as `handin`.
 const BREAKS: [&[u8]; 5] = [b"=\r", b"=\n", b"\n> ", b"\r", b"\n"];
-/// What may stand in the middle of a code, with the letter that it means.
+/// Escape sequences that may appear inside a link's code, each with the text that replaces it.
 const ESCAPES: [(&str, &str); 13] = [
     ("%2D", "-"),
     ("%5F", "_"),
@@ -31,23 +33,23 @@ const ESCAPES: [(&str, &str); 13] = [
     ("&shy;", ""),
 ];
 
-/// A link to work, whole or not.
+/// A link to a hand-in or a receipt, which may be damaged.
 pub(super) struct Link {
-    /// The offset of its name in the text.
+    /// The offset in the text of the link's name, such as `handin`.
     pub at: usize,
     pub content: Content,
 }
 
-/// A link's name in a text, with an equals sign after it.
+/// A place in a text where a link's name, such as `handin`, is followed by an equals sign.
 struct Mention<'a> {
     at: usize,
     name: &'a str,
-    /// From the sign up to the next mention.
+    /// The text from the equals sign up to the next mention.
     rest: &'a str,
 }
 
 impl Mention<'_> {
-    /// Returns the code as far as nothing interrupts it.
+    /// Returns the link's code, up to the first character that can't be part of a code.
     fn start(&self) -> &str {
         let sign = EQUALS.iter().filter_map(|sign| length_of(sign, self.rest.as_bytes())).max();
         let code = &self.rest[sign.unwrap_or_default()..];
@@ -56,8 +58,8 @@ impl Mention<'_> {
             .unwrap_or(code)
     }
 
-    /// Returns true if the two are one hyperlink's target and its visible text, which is often shortened. Classmates'
-    /// codes can begin alike, so only a bracket may stand between them.
+    /// Returns true if this mention and `next` are one hyperlink's target and its visible text, which is often
+    /// shortened. Only a bracket may separate them, because classmates' codes can begin alike too.
     fn is_paired_with(&self, next: &Self) -> bool {
         let gap = self.rest;
         let is_bracketed = gap.matches(['(', ')', '<', '>', '"']).count() == 1;
@@ -82,7 +84,7 @@ fn length_of(word: &str, text: &[u8]) -> Option<usize> {
     Some(at)
 }
 
-/// Finds the first mention from the offset `from` on. Its rest runs to the end of the text.
+/// Finds the first mention of one of `names` at or after the offset `from`. Its `rest` runs to the end of the text.
 fn next_mention<'a>(text: &'a str, names: &[&'a str], from: usize) -> Option<Mention<'a>> {
     let bytes = text.as_bytes();
     for (at, byte) in bytes.iter().enumerate().skip(from) {
@@ -128,7 +130,8 @@ pub(super) struct LinkReader {
 }
 
 impl LinkReader {
-    /// Returns every link to work. Past the limit, the last one stands for the rest.
+    /// Returns every link to work in the text. If there are too many, it ends with one `TooManyLinks` entry for the
+    /// rest.
     pub fn read(&mut self, text: &str) -> Vec<Link> {
         let mut links: Vec<Link> = Vec::new();
         let mut unpaired: Option<Mention<'_>> = None;

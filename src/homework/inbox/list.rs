@@ -44,7 +44,8 @@ impl Inbox {
     }
 }
 
-/// Returns a submission for each name in the hand-ins, one for all receipts, and one for each unread link.
+/// Groups `links` into submissions: one for each student named in the hand-ins, one for all receipts, and one for each
+/// unreadable link.
 pub(super) fn row(file: &str, line: Option<usize>, sender: &Sender, links: Vec<Content>) -> Found {
     let mut merged: Vec<Content> = Vec::new();
     let mut places = BTreeMap::new();
@@ -110,8 +111,8 @@ fn missing(text: &str, listed: &[Line]) -> Vec<Line> {
     missing
 }
 
-/// Returns true if the lines have different names, or receipts for the same lesson that aren't mere repeats. Namesakes
-/// have the same label too, but different hand-ins.
+/// Returns true if the lines come from several students: they have different names or hand-ins, or distinct receipts
+/// for one lesson. Comparing hand-ins tells apart students with the same name.
 fn is_class(lines: &[Line]) -> bool {
     let mut lessons = BTreeMap::new();
     let mut labeled_work = BTreeSet::new();

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 /// Signatures and contact cards, which mail programs attach by themselves.
 const SIGNATURES: [&str; 3] = ["p7s", "asc", "vcf"];
-/// Mail servers refuse far shorter headers.
+/// The size limit for a message's headers. Mail servers refuse far shorter ones.
 const HEAD_BYTES_MAX: usize = 1_000_000;
 
 /// A message, or one of its parts.
@@ -107,7 +107,8 @@ fn begins_message(rest: &[u8]) -> bool {
     has_envelope && next[name..].starts_with(b":") && !next[name..].starts_with(b"://")
 }
 
-/// Cuts before each line where `begins` holds for the rest. The first piece precedes them all, and may be empty.
+/// Splits `bytes` before each line at which `begins`, given the bytes from there on, returns true. The first piece is
+/// what precedes the first such line, and may be empty.
 fn split<'a>(bytes: &'a [u8], begins: &dyn Fn(&[u8]) -> bool) -> Result<Vec<&'a [u8]>, Cause> {
     let mut pieces = Vec::new();
     let mut start = 0;
@@ -147,7 +148,8 @@ impl Inbox {
         Ok(pieces)
     }
 
-    /// Gives a message at least one row. Its sender counts unless it carries several students' work.
+    /// Reads an email into at least one submission. The work is credited to the email's sender, unless it's from
+    /// several students.
     pub(super) fn read_message(&mut self, file: &str, bytes: &[u8], depth: Depth) -> Found {
         let message = Part::parse(trimmed(bytes));
         let mut found = self.read_part(file, &message, 1, depth);
@@ -173,7 +175,7 @@ impl Inbox {
         found
     }
 
-    /// `number` counts from 1 among the part's siblings.
+    /// Reads one MIME part. `number` is its position among its parent's parts, counted from 1.
     fn read_part(&mut self, file: &str, part: &Part<'_>, number: usize, depth: Depth) -> Found {
         let is_message =
             part.mime.starts_with("message/") || part.mime.is_empty() && is_mail(part.body);
@@ -277,7 +279,8 @@ fn work_keys<'a>(found: impl Iterator<Item = &'a Submission>) -> BTreeSet<String
     found.filter(|it| it.content.is_work()).map(|it| it.content.key()).gather()
 }
 
-/// The plain text and the HTML say the same. Keeps the one with the most work, and any work that it lacks.
+/// Drops the duplicates among an email's alternatives, such as its plain text and its HTML. Keeps the part with the
+/// most work, and any work that only the others have.
 fn set_aside_alternatives(file: &str, parts: &mut [Found]) {
     let worth = |part: &Found| (part.works(), part.iter().any(|it| !it.content.is_blank()));
     let Some(best) = (0..parts.len()).max_by_key(|at| worth(&parts[*at])) else { return };

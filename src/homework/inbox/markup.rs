@@ -8,10 +8,11 @@ use quick_xml::events::attributes::Attributes;
 use std::borrow::Cow;
 use std::io::{BufRead, Read};
 
-/// The reader keeps the name of every open element. This limits their memory.
+/// The most memory for the names of open elements, which the XML reader keeps.
 const OPEN_NAMES_BYTES_MAX: usize = 10_000_000;
 
-/// Names lack their namespace's prefix. An empty element opens and closes.
+/// An opening tag, a closing tag or text. Names have no namespace prefix, and an empty element gives both `Open` and
+/// `Close`.
 #[derive(Clone, Copy)]
 pub(super) enum Event<'a> {
     Open(&'a str, Tag<'a>),
@@ -80,7 +81,8 @@ pub(super) fn scan_xml(source: &mut dyn BufRead, visit: &mut Visitor<'_>) -> Res
     }
 }
 
-/// Visits a web page or an email. These are seldom well-formed, so every character counts as a tag's or as text.
+/// Calls `visit` for the tags and text of a web page or an HTML email. These are seldom well-formed, so anything that
+/// isn't a tag counts as text.
 pub(super) fn scan_html(html: &str, visit: &mut Visitor<'_>) -> Result<(), Cause> {
     for piece in html.split_inclusive('>') {
         let (text, tag) = piece.rsplit_once('<').unwrap_or((piece, ""));

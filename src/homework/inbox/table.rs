@@ -5,8 +5,9 @@ use crate::homework::roster::{Roster, Sender};
 use crate::homework::sheet::Row;
 
 impl Inbox {
-    /// Accounts for every row below the header. Returns `None`, before reading any link, if the rows aren't a table of
-    /// students. Prose has commas too, so it needs a known title unless `is_sheet`.
+    /// Reads a table of students, accounting for every row below the header. Returns `None`, before reading any link,
+    /// if the rows aren't such a table. Unless `is_sheet`, the header needs a known title, because prose with commas
+    /// looks like CSV.
     pub(super) fn read_table(&mut self, file: &str, rows: &[Row], is_sheet: bool) -> Option<Found> {
         // A learning system's file is one student's, whatever it holds.
         if Sender::of_path(file).is_some() {

@@ -9,10 +9,10 @@ use crate::limits::HAND_IN_BYTES_MAX;
 use std::collections::BTreeMap;
 use std::mem::take;
 
-/// Excel keeps 15 digits, so a number with more isn't an id.
+/// The most zeros to append when writing out an exponent. Excel keeps 15 digits, so a longer number isn't an id.
 const DIGITS_MAX: usize = 20;
 
-/// Both count from 1.
+/// A cell's row and column, both counted from 1.
 #[derive(Clone, Copy, Default)]
 struct Place {
     line: usize,
@@ -87,7 +87,7 @@ struct CellText {
     formula: String,
     is_in_value: bool,
     is_in_formula: bool,
-    /// Japanese names carry their pronunciation.
+    /// Whether the reader is inside the pronunciation guide that a Japanese name carries.
     is_in_phonetics: bool,
 }
 
@@ -110,7 +110,8 @@ impl CellText {
         Ok(())
     }
 
-    /// Returns the value, and the target of a formula such as `HYPERLINK`. `kind` is the cell's attribute `t`.
+    /// Returns the cell's value, followed by any link in its formula, such as the target of `HYPERLINK`. `kind` is the
+    /// cell's type attribute `t`.
     fn shown(self, kind: &str, strings: &[String]) -> Result<String, Cause> {
         let value = match kind {
             _ if self.value.is_empty() => self.value,

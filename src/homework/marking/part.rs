@@ -17,9 +17,9 @@ pub(crate) struct MarkedPart {
     pub title: String,
     /// The questions that count.
     pub questions: Vec<ReviewRow>,
-    /// `None` if no puzzle counts.
+    /// Whether the student solved the puzzle. `None` if no puzzle counts toward the marks.
     pub is_solved: Option<bool>,
-    /// `None` for practice.
+    /// The student's receipt for the lesson. `None` for practice questions.
     receipt: Option<Receipt>,
 }
 

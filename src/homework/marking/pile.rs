@@ -10,13 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 const MOODLE_TEXT: &str = "onlinetext";
 const BRIGHTSPACE_INDEX: &str = "index.html";
 
-/// Every submission is in one of the two lists.
+/// All submissions, divided into those that get a row in the marks and those that are skipped.
 #[derive(Debug, Default)]
 pub(super) struct Pile {
-    /// Each gets a row. Sorted by path, so that the order of dropping doesn't matter.
+    /// The submissions that get a row in the marks. Sorted by path, so it doesn't matter in which order the files were
+    /// added.
     pub listed: Vec<Submission>,
     pub skipped: Vec<Submission>,
-    /// The names that different files have in different folders.
+    /// The file names, without extensions, that occur in more than one folder with differing contents.
     shared_stems: BTreeSet<String>,
 }
 
@@ -41,7 +42,7 @@ impl Pile {
         pile
     }
 
-    /// Returns everything, with those of `more` that weren't dropped before.
+    /// Returns all of the pile's submissions, plus those in `more` that it doesn't have yet.
     pub fn with(self, mut more: Vec<Submission>) -> Vec<Submission> {
         let mut all = self.listed;
         all.extend(self.skipped);
@@ -81,7 +82,7 @@ fn folder(submission: &Submission) -> Option<&str> {
     submission.file.rsplit('/').nth(1)
 }
 
-/// Returns the indexes of the submissions with each key.
+/// Groups the submissions' indexes by `key`, leaving out those without one.
 fn groups(
     all: &[Submission],
     key: &dyn Fn(&Submission) -> Option<String>,
@@ -95,12 +96,12 @@ fn groups(
     groups
 }
 
-/// Returns what one student's files from a learning system share.
+/// Returns the id and name that identify a student's account in a learning system, or `None` for any other sender.
 fn account(Submission { sender, .. }: &Submission) -> Option<String> {
     sender.issuer.is_learning_system().then(|| format!("{} {}", sender.id(), sender.name))
 }
 
-/// Copies the student in Blackboard's record to the other files of that attempt.
+/// Gives every file of a Blackboard attempt the sender named in that attempt's record file.
 fn name_attempts(all: &mut [Submission]) {
     for group in groups(all, &|it| Sender::attempt(&it.file).map(str::to_owned)).into_values() {
         if let Some(record) = group.iter().find(|at| Sender::is_record(&all[**at].file)) {
@@ -110,7 +111,8 @@ fn name_attempts(all: &mut [Submission]) {
     }
 }
 
-/// `cs_101_2026_ada.txt` and `cs_101_2026_bo.txt` only look like the files of Canvas's student 101.
+/// Clears a Canvas sender whose files turn out to be several other students'. `cs_101_2026_ada.txt` and
+/// `cs_101_2026_bo.txt` only look like the files of Canvas's student 101.
 fn forget_false_ids(all: &mut [Submission]) {
     for group in groups(all, &account).into_values() {
         let sender = &all[group[0]].sender;

@@ -7,20 +7,22 @@ use crate::text::page::marks as words;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The columns around the parts. Scripts and learning systems rely on these names.
+/// The CSV's columns before the marks of each part. Scripts and learning systems rely on these names and those in
+/// `AFTER`.
 const BEFORE: [&str; 2] = ["student", "file"];
 const AFTER: [&str; 3] = ["total", "out_of", "note"];
-/// These follow if a learning system, a form or an email named a student.
+/// Extra columns that the CSV has if a learning system, a form or an email named a student.
 const SENDER: [&str; 2] = ["id", "listed_name"];
 const MOST_MISSED: usize = 5;
 
-/// A question or puzzle, or all practice questions of a kind, since those differ between students.
+/// How many students missed one question or puzzle. Practice questions of one kind are counted together, because they
+/// differ between students.
 #[derive(Default)]
 pub(crate) struct Missed {
     pub part: String,
     pub asks: String,
     pub wrong: usize,
-    /// For a puzzle, those who didn't solve it.
+    /// How many students gave no answer or, for a puzzle, didn't solve it.
     pub unanswered: usize,
     pub of: usize,
     /// How often each wrong answer was given. Empty for practice.
@@ -56,7 +58,7 @@ impl MarkedRow {
 }
 
 impl Marking {
-    /// Counts everything that went in.
+    /// Returns a summary of how many submissions were marked, skipped, left unmarked or given a note.
     pub(crate) fn summary(&self) -> String {
         let marked = self.rows.iter().filter(|row| row.total().is_some()).count();
         let noted = self.rows.iter().filter(|row| !row.notes.is_empty()).count();
@@ -87,7 +89,8 @@ impl Marking {
         if self.rows.iter().any(|row| row.sender.is_known()) { &SENDER } else { &[] }
     }
 
-    /// Returns true if a line begins such a table, even after a spreadsheet saved it with other separators.
+    /// Returns true if the line is the header of our own CSV of marks, even after a spreadsheet saved it with other
+    /// separators.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn has_titles(line: &[u8]) -> bool {
         let line = String::from_utf8_lossy(line);
@@ -119,7 +122,7 @@ impl Marking {
         if table.is_ascii() { table } else { format!("\u{feff}{table}") }
     }
 
-    /// Returns the questions with the largest share of wrong answers, and then of missing ones.
+    /// Returns the questions with the largest share of wrong answers. The share of missing answers breaks ties.
     pub(crate) fn most_missed(&self) -> Vec<Missed> {
         let mut counts: BTreeMap<(usize, Option<u32>), Missed> = BTreeMap::new();
         let parts = self.rows.iter().flat_map(|row| row.parts.iter().enumerate());

@@ -11,9 +11,9 @@ const VALUES: [&str; 2] = ["milk", "eggs"];
 
 /// A version to write.
 struct Write {
-    /// Indexes `CLIENTS`.
+    /// The writer, as an index into `CLIENTS`.
     client: usize,
-    /// One per node.
+    /// The version's vector clock, with one counter per node.
     counters: Vec<usize>,
     /// The coordinator, whose counter the put raises.
     via: usize,
@@ -46,8 +46,9 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     }
 }
 
-/// Returns two writes in the order to run them. The second is ahead somewhere. In a third of the questions the
-/// first is too, and either client can be first, so all three answers are equally likely.
+/// Returns two writes in the order to run them. The second's clock is always ahead in some counter, and in a third of
+/// the questions the first's is too, so they're concurrent. Either client can be first, so all three answers are
+/// equally likely.
 fn writes(draw: &mut Draw, nodes: usize) -> [Write; 2] {
     let mut order: Vec<usize> = (0..nodes).collect();
     draw.shuffle(&mut order);

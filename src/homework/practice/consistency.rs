@@ -15,11 +15,11 @@ const CHANGES: usize = 40;
 const LANES: usize = 3;
 const VALUES: [&str; 3] = ["0", "a", "b"];
 
-/// A request. They begin in the order of their list.
+/// One request of a history. Requests begin in the order in which they're listed.
 #[derive(Clone, Copy)]
 struct Turn {
     client: usize,
-    /// One of the two writes, which it is or sees. `None` reads the initial value.
+    /// Which of the history's two writes this request makes or reads. `None` for a read of the initial value.
     write: Option<usize>,
     is_write: bool,
     /// The key of a write, or of a read of the initial value.
@@ -40,7 +40,8 @@ const fn misses(client: usize, write: usize) -> Turn {
     Turn { write: None, ..sees(client, write) }
 }
 
-/// Each answer, its word in a file, and a history that has it.
+/// The starting point for each possible answer: the consistency model, its name in a lesson file, and a history with
+/// that answer.
 const STARTS: [(Option<Consistency>, &str, [Turn; 6]); 5] = [
     (
         Some(Consistency::Linearizable),

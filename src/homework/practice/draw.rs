@@ -58,7 +58,8 @@ impl Draft {
     }
 }
 
-/// Returns an entry of `others`. The lesson drops it if it's the right answer, or repeats an earlier entry.
+/// Returns a wrong answer and its reason, for a question's `others`. The lesson drops it if it's the right answer, or
+/// repeats an earlier entry.
 pub(super) fn mistake(answer: impl Into<Value>, because: &str) -> Value {
     json!({"answer": answer.into(), "because": because})
 }

@@ -71,7 +71,8 @@ fn tokens(draw: &mut Draw, size: usize, shares: &[usize]) -> Vec<Token> {
     owners.iter().enumerate().map(place).collect()
 }
 
-/// Places the key. The two cases that exams like get a fifth of the questions each.
+/// Picks the key's position, and says where it falls among the tokens. Exams like a key exactly on a token or past the
+/// last one, so each case gets a fifth of the questions.
 fn key(draw: &mut Draw, size: usize, tokens: &[Token]) -> (usize, Start) {
     let last = tokens[tokens.len() - 1].0;
     let key = match draw.between(1, 5) {

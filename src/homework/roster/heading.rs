@@ -8,9 +8,10 @@ use std::ops::RangeInclusive;
 
 /// How many rows decide what a column holds.
 const SAMPLE: usize = 200;
-/// A mark has fewer digits than an id.
+/// The fewest digits in a cell that looks like an id. A mark has fewer.
 const ID_DIGITS_MIN: usize = 4;
-/// Moodle's word for a participant is longer than the letters in a student number.
+/// The fewest bytes around the number in a cell such as Moodle's "Participant 501". A student number has fewer letters
+/// than that.
 const PARTICIPANT_BYTES_MIN: usize = 6;
 const YEARS: RangeInclusive<u32> = 1950..=2099;
 const NAME_WORDS_MAX: usize = 6;
@@ -24,7 +25,7 @@ pub(in crate::homework) enum Heading {
     Email,
     /// Cells that look like student numbers or usernames, under an unknown title.
     OtherId,
-    /// A number of the system that wrote the sheet. In most forms, it only counts the responses.
+    /// An id assigned by the system that wrote the sheet. In most forms, it's only the response's number.
     RecordId,
     FullName,
     FirstName,
@@ -115,7 +116,8 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     }
 }
 
-/// If a neighbor of this column holds the only known half of the names, returns its index and the other half.
+/// Checks if the sheet's only name column is next to `column` and holds just first names or just last names. If so,
+/// returns its index and the heading that is missing.
 fn missing_half(headings: &[Option<Heading>], column: usize) -> Option<(usize, Heading)> {
     let (beside, half) = [column.saturating_sub(1), column + 1].into_iter().find_map(|at| {
         match headings.get(at)? {

@@ -3,7 +3,7 @@
 use crate::sim::names::{composed, unaccented};
 use crate::sort::Sorted;
 
-/// Comparing takes quadratic time, and no name has more words.
+/// The most words to take from a name. Comparing takes quadratic time, and no real name has more.
 const WORDS_MAX: usize = 20;
 
 /// Returns a text's words in lower case, without punctuation.
@@ -13,14 +13,15 @@ pub(in crate::homework) fn words(text: &str) -> Vec<String> {
     words.take(WORDS_MAX).map(str::to_owned).collect()
 }
 
-/// Returns the form in which "Quill, Ada" equals "ada quill".
+/// Normalizes a name for comparison, so that "Quill, Ada" equals "ada quill".
 pub(in crate::homework) fn name_key(name: &str) -> String {
     let mut words = words(name);
     words.order();
     words.join(" ")
 }
 
-/// Returns the name without spaces or accents, starting at each of its words. Canvas's paths have "quillada".
+/// Returns every rotation of the name's words, joined without spaces or accents. Canvas's paths write Ada Quill as
+/// "quillada".
 pub(in crate::homework) fn joined_names(name: &str) -> Vec<String> {
     let words = words(&unaccented(name));
     (0..words.len()).map(|at| words[at..].concat() + &words[..at].concat()).collect()
@@ -39,7 +40,8 @@ pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
         || one.is_ascii() && agree(one, &only_ascii(other))
 }
 
-/// Returns true if `name` is made of at least two of the words, or of the only one.
+/// Returns true if `name` can be put together from `words`, using each at most once. It must use at least two, unless
+/// there is only one.
 fn spells(name: &[String], words: &[String]) -> bool {
     let mut unused = Vec::from_iter(words);
     for mut rest in name.iter().map(String::as_str) {

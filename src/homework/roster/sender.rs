@@ -5,11 +5,12 @@ use crate::homework::sheet::Encoding;
 use std::rc::Rc;
 
 const BLACKBOARD_DATE: &str = "YYYY-MM-DD-hh-mm-ss";
-/// Each row copies its sender, so these bound its size.
+/// The most letters kept of a name or an id. This and `IDS_MAX` bound a sender's size, because each row has its own
+/// copy.
 const LETTERS_MAX: usize = 200;
 pub(super) const IDS_MAX: usize = 8;
 
-/// Who named a student. The same number means different people in different systems.
+/// The source of a student's name and ids. The same number means different people in different systems.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::homework) enum Issuer {
     Moodle,
@@ -18,7 +19,7 @@ pub(in crate::homework) enum Issuer {
     Brightspace,
     Form,
     Mail,
-    /// The words beside a link, if any.
+    /// A text with links, where any words beside a link name its student.
     #[default]
     List,
 }
@@ -40,10 +41,10 @@ pub(in crate::homework) struct Guess {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Sender {
     pub name: String,
-    /// A learning system's own id comes first.
+    /// The sender's ids, starting with the learning system's own.
     pub(in crate::homework) ids: Vec<String>,
     pub(in crate::homework) issuer: Issuer,
-    /// Those of the ids that may not be the student's.
+    /// The entries of `ids` that may belong to someone else.
     pub(in crate::homework) guesses: Vec<Guess>,
     pub(in crate::homework) is_name_guessed: bool,
 }
@@ -63,7 +64,8 @@ impl Sender {
         !self.name.is_empty() || !self.ids.is_empty()
     }
 
-    /// Reads the outermost name that only a learning system would write. Students choose the names inside it.
+    /// Reads the sender from the outermost part of the path that only a learning system would write. Students choose
+    /// the names of the parts inside it.
     pub fn of_path(path: &str) -> Option<Self> {
         path.split('/').find_map(|name| {
             Self::in_moodle(name)
@@ -72,7 +74,8 @@ impl Sender {
         })
     }
 
-    /// Reads `NAME_ID_assignsubmission_…` (`mod/assign/classes/downloader.php`). Both may be a group's.
+    /// Reads Moodle's `NAME_ID_assignsubmission_…` (`mod/assign/classes/downloader.php`). The name and the id may be a
+    /// group's.
     fn in_moodle(file: &str) -> Option<Self> {
         let (name, id) = file.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
         is_number(id).then(|| Self::new(Issuer::Moodle, &name.replace('_', " "), &[id]))
@@ -108,7 +111,8 @@ impl Sender {
         Self::attempt(path).is_some_and(|attempt| &path[attempt.len()..] == ".txt")
     }
 
-    /// Reads such a file, which begins `Name: Ada Quill (aquill)`.
+    /// Reads the sender from the record file that Blackboard adds to each attempt, which begins `Name: Ada Quill
+    /// (aquill)`.
     pub fn of_record(path: &str, bytes: &[u8]) -> Option<Self> {
         if !Self::is_record(path) || Self::of_path(path)?.issuer != Issuer::Blackboard {
             return None;

@@ -2,13 +2,13 @@
 
 use super::{Heading, words};
 
-/// Words for another person begin like this.
+/// Words that make a column's title refer to another person. They also match as the start of a longer word.
 const OTHERS: &str = "partner teammate classmate groupmate labmate collaborator coauthor buddy friend peer \
     tutor teacher instructor lecturer supervisor advisor adviser parent guardian";
 /// A title that asks for the student's own id or name has one of these words.
 const SUBJECTS: &str =
     "id email mail username login netid name student matriculation registration roll";
-/// Any other word, such as "phone" or "second", may change its meaning.
+/// Words that don't change what a title asks for. Any other word, such as "phone" or "second", may.
 const FILLER: &str = "what is please enter type your my own s e address number no nr user full first last \
     and preferred university uni school college campus institutional";
 

@@ -43,7 +43,7 @@ struct Acknowledged {
     answers: u8,
     n: u8,
     event: u32,
-    /// `None` if coordinators disagreed.
+    /// The write's level and its coordinator's data center. `None` if several coordinators disagreed on them.
     asked: Option<LevelAt>,
 }
 
@@ -75,7 +75,7 @@ pub struct Acknowledgements {
     /// followers mistake the new writes for old ones and acknowledge them.
     reuses_numbers: bool,
     centers: Option<Rc<DataCenters>>,
-    /// How many pairs of a read and a write fell under the rules for data centers.
+    /// How many pairs of a read and a write were checked against the guarantees of `LOCAL_QUORUM` and `EACH_QUORUM`.
     pub checked_by_center: u32,
 }
 
@@ -171,7 +171,7 @@ impl Acknowledgements {
         Ok(())
     }
 
-    /// Counts a replica for each write in progress that its copy contains or supersedes.
+    /// Records `replica` as a holder of each write in progress that its `copy` contains or supersedes.
     fn hold(&mut self, key: KeyId, replica: Replica, copy: &Rc<Record>, policy: &Policy) {
         let versioning = policy.versioning_of_copies();
         for written in self.written.values_mut().filter(|written| written.request.key.id == key) {
@@ -212,7 +212,7 @@ impl Acknowledgements {
         Some((request.level(policy), self.centers.as_ref()?.center_of(node)))
     }
 
-    /// Returns the rule for data centers that makes the read see the write, if one does.
+    /// Returns the name of the guarantee by which a `LOCAL_QUORUM` read must see the write, if one applies.
     fn rule_by_center(&self, write: &Acknowledged, read: &Read) -> Option<&'static str> {
         let (Level::LocalQuorum, center) = read.asked? else { return None };
         // If a dead node was a data center's only replica, the write may be gone there.

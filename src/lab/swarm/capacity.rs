@@ -56,7 +56,7 @@ pub fn healing(world: &World) -> Vec<Command> {
 /// One node's queue, as the trace tells it.
 #[derive(Default)]
 struct Line {
-    /// The events at which its jobs arrived.
+    /// The queued jobs, each as the number of the trace event at which it arrived.
     jobs: VecDeque<u32>,
     /// When the first job may end at the earliest.
     due: SimTime,
@@ -109,7 +109,8 @@ impl Line {
 mod tests {
     use super::*;
 
-    /// The invariants would hold trivially if no queue ever filled.
+    /// Checks that the seeds produce every kind of job event. The invariants would hold trivially if no queue ever
+    /// filled.
     #[test]
     #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_seeds_take_jobs_through_every_step() {

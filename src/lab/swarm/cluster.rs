@@ -82,7 +82,8 @@ impl Family {
         Self::OneLeader,
         Self::LeaderPerPartition,
     ];
-    /// The same for runs that mix features. Dynamo has few, and shares its family with Riak.
+    /// The families to pick from in runs that mix features, repeated by weight. Dynamo has few features, and shares its
+    /// family with Riak.
     const MIXED: [Self; 5] =
         [Self::Clocks, Self::Clocks, Self::Timestamps, Self::OneLeader, Self::LeaderPerPartition];
 }

@@ -22,8 +22,8 @@ use std::collections::BTreeSet;
 /// The gossip periods allowed for a heartbeat to reach every node.
 const PROPAGATION_PERIODS: u64 = 20;
 
-/// Returns true if the node can stay down: it has left, it is empty, and all remaining nodes know it left.
-/// Some of them may never have heard of it, so one must also have its ring, or that ring would be lost.
+/// Returns true if the node can stay down: it has left, it is empty, and no remaining node counts it as a member. Some
+/// may never have heard of it, so one must also have a ring at least as new, or the node's ring would be lost.
 pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     let (node, store) = (&host.node, host.node.store());
     let is_empty = store.own().count() == 0 && !store.has_hints();
@@ -34,9 +34,9 @@ pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     host.health == Health::Down && node.has_left() && is_empty && is_known()
 }
 
-/// Returns true if the node is no longer a member and all the peers it knows are permanently off. It can't
-/// learn the current membership, so it can't deliver its hints. If it was replaced while down, it can't even
-/// learn that.
+/// Returns true if the node is no longer a member and all the peers it knows are permanently off. It can't learn the
+/// current membership, so it can't deliver its hints. If it was replaced while down, it can't even learn of its
+/// replacement.
 pub fn is_stranded(world: &World, node: &Node, retired: &BTreeSet<NodeId>) -> bool {
     let is_off = |host: &Host| retired.contains(&host.node.id()) || is_off_for_good(world, host);
     let peers = node.view().members.iter().filter(|peer| **peer != node.id());

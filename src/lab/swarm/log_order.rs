@@ -19,7 +19,7 @@ type Written = (Rc<Record>, Vec<(KeyId, OpId)>);
 
 #[derive(Default)]
 pub(super) struct LogOrder {
-    /// A duplicate request can be written more than once.
+    /// What leaders wrote for each request. A duplicated request can be written more than once.
     written: BTreeMap<OpId, Vec<Written>>,
     /// The nodes that lost data and haven't fetched a leader's copies since.
     damaged: BTreeSet<NodeId>,

@@ -82,7 +82,8 @@ pub(super) fn play(
     (scenario, harness, outcome)
 }
 
-/// Turns a write into an update. Half of the adds share three items, so that they meet removes.
+/// Turns a write into an update of a set or a counter. Half of the adds pick from the same three items, so that they
+/// conflict with removes.
 pub(super) fn adapt(invocation: &mut Invocation, kind: DataType, world: &World, dice: &mut Dice) {
     if matches!(invocation.operation, ClientOp::Get { .. }) {
         return;
@@ -190,8 +191,8 @@ impl Harness {
         })
     }
 
-    /// Checks that Cassandra counts once for each of a client's attempts, and that a leader answers with the
-    /// total that the increment itself made.
+    /// Checks that Cassandra applies an increment at most once per attempt by the client, and that a leader replies
+    /// with the total right after that increment.
     pub(super) fn check_increments(&self) -> CheckResult {
         let ledger = Ledger::of(self.trace.events());
         for op in ledger.iter().filter(|op| op.update().is_some()) {

@@ -21,7 +21,7 @@ pub(super) const SEEDS: Range<u64> = 5_000_000_000..6_000_000_000;
 enum Use {
     /// Only conditional puts and strongly consistent reads.
     Conditions,
-    /// Those, among plain puts, gets and deletes.
+    /// Conditional puts and strongly consistent reads, mixed with plain puts, gets and deletes.
     SomeConditions,
     Updates(DataType),
 }
@@ -45,7 +45,7 @@ impl Mix {
         KEYS.iter().position(|name| *name == key).map(|at| self.uses[at])
     }
 
-    /// Turns plain requests into those of their keys' uses, and sometimes changes a setting.
+    /// Turns plain requests into the kind that their key's `Use` calls for, and sometimes changes a setting.
     pub fn adapt(
         &self,
         commands: &mut Vec<Command>,
@@ -106,7 +106,7 @@ fn change_setting(mut policy: Policy, workload: &Workload, dice: &mut Dice) -> O
 }
 
 impl Harness {
-    /// Runs the final checks of each key's use.
+    /// Runs the final checks that each key's `Use` calls for.
     pub(super) fn check_mix(&mut self, drawn: &Drawn) -> CheckResult {
         let Some(mix) = &self.mix else { return Ok(()) };
         let decided = KEYS.into_iter().find(|key| mix.use_of(key) == Some(Use::Conditions));
@@ -126,7 +126,8 @@ impl Harness {
         Ok(())
     }
 
-    /// Returns true if Paxos had the same voters and disks throughout. The real one needs that too.
+    /// Returns true if the cluster runs Paxos, its voters never changed, and no disk was lost. Real Paxos needs that to
+    /// be safe too.
     fn has_kept_its_voters(&self) -> bool {
         let changes_voters = |command: &Command| match command {
             Command::Join(_) | Command::Leave(_) => true,

@@ -22,14 +22,15 @@ use witness::Run;
 /// The seeds of a thorough run, shared among the swarm's six ranges. `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 5_000;
 const SAMPLE: u64 = 120;
-/// Seeds with a kind of fact that the sample and the files lack. In the first, a node that joined is replaced.
+/// Extra seeds, with kinds of fact that the sampled seeds and the scenario files lack. In the first, a node that joined
+/// is replaced.
 const RARE_SEEDS: &[u64] = &[4_000_000_123, 5_000_000_022, 5_000_000_044, 5_000_000_142];
 /// Forks are slow, so they run for one question in this many.
 const FORKED: usize = 61;
 
 #[derive(Default)]
 struct Tally {
-    /// How often each kind of fact was checked, and where first.
+    /// For each kind of fact, how often it was checked and in which run first.
     met: BTreeMap<String, (u64, String)>,
     wrong: Vec<String>,
 }
@@ -45,7 +46,7 @@ fn kind(fact: &Fact) -> String {
     format!("{group}/{name}")
 }
 
-/// Lists the kinds that are still produced.
+/// Lists the kinds of fact that **Why?** still produces.
 fn kinds() -> Vec<String> {
     let groups = [
         ("fact", Fact::VARIANTS),
@@ -89,7 +90,8 @@ fn questions(history: &History) -> Vec<Question> {
 }
 
 impl Tally {
-    /// Checks every fact that the trace suggests, whether or not it would get a step. `plant` may falsify them.
+    /// Checks every fact that the trace suggests, even those that the explanation wouldn't show. `plant` may falsify a
+    /// fact first, to test the checks.
     fn check(&mut self, name: &str, history: &History, plant: fn(&mut Step)) {
         let (run, now) = (Run::new(history), history.world().now());
         for (number, question) in (history.commands().len()..).zip(questions(history)) {

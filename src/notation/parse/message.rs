@@ -16,7 +16,7 @@ pub(in crate::notation) struct Message {
     pub noun: Noun,
     pub from: Vec<Who>,
     pub to: Vec<Who>,
-    /// Set if it belongs to this client's latest request.
+    /// The client, if the text means a message of that client's latest request.
     pub client: Option<String>,
     /// The number of its request, from 1.
     pub request: Option<usize>,

@@ -10,16 +10,16 @@ use crate::text::notation as words;
 /// The most words in a name without quotes.
 const WORDS_MAX: usize = 4;
 const NODE: &str = "node/nodes/server/servers/replica/replicas";
-/// These can stand before a verb, but name no client.
+/// Words that can come before a verb but are never a client's name, separated by slashes.
 const NO_CLIENTS: &str = "he/she/they/it/we/i/you/who/nobody/everyone/everybody/someone/both/each/no/not/never/\
     also/node/nodes/server/replica/cluster/leader/coordinator";
 
-/// A node or a client. Only playing tells who leads.
+/// A reference to a node or a client, by name or by role. Who the leader is only becomes known by playing the story.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Who {
     Named(String),
     Leader,
-    /// Of the request above.
+    /// The coordinator of the previous request in the text.
     Coordinator,
 }
 
@@ -29,7 +29,8 @@ impl Who {
     }
 }
 
-/// Returns true for names that are one typo apart, unless they differ in a number or a letter of their own.
+/// Returns true if two names are one typo apart. Digits and single-letter words are ignored, so "Node A" and "Node B"
+/// aren't alike.
 pub(super) fn are_alike(one: &str, other: &str) -> bool {
     let stem = |name: &str| {
         let words = name.split(' ').filter(|it| it.chars().count() > 1);
@@ -100,7 +101,8 @@ impl Parser<'_> {
         Some(())
     }
 
-    /// Takes one name. An unknown word counts as a wrong name if `is_expected`.
+    /// Consumes one name of a node or a client. If `is_expected`, an unknown word is consumed too, and reported as a
+    /// wrong name.
     fn who(&mut self, wanted: Option<Role>, is_expected: bool) -> Option<Who> {
         let mut own = self.clone();
         let mut found = own.known_name();

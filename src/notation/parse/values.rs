@@ -10,9 +10,9 @@ use crate::text::log;
 use crate::text::notation as words;
 use crate::time::SimDuration;
 
-/// Enough for "1 hour 5 min 30 s".
+/// The most words in a length of time. It's enough for "1 hour 5 min 30 s".
 const LENGTH_WORDS_MAX: usize = 6;
-/// Enough for "1 min 30 s every 2 days".
+/// The most words in a clock's drift rate. It's enough for "1 min 30 s every 2 days".
 const RATE_WORDS_MAX: usize = 7;
 
 fn is_value(token: &Token) -> bool {
@@ -20,7 +20,7 @@ fn is_value(token: &Token) -> bool {
         || token.kind == Kind::Word && !is_reserved(&token.text) && !token.is("'s/-")
 }
 
-/// Reads the length that the tokens begin with. Returns it in microseconds, and its number of tokens.
+/// Reads the length of time that the tokens begin with. Returns it in microseconds, and how many tokens it takes.
 pub(in crate::notation) fn length_in(tokens: &[Token]) -> Option<(i64, usize)> {
     let words = tokens.iter().take(LENGTH_WORDS_MAX).take_while(|it| it.kind == Kind::Word);
     let mut words = Vec::from_iter(words.map(|it| it.text.to_lowercase()));

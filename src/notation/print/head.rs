@@ -8,7 +8,7 @@ use crate::text::forms::{self, quoted, settings};
 use crate::text::notation as words;
 use crate::text::page::{self, setup};
 
-/// How much the lines must spell out to give the same cluster.
+/// How much detail the setup's lines need so that reading them back gives the same cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Detail {
     Words,
@@ -17,7 +17,8 @@ pub(super) enum Detail {
     Json,
 }
 
-/// Clocks name their actors, so the order of those doesn't count. A text has no manual delivery.
+/// Returns true if the setup that was `read` back matches the run's `own`. It ignores the order of actors, because
+/// clocks name them, and manual delivery, which a text can't express.
 pub(super) fn is_same(own: &Setup, read: &Setup) -> bool {
     let mut own = own.clone();
     own.names.actors.clone_from(&read.names.actors);

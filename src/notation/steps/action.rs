@@ -10,10 +10,10 @@ use crate::text::forms::Form;
 use crate::text::notation as words;
 use serde_json::{Value, json};
 
-/// What a line's meaning depends on.
+/// A parsed line, with the context needed to write it as a scenario's step.
 pub(super) struct Writer<'a> {
     pub parsed: &'a Parsed,
-    /// The nodes and clients of each slot or side.
+    /// The names of the nodes and clients, with one list for each slot of the form or side of a partition.
     pub slots: Vec<Vec<String>>,
     pub via: Option<String>,
     pub names: &'a Names,
@@ -25,7 +25,7 @@ fn checked(step: &Value) -> Result<format::Step, String> {
     scenario::read_step(&step.to_string()).map_err(|it| it.sentence().to_owned())
 }
 
-/// A number stays a number.
+/// Converts a consistency level to JSON: a number if the text is one, and otherwise a string.
 fn level(text: &str) -> Value {
     text.parse::<u64>().map_or_else(|_| json!(text), |it| json!(it))
 }
@@ -95,7 +95,7 @@ impl Writer<'_> {
         Ok(json!({name: fields}))
     }
 
-    /// Changes only what the line names.
+    /// Returns the scenario step for a line of settings. It changes only the settings that the line names.
     fn rules(&self) -> Result<Value, String> {
         let mut fields = json!({});
         for given in &self.parsed.settings {

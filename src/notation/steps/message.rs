@@ -12,7 +12,7 @@ use crate::text::forms::Form;
 use crate::text::notation as words;
 use crate::time::SimTime;
 
-/// No run has given the message a number yet.
+/// The placeholder ID of a typed step's message, which has no number until the story is played.
 const UNNUMBERED: FlightId = FlightId(0);
 
 impl Composer<'_> {

@@ -2,7 +2,7 @@
 
 use super::{fingerprint, good, read};
 
-/// Each is a story, and others that mean the same.
+/// Stories, each with other wordings that must mean the same.
 const SAME: &[(&str, &[&str])] = &[
     (
         "Alice puts 1 via A",
@@ -175,7 +175,7 @@ fn other_wordings_play_the_same() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Each follows a put by Alice, and comes with a part of its message.
+/// Lines that must be refused after a put by Alice, each with a part of the expected error message.
 const BAD: &[(&str, &str)] = &[
     ("Kill Z", "Z"),
     ("Kill Alice", "client"),

@@ -34,8 +34,8 @@ impl ClientCards<'_> {
         }
     }
 
-    /// Says what the client is about to do. Of an earlier step's results, only a write that may be stored still
-    /// matters.
+    /// Returns the card's text before a lesson step plays: the client's upcoming request, or else idle. Returns `None`
+    /// to keep the earlier result, which only matters for a write that may be stored.
     fn before_its_turn(&self, client: &Client) -> Option<CardText> {
         let Some(next) = self.focus.upcoming_requests().find(|it| it.client == client.id) else {
             let matters = |it: &Ended| {
@@ -62,7 +62,8 @@ impl ClientCards<'_> {
         })
     }
 
-    /// Reports a read that is older than the client's read before, or a stale one among simultaneous reads.
+    /// Returns the card's text for a read that is older than the client's previous read, or for a stale read among
+    /// simultaneous ones.
     fn odd_read(&self, client: &Client, ended: Ended) -> Option<CardText> {
         let is_read = |it: &&OpRecord| {
             (it.client, it.key, it.kind, it.outcome)

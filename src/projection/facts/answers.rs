@@ -50,7 +50,8 @@ impl Facts {
         self.tell_answers_apart();
     }
 
-    /// An answer may be stored nowhere anymore, so the other values don't know yet that it's in the picture.
+    /// Adds the nodes' answers to every value's `peers`, the values that it must look different from. An answer may no
+    /// longer be stored anywhere, so it may be missing there.
     fn tell_answers_apart(&mut self) {
         let answers = self.nodes.iter().flat_map(|row| &row.answered);
         let answers = Vec::from_iter(answers.map(|it| (Rc::clone(&it.text), it.items.len())));
@@ -65,7 +66,7 @@ impl Facts {
         }
     }
 
-    /// Says what the changed nodes answered, for screen readers.
+    /// Describes, for screen readers, the answers of the nodes whose copies have changed since.
     pub fn spoken_answers(&self) -> String {
         let answers =
             self.nodes.iter().filter_map(|row| Some((&row.glyph.name, row.answered.as_ref()?)));

@@ -21,16 +21,16 @@ pub(crate) struct StoredCart {
     pub is_old: bool,
     /// Whether it replaced siblings.
     pub is_merge: bool,
-    /// The replicas that it's meant for. Empty if it's in the node's own copy.
+    /// The replicas that the node keeps this version for. Empty if it's in the node's own copy.
     pub kept_for: Vec<NodeId>,
-    /// The repair that brought it since the last action.
+    /// The kind of repair that brought the version to this node, if one did since the last action.
     pub came_by: Option<Errand>,
     /// Whether its items are a row's cells.
     pub is_row: bool,
 }
 
 impl StoredCart {
-    /// Returns the mark for a value that a question is about.
+    /// Returns a placeholder for a value that is hidden because a question asks about it.
     pub fn hidden() -> Self {
         Self {
             value: HeldValue::plain(page::HIDDEN_VALUE.into()),
@@ -47,7 +47,7 @@ impl StoredCart {
 struct Stored<'a> {
     replica: Replica,
     record: &'a Rc<Record>,
-    /// A coordinator's hint holds one write, not the whole value.
+    /// Whether this is a coordinator's hint, which holds one write and not the whole value.
     is_hint: bool,
 }
 
@@ -55,7 +55,7 @@ pub(crate) struct Copies<'a> {
     source: Source<'a>,
     live: &'a LiveVersions,
     all: Vec<Stored<'a>>,
-    /// What would remain if all copies met.
+    /// The versions that would remain if all copies were merged.
     newest: Vec<Rc<Version>>,
 }
 
@@ -95,7 +95,8 @@ impl<'a> Copies<'a> {
         self.all.iter().filter(move |it| it.replica.holder == node)
     }
 
-    /// Lists each version once. Only the latest of a coordinator's hints shows, and only if it has no copy.
+    /// Lists each version that the node holds, once. Of its hints as a coordinator, only the latest is listed, and only
+    /// if the node has no copy.
     pub fn carts(&self, node: NodeId) -> Vec<StoredCart> {
         let mut shown: Vec<&Stored<'_>> = self.on(node).filter(|it| !it.is_hint).collect();
         if shown.is_empty() {

@@ -18,13 +18,13 @@ const EVENTS_MAX: usize = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Hop {
-    /// `None` for a connection that failed.
+    /// The message's ID. `None` for a connection that failed.
     pub message: Option<u64>,
     pub from: Endpoint,
     pub to: Endpoint,
     pub role: FlightRole,
     pub loss: Option<Loss>,
-    /// How far it got, in thousandths.
+    /// How far the message got, in thousandths of its way.
     pub gone: u16,
 }
 
@@ -138,7 +138,8 @@ impl KeptHops {
         }
     }
 
-    /// A replica's reply takes its request's place only if it counted. The result always does, even a failure.
+    /// Returns true if a delivered message's arrow should stay in the picture. A replica's reply replaces the request's
+    /// arrow only if it counted toward the quorum. The reply to the client always stays, even a failure.
     fn is_worth_keeping(&self, flight: &Flight, request: &QuorumProgress) -> bool {
         let hop = Hop::delivered(flight);
         match (&flight.envelope.message, hop.from) {
@@ -210,7 +211,7 @@ impl KeptHops {
     }
 }
 
-/// Returns false if a lesson has yet to introduce the errand.
+/// Returns false if a lesson has yet to introduce this kind of activity, such as a handoff or a repair.
 fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
     !moment.omitted.has(match errand {
         Errand::Forward => Omit::Forwarding,

@@ -23,25 +23,27 @@ use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub(crate) struct KeyTrace {
-    /// The first is the state before any event.
+    /// The diagram's columns, in time order. The first is the state before any event.
     pub columns: Vec<Column>,
     pub holdings: Vec<Holding>,
     pub calls: Vec<Call>,
     pub flights: Vec<ToldFlight>,
     pub partitions: Vec<Partition>,
-    /// Each write's color. Unlike on the ring, it differs from the one that it replaces, which stands beside it.
+    /// Each write's color. Unlike on the ring, a write gets another color than the one it replaces, because the diagram
+    /// shows them side by side.
     pub colors: BTreeMap<OpId, VersionLetter>,
     /// The column in which each node or client first takes part.
     pub entrances: Vec<(End, usize)>,
     /// The first column in which a copy or a reply has siblings.
     pub first_siblings: Option<usize>,
-    /// The first column in which clocks explain something else: a read repair, or a new rule for conflicts.
+    /// The first column in which clocks are needed to explain something other than siblings: a read repair, or a new
+    /// rule for conflicts.
     pub first_comparison: Option<usize>,
     /// What the user did to the whole cluster, or to nodes without a lane.
     pub remarks: Vec<String>,
-    /// The columns whose remark includes that of the column before, and takes its place.
+    /// The columns whose remark includes and replaces the previous column's remark.
     pub restating: BTreeSet<usize>,
-    /// When the nodes that joined or left were members.
+    /// For each node that joined or left, the columns in which it was a member.
     pub memberships: BTreeMap<NodeId, Span>,
 }
 
@@ -53,13 +55,13 @@ pub(crate) struct Column {
     pub entries: Vec<Entry>,
 }
 
-/// The numbers are indexes into the key trace's lists.
+/// One thing that happens in a column. The numbers are indexes into the `KeyTrace`'s lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Entry {
     Holds(usize),
     Calls(usize),
     Returns(usize),
-    /// A message joins the story, mostly when it's sent.
+    /// A message first appears in the diagram, usually when it's sent.
     Appears(usize),
     Ends(usize),
     Splits(usize),
@@ -88,11 +90,11 @@ pub(crate) struct Holding {
     pub node: NodeId,
     pub span: Span,
     pub state: NodeState,
-    /// The rule for conflicts when it began.
+    /// How the policy ordered conflicting versions when this holding began.
     pub order: Order,
-    /// The node's holding before this one.
+    /// The index of the node's previous entry in `holdings`.
     previous: Option<usize>,
-    /// Its own come first.
+    /// The versions that the node holds, with its own before those that it keeps for others.
     pub versions: Vec<Held>,
 }
 
@@ -100,7 +102,7 @@ pub(crate) struct Holding {
 pub(crate) struct Held {
     pub version: Rc<Version>,
     pub custody: Custody,
-    /// The copy that it's part of.
+    /// The copy that the version is part of.
     pub copy: Rc<Record>,
     /// Whether it's a tombstone that reads ignore by now.
     pub is_expired: bool,
@@ -118,29 +120,29 @@ pub(crate) struct Call {
     pub request: Rc<ClientRequest>,
     pub span: Span,
     pub is_merge: bool,
-    /// The cluster's rules when it began.
+    /// The cluster's rules when the request began.
     pub cluster: Rc<Cluster>,
-    /// Counts from 0. One client's overlapping requests have different rows.
+    /// The request's row in its client's lane, counted from 0. One client's overlapping requests have different rows.
     pub row: usize,
-    /// Its quorum when the client stopped waiting.
+    /// The state of the request's quorum when the client stopped waiting.
     pub quorum: Option<QuorumProgress>,
-    /// The version that its coordinator made, and the column.
+    /// The version that the request's coordinator made, and the column in which it did.
     pub written: Option<(Rc<Version>, usize)>,
     is_decided: bool,
 }
 
-/// A message, and what the diagram tells of it.
+/// A message, with what the diagram shows about it.
 #[derive(Debug)]
 pub(crate) struct ToldFlight {
     pub flight: Rc<Flight>,
-    /// It starts in the last column that isn't after its sending.
+    /// The columns in which the message is in flight. It starts in the last column at or before its sending.
     pub span: Span,
-    /// A background message appears only once it has changed a copy.
+    /// The column in which the message is first drawn. A background message appears only once it has changed a copy.
     pub appears: usize,
     pub loss: Option<Loss>,
     pub has_counted: bool,
     pub has_changed_copy: bool,
-    /// The column in which its answer counted, or ended a hint.
+    /// The column in which the answer to this message counted toward a quorum, or removed a hint.
     pub answered: Option<usize>,
 }
 
@@ -148,14 +150,14 @@ pub(crate) struct ToldFlight {
 pub(crate) struct Partition {
     pub span: Span,
     pub sides: Vec<Vec<Endpoint>>,
-    /// It names the direction if only one is cut.
+    /// The partition's label. It names the direction if only one direction is cut.
     pub label: String,
-    /// Whether it cuts off only nodes without a lane, so that a remark stands for it.
+    /// Whether the partition cuts off only nodes without a lane, so that a remark is shown instead.
     is_elsewhere: bool,
 }
 
 impl KeyTrace {
-    /// Returns true if the node's previous band has the same label for this version.
+    /// Returns true if the node's previous holding has the same label for the version `held`.
     pub fn repeats(&self, holding: &Holding, held: &Held) -> bool {
         let is_alike = |old: &Held| {
             old == held

@@ -12,12 +12,12 @@ use std::rc::Rc;
 
 pub(crate) struct Reading {
     pub client: Rc<str>,
-    /// The newest versions that its context covers.
+    /// The newest versions that the client's context covers.
     pub versions: Vec<Rc<Version>>,
     pub knowledge: Knowledge,
     /// Whether a put with this context is about to make a version.
     pub is_writing: bool,
-    /// That put, once it is sent.
+    /// The put that uses this context, once it has been sent.
     pub put: Option<OpId>,
 }
 

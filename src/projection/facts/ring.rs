@@ -16,17 +16,17 @@ use crate::text::page::ring::Errand;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// How many clients count as active.
+/// How many of the clients that made the latest requests count as active.
 const ACTIVE_MAX: usize = 4;
 
 /// Where the Ring view draws the tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tokens {
-    /// No node has more than one, so the discs stand for them.
+    /// No node has more than one token, so each node's disc stands for its token.
     AtDiscs,
-    /// Only those on the key's walk are drawn, in their order.
+    /// Only the tokens on the key's walk around the ring are drawn, in their order.
     Magnified,
-    /// Typed numbers and the shop's carts need the true scale, which a band inside the discs has.
+    /// The tokens are drawn to scale on a band inside the discs, which typed numbers and the shop's carts need.
     OnBand,
 }
 
@@ -34,14 +34,15 @@ pub(crate) enum Tokens {
 pub(crate) struct RingFacts {
     pub ring: Rc<Ring>,
     pub tokens: Tokens,
-    /// The token that each node's disc stands at, indexed by node ID. Empty if a band has too many for that.
+    /// The position of the token that each node's disc is drawn at, indexed by node ID. Empty if the tokens are on a
+    /// band and there are too many for that.
     pub homes: Vec<Option<Position>>,
     /// How many nodes the run began with. Those that joined have the higher IDs.
     pub founders: usize,
-    /// Indexed by node ID.
+    /// The nodes' names, indexed by node ID.
     pub names: Vec<Rc<str>>,
     pub key: Key,
-    /// Empty if no key is selected.
+    /// The selected key's name. Empty if no key is selected.
     pub key_name: Rc<str>,
     /// The key's position, if the file gave the ring in numbers.
     pub key_number: Option<i64>,
@@ -49,22 +50,23 @@ pub(crate) struct RingFacts {
     pub numbered: Option<Rc<GivenRing>>,
     /// Whether the key's label says that its number is a hash.
     pub spells_hash: bool,
-    /// In order of preference. Empty while a question asks for them.
+    /// The key's replicas, in order of preference. Empty while a question asks for them.
     pub replicas: Vec<NodeId>,
-    /// If a node's tokens count one by one, as in Riak, it's listed once for each replica that it replaces.
+    /// The key's stand-ins. If they're chosen token by token, as in Riak, a node is listed once for each replica that
+    /// it replaces.
     pub stand_ins: Vec<NodeId>,
     pub holders: Vec<NodeId>,
     pub down: Vec<NodeId>,
     /// The nodes that the last action added.
     pub joiners: Vec<NodeId>,
-    /// Indexed by node ID.
+    /// Each node's side of a partition, indexed by node ID.
     pub node_sides: Vec<Option<u16>>,
-    /// Indexed like [`Facts::clients`].
+    /// Each client's side of a partition, indexed like [`Facts::clients`].
     pub client_sides: Vec<Option<u16>>,
     /// The indexes of the clients that made the latest requests, in ascending order.
     pub active_clients: Vec<usize>,
     pub has_shoppers: bool,
-    /// The pairs of sides where the first can't reach the second.
+    /// The pairs of a partition's sides where the first can't reach the second.
     pub blocked: Vec<(u16, u16)>,
     /// Set if the ring shows the shop's carts instead of one key.
     pub shop: Option<ShopFacts>,
@@ -114,7 +116,7 @@ impl RingFacts {
         found
     }
 
-    /// Finds each node's token, also if it's still joining or has left.
+    /// Finds the token that each node's disc is drawn at, even for a node that is still joining or has left.
     fn find_homes(&self, history: &History) -> Vec<Option<Position>> {
         let (first, has_band) = (ring_of(history.beginning()), self.tokens == Tokens::OnBand);
         if has_band && first.tokens().len() > self.founders + self.founders / 3 {
@@ -139,7 +141,7 @@ impl RingFacts {
         homes
     }
 
-    /// Returns how far the key's walk goes until it reaches a token.
+    /// Returns the clockwise distance from the key to a token.
     pub fn ahead(&self, token: Position) -> u128 {
         let first = self.ring.tokens().get(self.ring.first_token(self.key.position) as usize);
         match token.0.wrapping_sub(self.key.position.0) {
@@ -149,7 +151,7 @@ impl RingFacts {
         }
     }
 
-    /// Returns the same for a node's disc. One that never has a token comes last.
+    /// Returns the clockwise distance from the key to a node's disc. A node that never has a token comes last.
     pub fn home_ahead(&self, node: usize) -> u128 {
         self.homes[node].map_or(u128::MAX, |token| self.ahead(token))
     }
@@ -232,12 +234,12 @@ impl ShopFacts {
         }
     }
 
-    /// Returns true if no side has a quorum for the key.
+    /// Returns true if no side of the network has a quorum for the key.
     fn fails(&self, ring: &Ring, key: Key) -> bool {
         self.sides.iter().all(|side| side.fails(ring, key))
     }
 
-    /// Returns true if no side has a quorum for the range that ends at this token.
+    /// Returns true if no side of the network has a quorum for the range that ends at this token.
     pub fn fails_before(&self, ring: &Ring, token: usize) -> bool {
         let position = Position(ring.tokens()[token].position.0.wrapping_sub(1));
         self.fails(ring, Key { id: KeyId(u32::MAX), position })

@@ -8,15 +8,15 @@ use std::rc::Rc;
 
 const PAGE_HINTS: usize = 128;
 
-/// A hint and its place among all of the node's hints.
+/// A hint with its sequence number among all of the node's hints.
 pub(super) type Numbered = (u64, Hint);
 
 #[derive(Clone, Debug)]
 pub(super) struct Page {
-    /// Never empty.
+    /// The page's hints, oldest first. Never empty.
     hints: Rc<Vec<Numbered>>,
     may_have_sent: bool,
-    /// Bounds on the hints' log positions.
+    /// With `highest`, bounds the log positions of the page's hints.
     lowest: u64,
     highest: u64,
 }
@@ -39,7 +39,7 @@ impl Page {
 #[derive(Clone, Debug)]
 pub(super) struct Queue {
     pub target: NodeId,
-    /// Ends no later than any hint's life.
+    /// A lifetime that ends no later than that of any hint in the queue.
     pub shortest: HintLife,
     pub len: usize,
     pages: Vec<Page>,
@@ -68,7 +68,7 @@ impl Queue {
         self.pages.iter().flat_map(|page| page.hints.iter())
     }
 
-    /// Moves the matching hints to `taken`. It searches only the pages that `may_match`.
+    /// Moves the hints that match `is_taken` to `taken`. It searches only the pages for which `may_match` is true.
     pub fn take(
         &mut self,
         may_match: &mut dyn FnMut(&Page) -> bool,
@@ -93,13 +93,14 @@ impl Queue {
         self.shortest = shortest.unwrap_or(self.shortest);
     }
 
-    /// Marks the first `count` hints as sent, and returns those that weren't. That includes any that come
-    /// earlier in a single leader's log, because the follower would wait for them.
+    /// Marks the first `count` hints as sent, and returns the newly marked ones. It also marks any that come earlier in
+    /// a single leader's log, because the follower would wait for them.
     pub fn send(&mut self, count: usize) -> Vec<Hint> {
         self.send_before(count, self.highest_of_first(count))
     }
 
-    /// Works like [`Self::send`], but never has more than `count` hints out. Of a log, those are the oldest.
+    /// Works like [`Self::send`], but never has more than `count` hints in flight. Hints from a single leader's log go
+    /// in log order.
     pub fn send_at_most(&mut self, count: usize) -> Vec<Hint> {
         let highest = self.highest_of_first(count);
         if highest == 0 {
@@ -116,7 +117,8 @@ impl Queue {
         self.iter().take(count).map(|(_, hint)| hint.record.log_position).max().unwrap_or(0)
     }
 
-    /// Sends the first `count` hints, and those below the log position `highest`.
+    /// Marks as sent the first `count` hints and those below the log position `highest`. Returns the newly marked
+    /// hints.
     fn send_before(&mut self, count: usize, highest: u64) -> Vec<Hint> {
         let (mut due, mut first) = (Vec::new(), 0);
         for page in &mut self.pages {
@@ -145,7 +147,8 @@ impl Queue {
         }
     }
 
-    /// Returns the last write before a log position that isn't to `key`, with its own position.
+    /// Finds the last hinted write before the log position `position`, ignoring writes to `key`. Returns its log
+    /// position, key and ID.
     pub fn last_before(&self, position: u64, key: KeyId) -> Option<(u64, (KeyId, OpId))> {
         let mut last: Option<(u64, (KeyId, OpId))> = None;
         for page in self.pages.iter().rev() {

@@ -9,7 +9,7 @@ use crate::homework::roster::{Guess, Issuer, Sender, is_address, is_number, name
 use crate::sim::names::unaccented;
 use crate::sort::Sorted;
 
-/// Students may type a number or an address in place of their name.
+/// Returns true if the text can be a name. Students may type a number or an email address instead.
 fn is_name(text: &str) -> bool {
     !text.is_empty() && !text.contains(|it: char| it.is_ascii_digit() || it == '@')
 }
@@ -94,7 +94,8 @@ impl Index<'_> {
         }
     }
 
-    /// Lets a guessed id choose among the students whom the name fits, or stand in for a missing name.
+    /// Matches by the `guessed` ids, which may not be the student's own. They only choose among students whom the name
+    /// fits, or replace a missing name.
     fn by_guesses(
         &self,
         sender: &Sender,
@@ -147,7 +148,8 @@ impl Index<'_> {
         }
     }
 
-    /// Judges a match by name. An own id that the sheet lacks may be a namesake's from another class.
+    /// Decides how far to trust a match by name with row `at`. If the sheet lacks one of the sender's `own` ids, the
+    /// sender may be a namesake from another class.
     fn named(&self, at: usize, own: &[&str]) -> Match {
         let listed = self.book.roster.ids(self.row(at));
         let rivals = |are_alike: fn(&str, &str) -> bool| {
@@ -185,7 +187,8 @@ impl Index<'_> {
             .any(|rows| rows.binary_search(&at).is_ok())
     }
 
-    /// Returns true if the name is another row's and not this one's, perhaps but for a middle name.
+    /// Returns true if the name belongs to another student than the one in row `at`, allowing for a missing middle
+    /// name.
     fn is_classmates(&self, name: &str, at: usize) -> bool {
         if !self.called(name).is_empty() {
             return !self.is_called(name, at);
@@ -194,7 +197,7 @@ impl Index<'_> {
         !self.fits(name, at) && self.sharing_words(name).windows(2).any(agrees)
     }
 
-    /// Lists the rows in order, once for each word that they share with the name.
+    /// Lists the rows whose names share a word with `name`, in order. A row appears once for each shared word.
     fn sharing_words(&self, name: &str) -> Vec<usize> {
         let words = words(&unaccented(name));
         let mut rows =

@@ -7,16 +7,16 @@ use crate::effort;
 use crate::sim::ledger::OpRecord;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
-/// stateright tries every order.
+/// The most requests in a history that stateright checks, because it tries every order.
 const REQUESTS_MAX: usize = 9;
 
 #[derive(Clone, Debug)]
 struct Seat(Option<Value>);
 
 impl SequentialSpec for Seat {
-    /// The expected and the new value, or `None` for a read.
+    /// A conditional put's expected and new value, or `None` for a read.
     type Op = Option<(Option<Value>, Value)>;
-    /// A read and a failed condition return the current value.
+    /// `Ok` for a put that was applied. A read and a failed condition return the current value as `Err`.
     type Ret = Result<(), Option<Value>>;
 
     fn invoke(&mut self, op: &Self::Op) -> Self::Ret {
@@ -30,7 +30,8 @@ impl SequentialSpec for Seat {
     }
 }
 
-/// Judges only what the clients saw. Returns `None` if the history is too long.
+/// Returns whether stateright finds the clients' view of the history linearizable, or `None` if the history is too
+/// long.
 fn second_opinion(ledger: &Ledger) -> Option<bool> {
     let is_answered = |it: &OpRecord| matches!(it.outcome, Some(Outcome::Ok | Outcome::Refused));
     let mut events = Vec::new();
@@ -80,7 +81,8 @@ fn an_independent_checker_agrees_on_small_histories() {
     assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > effort::small_or(0, 250));
 }
 
-/// Returns true if the swarm fails with a fault, and stateright doesn't contradict it.
+/// Returns true if the planted `fault` makes some seed fail, and stateright doesn't find that seed's history
+/// linearizable.
 fn is_caught(fault: Fault) -> bool {
     let is_found = |seed| {
         play(seed, crate::lab::swarm::Variation::None).2.is_err() && opinions(seed).1 != Some(true)

@@ -38,7 +38,7 @@ pub(super) struct Open {
     pub takers: BTreeSet<NodeId>,
     /// How many times the request was forwarded.
     pub forwards: u64,
-    /// Each relay, with a replica that gets the write only through it.
+    /// Pairs of a relay node and a replica that gets the write only through that relay.
     pub relays: Vec<(NodeId, NodeId)>,
     /// The nodes that were down or paused at any point during the request.
     pub failed: BTreeSet<NodeId>,
@@ -136,8 +136,8 @@ impl Open {
             })
     }
 
-    /// Returns false if a digest read can't get its full copy. Once it has asked all replicas, none is left to
-    /// replace the one that should send it.
+    /// Returns false if a digest read that asks all replicas can't reach the one that should send the full copy. No
+    /// replica is then left to ask instead.
     fn gets_copy(&self, by: Endpoint, plan: &Plan, policy: &Policy) -> bool {
         let needs_first =
             plan.reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;

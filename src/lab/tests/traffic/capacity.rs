@@ -24,7 +24,7 @@ mod tests {
         )
     }
 
-    /// The jobs of a read, a put and a reload.
+    /// Returns how many jobs one visit's read, put and reload give the nodes in all.
     fn jobs(preset: &str, nodes: u32) -> u32 {
         match preset {
             "cassandra" => 2 + 3 + 2,
@@ -119,7 +119,7 @@ mod tests {
         }
     }
 
-    /// Returns when one node's jobs took this step, in milliseconds.
+    /// Returns the times, in milliseconds, at which a job reached `step` in the given scenario.
     fn times(cluster: &str, steps: &str, step: JobStep) -> Vec<u64> {
         let played = play(&file(1, cluster, INSTANT, &format!(r#"{steps}, {{"advance": "5s"}}"#)));
         let events = played.history.trace().iter();

@@ -32,7 +32,7 @@ const FAILOVER: &str = r#"{"at": "500ms", "partition": [["A"], ["B", "C", "D"]]}
 const REGIONS: &str = r#""preset": "cassandra", "data_centers": {
     "east": {"n": 3, "racks": {"r1": ["A"], "r2": ["B"], "r3": ["C"]}},
     "west": {"n": 3, "racks": {"r1": ["D", "E", "F"]}}}"#;
-/// A lost region, a lost rack and a cut link.
+/// Scripts for three faults: a data center crashes, a rack crashes, and the link between data centers is cut.
 const REGION_FAULTS: [&str; 3] = [
     r#"{"at": "500ms", "crash": ["D", "E", "F"]}, {"at": "1500ms", "restart": ["D", "E", "F"]}"#,
     r#"{"at": "500ms", "crash": ["A"]}, {"at": "1500ms", "restart": ["A"]}"#,
@@ -80,7 +80,8 @@ impl Cart {
         wrong.map(|sample| format!("{sample:?} didn't fail")).collect()
     }
 
-    /// A reload may also miss another shopper's put. The checker reports that, and the shop doesn't.
+    /// Checks that the shop and the checker agree on which reloads miss the shopper's own put. Only the checker also
+    /// reports a reload that misses another shopper's put.
     fn check_stale(&self) -> Vec<String> {
         let stale = self.samples(Fate::Stale);
         let wrong = self.requests(Phase::Reload).filter_map(|(visit, reload)| {
@@ -97,7 +98,8 @@ impl Cart {
         wrong.collect()
     }
 
-    /// Checks that the put which a sample names is a lost write or a lost update, once the fate is decided.
+    /// Checks that each visit that the shop sampled as lost has a put that the checkers call a lost write or a lost
+    /// update.
     fn check_samples_of_losses(&self) -> Vec<String> {
         let wrong = self.samples(Fate::Lost).into_iter().filter(|sample| {
             let put = self.ledger.get(sample.op).expect("a put");

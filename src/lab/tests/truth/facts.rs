@@ -12,7 +12,7 @@ use crate::sim::command::Command;
 use crate::sim::world::Health;
 
 impl<'a> Witness<'a> {
-    /// Returns `None` if the run lacks the evidence for the step.
+    /// Returns whether the run confirms the step's fact, or `None` if it lacks the evidence.
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind of fact")]
     #[deny(clippy::wildcard_enum_match_arm)]
     pub fn confirms(self) -> Option<bool> {
@@ -296,7 +296,7 @@ impl<'a> Witness<'a> {
         }
     }
 
-    /// Returns true if this place's answer to the read in question wasn't the read's result.
+    /// Returns true if this node's answer to the read being explained differed from the read's result.
     fn was_behind(self) -> Option<bool> {
         let (read, result) = (self.asked()?, self.run.result(self.asked()?)?);
         let mut answers = self
@@ -375,7 +375,7 @@ impl<'a> Witness<'a> {
         )
     }
 
-    /// Returns the replica for which this place kept a write.
+    /// Returns the replica for which this node kept `write`, as a stand-in or as a hint.
     fn hint(self, write: OpId) -> Option<NodeId> {
         match *self.note()? {
             Note::Stored { op, replica, .. } if op == Some(write) && replica.is_stand_in() => {

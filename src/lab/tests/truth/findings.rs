@@ -278,13 +278,14 @@ impl<'a> Witness<'a> {
         *self.inquiry.answer() == Answer::Values(vec![Value::Text(total.to_string().into())])
     }
 
-    /// Returns the value that this place's check found.
+    /// Returns the value that this node found when it checked a condition at this event. `Some(None)` means that the
+    /// key had no value.
     fn found(self) -> Option<Option<&'a Value>> {
         let DecisionStep::Checks { found, .. } = decision(self.note()?)?.1 else { return None };
         Some(found.as_ref().and_then(|copy| copy.values().next()))
     }
 
-    /// Lists the round trips that this place has begun for a request.
+    /// Lists the round trips that this node has begun for a request.
     fn rounds(self, request: OpId) -> impl DoubleEndedIterator<Item = (Phase, u8)> {
         self.notes().filter_map(decision).filter_map(move |(op, step)| match *step {
             DecisionStep::Begins { phase, needed: needed @ 1.., .. } if op == request => {
@@ -341,7 +342,7 @@ impl<'a> Witness<'a> {
         Some(fits && (job.node, job.waiting, job.message_kind()) == (self.node()?, waiting, kind))
     }
 
-    /// Returns true if the event is the arrival of this place's message in another data center.
+    /// Returns true if the event delivers this sender's message in another data center, `one_way` after it was sent.
     pub fn is_far(self, one_way: SimDuration) -> Option<bool> {
         let TraceKind::Delivered(flight) = &self.record()?.kind else { return None };
         Some(
@@ -351,7 +352,7 @@ impl<'a> Witness<'a> {
         )
     }
 
-    /// Returns true if a write's TTL has run out by this place's clock.
+    /// Returns true if a write's TTL has run out by this node's clock.
     pub fn has_expired(self, write: OpId) -> Option<bool> {
         let RequestBody::Put { ttl: Some(_), .. } = self.run.request(write)?.ask else {
             return None;

@@ -11,7 +11,7 @@ use crate::sim::trace::TraceKind;
 use crate::sim::world::Health;
 
 impl Witness<'_> {
-    /// Moves to the coordinator that first met a request's quorum.
+    /// Returns a witness at the coordinator and the event where the request first met its quorum.
     pub fn decider(self, request: OpId) -> Option<Self> {
         let &(event, node, _) = self
             .run
@@ -34,7 +34,7 @@ impl Witness<'_> {
             || self.on(from).notes().filter_map(stored).any(|(_, copy)| has_taken(copy))
     }
 
-    /// Returns true if this place's answer counted toward the quorum of the request in question.
+    /// Returns true if this node's answer counted toward the quorum of the request being explained.
     pub fn has_answered(self) -> Option<bool> {
         Some(self.decider(self.asked()?)?.has_heard(self.asked()?, self.place))
     }
@@ -78,7 +78,8 @@ impl Witness<'_> {
         }
     }
 
-    /// Returns the request that this place gave up on, with its counts.
+    /// Returns the request that this node gave up on at this event, the answers that it had and needed, and why it
+    /// failed.
     pub fn failure(self) -> Option<(OpId, u8, u8, Shortfall)> {
         match *self.note().filter(|_| self.reason_holds())? {
             Note::QuorumFailed { op, filled, needed, shortfall, .. } => {

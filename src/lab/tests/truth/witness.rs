@@ -27,7 +27,8 @@ pub(super) struct Run<'a> {
     worlds: RefCell<BTreeMap<u32, Rc<World>>>,
 }
 
-/// One place of a step, at the event for which the step makes its claim.
+/// One node or client (`place`) that a step of an explanation names, at the trace event for which the step makes its
+/// claim.
 #[derive(Clone, Copy)]
 pub(super) struct Witness<'a> {
     pub run: &'a Run<'a>,
@@ -66,7 +67,8 @@ impl<'a> Run<'a> {
         run
     }
 
-    /// Returns a place and an event for which a step is false. A check that lacks its evidence fails.
+    /// Returns a node or client, and a trace event, for which the step's claim is false. A claim without evidence
+    /// counts as false.
     pub fn refute(&self, inquiry: &Inquiry, step: &Step) -> Option<(Endpoint, u32)> {
         let unlisted =
             step.places.iter().filter(|place| step.moments.iter().all(|it| it.0 != **place));
@@ -77,7 +79,7 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Lists the words of a text that the run gives no occasion for.
+    /// Lists the words in `text` that don't fit the run, such as "leader" in a cluster without leaders.
     pub fn foreign_words(&self, text: &str) -> impl Iterator<Item = &'static str> {
         let has_condition = self.requests.values().any(|(_, it)| it.condition().is_some());
         let words = [
@@ -199,13 +201,13 @@ impl<'a> Witness<'a> {
         find(self.run.history.trace(), self.event)
     }
 
-    /// Returns the event's note, if this place reported it.
+    /// Returns the event's note, if this node reported it.
     pub fn note(self) -> Option<&'a Note> {
         let TraceKind::Noted(by, note) = &self.record()?.kind else { return None };
         (self.place == (*by).into()).then_some(note)
     }
 
-    /// Lists what this place has reported so far.
+    /// Lists the notes that this node has reported so far.
     pub fn notes(self) -> impl DoubleEndedIterator<Item = &'a Note> {
         let own =
             self.run.notes.iter().filter(move |it| it.0 <= self.event && self.place == it.1.into());
@@ -280,7 +282,7 @@ impl<'a> Witness<'a> {
         self.copy().is_none_or(|copy| !self.run.holds(&copy, write))
     }
 
-    /// Returns true if this place has stored a write, or started with it.
+    /// Returns true if this node has stored a write, or started with it.
     pub fn has_kept(self, write: OpId) -> bool {
         self.has_stored(write)
             || self.copy().is_some_and(|copy| copy.siblings.iter().any(|it| it.origin == write))
@@ -290,7 +292,7 @@ impl<'a> Witness<'a> {
         self.stored().any(|copy| self.run.holds(copy, write))
     }
 
-    /// Lists the copies of the key that this place has stored.
+    /// Lists the copies of the key that this node has stored.
     pub fn stored(self) -> impl Iterator<Item = &'a Record> {
         self.notes().filter_map(stored).filter(move |it| Some(it.0) == self.key()).map(|it| it.1)
     }
@@ -304,7 +306,7 @@ impl<'a> Witness<'a> {
             .map(|it| it.1)
     }
 
-    /// Lists the writes that this place has coordinated.
+    /// Lists the writes that this node has coordinated.
     pub fn coordinated(self) -> impl Iterator<Item = &'a ClientRequest> {
         self.notes().filter_map(|note| match note {
             Note::Coordinates { request, writes: Some(_), .. } => Some(&**request),
@@ -312,7 +314,7 @@ impl<'a> Witness<'a> {
         })
     }
 
-    /// Returns true if this place is the client of a request for the key.
+    /// Returns true if `place` is the client that made the request `op` for the key.
     pub fn has_invoked(self, op: OpId) -> Option<bool> {
         let request = self.run.request(op)?;
         Some(self.place == Endpoint::Client(request.client) && Some(request.key.id) == self.key())

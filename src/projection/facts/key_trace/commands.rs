@@ -23,16 +23,16 @@ const JOINERS_MAX: usize = 2;
 #[derive(Debug)]
 pub(super) struct ChangedLinks {
     links: Vec<[Endpoint; 2]>,
-    /// Set if all of their rules are for this kind of message only.
+    /// The kind of message, if the rules for all of these links apply to that one kind only.
     kind: Option<MessageKind>,
-    /// Whether any of their rules leaves out some kinds.
+    /// Whether any of these links' rules applies to only some kinds of message.
     is_partial: bool,
     effect: LinkEffect,
     next_event: u32,
 }
 
 impl Reader {
-    /// `before` is the world in which the command arrived.
+    /// Records a command as a note on a lane or as a remark. `before` is the world just before the command.
     pub(super) fn read_command(&mut self, moment: Moment<'_>, command: &Command, before: &World) {
         let is_shown = |key: Option<&Rc<str>>| key.is_none_or(|it| *it == moment.selection.key);
         let mut tell = |nodes: &[NodeId], what| self.tell(moment, nodes, Incident::Told(what));
@@ -100,7 +100,8 @@ impl Reader {
         }
     }
 
-    /// Links that change alike, one right after the other, share one remark, which each restates.
+    /// Adds a remark about a changed link. If consecutive commands change links in the same way, each remark lists all
+    /// of them so far and replaces the previous one.
     fn read_link(&mut self, rule: LinkRule) {
         let (events, ends) = (self.column.events.clone(), [rule.from, rule.to]);
         let alike = self.changed_links.take();
@@ -140,7 +141,8 @@ impl Reader {
         }
     }
 
-    /// A node that takes over gets its note from that.
+    /// Notes a promotion on the node's lane, unless the node leads now. In that case its takeover gets the note
+    /// instead.
     fn read_promotion(&mut self, moment: Moment<'_>, node: NodeId) {
         if self.world.node(node).is_none_or(|it| !it.leads()) {
             self.tell(moment, &[node], Incident::Told(Intervention::Promote));
@@ -167,7 +169,8 @@ impl Reader {
             || matches!(owner, Endpoint::Node(node) if stored::replicas(&self.world, key).contains(&node))
     }
 
-    /// Puts a note on each of these nodes' lanes, and names those without one in a remark.
+    /// Puts a note about `incident` on the lane of each of `nodes`. The nodes without a lane are named in a remark
+    /// instead.
     pub(super) fn tell(&mut self, moment: Moment<'_>, nodes: &[NodeId], incident: Incident) {
         self.remark_on_others(moment, nodes, &words::incident(incident, self.world.names()));
         for &node in nodes {
@@ -195,8 +198,8 @@ impl Reader {
         }
     }
 
-    /// Names the nodes if any lacks a lane, beginning with those. The others keep theirs from now on, even if the key
-    /// moves away.
+    /// Adds a remark with `note` if any of `nodes` has no lane, and names those nodes first. The nodes that have a lane
+    /// keep it from now on, even if the key moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
         let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
             nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));
@@ -208,7 +211,7 @@ impl Reader {
         }
     }
 
-    /// A column has at most one remark, so a second extends the first.
+    /// Adds a remark to the current column. A column has at most one, so a second is appended to the first.
     pub(super) fn remark(&mut self, text: String) {
         let remarks = &mut self.key_trace.remarks;
         match remarks.last_mut() {

@@ -4,7 +4,8 @@ use super::{Entry, Reader};
 use crate::text::page::sequence::remarks as words;
 use crate::time::{SimDuration, SimTime};
 
-/// Longer than any time-out, and than a cluster usually takes to recover.
+/// The shortest gap that gets a break in the time axis. It's longer than any time-out, and than a cluster usually takes
+/// to recover.
 const LONG: SimDuration = SimDuration::from_s(60);
 
 #[derive(Debug, Default)]

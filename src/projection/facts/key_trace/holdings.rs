@@ -16,7 +16,7 @@ use crate::sort::Sorted;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The colors that a write takes if its writer's is in use. The first two clients' come last.
+/// The colors to try for a write if its writer's own color is in use. The colors of the first two clients come last.
 const SPARE_COLORS: [u8; 4] = [3, 2, 1, 0];
 
 /// Returns true if the event can change a copy of the key, a node's health or a partition, without saying how.
@@ -55,7 +55,8 @@ fn in_order(mut versions: Vec<Held>) -> Vec<Held> {
     versions
 }
 
-/// Lists only the latest of a coordinator's hints for each replica. A leader's log isn't a hint.
+/// Lists the versions of the key that a node holds. Of a coordinator's hints, it takes only the latest for each
+/// replica, and a leader's log doesn't count as hints.
 fn stored(world: &World, node: &Node, key: KeyId) -> Vec<Held> {
     let store = node.store();
     let mut copies = BTreeMap::new();
@@ -101,7 +102,8 @@ impl Reader {
         self.hold(node, self.state(node), versions);
     }
 
-    /// Under manual delivery, the same step can bring the copy back, so the world wouldn't show this.
+    /// Records that the node now holds nothing. The world after the step may not show this, because under manual
+    /// delivery the same step can bring the copy back.
     pub(super) fn wipe(&mut self, node: NodeId) {
         self.hold(node, self.state(node), Vec::new());
     }
@@ -192,7 +194,8 @@ impl Reader {
         holdings.push(holding);
     }
 
-    /// Avoids the colors of the stored versions and of the latest write.
+    /// Picks a color for a write, preferably its writer's. It avoids the colors of the stored versions and of the
+    /// latest write.
     pub(super) fn give_color(&mut self, write: OpId, writer: u16) {
         let colors = &self.key_trace.colors;
         if colors.contains_key(&write) {

@@ -29,7 +29,7 @@ pub(in crate::projection) struct Reader {
     pub(super) key: KeyId,
     /// The column being read.
     pub(super) column: Column,
-    /// Each node's latest holding.
+    /// The index of each node's latest entry in the key trace's `holdings`.
     pub(super) current: BTreeMap<NodeId, usize>,
     pub(super) latest_write: Option<OpId>,
     flights: BTreeMap<FlightId, usize>,
@@ -38,7 +38,8 @@ pub(in crate::projection) struct Reader {
     latest_ended: Option<u32>,
     /// Whether the column's message has counted for a quorum.
     has_counted: bool,
-    /// The node that timed out in this column, after its request was decided. It gets a note only if it's replaced.
+    /// The node that timed out in this column, after its request was decided. It gets a note only if another node is
+    /// asked in its place.
     silent: Option<NodeId>,
     /// The world after the step being read, if its copies may differ from the trace's.
     outcome: Option<Rc<World>>,
@@ -65,7 +66,7 @@ fn is_effect(event: &TraceEvent, first: &TraceEvent) -> bool {
         && !is_own_refusal
 }
 
-/// Returns true for a message that shows from its sending on, whatever comes of it.
+/// Returns true for a message that is drawn from the moment it's sent, whether or not it has an effect.
 fn is_foreground(flight: &Flight) -> bool {
     use MessageKind::{ForwardAck, Handoff, HandoffAck, Promise, RepairAck, TakeOver};
     let message = &flight.envelope.message;
@@ -271,7 +272,8 @@ impl Reader {
         }
     }
 
-    /// Makes the exchanges with the replicas that a get repairs matter, even if they answered too late to count.
+    /// Marks the get `op`'s messages to and from the `stale` replicas as answered. They explain the read repair, even
+    /// if the answers came too late to count.
     fn mark_old_answers(&mut self, op: OpId, stale: &[Replica]) {
         let (now, Some(call)) = (self.now(), self.key_trace.call_of(op)) else { return };
         let start = self.key_trace.calls[call].span.start;
@@ -398,7 +400,7 @@ impl Reader {
         Some(told)
     }
 
-    /// Ends a message, once its effects have been read.
+    /// Records a message's arrival. Call it after the arrival's effects have been read.
     fn arrive(&mut self, moment: Moment<'_>, flight: &Rc<Flight>) {
         let has_counted = self.has_counted;
         let has_changed_copy = self.column.entries.iter().any(|it| matches!(it, Entry::Holds(_)));
@@ -428,7 +430,8 @@ impl Reader {
         }
     }
 
-    /// Returns what an arrival's arrow alone wouldn't tell.
+    /// Returns a note for a message's arrival if its arrow alone wouldn't explain it, such as a late write or an
+    /// ignored repair.
     fn incident(&self, flight: &Flight, has_effect: bool) -> Option<Incident> {
         let message = &flight.envelope.message;
         match message.kind() {
