@@ -34,7 +34,7 @@ const PILL_PADDING: f64 = 6.0;
 const PILL_WEIGHT: u16 = 600;
 /// The widest pill that shows values, in unscaled CSS pixels.
 const PILL_WIDTH_MAX: f64 = 200.0;
-/// A longer text must be readable for this share of the way on which the shortest is.
+/// A pill takes a longer text only if that stays readable over this share of the distance that the shortest text does.
 const READABLE_SHARE: f64 = 0.5;
 /// Above this many messages, pills become unreadable.
 const PILLS_MAX: usize = 80;
@@ -45,7 +45,7 @@ const QUEUE_MAX: u16 = 3;
 /// A pill leaves its route in steps of this length, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
-/// Above this many messages, the presenter view lets pills shrink too.
+/// The presenter view moves pills aside instead of shrinking them, but only up to this many messages.
 const REFUGEES_MAX: usize = 12;
 
 /// A message with its route and label computed.
@@ -66,11 +66,12 @@ pub struct Prepared {
     behind: u16,
     /// Whether a lesson holds playback at this message.
     is_deciding: bool,
-    /// Where a deciding message stands if its route has no room for its pill.
+    /// The position beside the route for a message that a lesson has paused at, if the route has no room for its pill.
     aside: Option<Point>,
-    /// In the presenter view, the free places on and beside its route. It takes one rather than shrink.
+    /// Free positions on and beside the route, in the presenter view. The pill moves to one of them instead of
+    /// shrinking.
     refuges: Rc<[Point]>,
-    /// The thousandths of its journey that `course` stands for.
+    /// How much of the whole journey `course` covers, in thousandths. A partition can cut the journey short.
     way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
     pill: (i32, i32),
@@ -292,7 +293,8 @@ impl Prepared {
         }
     }
 
-    /// Routine gossip needs a label only if the user has to deliver it.
+    /// Returns true if the message needs a label. A waiting message doesn't, and routine gossip does only if the user
+    /// has to deliver it.
     fn needs_label(&self) -> bool {
         self.status != FlightStatus::Waiting
             && (self.status == FlightStatus::Held || !is_background(&self.flight))

@@ -91,7 +91,7 @@ impl<'a> Headlines<'a> {
         }
     }
 
-    /// Returns the headline about a request's result, even if something else took its place.
+    /// Returns the headline about a request's result, even if another headline has replaced it.
     pub fn of_request(self, op: OpId) -> Option<Headline> {
         self.index.pins.result_of(op).map(|pin| self.of_pin(pin))
     }
@@ -138,7 +138,8 @@ impl<'a> Headlines<'a> {
         Headline { cure: None, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
-    /// Returns the lost write behind a line, and its headline, if a later timestamp or a higher number beat it.
+    /// Returns the lost write that `subject` is about, and a headline for it, if the write lost to a later timestamp or
+    /// a higher number.
     fn lost_by_rank(self, subject: Subject) -> Option<(OpId, String)> {
         let write = match subject {
             Subject::LostWrite(write) => write,

@@ -30,7 +30,7 @@ pub struct PointF {
 /// The positions and sizes of everything on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// Taller than the page's room if the view's data needs that.
+    /// The stage's size. It's taller than the space on the page if the view's data needs more height.
     pub size: Size,
     pub may_grow: bool,
     pub has_shoppers: bool,
@@ -40,7 +40,7 @@ pub struct Layout {
     pub is_desk: bool,
     /// Whether the stage is on a projector.
     pub is_large: bool,
-    /// Whether the picture has the presenter view to itself.
+    /// Whether the stage is in the presenter view, and has no controls on it.
     pub(crate) presents: bool,
     /// Scale factor for cards and their text.
     pub scale: f64,
@@ -48,7 +48,8 @@ pub struct Layout {
     pub least_letters: f64,
     /// The discs, by node ID.
     pub nodes: Vec<Area>,
-    /// By node ID. Outside the ring, a node without a stall is only a disc.
+    /// The area reserved around each disc, by node ID. In views other than the ring, a node without one is drawn as
+    /// only a disc.
     pub stalls: Vec<Option<Stall>>,
     /// The height for messages above a row of discs. With 0, they go straight from disc to disc.
     pub headroom: i32,
@@ -64,7 +65,7 @@ pub struct Layout {
     /// Radius of the middle of the band.
     pub radius: f64,
     pub thickness: f64,
-    /// The names of the whole branch, so that stepping changes no short form.
+    /// The short forms of the nodes' names. They're chosen for the whole branch, so they don't change between steps.
     pub(crate) node_names: Rc<ShortNames>,
     pub(crate) client_names: Rc<ShortNames>,
 }
@@ -75,7 +76,7 @@ pub(super) const MARGIN: f64 = 8.0;
 pub(super) const LETTERS_LEAST: f64 = 11.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
-/// A narrower presenter view is laid out like a phone's stage, in the same unit.
+/// The presenter view's minimum width, in tenths of a CSS pixel. A narrower one is laid out like a phone's stage.
 const PRESENTED_MIN: i32 = 6_000;
 
 impl Selection {
@@ -138,7 +139,7 @@ impl Layout {
         }
     }
 
-    /// Returns a node's disc or a client's room. All shoppers share the last.
+    /// Returns the area of a node's disc or of a client's card. All shoppers share the last client area.
     pub(crate) fn area(&self, end: Endpoint) -> Area {
         let area = match end {
             Endpoint::Node(node) => self.nodes.get(usize::from(node.0)),
@@ -150,7 +151,7 @@ impl Layout {
         area.copied().unwrap_or_else(|| Area::around(self.region.middle(), 0, 0))
     }
 
-    /// Returns true if buttons as small as a label can be pressed.
+    /// Returns true if the user is assumed to have a mouse, so buttons can be as small as a label.
     pub(crate) const fn has_mouse(&self) -> bool {
         self.is_desk && !self.presents
     }
@@ -174,7 +175,7 @@ impl Layout {
         Font { size: (size * self.scale).max(self.least_letters).max(LETTERS_LEAST), weight }
     }
 
-    /// The inverse of [`Self::units`].
+    /// Converts tenths of a pixel on the stage to unscaled CSS pixels. It's the inverse of [`Self::units`].
     pub fn unscaled(&self, tenths: i32) -> f64 {
         f64::from(tenths) / 10.0 / self.scale
     }

@@ -17,13 +17,13 @@ use crate::text::page::{self, carts};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// More versions than any graph shows.
+/// How many recent versions of a key are compared. It's more than any graph shows.
 const ANCESTORS_MAX: usize = 32;
 /// A client's card has room for a value of this length.
 const SHORT_BYTES_MAX: usize = 16;
-/// Timestamps show until this many writes in a row had no conflict.
+/// How many of the key's latest writes are checked for a conflict. Timestamps are shown while there is one.
 const RIVALS_MAX: usize = 4;
-/// More timestamps than any picture shows.
+/// How many recent timestamps are compared. It's more than any picture shows.
 const STAMPS_MAX: usize = 64;
 
 #[derive(Debug, Default)]
@@ -36,7 +36,7 @@ pub struct LiveVersions {
     has_diverged: bool,
     /// Items common to all stored copies.
     common: Vec<Rc<str>>,
-    /// The other items of those copies.
+    /// Items that some stored copies have and others lack.
     disputed: Vec<Rc<str>>,
     /// See [`HeldValue::peers`].
     peers: Rc<[(Rc<str>, usize)]>,
@@ -113,7 +113,8 @@ impl LiveVersions {
         }
     }
 
-    /// Also tells values from the key's recent versions, if they're in the picture.
+    /// Adds the key's recent versions to the values that a shortened value must be told apart from, if they're in the
+    /// picture.
     #[must_use]
     pub(crate) fn with_ancestors(self, source: Source<'_>) -> Self {
         let known = source.index.versions.get(&source.key).filter(|_| self.shows_clocks);
@@ -134,7 +135,8 @@ impl LiveVersions {
         Self { hides_clocks, ..self }
     }
 
-    /// Shows timestamps if a recent write didn't know another client's, or has an earlier timestamp than one before it.
+    /// Turns timestamps on if a recent write was made without seeing another client's write, or has an earlier
+    /// timestamp than the write before it.
     #[must_use]
     pub(crate) fn with_stamps(self, source: Source<'_>, is_wanted: bool) -> Self {
         let Source { index: TraceIndex { ledger, .. }, world, key } = source;
@@ -180,7 +182,8 @@ impl LiveVersions {
         (!text.is_empty()).then(|| text.into())
     }
 
-    /// Keeps only the values to tell apart, so that [`Self::bare`] leaves a row in its order.
+    /// Returns a copy that has only `peers`, the values to tell apart. With it, [`Self::bare`] doesn't reorder a row's
+    /// cells.
     pub(crate) fn only_peers(&self) -> Self {
         Self { peers: Rc::clone(&self.peers), ..Self::default() }
     }
@@ -265,7 +268,8 @@ impl LiveVersions {
         }
     }
 
-    /// Returns what a sibling adds to the common items, or else what only the others have.
+    /// Lists the items that a sibling has beyond those common to all copies. If it has none, lists the items that it
+    /// lacks.
     fn difference(&self, value: &Value) -> Vec<Rc<str>> {
         let mut added = items(value);
         if self.common.is_empty() || !self.common.iter().all(|item| added.contains(item)) {

@@ -15,7 +15,8 @@ use std::ops::Range;
 
 /// The bars average at most this many whole seconds.
 pub(super) const SECONDS: u64 = 3;
-/// A node is full from this many thousandths of its time on, or from the second number if it drops jobs.
+/// A node counts as full once it's busy for this many thousandths of its time. The lower limit below applies if it
+/// drops jobs.
 const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;
 /// A shorter measurement would make a bar jump with every job.
@@ -30,8 +31,8 @@ pub(crate) fn load(history: &History) -> Load {
     during(history, seconds.clone(), (seconds.end - seconds.start) * 1_000, is_settled)
 }
 
-/// Returns the load for a lesson's chart. It's empty if the last visits met another cluster, or belong to the
-/// step before.
+/// Returns the load for a lesson's chart. It's empty if the cluster has changed since the last visits, or if they
+/// belong to the lesson's previous step.
 pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     let is_open = history.world().shop().is_some_and(Shop::is_open);
     let is_current =
@@ -46,7 +47,7 @@ pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     Load { score: (score.saved + score.failed > 0).then_some(score), ..bars }
 }
 
-/// Returns the load so far, until the open shop has had a whole second of visits.
+/// Returns the load since the shop opened. Returns `None` once it has had a whole second of visits, or has closed.
 fn since_opening(history: &History) -> Option<Load> {
     let now = history.world().now();
     let last = history.done().iter().rfind(|it| matches!(*it.command, Command::Traffic(_)))?;
@@ -57,7 +58,7 @@ fn since_opening(history: &History) -> Option<Load> {
     is_early.then(|| during(history, seconds, ms, false))
 }
 
-/// `ms` is how much of these seconds the bars stand for.
+/// Returns the load during `seconds`. `ms` is how many milliseconds of that range were measured.
 fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> Load {
     let world = history.world();
     let (cluster, shop) = (world.cluster(), world.shop());

@@ -13,20 +13,20 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(super) struct Side {
     pub state: Rc<Crdt>,
-    /// Its holders. Empty if it's the merge of copies that have no room of their own.
+    /// The nodes that hold this copy. Empty if it's a merge of several copies that have no room to be shown separately.
     pub nodes: Vec<NodeId>,
     /// The client of its last update.
     pub client: Option<ClientId>,
 }
 
-/// What happens to a tag that only some sides hold. The most telling is first.
+/// What a merge does with an item's tag that only some of the copies hold. The most informative case comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fate {
-    /// This client's remove of the item hadn't seen the tag.
+    /// The tag stays, because this client removed the item without having seen the tag.
     AddWins(ClientId),
-    /// This client's remove had seen it, and the item is gone.
+    /// The item is gone, because this client removed it after having seen the tag.
     Removed(ClientId),
-    /// Nobody has tried to remove it.
+    /// The tag stays, because nobody has tried to remove the item.
     New,
 }
 

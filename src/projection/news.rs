@@ -27,8 +27,8 @@ pub(crate) enum Topic {
 }
 
 impl Topic {
-    /// Returns the topic of the latest command that has one. A fault doesn't interrupt news that is still
-    /// spreading.
+    /// Returns the topic of the latest command that has one. While a change of members is still spreading, that stays
+    /// the topic.
     pub(crate) fn of(history: &History) -> Self {
         let world = history.world();
         if is_spreading(world) {

@@ -116,14 +116,16 @@ pub struct NodeReader<'a> {
     pub coordinators: Vec<Coordinator>,
     /// Whether cards show their share of the traffic.
     pub shows_load: bool,
-    /// A lesson doesn't count other keys.
+    /// Whether a lesson is open. Cards in a lesson don't show a count of other keys.
     pub(crate) is_lesson: bool,
-    /// Whether a question is about the copies. Then an empty card would be a wrong clue.
+    /// Whether a question asks about the copies. Every card then shows a hidden cart, since an empty card would be a
+    /// misleading clue.
     pub(crate) marks_hidden: bool,
 }
 
 impl NodeReader<'_> {
-    /// Blank rows say nothing about the key: no replica order, no copy and no request.
+    /// Returns one row for each node. With `is_blank`, the rows say nothing about the key: no replica order, no copy
+    /// and no request.
     pub(super) fn rows(mut self, groups: &Groups, is_blank: bool) -> Vec<NodeRow> {
         let n = self.world.cluster().policy.quorum.n;
         let mut primaries = self.world.cluster().view.ring.primaries(self.key, n);
@@ -187,7 +189,8 @@ impl NodeReader<'_> {
         })
     }
 
-    /// Returns true if the coordinator's card shows a write that came after its reply, and wasn't in it.
+    /// Returns true if a read's coordinator has stored a write since its reply, and the reply didn't include that
+    /// write.
     fn is_updated_since(&self, Coordinator { op, node, .. }: &Coordinator) -> bool {
         let Some(request) = self.index.ledger.get(*op) else { return false };
         let Some((reply, met)) = request.record.as_ref().zip(request.met_event) else {

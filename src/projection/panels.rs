@@ -213,7 +213,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     })
 }
 
-/// Returns the node's suspicion level (phi) for each peer, in thousandths, if it judges by that.
+/// Returns the node's suspicion level (phi) for each peer, in thousandths. Empty unless the phi detector is in use.
 fn phis(world: &World, host: &Host) -> Vec<(Rc<str>, u64)> {
     let is_used = super::news::detector(world) == Some(crate::dynamo::policy::Detector::Phi);
     let Some(gossip) = host.node.gossip().filter(|_| is_used) else { return Vec::new() };

@@ -25,7 +25,7 @@ pub(super) struct Picture {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub clients: Rc<[Rc<ClientGlyph>]>,
     pub pieces: Rc<StagePieces>,
-    /// The words around the slots.
+    /// The labels around the quorum's slots.
     pub middle: Rc<Vec<Label>>,
     pub split: Split,
     /// What a message's label may not cover.
@@ -181,7 +181,7 @@ fn power_buttons(layout: &Layout, taken: &[Area]) -> Vec<PowerButton> {
     buttons
 }
 
-/// Returns the parts of a view that nothing may cover: its texts, its buttons and its upper boxes.
+/// Returns the areas of a view that nothing may cover: its texts, its buttons, and the boxes in its upper layer.
 fn solid_parts(drawing: &Drawing) -> Vec<Area> {
     let mut parts: Vec<Area> = drawing.buttons.iter().map(|button| button.area).collect();
     for (shapes, is_above) in [(&drawing.below, false), (&drawing.above, true)] {

@@ -10,7 +10,7 @@ pub(super) mod listing;
 pub(super) mod note;
 pub(super) mod slots;
 
-/// The gap between parts of one thing, and between two things.
+/// Two gaps: a small one between the parts of one thing, and a larger one between two things.
 pub(super) const GAP_SMALL: f64 = 3.0;
 pub(super) const GAP: f64 = 6.0;
 
@@ -18,5 +18,5 @@ pub(super) const GAP: f64 = 6.0;
 pub(super) const TEXT_SMALL: f64 = 11.0;
 pub(super) const TEXT: f64 = 12.0;
 pub(super) const TEXT_LARGE: f64 = 13.5;
-/// For values in the presenter view, where there is room.
+/// The font size for values in the presenter view, where there is room for it.
 pub(super) const TEXT_HUGE: f64 = 16.0;

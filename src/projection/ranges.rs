@@ -4,11 +4,11 @@ use crate::dynamo::ids::{NodeId, Position};
 use crate::sim::world::World;
 use crate::text::page::ranges::{self as words, number};
 
-/// The most ranges listed on a given ring, and on a hashed one.
+/// The most ranges to list: first for a ring whose positions were given as numbers, then for a hashed ring.
 const GIVEN_MAX: usize = 16;
 const HASHED_MAX: usize = 4;
 
-/// Describes the ranges whose first replica is `node`, one to an entry.
+/// Returns one line for each range whose first replica is `node`. Too many ranges are counted instead.
 pub(super) fn of_node(world: &World, node: NodeId) -> Vec<String> {
     let cluster = world.cluster();
     let (ranges, boundary) = (cluster.view.ring.ranges_of(node), cluster.policy.boundary);

@@ -55,13 +55,14 @@ struct Coordinated {
     phase: Option<Phase>,
     /// Whether a put only reads, because its condition failed.
     only_reads: bool,
-    /// The request with the settings that the node pinned to it. `None` if it refused.
+    /// The request, with the settings that the coordinator fixed for it at the start. `None` if the coordinator refused
+    /// it.
     request: Option<Rc<ClientRequest>>,
     began: SimTime,
-    /// The replicas behind `filled`, until the outcome.
+    /// The replicas that `filled` counts. The list stops changing once the outcome is known.
     in_quorum: Vec<Replica>,
     seemed_up: Option<u8>,
-    /// The replicas that it suspected when it began. `None` once the ring has changed.
+    /// The replicas that the coordinator suspected when it began. `None` once the ring has changed.
     suspected: Option<Vec<NodeId>>,
 }
 
@@ -136,8 +137,8 @@ impl<'a> RequestView<'a> {
         Some(request_view)
     }
 
-    /// Returns the coordinators of `shown`, even if it has finished, and every other busy node with its
-    /// newest request.
+    /// Returns the coordinators of the request `shown`, even if it has finished. Adds every other busy node, as the
+    /// coordinator of its newest request.
     pub fn all_coordinators(
         index: &TraceIndex,
         world: &World,

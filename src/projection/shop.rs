@@ -21,8 +21,8 @@ use crate::time::SimDuration;
 /// How long the stage stays with a named client's key after its request, while shoppers keep coming.
 const RESULT_SHOWN: SimDuration = SimDuration::from_s(5);
 
-/// Returns the shop if the run should play in real time. A watched visit and a named client's request play
-/// in slow motion instead. After closing time, that lasts until the next command.
+/// Returns the shop if the run should play in real time. A watched visit and a named client's request play in slow
+/// motion instead. After the shop closes, real time continues until the next command.
 pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     let world = history.world();
     let shop = world.shop().filter(|_| history.watched().is_none())?;

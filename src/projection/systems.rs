@@ -15,7 +15,7 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Longer lists lose their oldest requests and their newest skipped steps, and say so.
+/// The most rows in a list. A longer list drops its oldest requests or its newest skipped steps, and a note says so.
 const ROWS_MAX: usize = 100;
 
 /// A complete run, with its cursor at the end.
@@ -25,16 +25,16 @@ pub(crate) struct Side<'a> {
     pub ledger: &'a Ledger,
 }
 
-/// In each pair, the user's run comes first.
+/// The two runs being compared. In each array, the user's run comes first.
 pub(crate) struct Both<'a> {
     pub presets: [&'static str; 2],
     pub sides: [Side<'a>; 2],
-    /// The other run's number for each request that it has too.
+    /// Maps each request of the user's run to the same request in the other run, if it's there too.
     pub counterparts: &'a BTreeMap<OpId, OpId>,
     pub remarks: &'a [Remark],
 }
 
-/// A request in the user's run, and in the other if that sent it.
+/// One request's ID in the user's run, and its ID in the other run if it was sent there too.
 pub(crate) type Counterparts = [Option<OpId>; 2];
 
 impl<'a> Side<'a> {
@@ -104,7 +104,7 @@ impl Both<'_> {
         self.remarks.iter().take(ROWS_MAX).map(line).collect()
     }
 
-    /// Says where the other system stores `key`, and what the lists leave out.
+    /// Returns the notes on a comparison: where the other system stores `key`, and what the lists leave out.
     pub fn notes(&self, key: &str) -> Vec<Rc<str>> {
         let ([run, other], preset) = (self.sides, self.presets[1]);
         let (start, end) = (other.history.beginning(), other.history.world());
@@ -128,8 +128,8 @@ impl Both<'_> {
         notes.into_iter().flatten().map(Rc::from).collect()
     }
 
-    /// Finds the first request whose results differ. Systems send other messages from the very start, so those
-    /// don't count.
+    /// Finds the first request whose result differs between the runs. It ignores messages, because different systems
+    /// send different ones from the very start.
     fn first_other_result(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides;
         let same = |request: &OpRecord| other.ledger.get(*self.counterparts.get(&request.op)?);
@@ -165,7 +165,8 @@ impl Both<'_> {
         Some((difference, [Some(request.op), same(request).map(|it| it.op)]))
     }
 
-    /// Finds the first result that differs. Shoppers leave no events, so their counts stand in.
+    /// Finds the first result that differs between the runs. Visits leave no events, so their counts for each second
+    /// are compared instead.
     pub fn first_difference(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides.map(|side| side.history);
         let [ours, theirs] =

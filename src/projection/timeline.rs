@@ -46,7 +46,8 @@ pub struct TimelineKey {
     has_background: bool,
     is_by_event: bool,
     hidden: Option<FlightRole>,
-    /// The playhead's place, if its time alone doesn't tell.
+    /// The playhead's position in folded time. Set only if it's among the steps of one instant, where its time alone is
+    /// ambiguous.
     playhead: Option<u64>,
     whole: Stretch,
     /// The range shown in the lanes. It doesn't affect the overview.

@@ -90,16 +90,16 @@ pub struct TraceIndex {
     pub ledger: Ledger,
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
-    /// The blank carts since the last fill. The next one reports them as its own.
+    /// How many blank carts were seeded since the last fill command. The next fill's log line counts them as new.
     own_carts: usize,
     pub stale: BTreeMap<OpId, Stale>,
     /// The stale reads whose verdict is that a deleted value came back.
     pub(crate) revivals: BTreeSet<OpId>,
     /// The hints that coordinators skipped, for each key and replica, in order.
     skipped_hints: BTreeMap<(KeyId, NodeId), Vec<hints::SkippedHint>>,
-    /// The verdicts on the other reads.
+    /// The verdicts on reads that aren't stale but show another anomaly.
     odd_reads: BTreeMap<OpId, Finding>,
-    /// Whether the stage leaves those out, because a lesson or a question may ask for them.
+    /// Whether the stage hides the verdicts on reads, because a lesson or a question may ask for them.
     pub(super) withholds_verdicts: bool,
     /// Messages, sorted by ID.
     pub tracks: Vec<Track>,
@@ -119,7 +119,8 @@ pub struct TraceIndex {
     /// Message activity without and with background traffic.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
-    /// The values of each key's newest copies that aren't one version: siblings, a set or a counter.
+    /// For each key, the values of its newest merged copies: those that hold siblings, a set or a counter rather than
+    /// one version.
     pub merged_copies: BTreeMap<KeyId, Vec<Vec<Value>>>,
     letters: BTreeMap<KeyId, letters::Letters>,
     /// The merges of each set and counter.
@@ -213,7 +214,7 @@ impl TraceIndex {
         self.policy.has_leaders()
     }
 
-    /// Returns true if the index was built for a different branch, or with other events of the traffic.
+    /// Returns true if the index was built for a different branch, or for a different watched visit.
     pub fn is_for_other_branch(&self, history: &History) -> bool {
         let start = |watch: &Watch| (watch.key, watch.first_visit);
         self.branch != history.current()
@@ -299,7 +300,8 @@ impl TraceIndex {
         self.open_outage(node).is_some_and(|outage| outage.state == NodeState::Down)
     }
 
-    /// Returns true unless the node is down or paused. Manual delivery updates even such a node's suspects.
+    /// Returns true unless the node is down or paused. Under manual delivery, even a node that isn't running updates
+    /// which peers it suspects.
     fn is_running(&mut self, node: NodeId) -> bool {
         self.open_outage(node).is_none()
     }

@@ -93,7 +93,7 @@ impl Font {
         if self.width(&short) <= room + 1 { short.into_owned() } else { String::new() }
     }
 
-    /// Works like [`Self::fitted_name`], but never returns what could be another of `names`.
+    /// Works like [`Self::fitted_name`], but never returns a short form that could be mistaken for another of `names`.
     pub(crate) fn name_among(self, name: &str, names: &ShortNames, room: i32) -> String {
         let cut = self.fitted_name(name, room);
         if cut == name {
@@ -107,7 +107,7 @@ impl Font {
         short.unwrap_or_default()
     }
 
-    /// Works like [`Self::shortened`], but never returns what could be another of `all`.
+    /// Works like [`Self::shortened`], but never returns a short form that could be mistaken for another text in `all`.
     pub(crate) fn shortened_among(self, text: &str, all: &[&str], room: i32) -> String {
         let cut = self.shortened(text, room);
         if cut == text || all.iter().all(|other| *other == text || !could_mean(&cut, other)) {

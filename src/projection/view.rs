@@ -21,7 +21,8 @@ pub struct View<'a> {
 pub struct Selection {
     /// The key on the ring and in the inspectors.
     pub key: Rc<str>,
-    /// What the ring calls the key, for people who don't know about keys yet. They see no clocks either.
+    /// A plain name that the ring shows instead of the key's, for people who don't know about keys yet. Setting it also
+    /// hides clocks.
     pub key_alias: Option<Rc<str>>,
     pub view: StageView,
     /// The versions picked for comparison, oldest pick first.
@@ -68,7 +69,7 @@ impl Selection {
         Self { key, view, client_keys, ..Self::default() }
     }
 
-    /// Leaves out what the user picked in one run, which another run may not have.
+    /// Returns a copy with no request, node, message or versions picked, since another run may not have them.
     pub(crate) fn without_picks(&self) -> Self {
         Self { request: None, node: None, message: None, compared: Vec::new(), ..self.clone() }
     }

@@ -50,12 +50,12 @@ pub(super) struct Moment<'a> {
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
     pub extras: &'a Extras,
-    /// Combines the selection's and the lesson's.
+    /// What to leave out of the picture, according to both the selection and the lesson.
     pub omitted: Omissions,
 }
 
 impl Moment<'_> {
-    /// Returns what to call the run's keys.
+    /// Returns the kind of value that all of the run's keys hold, which decides what texts call them.
     fn all_values(&self) -> ValueKind {
         ValueKind::of_all_keys(self.history).unwrap_or(self.extras.values)
     }

@@ -42,7 +42,7 @@ pub(super) trait Ways: Debug {
     }
 }
 
-/// How much of the headroom each kind of way takes.
+/// How much of the headroom above a row of discs is taken by the paths of replies, requests and links.
 const REPLY_LANE: f64 = 0.5;
 const REQUEST_LANE: f64 = 0.72;
 const LINK_LANE: f64 = 0.98;
@@ -64,7 +64,8 @@ impl Arcs {
         f64::from(self.layout.headroom) / 10.0 - HALO * self.layout.scale
     }
 
-    /// A longer arc is higher and steeper, so each has a lane of its own.
+    /// Returns the points of an arc between two discs in a row. A longer arc is higher and steeper, so each has a lane
+    /// of its own.
     fn above_row(&self, from: Area, to: Area, lane: f64) -> Vec<PointF> {
         let span = f64::from(to.middle().x - from.middle().x) / f64::from(self.layout.region.width);
         let reach = (0.35 + 1.3 * span.abs()).min(1.0);
@@ -76,7 +77,7 @@ impl Arcs {
         bezier([start, pull(0.12), pull(0.88), end]).collect()
     }
 
-    /// Leads from a client beside the picture along the gutter, and then above the row.
+    /// Returns the path from a client beside the picture to a disc: along the gutter, and then above the row.
     fn along_gutter(&self, card: Area, disc: Area, lane: f64) -> Vec<PointF> {
         let layout = &self.layout;
         let inward = if card.left < disc.left { 1.0 } else { -1.0 };
@@ -103,7 +104,8 @@ impl Arcs {
         bezier([start, PointF { y, ..start }, PointF { y, ..end }, end]).collect()
     }
 
-    /// Bows to its right, so that the answer passes on the other side. Along a column, both stay left of it.
+    /// Returns a path that curves to its right, so that the answer passes on the other side. Within a column, both
+    /// directions curve to the left of it.
     fn bow(&self, from: Area, to: Area, lane: f64) -> Vec<PointF> {
         let line = Route { from: from.middle().into(), to: to.middle().into() };
         let depth = lane

@@ -84,7 +84,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
     }
 }
 
-/// Asks about replicas that are behind, unless the explanation is about one already.
+/// Returns follow-up questions about the replicas that lack a write, except those that the explanation already covers.
 fn related(inquiry: &Inquiry, key: Key) -> Vec<Prompt> {
     let (world, steps) = (inquiry.world(), inquiry.steps().unwrap_or_default());
     let mut replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
@@ -113,8 +113,8 @@ pub fn prompts(
     Question::about(node, key, ledger, world, now).into_iter().map(prompt).collect()
 }
 
-/// Returns the step's messages that didn't arrive. A node can miss a write that nobody sent it, and gets no arrow
-/// then.
+/// Returns the messages of an explanation's step that were sent but didn't arrive. A node that missed a write because
+/// nobody sent it gets no arrow.
 fn undelivered(step: &Step, question: Question, trace: &[TraceEvent]) -> Vec<StoryMessage> {
     let Fact::Unreached { cargo, .. } = step.fact else { return Vec::new() };
     let subject = step.write.or(question.op());
@@ -164,8 +164,8 @@ fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
     light
 }
 
-/// Lists the question's answer in both runs, after the last requests that lead up to it. `played` has the run and
-/// its fork at the same moment, so that a request isn't still waiting in only one of them.
+/// Lists the outcomes, in both runs, of the last requests that lead up to the question, and then the question's answer.
+/// `played` has the run and its fork at the same moment, so that a request isn't still waiting in only one of them.
 pub fn outcomes(
     inquiry: &Inquiry,
     trial: &Trial,
@@ -205,7 +205,8 @@ pub fn outcomes(
     rows
 }
 
-/// What an event looks like on the stage. Message and event numbers would differ without meaning.
+/// An event, reduced to what the stage shows of it. Message and event numbers are left out, because they'd differ
+/// between runs for no real reason.
 #[derive(Clone, Copy, PartialEq)]
 enum Visible<'a> {
     Sends(Endpoint, Endpoint, MessageKind),

@@ -32,7 +32,7 @@ pub struct Reply {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Sibling {
-    /// A cart prints as `[milk, eggs]`.
+    /// The version's value. A cart prints as `[milk, eggs]`.
     pub value: Value,
     /// The vector clock, by actor. It's empty in systems that have none.
     pub clock: BTreeMap<String, u64>,

@@ -17,8 +17,8 @@ use std::collections::BTreeMap;
 const CLIENTS: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];
 
 impl Scenario {
-    /// Returns an empty run with the members and settings of `world`, for the examples of its risks. It has a calm
-    /// network and at least two clients, and the examples' keys lie where `key` does.
+    /// Returns an empty run with the members and settings of `world`, in which to play examples of its risks. It has a
+    /// calm network and at least two clients, and the examples' keys are placed where `key` is.
     ///
     /// # Errors
     /// If no run can start with these members and settings.
@@ -50,7 +50,7 @@ impl Scenario {
     }
 }
 
-/// Returns the calm network, or a faster one if that would run into the time-outs.
+/// Returns the calm network preset, or a faster network if the preset's latency would cause time-outs.
 fn calm(world: &World) -> Network {
     let policy = &world.cluster().policy;
     let remote_latency = world.network().and_then(|it| it.remote_latency.clone());
@@ -72,7 +72,7 @@ fn copy_entry<T: Clone>(entries: &mut Option<BTreeMap<String, T>>, key: &str) {
     }
 }
 
-/// Makes every list of nodes fit the members of `world`.
+/// Updates every list of nodes in `cluster` to match the members of `world`.
 fn keep_members(cluster: &mut Cluster, world: &World) {
     let (names, members) = (world.names(), &world.cluster().view.members);
     let nodes = Vec::from_iter(members.iter().map(|it| names.node(*it).to_string()));

@@ -179,7 +179,8 @@ fn lists_tokens(cluster: &Cluster) -> bool {
     cluster.tokens.is_some() && !cluster.places_only_keys()
 }
 
-/// Writes out the settings that would otherwise adapt to the nodes and the distance.
+/// Sets the quorum and the time-outs explicitly where their defaults would adapt to the number of nodes or the distance
+/// between data centers.
 fn pin_keyspace(cluster: &mut Cluster, policy: &Policy, scenario: &Scenario) {
     let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > scenario.setup.names.nodes.len();
     if cluster.data_centers.is_some() {
@@ -239,8 +240,8 @@ impl Scenario {
         given.and_then(System::named).unwrap_or_default().name()
     }
 
-    /// Returns true if this may be `original` after any number of saves and changes to its cluster. Those
-    /// carry over the title, the description and the network as it is written.
+    /// Returns true if this scenario could be `original` after any number of saves and changes to its cluster. It
+    /// compares what those preserve: the title, the description and the network as written.
     pub(crate) fn descends_from(&self, original: &Self) -> bool {
         let (head, other) = (&self.head, &original.head);
         let bare = |text: &Option<String>| text.as_deref().map(without_overrides);
@@ -255,7 +256,7 @@ impl Scenario {
         self.setup.names.clients.push(Rc::clone(name));
     }
 
-    /// Returns a source for blank runs in which the key `new` takes over the ring position given to `old`.
+    /// Returns a copy to make blank runs from, in which the key `new` takes over the ring position given to `old`.
     pub(crate) fn with_position_of(&self, old: &str, new: &str) -> Self {
         let mut source = self.clone();
         if let Some(positions) = source.head.cluster.as_mut().and_then(|it| it.positions.as_mut())
@@ -267,7 +268,7 @@ impl Scenario {
         source
     }
 
-    /// Returns a source for blank runs whose keys keep their given positions when they get new tokens.
+    /// Returns a copy to make blank runs from, in which keys keep their given positions when the nodes get new tokens.
     pub(crate) fn keeping_positions(&self) -> Self {
         let mut source = self.clone();
         if let Some(cluster) = &mut source.head.cluster

@@ -138,7 +138,8 @@ impl Claims {
         })
     }
 
-    /// Returns the request and its fact, if they check nothing else.
+    /// Returns the request and the fact that these expectations check, if they check only one request's outcome or
+    /// holders.
     pub(crate) fn sole_fact(&self) -> Option<(OpIndex, format::FactWord)> {
         match self.0[..] {
             [Expected::Operation { op: Subject::Scripted(op), .. }] => {
@@ -199,7 +200,7 @@ pub(super) enum Task {
         /// The policy computed at compile time, used if `rules` conflict with the run's policy.
         policy: Box<Policy>,
     },
-    /// Looks up the old disk contents at run time.
+    /// Restores the nodes' disks as they were at `as_of`. The old contents are looked up at run time.
     Restore {
         nodes: Vec<NodeId>,
         as_of: SimTime,

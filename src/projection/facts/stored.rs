@@ -17,9 +17,8 @@ pub(crate) fn replicas(world: &World, key: Key) -> Vec<NodeId> {
     cluster.view.ring.primaries(key, cluster.policy.quorum.n)
 }
 
-/// Returns the replicas and every other node that stores the key or answers for it anywhere on the branch.
-/// Looking ahead keeps the discs still between steps. They stand as on the ring, but
-/// each data center's together.
+/// Returns the key's replicas, and every other node that stores the key or answers for it at any time on the branch.
+/// Including later ones keeps the discs from moving between steps. The nodes are in ring order, grouped by data center.
 pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<NodeId> {
     let Moment { index, history, selection, .. } = moment;
     let edge = history.edge_world();

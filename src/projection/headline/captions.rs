@@ -20,7 +20,8 @@ impl Headlines<'_> {
         Some(self.marked(self.current()?, self.current_key(), name))
     }
 
-    /// Returns a still's caption. The key's last result takes the place of news about another key.
+    /// Returns the caption for a still picture of the key. If the current headline is about another key, it uses this
+    /// key's last result instead.
     pub(crate) fn of_key(self, name: &str) -> Option<Headline> {
         let world = self.history.world();
         let last_result = || {
@@ -60,7 +61,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Returns the caption of the step whose command is this trace event. `name` is set for a picture of one key.
+    /// Returns the caption of the step whose command is trace event `event`. `name` is the key's name, if the picture
+    /// shows only one key.
     pub(crate) fn of_step(self, event: u32, name: Option<&str>) -> Option<Headline> {
         let TraceKind::Commanded(command) = &find(self.history.trace(), event)?.kind else {
             return None;
@@ -144,7 +146,7 @@ impl Headlines<'_> {
     }
 }
 
-/// Adds what came of a step to its own sentence.
+/// Appends `news`, the headline about a step's result, to `own`, the sentence that describes the step.
 fn joined(own: Headline, news: Option<Headline>) -> Headline {
     let Some(news) = news else { return own };
     if news.text.contains(&*own.text) {

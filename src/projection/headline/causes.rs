@@ -51,8 +51,8 @@ impl<'a> Headlines<'a> {
         Some(cause.map_or_else(|| text.to_owned(), |cause| format!("{first} {cause}{rest}")))
     }
 
-    /// Adds that one node gave several of the last request's answers, also if a conflict or a repair has taken that
-    /// request's headline. Otherwise the quorum would seem to have more nodes than are up.
+    /// Adds a sentence to `text` if one node gave several of the last request's answers. Without it, the quorum would
+    /// seem to have more nodes than are up. It's added even if the headline is now about a conflict or a repair.
     pub(super) fn with_repeated_node(self, text: &str) -> Option<String> {
         let world = self.history.world();
         self.history.last_command()?.request()?;
@@ -69,7 +69,7 @@ impl<'a> Headlines<'a> {
         Some(format!("{first} {}{rest}", log::counts_twice(world.names().node(node))))
     }
 
-    /// Explains the time-out at event `until` if enough nodes were within reach, but others were tried first.
+    /// Explains the time-out at event `until` if enough nodes were reachable, but unreachable ones were tried first.
     fn cause_despite_quorum(self, operation: &RequestRecord, until: u32) -> Option<&'static str> {
         let world = self.history.world();
         let request = &operation.request;
@@ -119,7 +119,7 @@ impl<'a> Headlines<'a> {
             .then(|| log::read_unconfirmed(reader, &version.value))
     }
 
-    /// Tells a stale read why the nodes with the write didn't answer.
+    /// Returns a stale read's headline, extended with why the nodes that had the write didn't answer.
     fn with_unreachable_holders(self, read: &RequestRecord, pin: &Pin) -> Option<String> {
         let write = self.index.ledger.get(self.index.stale.get(&read.request.op)?.missed.write)?;
         let holders = write.stores_before(read.event).map(|store| store.node).collect();
@@ -130,7 +130,8 @@ impl<'a> Headlines<'a> {
         Some(format!("{first} {cause}{rest}"))
     }
 
-    /// Explains a stale read whose quorum would have met the put's, had no stand-in counted.
+    /// Explains a stale read that missed a put only because stand-ins counted toward a quorum. Without them, the two
+    /// quorums would have overlapped.
     fn with_counted_stand_ins(self, op: OpId, pin: &Pin) -> Option<String> {
         let (ledger, world) = (&self.index.ledger, self.history.world());
         let (read, put) = (ledger.get(op)?, ledger.get(self.index.stale.get(&op)?.missed.write)?);
@@ -152,7 +153,7 @@ impl<'a> Headlines<'a> {
         cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n)
     }
 
-    /// Returns the replicas among which a request fell short, and how many of them it needed.
+    /// Returns the replicas that could count toward the quorum that a request missed, and how many answers it needed.
     fn short_among(self, operation: &RequestRecord) -> (Vec<NodeId>, u8) {
         let mut replicas = self.replicas(operation);
         match (operation.shortfall, self.history.world().names().several_centers()) {

@@ -11,7 +11,8 @@ use crate::sim::ledger::OpRecord;
 const WRITES_MAX: usize = 64;
 
 impl<'a> Headlines<'a> {
-    /// Returns `None` if there's nothing to explain at the cursor.
+    /// Returns the question that **Why?** asks about a headline's subject, or `None` if there's nothing to explain at
+    /// the cursor.
     pub(super) fn question(self, subject: Subject) -> Option<Question> {
         let world = self.history.world();
         match subject {

@@ -15,7 +15,7 @@ use crate::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Counts what went away during a wait's `events`.
+/// Counts the hints, tombstones and values that expired or were purged during a wait's `events`.
 fn lapses(history: &History, world: &World, events: &[TraceEvent], end: &TraceEvent) -> Lapses {
     let (mut lapses, mut values) = (Lapses::default(), BTreeSet::<OpId>::new());
     for event in events {
@@ -47,7 +47,8 @@ fn lapses(history: &History, world: &World, events: &[TraceEvent], end: &TraceEv
     Lapses { values: values.len(), drifts: gains.filter(|it| it.1 != 0).collect(), ..lapses }
 }
 
-/// Counts what went away during the wait whose command is at this place of the trace, once it has ended.
+/// Counts what expired or was purged during the wait whose command is at index `start` of the trace. Returns `None`
+/// until the wait has ended.
 pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> {
     let events = &history.whole_trace()[start..];
     let length = events.iter().position(|it| matches!(it.kind, TraceKind::Waited(_)))?;
@@ -55,7 +56,7 @@ pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> 
     Some(lapses(history, &history.world_with_events(end.number + 1), &events[..length], end))
 }
 
-/// Says how far a wait has come that is still being simulated, once the requests before it have had time to end.
+/// Reports the progress of a wait that is still being simulated, once the requests before it have had time to end.
 pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
     let world = history.world();
     let (passed, length) = world.wait_progress().filter(|_| history.is_at_edge())?;
@@ -66,7 +67,8 @@ pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
 }
 
 impl Headlines<'_> {
-    /// Sums up the last command if it's a wait. Once it has ended, a problem or any news since comes first.
+    /// Sums up the last command if it's a wait. After the wait has ended, a headline about a problem or a later event
+    /// takes priority.
     pub(super) fn of_wait(self) -> Option<Headline> {
         let Command::Wait(_) = self.history.last_command()? else { return None };
         let (trace, world) = (self.history.trace(), self.history.world());

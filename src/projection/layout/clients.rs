@@ -13,12 +13,13 @@ pub(crate) enum ClientStyle {
     Left,
     /// Two lines each, at the top.
     Short,
-    /// One line each. It takes any number of clients.
+    /// One line for each client. This style works for any number of clients.
     Line,
 }
 
 const CARD: PointF = PointF { x: 156.0, y: 90.0 };
-/// The widths of a card in a row: the most, the least that says more than a name, and a name's.
+/// Three widths of a card in a row: the maximum, the minimum that shows more than a name, and the width for only a
+/// name.
 pub(crate) const WIDTH_MAX: f64 = 220.0;
 const WIDTH_MIN: f64 = 108.0;
 const NAME: f64 = 64.0;
@@ -27,10 +28,10 @@ const DOT: f64 = 11.0;
 pub(crate) const GUTTER: f64 = 14.0;
 /// The least width that a column of cards leaves to the picture.
 const BESIDE_CARDS: f64 = 460.0;
-/// A large stage keeps a place for each of the first clients, so that a new one moves no other. These are
-/// their places in a column, from the top.
+/// The position in the column, counted from the top, of each of the first four clients. A large stage reserves these
+/// seats, so that a new client doesn't move the others.
 const SEATS: [i32; 4] = [0, 3, 1, 2];
-/// The least width of such a place in a row, and its least height in a column.
+/// The minimum size of a client's reserved seat: `x` is its width in a row, and `y` is its height in a column.
 const SEAT: PointF = PointF { x: 180.0, y: 72.0 };
 
 impl Layout {
@@ -66,7 +67,8 @@ impl Layout {
         Some(())
     }
 
-    /// Returns the distance between the [`SEATS`] along a length, if they're in use and fit.
+    /// Returns the distance from one of the [`SEATS`] to the next when they share `length`. Returns `None` if seats
+    /// aren't in use, or would be smaller than `least`.
     fn seat(&self, length: i32, least: f64) -> Option<i32> {
         let pitch = (length + self.units(GAP)) / narrow::<i32>(SEATS.len());
         (self.is_desk && self.clients.len() <= SEATS.len() && pitch >= self.units(least + GAP))

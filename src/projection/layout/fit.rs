@@ -6,12 +6,13 @@ use crate::projection::block::Block;
 /// The usual font size at scale 1, in CSS pixels.
 const LETTERS: f64 = 12.0;
 
-/// Places everything at the level of detail with this index, and returns whether they fit.
+/// A function that lays out a view at the level of detail with the given index, and returns whether everything fits.
 type Placer<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
 
 impl Layout {
-    /// Returns the first of `details` that `place` finds room for. Only the first `roomy` get larger text. If
-    /// none fits, the stage grows as little as it can. Returns `None` if it's too narrow.
+    /// Lays out the view with the first of `details` that `place` finds room for. Only the first `roomy` of them are
+    /// tried with larger text. If none fits, the stage grows taller by as little as it can. Returns `None` if the stage
+    /// is too narrow.
     pub(crate) fn fit<D: Copy, T>(
         &self,
         details: &[D],
@@ -26,7 +27,8 @@ impl Layout {
         layout.zip(parts)
     }
 
-    /// The last call of `place` is for the layout that it returns.
+    /// Tries ever smaller scales with each of `count` levels of detail, and returns the first layout that fits. The
+    /// last call of `place` is always for that layout.
     fn search(&self, count: usize, roomy: usize, place: &mut Placer<'_>) -> Option<Self> {
         let mut attempt = |scale, at, may_grow| {
             let mut layout = Self { scale, may_grow, ..self.clone() };
@@ -48,7 +50,7 @@ impl Layout {
         attempt(least, at, true)
     }
 
-    /// Text grows on a large stage, and more so on a projector.
+    /// Returns the largest scale for text. It grows with the stage, and faster on a projector.
     pub(crate) fn full_scale(&self) -> f64 {
         let growth = |width: f64, height: f64| {
             (f64::from(self.size.width) / width).min(f64::from(self.size.height) / height) / 10.0
@@ -63,7 +65,8 @@ impl Layout {
         wanted.max(self.least_letters / LETTERS).max(1.0)
     }
 
-    /// Returns the least scale, the one that matters more than detail, and the largest.
+    /// Returns three scales: the smallest, the preferred one and the largest. Detail is dropped before the text shrinks
+    /// below the preferred one.
     fn scales(&self) -> [f64; 3] {
         let least = (self.least_letters / LETTERS).max(1.0);
         let largest = self.full_scale();

@@ -15,7 +15,7 @@ impl Lineup {
         self.0.push((node, Area { left: 0, top: 0, width, height }));
     }
 
-    /// Lines up all nodes but these, as discs. They shrink before they take a third row.
+    /// Lines up the discs of all nodes that aren't in `shown`. The discs shrink to avoid a third row.
     pub(crate) fn of_others(layout: &Layout, shown: &[NodeId], room: i32) -> Self {
         let count = narrow::<i32>(layout.nodes.len() - shown.len());
         let gap = layout.units(4.0);
@@ -32,7 +32,8 @@ impl Lineup {
         self.0.iter().map(|(_, place)| place.width + gap).sum::<i32>() - gap
     }
 
-    /// Describes rows no wider than `room`, `down` apart. A single row spreads out as far as `gaps` allows.
+    /// Returns a block of rows that are at most `room` wide and `down` apart. A single row spreads out as far as `gaps`
+    /// allows.
     pub(crate) fn block(&mut self, room: i32, gaps: RangeInclusive<i32>, down: i32) -> Block<'_> {
         let spread = (room - self.width(0)) / (narrow::<i32>(self.0.len()) - 1).max(1);
         let gap = spread.clamp(*gaps.start(), *gaps.end());

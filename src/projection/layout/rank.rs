@@ -8,19 +8,20 @@ use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point};
 
-/// The other nodes leave the row rather than make a holder's column much narrower than the first of these.
+/// The minimum and maximum width of a holder's column. If it would get much narrower, the nodes that hold nothing leave
+/// the row.
 const COLUMN_MIN: f64 = 75.0;
 const COLUMN_MAX: f64 = 190.0;
-/// The column of a node that holds nothing, and what a power button adds to it.
+/// The column width of a node that holds nothing, and the extra width for a power button.
 const NARROW: f64 = 33.0;
 const BUTTON: f64 = 24.0;
-/// A narrower stall leaves the room to its carts.
+/// The minimum width of a stall with a power button. A narrower stall keeps all its room for carts.
 pub(crate) const STALL_WITH_BUTTON: f64 = 146.0;
 
 /// The room around one disc.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Stall {
-    /// A partition tints this.
+    /// The area that is tinted in the color of the node's side during a partition.
     pub ground: Area,
     /// The room for its carts and its note.
     pub cart_stack: Area,
@@ -32,7 +33,7 @@ pub(crate) struct Rank {
     others: Vec<NodeId>,
     /// The other nodes, if the row has no room for them.
     pub above: Lineup,
-    /// The width of a holder's column, and of another's.
+    /// The column widths: first of a node that holds the key, then of one that doesn't.
     pub pitch: i32,
     narrow: i32,
 }
@@ -124,7 +125,7 @@ impl Layout {
         self.grow(by);
     }
 
-    /// Returns the area that has the tint of a node's side.
+    /// Returns the area around a node that is tinted in its side's color during a partition.
     pub(crate) fn ground(&self, node: usize) -> Area {
         let disc = self.nodes[node];
         self.stalls[node].map_or(disc.grown(disc.width / 6), |it| it.ground)

@@ -11,19 +11,20 @@ use crate::sim::history::{History, Logged};
 use crate::sim::world::{Ahead, Health, Host, World};
 use crate::time::{SimDuration, SimTime};
 
-/// The accrual detector convicts after at most 37 periods. The rest lets the last heartbeat spread.
+/// How many gossip periods to allow for a verdict. The accrual detector convicts after at most 37, and the rest give
+/// the last heartbeat time to spread.
 const VERDICT_ROUNDS: u64 = 50;
 
-/// One node's opinion of the subject.
+/// One node's opinion of the subject, the peer that may be down.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::projection) struct Watcher {
     pub node: NodeId,
     pub suspects: bool,
-    /// Whether a script's `suspect` step, and not its detector, is why.
+    /// Whether it suspects the subject because of a script's `suspect` step, rather than its own detector.
     pub is_told: bool,
     /// Whether its suspicion has expired, and it hasn't heard from the subject since.
     pub will_retry: bool,
-    /// How long it has waited, or had waited when it gave up. `None` if it isn't counting.
+    /// How long it has waited to hear from the subject, or had waited when it gave up. `None` if it isn't waiting.
     pub waited: Option<SimDuration>,
     /// How near it is to giving up, in thousandths.
     pub near: u64,
@@ -92,7 +93,7 @@ impl Silence {
     }
 }
 
-/// A wait, and the thousandths of the node's patience that it has used up.
+/// How long a node has waited for a peer, and that time in thousandths of the limit at which it gives up.
 type Wait = (SimDuration, u64);
 
 fn of_limit(waited: SimDuration, limit: SimDuration) -> Wait {

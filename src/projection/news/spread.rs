@@ -37,7 +37,7 @@ pub(in crate::projection) struct Spread<'a> {
     pub round: u64,
 }
 
-/// Returns the members, and the nodes that leave alive.
+/// Returns the nodes that should learn of a change: the members and the leaving nodes, except those declared dead.
 fn listeners<'a>(world: &'a World, change: LastChange<'a>) -> impl Iterator<Item = &'a Host> {
     world.hosts().iter().filter(move |host| {
         let (node, wanted) = (host.node.id(), change.wanted);

@@ -9,7 +9,7 @@ use crate::text::page::labels;
 
 /// A dash's length and the distance to the next, in CSS pixels.
 const DASH: (f64, f64) = (8.0, 14.0);
-/// Half the length of an arrow or of a short cut, in the same unit.
+/// Half the length of an arrow or of a short cut, in CSS pixels.
 const REACH: f64 = 26.0;
 /// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
 const SMALL_TAG: i32 = 240;
@@ -38,7 +38,7 @@ fn tag_font(layout: &Layout) -> Font {
     Font { size: (12.5 * layout.scale.max(0.9)).max(layout.least_letters), weight: 700 }
 }
 
-/// Returns the width and height of the tag with its word, and of the one with a cross.
+/// Returns two sizes for the partition's tag, as (width, height): with its label, and with only a cross.
 pub(crate) fn tag_sizes(layout: &Layout) -> [(i32, i32); 2] {
     let font = tag_font(layout);
     let line = truncate::<i32>(font.size * 10.0);

@@ -11,9 +11,9 @@ use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point, point_attr};
 
 /// The width that a label such as "Group 1" needs, in tenths of a CSS pixel.
 const LABEL_WIDTH: i32 = 600;
-/// How far inside a panel a line to another one begins, in CSS pixels.
+/// How far inside its panel a line between two panels begins, in CSS pixels.
 const INSET: f64 = 10.0;
-/// In unscaled CSS pixels.
+/// The radius of a panel's corners, in unscaled CSS pixels.
 const CORNER: f64 = 9.0;
 
 /// A partition on the stage.
@@ -30,7 +30,8 @@ struct Panel {
 }
 
 impl Split {
-    /// The tag avoids `taken`, and so do the dashes between two sides.
+    /// Draws a partition: the tinted grounds, the dashed lines between sides, and the tag. The dashes and the tag avoid
+    /// `taken`.
     pub(in crate::projection) fn behind_nodes(
         layout: &Layout,
         facts: &Facts,

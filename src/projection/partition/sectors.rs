@@ -7,17 +7,18 @@ use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
 use crate::scene::GroupArea;
 
-/// The corners of a whole circle.
+/// How many corners approximate a full circle. A sector's arc gets its share of them.
 const CORNERS: f64 = 60.0;
 /// How far a sector reaches beyond its disc, in unscaled CSS pixels.
 const RIM: f64 = 5.0;
-/// How much of its width a sector extends under the next one of its side. Otherwise a seam would show.
+/// How far a sector extends under the next one of the same side, as a fraction of its width. Otherwise a seam would
+/// show.
 const OVERLAP: f64 = 0.2;
 
 pub(super) struct Sectors<'a> {
     layout: &'a Layout,
     facts: &'a Facts,
-    /// In CSS pixels.
+    /// The sectors' radius, in CSS pixels.
     radius: f64,
 }
 
@@ -71,7 +72,7 @@ impl<'a> Sectors<'a> {
     }
 }
 
-/// Returns the turns from one direction to another that is less than a turn away.
+/// Returns the clockwise angle from `from` to `to`, in turns from 0 to 1.
 fn clockwise(from: f64, to: f64) -> f64 {
     to - from - (to - from).floor()
 }

@@ -25,7 +25,7 @@ pub(in crate::projection) fn cross(layout: &Layout, at: Point) -> [Mark; 2] {
     [circle(Role::LossMark, area), Role::LossMark.path(stroke(arm) + &stroke(-arm))]
 }
 
-/// Draws the arrow. Its area is that of its end.
+/// Draws a message's arrow. The piece's area covers only the arrow's tip.
 fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     let role = match hop.role {
         FlightRole::Request | FlightRole::Gossip => Role::ArrowRequest,
@@ -57,7 +57,8 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     )
 }
 
-/// Returns a delivered message's way. It changes lanes to avoid a cross, under which it would look lost.
+/// Returns the curve for a delivered message. It takes the other lane if that keeps it clearer of lost messages'
+/// crosses, which would make it look lost too.
 fn clear_way(ways: &dyn Ways, hop: &Hop, crosses: &[Piece]) -> Curve {
     let clearance = |way: &Curve| {
         let mut least = CROSS * ways.layout().scale;

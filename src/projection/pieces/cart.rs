@@ -23,7 +23,8 @@ const COLORS: [(Role, Role); 4] = [
 /// How much of a value a chip lists.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Listing {
-    /// Up to three lines. A longer sibling lists how it differs, and the last line counts the rest.
+    /// Up to three lines. A sibling that needs more lists only how it differs, and the last line counts the items left
+    /// out.
     Whole,
     /// Up to two lines, and for a sibling only how it differs.
     Difference,
@@ -34,7 +35,7 @@ pub(crate) enum Listing {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ChipStyle {
     pub letters: f64,
-    /// Where its lines wrap.
+    /// The width at which the chip's lines wrap.
     pub width: f64,
     pub listing: Listing,
     /// Whether the clock stands beside the items, instead of below them.
@@ -42,7 +43,7 @@ pub(crate) struct ChipStyle {
 }
 
 impl ChipStyle {
-    /// Returns the style of a whole cart in a chip of at most this width.
+    /// Returns a style that lists a whole cart in a chip at most `width` wide. `letters` is the font size.
     pub fn within(width: f64, letters: f64) -> Self {
         Self {
             letters,

@@ -15,16 +15,17 @@ use crate::projection::typeset::{Font, anchored};
 use crate::scene::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
 use crate::text::page;
 
-/// In a larger cluster, only nodes with news spell out a name that their disc abbreviates.
+/// A disc may abbreviate its node's name. In a cluster with more nodes than this, the note spells it out only if the
+/// node has news.
 const NAMED_MAX: usize = 12;
-/// A style with this many carts stands them in pairs, where another has one row.
+/// A style whose `carts` is this number arranges the carts in pairs, where other styles use one row.
 pub(crate) const GRID: usize = 4;
 
 /// One way to write a cart stack.
 #[derive(Clone, Copy)]
 pub(crate) struct Style {
     pub chip: ChipStyle,
-    /// More carts than this are counted. With 0, each is a square without words.
+    /// The most carts to draw; the rest are only counted. With 0, each cart is a small square without text.
     pub carts: usize,
     pub note: NoteLength,
 }
@@ -34,7 +35,7 @@ pub(crate) enum NoteLength {
     Full,
     /// Only the essential remarks.
     Brief,
-    /// The disc's and the carts' own looks have to do.
+    /// No remarks. Only the look of the disc and of the carts shows their state.
     Silent,
 }
 
@@ -55,7 +56,7 @@ impl Style {
 #[derive(Clone, Copy)]
 pub(crate) struct Block {
     pub size: Size,
-    /// The height within it that should be level with the disc's center.
+    /// The distance from the block's top to the point that should be level with the disc's center.
     pub level: i32,
     /// Whether its parts stand side by side, which suits the top and the bottom of the ring.
     pub is_row: bool,
@@ -86,7 +87,7 @@ pub(in crate::projection) struct CartStack {
     is_grid: bool,
 }
 
-/// Returns true for carts that are never cut to fewer lines.
+/// Returns true if there's just one cart, and it's short enough that it never needs to be cut to fewer lines.
 pub(crate) fn is_one_short_cart(carts: &[StoredCart]) -> bool {
     matches!(carts, [only] if only.value.difference.is_empty() && only.value.items.len() <= CART_LINES_MAX)
 }
@@ -126,7 +127,7 @@ fn shown(carts: &[StoredCart], most: usize) -> Vec<&StoredCart> {
 }
 
 impl CartStack {
-    /// Returns `None` if the style leaves nothing to show.
+    /// Builds a node's cart stack in a style. Returns `None` if the style leaves nothing to show.
     pub fn of(
         layout: &Layout,
         facts: &Facts,
@@ -221,7 +222,7 @@ impl CartStack {
         self.lines(is_row).map(|(_, size)| size).reduce(stacked).unwrap_or_default()
     }
 
-    /// Returns its shapes: with the carts in a column, and if there are several, in a row.
+    /// Returns the stack's possible sizes: with the carts in a column and, if there are several, in a row.
     pub fn sizes(&self) -> Vec<Block> {
         let note_width = self.note.iter().map(|(text, _)| self.font.width(text)).max().unwrap_or(0);
         let note_height = self.pitch() * narrow::<i32>(self.note.len());

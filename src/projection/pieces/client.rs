@@ -57,7 +57,7 @@ impl Card<'_> {
         line
     }
 
-    /// Returns the rest of the line.
+    /// Writes the client's name, after its icon if there is room. Returns the area that's left on that line.
     fn name(&mut self, row: &ClientRow, form: ClientForm, shares_line: bool) -> Area {
         let layout = self.layout;
         let is_roomy = form == ClientForm::Card;
@@ -167,7 +167,8 @@ impl Card<'_> {
         }
     }
 
-    /// Draws the carts side by side, in the fullest style that fits. The result has said how many there are.
+    /// Draws the carts side by side, in the most detailed style that fits. It may draw none, since the result already
+    /// says how many there are.
     fn carts(&mut self, carts: &[HeldValue], is_roomy: bool) {
         let layout = self.layout;
         if !(1..=if layout.presents { GRID } else { 3 }).contains(&carts.len()) {

@@ -89,7 +89,8 @@ fn broken(font: Font, items: &[Rc<str>], room: i32, most: usize) -> Option<Vec<S
     Some(lines)
 }
 
-/// Returns an excerpt to show instead of `lines`, if those could also stand for another value of the key.
+/// Returns an excerpt of a value to show instead of its shortened `lines`, if those could be mistaken for another value
+/// of the key.
 pub(in crate::projection) fn clarified(
     value: &HeldValue,
     lines: &[String],

@@ -10,7 +10,7 @@ use crate::text::page::{self, Texts, pieces as words};
 pub(crate) struct Remark {
     pub texts: Texts,
     pub role: Role,
-    /// Whether even the shortest note says it.
+    /// Whether even the shortest note includes this remark.
     pub is_essential: bool,
 }
 
@@ -78,7 +78,8 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
     remarks
 }
 
-/// Returns what is true of one copy. It stands on that copy's chip, where it can't be read as the node's own state.
+/// Returns the status labels of one copy. They go on that copy's chip, so they can't be mistaken for the node's own
+/// state.
 pub(in crate::projection) fn states(
     facts: &Facts,
     row: &NodeRow,
@@ -126,7 +127,7 @@ fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
     }
 }
 
-/// Returns what is worth saying about a node when little else is.
+/// Returns a low-priority remark about a node, such as its load or that it has no copy.
 fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
     let node = &row.glyph;
     if let Some(percent) = row.load {
@@ -166,7 +167,7 @@ fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
     }
 }
 
-/// Words the remarks for a width. A neutral one joins the line before it, if that has room.
+/// Turns remarks into lines for the width `room`. A neutral remark joins the previous line if it fits there.
 pub(crate) fn lines(remarks: &[&Remark], font: Font, room: i32) -> Vec<(String, Role)> {
     let mut lines: Vec<(String, Role)> = Vec::new();
     for remark in remarks {

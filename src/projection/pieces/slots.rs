@@ -13,7 +13,7 @@ use crate::scene::{
 use crate::text::page::pieces as words;
 use crate::text::short_names::ShortNames;
 
-/// A longer row becomes a count.
+/// The most slots in a row. A quorum that needs more is shown as a count.
 const SLOTS_MAX: u8 = 5;
 /// The smallest slot that can hold a letter.
 pub(crate) const DIAMETER_MIN: f64 = 15.0;
@@ -77,12 +77,12 @@ pub(in crate::projection) fn draw(
     slots
 }
 
-/// What a row of slots belongs to.
+/// What is needed to draw one row of slots: its index, whether the request failed, and the coordinator.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Tally {
     pub row: u8,
     pub has_failed: bool,
-    /// An answer counts when it reaches the coordinator, so it goes to its slot from there.
+    /// The node from which an answer moves to its slot, since an answer counts when it reaches the coordinator.
     pub coordinator: Option<NodeId>,
 }
 

@@ -44,8 +44,8 @@ impl Lineage<'_> {
         narrow(astray)
     }
 
-    /// Places the panel's versions, which are `shown`, and adds their arrows. It widens a panel that is too
-    /// narrow, and never drops a version.
+    /// Gives each of the panel's versions a position, and adds the arrows between them. `shown` lists the same
+    /// versions. A panel that is too narrow is widened, so no version is dropped.
     pub(in crate::projection) fn laid_out(
         &self,
         panel: VersionsPanel,

@@ -21,22 +21,22 @@ pub(crate) struct QuorumProgress {
     pub op: OpId,
     pub key: KeyId,
     pub client: ClientId,
-    /// A delete that reads first is a get until it writes.
+    /// The kind of request. A delete that reads first counts as a get until it writes.
     pub kind: RequestKind,
     pub phase: Option<Phase>,
     pub coordinator: Option<NodeId>,
     pub needed: u8,
-    /// Whether `needed` is R or W itself. DW and a change of members can raise it.
+    /// Whether `needed` equals the R or W setting. DW or a change of members can make it higher.
     pub is_setting: bool,
     pub filled: u8,
     pub counted: Vec<Replica>,
     pub conditions: Vec<Condition>,
     pub result: QuorumResult,
-    /// What is wrong with a read that has ended and isn't stale.
+    /// The anomaly found in a finished read, other than staleness.
     pub verdict: Option<Finding>,
     /// The stand-ins that were asked, without those that stayed silent.
     pub stand_ins: Vec<Replica>,
-    /// From the coordinator's start to its time-out, while it waits.
+    /// The period from the coordinator's start to its time-out. Set only while it's waiting.
     pub wait: Option<Range<SimTime>>,
 }
 
@@ -46,18 +46,19 @@ impl QuorumProgress {
     }
 }
 
-/// One row of slots.
+/// One condition that the quorum must meet, drawn as one row of slots.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Condition {
-    /// Set if the quorum has several.
+    /// The condition's label. Set only if the quorum has several conditions.
     pub name: Option<Rc<str>>,
     pub needed: u8,
-    /// In order of arrival. A Riak node with two of the key's partitions can be here twice.
+    /// The nodes that counted, in order of arrival. A Riak node with two of the key's partitions can be here twice.
     pub counted: Vec<NodeId>,
 }
 
 impl Coordinated {
-    /// Follows which replicas are behind the coordinator's count. Call it before `filled` changes.
+    /// Updates the list of replicas that the coordinator has counted, after one of its notes. Call it before `filled`
+    /// changes.
     pub(super) fn follow_count(&mut self, note: &Note) {
         if self.met != RequestOutcome::Pending {
             return;

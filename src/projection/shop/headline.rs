@@ -24,13 +24,14 @@ use crate::text::page::shop::{self as words, Effect, Reason, State};
 pub(super) struct HeadlineFacts<'a> {
     pub history: &'a History,
     pub shop: &'a Shop,
-    /// The last command that the strip marks.
+    /// The last command that has a mark on the strip.
     pub change: Option<&'a Command>,
     /// The nodes that the latest changes told to leave.
     pub leavers: Vec<NodeId>,
-    /// The visits since then. `None` if it's too early to tell, or a lesson is asking.
+    /// The totals of the visits since the last change. `None` if it's too early to tell, or a lesson is asking a
+    /// question.
     pub totals: Option<&'a Totals>,
-    /// The seconds at which `totals` begin and end.
+    /// The range of seconds that `totals` covers, as (start, end). The end is exclusive.
     pub seconds: (u64, u64),
     /// Whether the user may act on the nodes.
     pub invites: bool,
@@ -61,7 +62,8 @@ impl HeadlineFacts<'_> {
         Headline { text: text.into(), tone, question: None, cure }
     }
 
-    /// Names the bottleneck, and then the effect. Outside the Load view, it does so only if visits suffer from it.
+    /// Returns a headline that names the bottleneck and then its effect on the visits. Outside the Load view, it
+    /// returns one only if the bottleneck harms visits.
     fn bottleneck(&self, effect: Effect, tone: CardTone) -> Option<(String, CardTone)> {
         self.totals.filter(|_| self.world().cluster().has_capacity())?;
         let load = load(self.history);
@@ -141,7 +143,7 @@ impl HeadlineFacts<'_> {
         }
     }
 
-    /// Returns true if the headline may put `state` in front of `effect`.
+    /// Returns true if `state` can be the cause of `effect`, so the headline may name them together.
     fn explains(&self, state: &State<'_>, effect: Effect, reason: Option<Reason<'_>>) -> bool {
         let is_setting = matches!(state, State::Quorum { .. } | State::Levels(_));
         let is_fault = matches!(
@@ -295,7 +297,7 @@ impl HeadlineFacts<'_> {
     }
 }
 
-/// Picks what most visits suffer from. Failures win a tie.
+/// Picks the problem that affects the most visits: failures, lost writes or stale reads. Failures win a tie.
 fn effect(totals: &Totals, seconds: (u64, u64)) -> Effect {
     let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
     let ended = saved + not_saved;

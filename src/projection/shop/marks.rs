@@ -20,13 +20,13 @@ const MARK_LETTERS: f64 = 12.5;
 pub(super) struct Change<'a> {
     pub at: SimTime,
     pub command: Cow<'a, Command>,
-    /// Whether it changes other rules than the quorum.
+    /// Whether it's a change of rules that leaves the quorum settings as they were.
     pub keeps_quorum: bool,
     text: String,
 }
 
-/// Lists the changes among the first `count` commands that came after the shop first opened. Also returns when
-/// it last opened. The gap in the bars shows that, so it gets no mark.
+/// Lists the changes among the first `count` commands, from the shop's first opening on. Also returns when the shop
+/// last opened. An opening gets no mark, because the gap in the bars shows it.
 pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
     let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
     let (mut changes, mut opened_at, mut is_open) = (Vec::<Change<'_>>::new(), None, false);
@@ -76,7 +76,8 @@ pub(super) fn last_leavers(changes: &[Change<'_>]) -> Vec<NodeId> {
     by_number(leaves.flatten().copied().collect())
 }
 
-/// Places the changes within these seconds. A label ends before the next mark, on two lines if it must.
+/// Returns a mark for each change within `seconds`. A label must end before the next mark, and wraps to two lines if
+/// needed.
 pub(super) fn marks(
     changes: &[Change<'_>],
     seconds: Range<u64>,

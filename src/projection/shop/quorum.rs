@@ -21,7 +21,8 @@ pub(crate) struct Outage {
     led: BTreeSet<(KeyId, NodeId)>,
 }
 
-/// Returns the running leaders, if visits need no majority besides one to elect them.
+/// Returns each key that has a running leader, with that leader. Empty if visits need a majority even when no election
+/// is due.
 fn sitting_leaders(world: &World) -> BTreeSet<(KeyId, NodeId)> {
     let quorum = world.cluster().policy.quorum;
     let needs_majority = quorum.r == Level::Leader || quorum.writes() > quorum.n / 2;
@@ -45,7 +46,7 @@ impl Outage {
         }
     }
 
-    /// Returns the outage as each side of a partition meets it, where the other sides are silent too.
+    /// Returns one outage for each side of a partition. From each side, the nodes on the other sides look silent too.
     pub fn by_side(world: &World) -> Vec<Self> {
         let (whole, faults) = (Self::of(world), world.faults());
         if faults.cuts.is_empty() {
@@ -65,20 +66,21 @@ impl Outage {
         sides
     }
 
-    /// Returns this outage for visits that read and write at `level`. Only a read can't use `any`.
+    /// Returns this outage for visits that read and write at `level`. Reads can't use `any`, so they use `one` instead.
     pub(super) fn at(mut self, level: Level) -> Self {
         let quorum = &mut self.policy.quorum;
         (quorum.r, quorum.w) = (if level == Level::Any { Level::One } else { level }, level);
         self
     }
 
-    /// Returns how many answers the hardest request of a visit needs.
+    /// Returns the most answers that any request of a visit needs.
     pub fn needed(&self) -> u8 {
         let quorum = self.policy.quorum;
         quorum.reads().max(quorum.writes()).max(self.voters())
     }
 
-    /// A partition's replicas need a majority to elect its leader.
+    /// Returns how many replicas it takes to elect a ring partition's leader: a majority, or 0 if there are no
+    /// elections.
     fn voters(&self) -> u8 {
         let elects = self.policy.topology == Topology::LeaderPerPartition;
         if elects { self.policy.quorum.n / 2 + 1 } else { 0 }

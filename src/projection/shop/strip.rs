@@ -15,16 +15,17 @@ use crate::time::SimDuration;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A stage this wide, in tenths of a CSS pixel, can show a whole minute. Others show half.
+/// The minimum stage width for a strip of a whole minute, in tenths of a CSS pixel. A narrower stage shows half a
+/// minute.
 const WIDE: i32 = 6_000;
-/// The figures count at most this many seconds, so they follow slow changes too.
+/// The strip's figures cover at most this many recent seconds, so that they reflect slow changes too.
 const COUNTED_SECONDS: u64 = 30;
-/// The figures wait at most this many seconds for a second's visits to end.
+/// The strip's figures lag by at most this many seconds while they wait for unfinished visits.
 const LAG_SECONDS: u64 = 6;
-/// The least height of a part that isn't empty, in thousandths of the lane.
+/// The minimum height of a bar's segment that isn't empty, in thousandths of the lane's height.
 const VISIBLE: u32 = 45;
 
-/// The tops of the two lanes.
+/// The values at the top of the strip's two lanes: a number of visits, and a latency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Scale {
     visits: u32,
@@ -172,13 +173,14 @@ fn slots(history: &History, selection: &Selection) -> u64 {
     }
 }
 
-/// With a capacity, the figures cover the same seconds as the load that explains them.
+/// Returns how many seconds the strip's figures cover. If nodes have a capacity, it's the same as for the load that
+/// explains the figures.
 fn counted_seconds(world: &World) -> u64 {
     if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
 }
 
-/// Returns the end of the latest second before `last` whose visits have all ended. The slowest visits are the
-/// ones that fail, so later seconds look better than they will.
+/// Returns the end of the latest second before `last` whose visits have all ended. Later seconds would look too good,
+/// because failing visits take the longest to end.
 fn settled_until(all: &[Rc<Second>], last: u64) -> Option<u64> {
     let recent = within(all, &(last.saturating_sub(LAG_SECONDS)..last));
     let is_settled = |it: &&Rc<Second>| it.totals.saved + it.totals.not_saved == it.totals.visits;
@@ -190,7 +192,7 @@ fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second
     &seconds[place(numbers.start.min(numbers.end))..place(numbers.end)]
 }
 
-/// Returns the next of 10, 20, 50, 100 ms and so on.
+/// Rounds a latency up to the next of 10, 20, 50, 100 ms and so on.
 fn round_up(latency: SimDuration) -> SimDuration {
     let steps = (1..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     steps.map(SimDuration::from_ms).find(|step| *step >= latency).unwrap_or(latency)

@@ -12,9 +12,10 @@ use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The part of a trip that leads to the node, if the stage has a ring.
+/// The fraction of a dot's trip that it spends getting to the node, if the stage has a ring.
 const FIRST_LEG: f64 = 0.62;
-/// A stage shows every dot if its shorter side is more than half of this, in tenths of a CSS pixel.
+/// A stage shows every dot if its shorter side is more than half of this length, in tenths of a CSS pixel. A smaller
+/// one shows fewer.
 const FULL_STAGE: i32 = 8_000;
 /// A dot's radius, in unscaled CSS pixels.
 const RADIUS: f64 = 3.0;
@@ -71,7 +72,8 @@ pub(in crate::projection) fn trips(
     looks.into_iter().zip(paths).map(shape).collect()
 }
 
-/// Returns a point behind the card. Each trip has its own, so that the dots form a stream, not a line.
+/// Returns a trip's end point, hidden behind the card. Each trip has its own, so that the dots form a stream, not a
+/// line.
 fn spot(card: Area, trip: &Trip) -> PointF {
     let spread = (card.height.min(card.width) / 2).max(1);
     let offset = |bits: u64| narrow::<i32>(bits % narrow::<u64>(spread)) - spread / 2;
@@ -79,7 +81,7 @@ fn spot(card: Area, trip: &Trip) -> PointF {
     Point { x: middle.x + offset(us / 1_000), y: middle.y + offset(us) }.into()
 }
 
-/// Returns the path of a circle around the pen.
+/// Returns the SVG path of a circle centered on the path's current point.
 fn circle(radius: i32) -> String {
     let (r, across) = (px(radius), px(2 * radius));
     format!("m-{r} 0a{r} {r} 0 1 0 {across} 0a{r} {r} 0 1 0 -{across} 0")

@@ -8,7 +8,7 @@ use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
 pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
-/// The folded length of a step, and roughly that of a magnified network's slowest message.
+/// The length of a step in folded time. A fast network is magnified until its slowest message is roughly this long too.
 const STEP: u64 = 8_000;
 const MAGNIFICATION_MAX: u64 = 1_024;
 
@@ -58,7 +58,7 @@ impl Fold {
     }
 }
 
-/// Converts to folded time, given the last fold that has begun.
+/// Converts `time` to folded time. `fold` is the last fold that has begun by then.
 fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
     let (place, since) = match fold {
         Some(fold) if time < fold.to => {
@@ -106,7 +106,8 @@ impl Folds {
         }
     }
 
-    /// Returns a power of two, so the scale rarely changes during a run.
+    /// Returns the factor by which a fast network's time is stretched. It's a power of two, so the scale rarely changes
+    /// during a run.
     fn magnification(&self) -> u64 {
         if !(1..STEP / 2).contains(&self.slowest) {
             return 1;
@@ -114,7 +115,7 @@ impl Folds {
         (STEP / self.slowest).next_power_of_two().min(MAGNIFICATION_MAX)
     }
 
-    /// Works like [`FoldedTime::new`].
+    /// Returns the mapping to folded time for these folds. The arguments are those of [`FoldedTime::new`].
     pub fn time(&self, idle_since: Option<SimTime>, edge: SimTime) -> FoldedTime<'_> {
         FoldedTime::magnified(&self.placed, self.magnification(), idle_since, edge)
     }

@@ -104,7 +104,7 @@ fn outages(viewport: &Viewport<'_>, node: NodeId) -> Vec<(i32, i32, NodeState)> 
     seen
 }
 
-/// Returns the visible periods in which a job was at this node, as (left, right).
+/// Returns the visible periods in which a node had a job queued or running, as (left, right).
 fn waits(viewport: &Viewport<'_>, end: Endpoint) -> Vec<(i32, i32)> {
     let Endpoint::Node(node) = end else { return Vec::new() };
     let stays = viewport.index.stays.get(&node).map_or(&[][..], Vec::as_slice);

@@ -50,7 +50,8 @@ pub fn of_message(trace: &[TraceEvent], strokes: &[Stroke], message: u64) -> Opt
     Some(Lineage { causes: among(causes), effects: among(effects) })
 }
 
-/// Returns an event and its triggers. Stops at a timer, since periodic ones go back to the start.
+/// Returns an event, its trigger, that event's trigger and so on. Stops at a timer, since the chain of a periodic one
+/// goes back to the start of the run.
 fn triggers(trace: &[TraceEvent], event: u32) -> impl Iterator<Item = &TraceEvent> {
     std::iter::successors(find(trace, event), |event| match event.kind {
         TraceKind::Fired(..) => None,

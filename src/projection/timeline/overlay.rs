@@ -17,11 +17,11 @@ use std::rc::Rc;
 
 /// With more messages than this, labels would hide the diagram.
 const LABELED_MAX: usize = 120;
-/// In pixels.
+/// The maximum width of a message's label, in pixels.
 const LABEL_WIDTH_MAX: f32 = 150.0;
 /// Label positions to try, as percentages of the way from sender to receiver.
 const LABEL_STOPS: [i32; 9] = [50, 60, 40, 70, 30, 80, 20, 88, 12];
-/// Lengths in tenths of a pixel.
+/// The height of a label, and two more lengths, all in tenths of a pixel.
 const LABEL_HEIGHT: i32 = 200;
 const DISC: i32 = 200;
 const GAP: i32 = 40;
@@ -42,7 +42,8 @@ pub struct OverlayDrawing<'a> {
     pub view: View<'a>,
     pub picture: &'a Timeline,
     pub steps: &'a [Cause],
-    /// The previous counts, if they still hold. Counting scans the whole run.
+    /// The traffic counts from the previous drawing, if they're still valid. Reusing them saves a scan of the whole
+    /// run.
     pub counts: Option<TrafficCounts>,
 }
 
@@ -115,7 +116,7 @@ impl OverlayDrawing<'_> {
         self.picture.strokes.iter().filter(|stroke| ids.contains(&stroke.id)).cloned().collect()
     }
 
-    /// Returns the point that a number refers to: on the step's message, or else on the lane.
+    /// Returns the point that an explanation step's number refers to: on the step's message, or else on the lane.
     fn anchor(&self, step: &Cause, place: End) -> Option<Point> {
         let Timeline { lanes, size, .. } = self.picture;
         let on_message = self.subject(step, place).map(|stroke| {
@@ -133,7 +134,7 @@ impl OverlayDrawing<'_> {
         Some(on_message.filter(|point| (0..=size.width).contains(&point.x)).unwrap_or(on_lane))
     }
 
-    /// Puts each number in the nearest free spot beside its anchor.
+    /// Places the number of each explanation step in the nearest free spot beside the point that it refers to.
     fn step_marks(&self) -> Vec<StepMark> {
         let Timeline { scale, size, .. } = self.picture;
         let mut marks: Vec<StepMark> = Vec::new();
@@ -203,7 +204,8 @@ impl OverlayDrawing<'_> {
         strokes.iter().enumerate().filter_map(label).collect()
     }
 
-    /// Counts what starts in a range, leaving out the kinds of message that the lanes hide.
+    /// Counts the requests and messages that start in a time range, leaving out the kinds of message that the lanes
+    /// hide.
     fn counts(&self, (from, to): (SimTime, SimTime)) -> TrafficCounts {
         let (range, selection) = (from..=to, self.view.selection);
         let requests =

@@ -25,7 +25,7 @@ pub struct Viewport<'a> {
     pub activity: &'a Activity,
     pub time: FoldedTime<'a>,
     pub stretch: Stretch,
-    /// Tenths of a pixel.
+    /// The drawn width, in tenths of a pixel.
     pub width: i32,
 }
 
@@ -87,7 +87,8 @@ impl Viewport<'_> {
         counts.map(|count| count * step).collect()
     }
 
-    /// `playhead` is its place, if it's among the steps of an instant.
+    /// Returns the mapping between times and x coordinates. `playhead` is the playhead's position in folded time, if
+    /// it's among the steps of one instant.
     pub fn scale(&self, playhead: Option<u64>) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {

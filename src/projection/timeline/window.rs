@@ -15,7 +15,7 @@ const AROUND_MARGIN: u64 = 10;
 pub struct Zoom(pub u64);
 
 impl Zoom {
-    /// Fits several requests on a desktop screen, or two on a phone.
+    /// The default zoom. It fits several requests on a desktop screen, or two on a phone.
     pub const COMMON: Self = Self(250_000);
     /// One microsecond per tenth of a pixel.
     pub const CLOSEST: Self = Self(10_000);
@@ -34,7 +34,7 @@ pub enum TimeWindow {
     Page(Zoom),
     /// A range with a fixed start.
     From(SimTime, Zoom),
-    /// A range with a margin, at any width and in either order.
+    /// The range between two times, in either order, plus a margin. It's fitted to whatever width the timeline has.
     Around(SimTime, SimTime),
     /// A range that starts among the steps of one instant.
     #[expect(private_interfaces, reason = "new windows are no promise")]

@@ -32,7 +32,7 @@ pub struct Activity {
     touched: BTreeMap<Endpoint, Vec<SimTime>>,
 }
 
-/// All shoppers share one lane.
+/// Returns the endpoint whose lane shows `end`. All shoppers share one lane.
 fn lane(end: Endpoint) -> Endpoint {
     match end {
         Endpoint::Client(client) => Endpoint::Client(client.min(FIRST_SHOPPER)),

@@ -171,7 +171,8 @@ impl TraceIndex {
         log::conflict(node, name, siblings.len(), cause)
     }
 
-    /// Returns why a client had no context for its own earlier write, which is `ask`.
+    /// Returns why a client's `later` write lacked the context of its own `earlier` one. `ask` describes the earlier
+    /// write for the log.
     fn own_conflict<'a>(
         &self,
         earlier: &OpRecord,
@@ -195,7 +196,8 @@ impl TraceIndex {
         }
     }
 
-    /// Logs what a get lost by choosing among the siblings that an earlier rule left.
+    /// Logs the updates that a get lost by picking one of several siblings. Such siblings date from before the conflict
+    /// rule was changed.
     pub(super) fn log_dropped_siblings(&mut self, context: &EventContext<'_>, get: OpId) {
         let Some(get) = self.ledger.get(get) else { return };
         let chosen = get.record.iter().flat_map(|it| &it.siblings).find(|it| it.row.is_some());
@@ -205,7 +207,7 @@ impl TraceIndex {
         }
     }
 
-    /// Logs a saved write as lost, if a higher number has replaced it as of this event. Returns true if so.
+    /// Logs a saved write as lost if a version with a higher number replaced it at this event. Returns true if it did.
     pub(super) fn log_skipped_write(&mut self, context: &EventContext<'_>, write: OpId) -> bool {
         let is_now = |it: &&OpRecord| it.loss_by_skip().is_some_and(|it| it.event == context.event);
         let Some(key) = self.ledger.get(write).filter(is_now).map(|it| it.key) else {

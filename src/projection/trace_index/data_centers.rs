@@ -26,7 +26,7 @@ impl<'a> EventContext<'a> {
         Counting::of(self.names.several_centers(), request, policy, node.into())
     }
 
-    /// Returns N, or the N of the coordinator's data center if only that counts.
+    /// Returns N, or the N of the coordinator's data center if the request's level counts only that data center.
     pub(super) fn replicas_that_count(
         &self,
         request: &ClientRequest,

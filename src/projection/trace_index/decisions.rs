@@ -115,7 +115,8 @@ impl TraceIndex {
         );
     }
 
-    /// Returns true if a request answers with what it found, and has no write of its own under way.
+    /// Returns true if a request's last check of its condition failed, so it only reports what it found and writes
+    /// nothing of its own.
     pub(super) fn only_reports(&self, context: &EventContext<'_>, op: OpId) -> bool {
         let Some(operation) = self.operations.get(&op) else { return false };
         let mut steps = operation.decisions(context.read).rev();
@@ -126,7 +127,8 @@ impl TraceIndex {
         holds == Some(false)
     }
 
-    /// Describes the reply after a condition, a serial read or a wait for a lock, unless the plain wording fits.
+    /// Describes the reply to a conditional put, a serial read or a request that waited for a lock. Returns `None` if
+    /// the usual wording fits.
     pub(super) fn decided(
         &self,
         context: &EventContext<'_>,

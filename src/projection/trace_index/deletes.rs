@@ -11,7 +11,7 @@ use crate::scene::Importance;
 use crate::text::log;
 
 impl TraceIndex {
-    /// Logs the start of either read.
+    /// Logs the start of a delete's read, before or after its write.
     pub(super) fn on_read_of_delete(
         &mut self,
         context: &EventContext<'_>,

@@ -115,7 +115,7 @@ impl TraceIndex {
         subject(command).into_iter().for_each(|subject| self.set_subject(subject));
     }
 
-    /// Returns `None` for a command that leaves the network as it is.
+    /// Returns the log line and landmark kind for a command that changes the network, or `None` for any other command.
     fn network_change(
         &mut self,
         context: &EventContext<'_>,
@@ -315,7 +315,7 @@ impl TraceIndex {
     }
 }
 
-/// Returns what people may ask after a command. Most commands need no explanation.
+/// Returns the subject that **Why?** asks about after a command. Most commands need no explanation, and have none.
 fn subject(command: &Command) -> Option<Subject> {
     match command {
         Command::Restart(nodes) | Command::Resume(nodes) => {

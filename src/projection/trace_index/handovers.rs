@@ -10,9 +10,9 @@ use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub(super) struct Handovers {
-    /// How many changes are in the log.
+    /// How many changes of members have been logged.
     logged: usize,
-    /// The latest change's line, which outranks the news of its progress.
+    /// The line about the latest change of members. The headline prefers it to lines about that change's progress.
     pub headline: Option<Rc<str>>,
 }
 

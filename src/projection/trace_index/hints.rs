@@ -19,7 +19,8 @@ impl TraceIndex {
         self.skipped_hints.entry((key, target)).or_default().extend(skipped);
     }
 
-    /// Returns the hint window that cost a node its hint, for as long as the node lacks that write.
+    /// Returns the length of the hint window, if a node got no hint for a write because it was away longer than that.
+    /// Returns `None` once the node has the write.
     pub(crate) fn missed_window(
         &self,
         world: &World,

@@ -16,8 +16,8 @@ const COLORS: u8 = 4;
 pub(super) struct Letters(Vec<(Rc<Version>, VersionLetter)>);
 
 impl Letters {
-    /// Registers a new version and returns its letter. `beside` lists the versions of the copy that first holds
-    /// it: without dots, a copy can keep a version that the writer had seen.
+    /// Registers a new version and returns its letter. `beside` lists the versions in the copy that first holds it.
+    /// They keep their letters: without dots, a copy can keep a version that the writer had seen.
     pub(super) fn assign(
         &mut self,
         versioning: Versioning,

@@ -20,7 +20,8 @@ pub(super) struct Named<'a> {
     pub tally: log::Tally,
 }
 
-/// Returns true if the command delivers a message that was held until a reply. That result stays the news.
+/// Returns true if the command delivers a message that was held until a client got its reply. That reply then stays in
+/// the headline.
 fn is_late_delivery(context: &EventContext<'_>) -> bool {
     let ([.., reply], [command, arrival, ..]) = (context.read, context.rest) else { return false };
     reply.at == command.at

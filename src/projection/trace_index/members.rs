@@ -33,7 +33,7 @@ pub struct MemberChanges {
 }
 
 impl MemberChanges {
-    /// Returns the node that the last change moved a key to, or else the node that joined or left.
+    /// Returns the node that the last change of members moved `key` to, or else the node that joined or left.
     pub fn subject(&self, key: KeyId, happened: u32) -> Option<NodeId> {
         let (since, node) = *self.commands.iter().rfind(|(event, _)| *event < happened)?;
         let recent = self.moves.iter().rev().take_while(|(event, ..)| *event > since);

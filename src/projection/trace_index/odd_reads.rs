@@ -29,7 +29,8 @@ impl TraceIndex {
         check_read(&self.ledger, (context.names.key(read.key), &self.policy), read, initial)
     }
 
-    /// Returns true if a read shows the key's last write, as did the reads since. That spares most reads the checkers.
+    /// Returns true if a read returned the key's last write, and so did every read since that write. Such a read skips
+    /// the checkers, which saves most of their work.
     fn is_routine(&self, read: &OpRecord) -> bool {
         let earlier = self.ledger.before(read.op).rev().filter(|it| it.key == read.key);
         for other in earlier.take(COMPARED_MAX) {

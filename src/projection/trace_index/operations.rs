@@ -17,7 +17,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct RequestRecord {
     pub request: Rc<ClientRequest>,
-    /// Whether the user chose its context, instead of the client's last reply.
+    /// Whether the user chose the request's context, instead of using the one from the client's last reply.
     pub gives_context: bool,
     /// The invocation event.
     pub event: u32,
@@ -47,7 +47,7 @@ pub struct RequestRecord {
     pub met_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,
-    /// Its level at its last coordinator, if there are several data centers.
+    /// The consistency level that its last coordinator applied, if there are several data centers.
     pub(crate) counting: Option<Counting>,
 }
 

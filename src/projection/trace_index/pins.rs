@@ -101,8 +101,8 @@ impl Pins {
         self.repairs.push(repair);
     }
 
-    /// A problem gives way only to another problem, and a merge not to its own acknowledgment. Siblings that a repair
-    /// brought together give way to any result.
+    /// Adds a pin, unless the current one takes priority. Only a problem replaces a problem, and a merge isn't replaced
+    /// by its own acknowledgment. As an exception, any result replaces siblings that a repair brought together.
     fn add(&mut self, pin: Pin) {
         if matches!(pin.subject, Subject::Request(_)) {
             self.results.push(pin.clone());
@@ -138,7 +138,7 @@ impl TraceIndex {
         self.pins.add(Pin { event, until: None, subject, text, tone });
     }
 
-    /// Pins an earlier line from `event` on.
+    /// Pins the text of an earlier line again, starting at `event`.
     pub(super) fn pin_again(&mut self, event: u32, subject: Subject, text: Rc<str>) {
         self.pins.add(Pin { event, until: None, subject, text, tone: CardTone::Idle });
     }

@@ -7,7 +7,7 @@ use crate::text::log;
 use crate::text::terms::Terms;
 use crate::time::SimTime;
 
-/// One job's time at its node. A node's stays begin and end in the same order.
+/// The period that one job spends at its node. A node's jobs end in the order in which they began.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stay {
     pub from: SimTime,

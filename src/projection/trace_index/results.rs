@@ -148,7 +148,8 @@ impl TraceIndex {
         !self.policy.notfound_ok && named.ask.kind == RequestKind::Get && !mends && filled < needed
     }
 
-    /// Returns true if a request failed with all its answers, because its leader needed a majority too.
+    /// Returns true if a failed request had enough answers, so it must have failed because its leader also needed a
+    /// majority.
     pub(super) fn lacks_confirmation(&self, tally: log::Tally) -> bool {
         self.policy.has_leaders() && tally.filled >= tally.needed
     }

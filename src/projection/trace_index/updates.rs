@@ -13,7 +13,7 @@ use crate::text::log;
 use crate::text::page::merging::{NO_ADD_LOST, tag};
 use std::rc::Rc;
 
-/// The first time that one node held all of some concurrent copies.
+/// The moment when one node first held the merge of several concurrent copies.
 #[derive(Debug)]
 pub(in crate::projection) struct Meeting {
     pub event: u32,
@@ -23,7 +23,7 @@ pub(in crate::projection) struct Meeting {
 
 #[derive(Debug, Default)]
 pub(in crate::projection) struct Merges {
-    /// The copies that updates have made, and that no stored copy includes yet.
+    /// The copies that updates have created and that no node has merged yet.
     apart: Vec<Side>,
     pub meetings: Vec<Meeting>,
 }

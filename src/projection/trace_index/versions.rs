@@ -216,7 +216,7 @@ impl TraceIndex {
         self.add_version(context, key, before, version, &[]);
     }
 
-    /// Indexes a version that first appears in a copy with the versions `beside`.
+    /// Indexes a new version. `beside` lists the versions in the copy where it first appears.
     fn add_version(
         &mut self,
         context: &EventContext<'_>,

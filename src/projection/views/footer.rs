@@ -8,10 +8,11 @@ use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
 use crate::projection::pieces::cart_stack::{CartStacks, Flank};
 use crate::scene::Area;
 
-/// A projector's stalls don't grow, so they have room for three lines from the start.
+/// The height for a cart stack on a projector. Stalls can't grow there, so they have room for three lines from the
+/// start.
 const PROJECTED_CART_STACK: f64 = 48.0;
 const DISC: f64 = 28.0;
-/// A narrower column has its carts below the disc.
+/// The minimum width of a column that has its carts beside the disc. In a narrower one, they go below it.
 const BESIDE_MIN: f64 = 114.0;
 const PROJECTED_BESIDE_MIN: f64 = 122.0;
 
@@ -20,7 +21,7 @@ struct Detail {
     clients: ClientStyle,
     headroom: f64,
     cart_stack: f64,
-    /// The height that the picture must keep.
+    /// The minimum height that must remain for the view's picture.
     picture: f64,
 }
 

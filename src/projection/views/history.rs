@@ -25,23 +25,24 @@ use proof::{Proof, Row};
 use replicas::Replicas;
 use std::rc::Rc;
 
-/// A longer history shows only its clash, or its end.
+/// The most bars to draw. A longer history shows only the requests that break the chosen guarantee, or its latest
+/// requests.
 const BARS_MAX: usize = 40;
 
-/// A run is judged again only when one of its requests has begun or ended.
+/// Caches the verdicts on a run, so it's judged again only when one of its requests has begun or ended.
 #[derive(Debug, Default)]
 pub(super) struct HistoryCache(Memo<(BranchId, usize, Vec<KeyId>, KeyId), Rc<RunHistory>>);
 
-/// Everything that the picture says.
+/// All the data that the History view draws.
 struct Subject {
     bars: Bars,
     ending: Option<Ending>,
     rows: Vec<Row>,
-    /// The chosen row, and which of its proofs is drawn.
+    /// The index of the chosen row of the ladder, and the index of its proof that is drawn.
     chosen: Option<(usize, usize)>,
-    /// The rungs that keep their room, but aren't drawn without an answer.
+    /// The guarantees whose rungs are hidden until they have an answer. Their room on the ladder is reserved.
     fresh: Vec<Guarantee>,
-    /// Drawn where a lesson shows none of the four models.
+    /// What each replica held over time. It's drawn only in a lesson that shows none of the four consistency models.
     replicas: Option<Replicas>,
     /// Whether a lesson's step shows all four models, and requests on different sides of a partition.
     is_about_partition: bool,
@@ -113,7 +114,7 @@ impl Subject {
         self.chosen.is_some_and(|(row, _)| self.rows[row].answer == RungAnswer::No)
     }
 
-    /// Lists the sets of bars to try, the largest first.
+    /// Lists the sets of bars to try to fit on the stage, the largest first. Each set is a list of indexes.
     fn selections(&self) -> Vec<Vec<usize>> {
         let count = self.bars.all.len();
         let clash = self.proof().map(|it| it.clash.clone()).filter(|it| !it.is_empty());

@@ -16,7 +16,7 @@ const LOG: f64 = 22.0;
 /// The least and the greatest width of a follower's stall. A wide one has its cart beside the disc.
 const STALL: (f64, f64) = (68.0, 200.0);
 const WIDE_STALL: f64 = 150.0;
-/// The least and the most space for messages.
+/// The minimum and maximum space for messages between the leader and its followers.
 const BETWEEN: (f64, f64) = (22.0, 110.0);
 
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     Some(Arranged::new(layout, drawing))
 }
 
-/// An arrow to a lower row passes between the stalls above it.
+/// Draws the arrow from the leader to a follower. An arrow to a lower row passes between the stalls above it.
 fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Shape {
     let gap = layout.units(5.0);
     let [leader, disc] = [order[0], follower].map(|it| layout.area(it.into()));

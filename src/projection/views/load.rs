@@ -26,7 +26,7 @@ const PLOT: f64 = 130.0;
 
 #[derive(Clone, Copy)]
 struct Detail {
-    /// Two systems' bars are easier to compare above each other.
+    /// Whether two systems' charts are drawn one above the other, which makes their bars easier to compare.
     is_stacked: bool,
     has_reason: bool,
     has_footer: bool,
@@ -36,7 +36,7 @@ struct Detail {
 
 const FULL: Detail = Detail { is_stacked: true, has_reason: true, has_footer: true, bars: 60.0 };
 const LOW: Detail = Detail { has_footer: false, bars: 40.0, ..FULL };
-/// Captions go before the bars get low.
+/// The levels of detail, the fullest first. Captions are dropped before the bars get very short.
 const DETAILS: [Detail; 7] = [
     Detail { bars: 120.0, ..FULL },
     FULL,

@@ -6,7 +6,7 @@ use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Lineup};
 use crate::scene::{Anchor, Area, Drawing};
 
-/// In unscaled CSS pixels.
+/// The height of a line of text, in unscaled CSS pixels.
 const LINE: f64 = 19.0;
 const WIDTH_MAX: f64 = 380.0;
 

@@ -207,7 +207,8 @@ impl Painter<'_> {
         self.drawing.description = description.into();
     }
 
-    /// Draws the distance to the data center below as a sea. Its words stay at the ends, where few messages cross.
+    /// Draws the link to the data center below, as a tinted strip like a sea. Its labels stay at the ends, where few
+    /// messages cross.
     fn link(&mut self, area: Area, below: CenterId) {
         let layout = &self.arrangement.layout;
         let space = layout.units(SPACE);

@@ -21,7 +21,8 @@ use band::Bands;
 use paint::Painter;
 use verdict::Conclusion;
 
-/// Returns the get whose answers the view explains. Unlike the ring's, it stays after the next action.
+/// Returns the quorum of the get that this view explains. Unlike in the Ring view, that get is still shown after the
+/// next action.
 pub(in crate::projection) fn shown_read(moment: Moment<'_>) -> Option<QuorumProgress> {
     let bands = Bands::of(moment);
     if bands.is_read_first() { None } else { Some(bands.read?.quorum) }

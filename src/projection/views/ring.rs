@@ -34,7 +34,7 @@ use magnified::TokenRemark;
 use std::rc::Rc;
 use track::{Form, Track};
 
-/// What few steps change. A ring can have thousands of arcs.
+/// The parts of the Ring view that few steps change. They're cached, because a ring can have thousands of arcs.
 #[derive(Debug)]
 pub(in crate::projection) struct Backdrop {
     pub geometry: Geometry,
@@ -48,7 +48,7 @@ pub(in crate::projection) struct Backdrop {
     power_buttons: Rc<[PowerButton]>,
     /// What nothing may cover, apart from the discs.
     fixtures: Vec<Area>,
-    /// The clients' ways to the ring, where only messages go.
+    /// The areas along the clients' paths to the ring. Only messages may be drawn there.
     corridors: Vec<Area>,
 }
 

@@ -40,9 +40,10 @@ use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
 
-/// The shares of its usual type size that the presenter view may use. They are few, so the picture rarely moves.
+/// The factors by which the presenter view may scale its usual font size. There are few, so the picture rarely moves.
 const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
-/// A clicker can't scroll, so a story of this many requests shrinks further to stay whole.
+/// In the presenter view, a story of up to this many requests shrinks further to stay fully visible, because a
+/// presenter's remote can't scroll.
 const SHORT_STORY: usize = 4;
 
 #[derive(Debug)]
@@ -59,19 +60,19 @@ struct Source {
     visit: Option<Sample>,
 }
 
-/// The places of the columns, with all labels and arrows and without the dispensable ones.
+/// The columns' positions in two variants: with all labels and arrows, and with only the essential ones.
 #[derive(Debug, Default)]
 struct Spacings {
     full: Spacing,
     thin: Spacing,
 }
 
-/// How a picture makes its story fit.
+/// How the diagram is made to fit the stage.
 #[derive(Clone, Copy)]
 enum Fit {
-    /// A phone keeps its scale.
+    /// The diagram keeps its scale and scrolls, as on a phone.
     Scroll,
-    /// The page fills its width, down to this scale.
+    /// The diagram is scaled to fill the stage's width, but not below this scale.
     Fill(f64),
     Excerpt(Excerpt),
     Slide(ExportedColumns),
@@ -97,7 +98,8 @@ impl Fit {
 }
 
 impl Spacings {
-    /// Returns the full spacing if the story fits the stage that way, beside heads of the width `left`.
+    /// Returns the full spacing if the story fits the stage with it, and otherwise the thin one. `left` is the width of
+    /// the lanes' heads.
     fn choose<'a>(
         &mut self,
         context: DiagramContext<'a>,
@@ -199,7 +201,8 @@ impl SequenceCache {
     }
 }
 
-/// Shrinks the type if all lanes then fit. The last lane has a client's result, and a clicker can't scroll to it.
+/// Shrinks the font if that makes all lanes fit. The last lane has a client's result, and a presenter's remote can't
+/// scroll to it.
 fn fit_lanes(layout: &mut Layout, heads: &Heads, lanes: &Lanes) {
     let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
     let fits = |letters: &f64| {

@@ -59,7 +59,7 @@ impl Slot {
     }
 }
 
-/// How a text is set.
+/// A text's font size, weight and color.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Style {
     pub size: f64,
@@ -229,7 +229,8 @@ pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
     }
 }
 
-/// Keeps a partition's grounds `rim` CSS pixels off the ring, whose hashes belong to no side.
+/// Returns a plain disc that hides a partition's tints up to `rim` CSS pixels outside the ring, since the ring's hashes
+/// belong to no side.
 pub(super) fn island(layout: &Layout, rim: f64) -> Shape {
     let radius = tenths(layout.radius + rim);
     let area = Area::around(layout.center.point(), 2 * radius, 2 * radius);

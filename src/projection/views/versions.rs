@@ -26,7 +26,7 @@ use verdict::Comparison;
 
 /// The least height for a picture above the verdict, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 110.0;
-/// The preferred size of a picture, in the same unit. On a larger sheet, its text grows.
+/// The preferred size of a picture, in unscaled CSS pixels. On a larger sheet, its text grows.
 const SPARSE: (f64, f64) = (520.0, 280.0);
 const ZOOM_MAX: f64 = 1.3;
 

@@ -85,7 +85,8 @@ fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {
     vec![words::NONE_YET.to_owned()]
 }
 
-/// Returns the last `most` openings, oldest first. The one that the step is about to play counts too.
+/// Returns the last `most` periods in which the shop was open, oldest first. The one that the lesson's step is about to
+/// play counts too.
 fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     let (history, focus) = (moment.history, &moment.extras.focus);
     let (done, is_open) = (history.done().len(), history.world().shop().is_some_and(Shop::is_open));

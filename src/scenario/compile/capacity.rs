@@ -8,7 +8,7 @@ use crate::sim::command::Command;
 pub(super) const NEEDS_NETWORK: &str = "jobs take time, and a manual network has none; remove \
     \"network\": \"manual\" or the capacity";
 
-/// Returns true if these settings limit the nodes.
+/// Returns true if these settings limit the nodes' capacity.
 pub(super) fn is_limited(cluster: &Cluster) -> bool {
     cluster.capacity.is_some_and(|given| given.0.is_some())
 }

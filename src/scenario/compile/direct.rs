@@ -8,7 +8,8 @@ use crate::scenario::format::Cluster;
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
 
-/// Says why clients that ask the replicas can't have a rule, or `None` if they can have them all.
+/// Says why one of the policy's rules can't work when clients ask the replicas directly. Returns `None` if they all
+/// can.
 pub(crate) fn why_clients_conflict(policy: &Policy) -> Option<&'static str> {
     Some(match policy.conflict_with_clients()? {
         Knob::QuorumMode => {

@@ -29,7 +29,7 @@ pub(super) fn release(
     })
 }
 
-/// Works on a manual network too, where each copy needs a separate `deliver` step.
+/// Compiles a `duplicate` step. It works on a manual network too, where each copy needs a separate `deliver` step.
 pub(super) fn duplicate(of: OfMessage) -> Command {
     Command::Handle(FlightId(of.message), Handling::Duplicate)
 }

@@ -17,7 +17,7 @@ const NETWORK: Place<'_> = Place::Root.field("network");
 /// The default one-way latency between data centers, about that across a continent or the Atlantic.
 const REMOTE: Latency = Latency::Uniform(SimDuration::from_ms(40), SimDuration::from_ms(50));
 
-/// Returns `None` for a manual network.
+/// Compiles the file's network. Returns `None` for a manual network.
 pub(super) fn network(
     given: Option<&format::Network>,
     names: &Names,

@@ -11,7 +11,7 @@ use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A point in a script to compile on from. Each field is a copy of the [`Scope`]'s.
+/// The compiler's state after some steps, from which it can compile more. Each field is a copy of the [`Scope`]'s.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) struct SoFar {
     names: Names,
@@ -19,7 +19,7 @@ pub(in crate::scenario) struct SoFar {
     network: Option<Network>,
     ops: BTreeMap<String, OpIndex>,
     reads: BTreeSet<String>,
-    /// Counts the operations without an id too.
+    /// The number of operations so far, including those without an id.
     op_count: usize,
     left: Vec<NodeId>,
     down: BTreeSet<NodeId>,

@@ -21,14 +21,14 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 pub(crate) struct StepCompiler {
-    /// Has the cluster as it is before the next step.
+    /// The setup, with the cluster as it is before the next step.
     setup: Setup,
     members: usize,
     so_far: SoFar,
 }
 
 pub(crate) struct CompiledStep {
-    /// `None` for what only a script can hold, such as an expectation.
+    /// The step's command. `None` for a step that only a script can hold, such as an expectation.
     pub command: Option<Command>,
     /// The index of the request whose reply gives a put its context.
     pub source: Option<usize>,
@@ -43,7 +43,7 @@ pub(crate) fn read_step(text: &str) -> Result<Step, Problem> {
 }
 
 impl StepCompiler {
-    /// Begins at the start of the scenario, or else at `world`.
+    /// Creates a compiler that starts from `world` if it's given, and otherwise from the scenario's setup.
     pub fn new(scenario: &Scenario, world: Option<&World>) -> Self {
         let mut setup = scenario.setup.clone();
         let mut left = Vec::new();
@@ -79,7 +79,7 @@ impl StepCompiler {
         self.members
     }
 
-    /// A step that names no key gets `key`. One with an error changes nothing.
+    /// Compiles the next step. A step that names no key gets `key`. A step with an error leaves the compiler unchanged.
     pub fn compile(&mut self, given: &Step, key: &str) -> Result<CompiledStep, Problem> {
         let mut problems = Problems::default();
         let mut scope =

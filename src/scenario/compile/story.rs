@@ -25,7 +25,8 @@ use std::rc::Rc;
 
 const PLACE: &Place<'static> = &Place::Root;
 
-/// Returns the script's story, and whether it's current. Removes it if it's the last step.
+/// Returns the script's `story` step, and whether the file is unchanged since it was saved. Removes the step if it's
+/// the last one.
 pub(super) fn take<E>(
     head: &File,
     steps: &mut Vec<Result<format::Step, E>>,
@@ -49,7 +50,7 @@ pub(super) fn take<E>(
     Some((story, is_current))
 }
 
-/// An origin, compiled.
+/// The cluster in which some steps were recorded, in compiled form.
 struct Cluster {
     preset: &'static str,
     setup: Setup,
@@ -139,13 +140,13 @@ impl Scenario {
 }
 
 struct Reader {
-    /// The file's. It gains the actors that only struck-out steps name.
+    /// The file's setup. It gains the actors that only struck-out steps name.
     setup: Setup,
     problems: Problems,
 }
 
 impl Reader {
-    /// Runs `compile` in the scope of a step's origin.
+    /// Runs `compile` in the scope of `cluster`, the cluster in which `steps` were recorded.
     fn within<T>(
         &mut self,
         cluster: &Cluster,

@@ -14,7 +14,7 @@ use crate::sim::command::{ClientOp, Invocation};
 use crate::sim::key_types::TypeError;
 use std::rc::Rc;
 
-/// `update` is [`Update::Add`] or [`Update::Remove`].
+/// Compiles an `add` or a `remove` step. `update` is [`Update::Add`] or [`Update::Remove`].
 pub(super) fn item(
     scope: &mut Scope<'_>,
     (given, update): (&ItemUpdate, fn(Rc<str>) -> Update),

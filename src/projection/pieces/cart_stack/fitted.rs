@@ -9,9 +9,9 @@ use crate::projection::pieces::note::Remark;
 use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::scene::{Area, Piece};
 
-/// The first styles differ only in their type size, and all cart stacks share one of those.
+/// How many of the first styles differ only in their font size. All cart stacks use the same one of those sizes.
 const TYPE_SIZES: usize = 3;
-/// The styles from this one on leave out something that matters.
+/// The index of the first style that leaves out something important.
 const FIRST_LOSSY: usize = 8;
 
 pub(in crate::projection) struct CartStacks<'a> {
@@ -69,7 +69,7 @@ impl CartStacks<'_> {
             .filter_map(|(row, stall)| Some((row, (*stall)?)))
     }
 
-    /// Returns the fullest cart stack from style `first` on that `accepts` takes.
+    /// Returns the most detailed cart stack for which `accepts` returns true, trying the styles from index `first` on.
     fn find(
         &self,
         row: &NodeRow,
@@ -115,8 +115,8 @@ impl CartStacks<'_> {
         self.find(row, stall, first, &mut |_, block| block.size.height <= stall.cart_stack.height)
     }
 
-    /// Returns how much higher the stalls must be to keep all that matters. A clicker can't scroll, so a projector
-    /// leaves things out instead.
+    /// Returns how much taller the stalls must be to show everything important. Returns 0 on a projector, which leaves
+    /// things out instead, because a presenter's remote can't scroll.
     pub fn lacking_height(&self) -> i32 {
         let lacking = |(row, stall): (&NodeRow, Stall)| {
             let mut least: Option<i32> = None;

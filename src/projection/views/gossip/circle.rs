@@ -8,11 +8,11 @@ use std::f64::consts::TAU;
 pub struct Placed {
     pub areas: Vec<Area>,
     pub center: PointF,
-    /// Of the largest circle that is clear of the discs, in CSS pixels.
+    /// The radius of the largest inner circle that touches no disc, in CSS pixels.
     pub radius: f64,
 }
 
-/// Discs smaller than this many CSS pixels get another circle.
+/// If discs would be smaller than this many CSS pixels, they're spread over one more circle.
 const DISC_LEAST: f64 = 6.0;
 const CIRCLES_MAX: usize = 5;
 

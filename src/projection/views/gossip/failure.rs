@@ -11,7 +11,7 @@ use crate::text::page::{self, gossip as words};
 use crate::time::SimDuration;
 
 const SUSPICION: Hue = Hue::Warning;
-/// In unscaled CSS pixels.
+/// The maximum height of a node's row, in unscaled CSS pixels.
 const ROW_MAX: f64 = 30.0;
 const TIME: f64 = 46.0;
 

@@ -20,7 +20,7 @@ use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};
 use crate::time::SimTime;
 
-/// The calls of a larger cluster would fill the circle.
+/// Gossip calls are drawn only up to this many nodes. More would fill the circle with lines.
 const CALLERS_MAX: usize = 32;
 
 pub(super) struct Painter<'a> {
@@ -142,7 +142,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Returns the line from one halo to another.
+    /// Returns the line between two nodes, from the edge of one disc's halo to the edge of the other's.
     pub fn between(&self, from: NodeId, to: NodeId) -> Route {
         let (from, to) = (self.disc(from), self.disc(to));
         let reach = f64::from(from.width / 2 + self.places.halo) / 10.0 + 1.0;
@@ -167,7 +167,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Captions the nodes that the topic has left out.
+    /// Adds captions to the nodes that have none yet and have left, are joining, or are down or paused. Returns the
+    /// finished drawing.
     pub fn finish(mut self) -> Drawing {
         for host in self.world.hosts() {
             let node = host.node.id();

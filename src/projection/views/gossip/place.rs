@@ -12,18 +12,18 @@ use crate::text::page::gossip as words;
 pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 16.0;
 pub(super) const TITLE: f64 = 25.0;
-/// The length of the longest rule under the title.
+/// The width of the longest text under the title, which states the rule in force.
 const RULE: f64 = 560.0;
 const HALO: f64 = 5.0;
 const DISC_MAX: f64 = 38.0;
 const CIRCLE_LEAST: f64 = 180.0;
-/// The circle's least height on a stage that is too low for that.
+/// The circle's minimum height on a low stage, where the usual minimum doesn't fit.
 const CIRCLE_LOW: f64 = 150.0;
 /// The panel keeps a readable row for this many nodes.
 const ROWS_MAX: usize = 12;
 /// The width of a caption that also names a node.
 const CAPTION: f64 = 68.0;
-/// How much of each side a narrow circle gives up to its captions.
+/// How far a narrow circle is inset on each side, to make room for its captions.
 const INSET: f64 = 8.0;
 const PANEL_LEAST: (f64, f64) = (140.0, 130.0);
 const PANEL_MAX: (f64, f64) = (270.0, 290.0);
@@ -34,7 +34,7 @@ pub(super) struct Places {
     pub panel: Area,
     /// The width of a halo around a disc.
     pub halo: i32,
-    /// By node ID. Empty if the discs are too close together.
+    /// The area for each node's caption, by node ID. Empty if the discs are too close together.
     pub captions: Vec<Area>,
 }
 
@@ -46,7 +46,7 @@ pub(super) fn caption_font(layout: &Layout) -> Font {
 enum Detail {
     LongRule,
     ShortRule,
-    /// A smaller circle, and no room for a rule that isn't written.
+    /// For a low stage: a smaller circle, and a line under the title only if there's a rule to state.
     Low,
 }
 

@@ -11,9 +11,9 @@ use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, StageAction, Sta
 use crate::text::page::gossip as words;
 use crate::time::SimDuration;
 
-/// A button's least height under a finger, in CSS pixels.
+/// A button's minimum height on a touch screen, in CSS pixels.
 const TOUCH: f64 = 44.0;
-/// In unscaled CSS pixels.
+/// A button's usual height, in unscaled CSS pixels.
 const BUTTON: f64 = 32.0;
 
 pub(super) fn draw(painter: &mut Painter<'_>, topic: Topic, is_touched: bool) {

@@ -4,7 +4,7 @@ use super::bars::Bar;
 use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
-/// A time, and whether it stands for the far end of a request that took no time.
+/// A position on the time axis: a time, and a flag that is true for the end of a request that took no time.
 type Tick = (u64, bool);
 
 /// A bar's place, before the axis is stretched. Lengths are in tenths of a pixel.
@@ -12,7 +12,7 @@ type Tick = (u64, bool);
 pub(super) struct Stretch {
     pub start: i32,
     pub end: i32,
-    /// A client whose requests overlap has several tracks.
+    /// The index of the bar's track. A client whose requests overlap has several tracks, so that its bars don't.
     pub track: usize,
 }
 

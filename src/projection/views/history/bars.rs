@@ -31,13 +31,13 @@ pub(super) struct Bar {
     pub words: [String; 2],
     /// Which nodes served it.
     pub note: String,
-    /// Their names alone.
+    /// The names of the nodes that served it, as a shorter form of `note`.
     pub nodes: String,
-    /// What it wrote or read, for a sentence.
+    /// The value that it wrote or read, worded for use in a sentence.
     pub value: String,
     pub color: Option<VersionLetter>,
     pub call: u64,
-    /// `None` while it may still take effect.
+    /// When the request ended. `None` while it may still take effect.
     pub end: Option<u64>,
     /// Whether it has neither an effect nor a result.
     pub is_void: bool,
@@ -48,7 +48,7 @@ pub(super) struct Bar {
 }
 
 pub(super) struct Bars {
-    /// Each request's has the request's index. A lesson's next requests follow.
+    /// The bars, each at the index of its request. The requests that a lesson has yet to send come last.
     pub all: Vec<Bar>,
     /// Whether there is something to judge yet.
     pub has_results: bool,
@@ -57,18 +57,20 @@ pub(super) struct Bars {
     pub has_idle_lanes: bool,
     pub has_times: bool,
     pub faults: Vec<String>,
-    /// Says what was left out.
+    /// A note that says what the picture leaves out.
     pub remark: Option<String>,
 }
 
-/// What the pictures of an exported series leave room for, so that they build up.
+/// The contents of the last picture in an exported series. Earlier pictures reserve room for them, so nothing moves as
+/// the series builds up.
 pub(super) struct Ending {
     pub bars: Vec<Bar>,
     pub fault_lines: usize,
 }
 
 impl Ending {
-    /// Returns `None` outside a series, and if no picture can hold all its requests.
+    /// Returns what the series ends with. Returns `None` outside a series, and if one picture can't hold all its
+    /// requests.
     pub fn of(Moment { index, history, extras, .. }: Moment<'_>) -> Option<Self> {
         extras.sequence.series_start?;
         let ops = Vec::from_iter(index.ledger.iter().filter(|op| !op.is_partial));
@@ -103,7 +105,7 @@ impl Bar {
     }
 }
 
-/// A read has the color of the first write of its value.
+/// Returns a request's color. A read gets the color of the first write of the value that it returned.
 fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
     let mut written = all.iter().filter_map(|it| Some((it.key, it.access.written()?)));
     let place = written.position(|it| (it.0, Some(it.1)) == (of.key, of.access.value()))?;
@@ -246,7 +248,7 @@ fn faults(world: &World, facts: &Facts, groups: &Groups) -> impl Iterator<Item =
     (!down.is_empty()).then(|| words::down(&down)).into_iter().chain(split)
 }
 
-/// Returns a value for a label, and for a sentence.
+/// Returns two wordings of a value: one for a bar's label, and one for a sentence.
 fn named(value: Option<&Value>) -> [String; 2] {
     match value.and_then(Value::living).map(log::value) {
         Some(text) => [text.clone(), words::quoted(&text)],
@@ -254,7 +256,7 @@ fn named(value: Option<&Value>) -> [String; 2] {
     }
 }
 
-/// Returns a bar that has only its texts.
+/// Returns a request's bar with only its texts filled in.
 fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
     let verb = match op.kind {
         OpKind::Get => words::GET,

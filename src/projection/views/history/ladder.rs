@@ -14,20 +14,20 @@ use crate::scene::{
 use crate::text::page::history::{self as words, RungAnswer};
 
 const COLUMN: f64 = 206.0;
-/// The least width of a stage that has the column.
+/// The minimum stage width at which the ladder is a column beside the lanes.
 const WIDE: f64 = 640.0;
-/// A rung's height with one line, and with two. The second is a finger's target.
+/// A rung's height with one line of text, and with two. The second is large enough to tap.
 const LOW: f64 = 28.0;
 const HIGH: f64 = 44.0;
 const GAP: f64 = 4.0;
-/// How much higher than a row the stairs are, and how far they descend.
+/// How much taller the stairs are than a flat row of rungs, and how far they descend from first to last.
 const RISE: f64 = 13.0;
 const DESCENT: f64 = 21.0;
 
-/// The height of the words below two models, on what they allow in a partition.
+/// The height of the note below each pair of models, which says what they allow during a partition.
 const NOTE: f64 = 18.0;
 
-/// What the ladder takes from the lanes, in tenths of a pixel.
+/// The space that the ladder takes away from the lanes, in tenths of a pixel.
 #[derive(Default)]
 pub(super) struct Size {
     pub beside: i32,
@@ -81,13 +81,14 @@ pub(super) fn size(layout: &Layout, subject: &Subject) -> Size {
     }
 }
 
-/// Returns the place of the strongest model that holds, if the stronger ones are known to fail.
+/// Returns the index of the strongest model that holds, if the stronger ones are known to fail.
 fn reached(rows: &[Row]) -> Option<usize> {
     let at = rows.iter().position(|row| row.answer != RungAnswer::No)?;
     (rows[at].answer == RungAnswer::Yes && is_model(rows[at].guarantee)).then_some(at)
 }
 
-/// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
+/// Returns the widths of a row's rungs, which are usually equal. In a lesson, the strongest model that holds may take
+/// the others' spare width, to show its meaning.
 fn widths(layout: &Layout, group: &[Row], width: i32, stresses_reached: bool) -> Vec<i32> {
     let gap = layout.units(GAP);
     let count = narrow::<i32>(group.len());

@@ -14,7 +14,7 @@ use crate::scene::{
 use crate::text::page::history as words;
 use crate::text::short_names::ShortNames;
 
-/// The radius of an order's number, and of a knob, in unscaled CSS pixels.
+/// The radius of the disc around a request's number in an order, and of a knob, in unscaled CSS pixels.
 const DISC: f64 = 9.0;
 const GRIP: f64 = 5.0;
 
@@ -260,7 +260,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Numbers the requests. Where the order keeps real time, the numbers do too.
+    /// Numbers the requests in the given order. If that order respects real time, the numbers also follow each other
+    /// along the time axis.
     fn order(&mut self, order: &[usize]) {
         let layout = self.layout;
         let radius = self.layout.units(DISC);
@@ -300,7 +301,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws why one request comes before another.
+    /// Draws the arrow that shows why one request must come before another.
     fn link(&mut self, from: usize, to: usize, link: Link) -> Option<()> {
         let layout = self.layout;
         let inset = self.layout.units(10.0);

@@ -12,7 +12,7 @@ use crate::text::page::history as words;
 /// The height of a line of text.
 pub(super) const LINE: f64 = 15.0;
 pub(super) const CAPTION_LINE: f64 = 18.0;
-/// The space between a bar's outline and its label. An order's number reaches into it.
+/// The space between a bar's outline and its label. The disc with the request's number reaches into it.
 pub(super) const PADDING: f64 = 11.0;
 /// The size of a knob's target.
 pub(super) const KNOB: f64 = 24.0;
@@ -20,7 +20,8 @@ const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
 /// The least and the largest width of a column of bars, and that of the time axis beside them.
 const COLUMN: (f64, f64) = (64.0, 200.0);
-/// A column with more room leaves it to the arrows between its bars and the next.
+/// The width up to which a bar grows, unless its text needs more. The rest of its column is left for the arrows between
+/// bars.
 const BAR_WIDE: f64 = 124.0;
 const GUTTER: f64 = 26.0;
 /// The least and the largest space between two rows of bars.
@@ -36,13 +37,13 @@ enum Texts {
     /// Its label, with those nodes' names.
     Nodes,
     Label,
-    /// Its label in two lines.
+    /// Its label, broken into two lines.
     Halves,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Time {
-    /// To the right, with the replicas' bands below the lanes.
+    /// Time runs to the right, and the replicas' bands are below the lanes.
     AboveReplicas,
     Right,
     Down,
@@ -54,7 +55,7 @@ struct Detail {
     texts: Texts,
 }
 
-/// The bands are worth a smaller scale, but not a higher stage.
+/// The levels of detail that include the replicas' bands. The scale may shrink to fit them, but the stage may not grow.
 const WITH_REPLICAS: [Detail; 2] = [
     Detail { time: Time::AboveReplicas, texts: Texts::Note },
     Detail { time: Time::AboveReplicas, texts: Texts::Nodes },
@@ -70,7 +71,7 @@ const DETAILS: [Detail; 7] = [
 ];
 
 pub(super) struct PlacedBar {
-    /// Its index among all bars.
+    /// The bar's index among all bars.
     pub at: usize,
     pub area: Area,
     pub lines: Vec<String>,
@@ -78,7 +79,8 @@ pub(super) struct PlacedBar {
 }
 
 impl PlacedBar {
-    /// Fits the texts into a width, and keeps them apart from `all` bars' words. The area is left for later.
+    /// Fits a bar's texts into the width `room`. A shortened text stays distinct from `all`, the words of every bar.
+    /// The area is set later.
     fn of(layout: &Layout, bar: &Bar, all: &[&str], at: usize, texts: Texts, room: i32) -> Self {
         let font = label_font(layout);
         let named = if texts == Texts::Nodes {
@@ -111,7 +113,7 @@ pub(super) struct Parts {
     pub faults: Vec<(String, Point)>,
     pub remarks: Vec<(String, Point)>,
     pub bars: Vec<PlacedBar>,
-    /// The name of each client, and the area for it.
+    /// Each client's index, and the area for its name.
     pub names: Vec<(usize, Area)>,
     pub tracks: Vec<[Point; 2]>,
     /// Each track's client.
@@ -223,7 +225,8 @@ fn remarks(subject: &Subject, shown: usize) -> String {
     remarks.join(" ")
 }
 
-/// Returns the bars that take room, and the index of the one that is drawn in each place.
+/// Returns the bars to reserve room for. Also returns, for each, the index of the bar drawn there, or `None` if it
+/// stays empty.
 fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option<usize>>) {
     let all = &subject.bars.all;
     match subject.ending.as_ref().filter(|_| shown.len() == all.len()) {

@@ -13,17 +13,17 @@ use crate::text::page::history::{self as words, RungAnswer};
 pub(super) struct Row {
     pub guarantee: Guarantee,
     pub answer: RungAnswer,
-    /// Never empty. Where each reader has an order of its own, there's one for each.
+    /// The proofs of the answer; never empty. If each reader has its own order, there's one proof for each reader.
     pub proofs: Vec<Proof>,
 }
 
-/// Requests are named by their index.
+/// The evidence for a verdict, and a sentence that explains it. Requests are given by their index.
 #[derive(Default)]
 pub(super) struct Proof {
     pub sentence: String,
     pub order: Vec<usize>,
     pub clash: Vec<usize>,
-    /// The requests of the clash that the sentence is about. The last is the read to ask about.
+    /// The requests in `clash` that the sentence names. The last one is the read to ask about.
     pub culprits: Vec<usize>,
     pub arrows: Vec<(usize, usize, Link)>,
 }

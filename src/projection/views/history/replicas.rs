@@ -25,7 +25,7 @@ pub(super) fn height(layout: &Layout, subject: &Subject) -> i32 {
     subject.replicas.as_ref().map_or(0, |it| layout.units(ABOVE) + height(it))
 }
 
-/// The places of the events that begin or end a bar, in ascending order.
+/// The events that begin or end a bar, as (event number, position on the time axis), in ascending order.
 struct Ticks(Vec<(u64, i32)>);
 
 impl Ticks {
@@ -42,7 +42,7 @@ impl Ticks {
         Self(ticks)
     }
 
-    /// Spreads the events between two ticks evenly.
+    /// Returns an event's position on the time axis, interpolated between the ticks before and after it.
     fn place(&self, event: u32) -> i32 {
         let event = u64::from(event);
         let next = self.0.partition_point(|it| it.0 <= event);
@@ -109,7 +109,8 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
 }
 
-/// Writes the words into the widest part that no arrow crosses. A band's last words may follow it, up to `end`.
+/// Draws one stretch of a replica's band, with its text in the widest part that no arrow crosses. The text of the last
+/// stretch may go after it instead, up to `end`.
 fn draw_holding(
     layout: &Layout,
     subject: &Subject,

@@ -66,7 +66,8 @@ fn push_sector(path: &mut String, layout: &Layout, (from, to): (u32, u32), half:
     path.push('z');
 }
 
-/// Letters all tokens, or else those of the joining nodes. A letter that would cover another is left out.
+/// Labels every token with its node's name or, if there are too many, only the joining nodes' tokens. A label that
+/// would cover another is left out.
 fn letter_tokens(stats: &KeyStats<'_>, layout: &Layout, joins: &[NodeId], drawing: &mut Drawing) {
     let tokens = stats.placed.members.ring.tokens().iter();
     let (mut shown, old): (Vec<&Token>, Vec<&Token>) =

@@ -27,7 +27,7 @@ struct Columns<'a> {
     most: usize,
 }
 
-/// A shape with nothing to show stays in the list. The page matches shapes by position, so one that came and went
+/// Draws the bars. Empty shapes stay in the list, because the page matches shapes by position. One that came and went
 /// with the tokens slider would make it rebuild the others.
 pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
     let placed = stats.placed;

@@ -15,15 +15,15 @@ use std::rc::Rc;
 
 /// The share of the radius that stays free for the words in the middle.
 pub(super) const MIDDLE: f64 = 0.6;
-/// The least distance between dots in CSS pixels, and the greatest before scaling.
+/// The distance between dots: its minimum in CSS pixels, and its maximum in unscaled CSS pixels.
 const PITCH: (f64, f64) = (1.6, 10.0);
 
 /// How a dot looks, in paint order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Look {
-    /// Other dots are highlighted.
+    /// Pale, because other dots are highlighted.
     Faint(NodeColor),
-    /// A replica doesn't have its copy.
+    /// Only an outline, because a replica doesn't have its copy of the key.
     Hollow(NodeColor),
     Full(NodeColor),
     /// A read or a write of the key would fail.
@@ -55,7 +55,7 @@ impl Look {
     }
 }
 
-/// Returns the looks that it has drawn.
+/// Draws a dot for each key. Returns the looks that it used, for the legend.
 pub(super) fn draw(
     stats: &KeyStats<'_>,
     layout: &Layout,

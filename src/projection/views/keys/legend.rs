@@ -8,7 +8,7 @@ use crate::projection::ring::HUES;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
-/// Lists those of `looks` that need a word, as far as they fit into `line`.
+/// Draws a legend entry for each of `looks` that needs explaining, as many as fit into `line`.
 pub(super) fn draw(
     stats: &KeyStats<'_>,
     looks: &[Look],

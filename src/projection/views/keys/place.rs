@@ -12,21 +12,22 @@ pub(super) const RIM: f64 = 22.0;
 /// The height of the title above the bars, and of the fair share's label below them.
 pub(super) const LINE: f64 = 20.0;
 const NOTE: f64 = 44.0;
-/// A smaller ring has no room for its number.
+/// The ring's minimum size. A smaller one has no room for the number in its middle.
 const RING_LEAST: f64 = 180.0;
-/// A disc, a count and a short bar.
+/// The minimum width of a column of bars: enough for a disc, a count and a short bar.
 const COLUMN_LEAST: f64 = 96.0;
 const DISC_MAX: f64 = 30.0;
-/// The lowest row whose disc is large enough to press, in tenths of a CSS pixel.
+/// The minimum height of a row whose disc is large enough to press, in tenths of a CSS pixel.
 const ROW_LEAST: i32 = 250;
-/// More bars than this share the same room, because their outline says more than their counts.
+/// The most bars that get their full height. More bars share that same room, because their overall shape says more than
+/// their counts.
 const ROWS_MAX: i32 = 25;
 
 #[derive(Default)]
 pub(super) struct Chart {
     pub title: Area,
     pub legend: Area,
-    /// By node ID. Each starts with the node's disc.
+    /// Each node's row, by node ID. A row starts with the node's disc.
     pub rows: Vec<Area>,
     pub disc: i32,
     /// The space for a comparison, if the rows leave any.

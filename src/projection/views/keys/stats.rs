@@ -16,35 +16,38 @@ use crate::text::page::keys::{
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
-/// With fewer keys, the share that moves is mostly chance.
+/// The fewest keys for which the share that moves is meaningful. With fewer, it's mostly chance.
 const SAMPLE_MIN: usize = 20;
 
 pub(super) struct KeyStats<'a> {
     pub placed: &'a Placed<'a>,
     pub values: ValueKind,
-    /// By node ID.
+    /// The number of copies that each node's bar counts, by node ID.
     pub loads: Vec<usize>,
     /// The copies that each node keeps until a cleanup, by node ID.
     pub leftovers: Vec<usize>,
-    /// The number of counted copies once every replica has its own.
+    /// How many copies the bars count in total, once every replica has its copy.
     pub copies: usize,
     pub fair_share: usize,
     pub moves: Option<Move<'a>>,
-    /// What the change moves under hash mod N. `None` if nodes both join and leave.
+    /// What the change of members would move if keys were placed by hash mod N. `None` if nodes both join and leave.
     pub by_modulo: Option<Moved>,
-    /// `None` if every member is up.
+    /// The members that aren't up, and how many keys that affects. `None` if every member is up.
     pub outage: Option<Outage<'a>>,
-    /// One for each key, or none without an outage.
+    /// Who can still serve each key. Empty if there's no outage.
     pub reaches: Vec<Reach>,
-    /// `None` in a preview, and if the disks hold everything.
+    /// The copies that should be on the disks but aren't. `None` in a preview, and if nothing is missing.
     pub missing: Option<Missing>,
-    /// What many rings give, while a preview shows random tokens. A lesson stays with its own ring.
+    /// The typical balance over many random rings, while a preview shows random tokens. `None` in a lesson, which
+    /// discusses only its own ring.
     pub typical: Option<Typical>,
-    /// The loads with one random token per node, while a preview shows more and nothing typical.
+    /// The loads with one random token per node, for comparison. Set while a preview shows more tokens and `typical` is
+    /// `None`.
     pub with_one_token: Option<Vec<usize>>,
     /// In a lesson's preview of other tokens: the keys that lack a quorum on the run's own ring.
     pub own_outage: Option<usize>,
-    /// A lesson's question counts the carts that move a copy, as the dots do, and not the copies.
+    /// Whether to count the carts that have a copy moved, rather than the moved copies. A lesson's question counts that
+    /// way, as the dots do.
     pub counts_carts: bool,
     /// How many copies of each cart the bars count, if the ring's middle says so.
     pub copies_each: Option<usize>,
@@ -139,12 +142,14 @@ impl<'a> KeyStats<'a> {
         name(self.placed, node)
     }
 
-    /// Returns the outage if the picture marks it. A change of members wins unless some key is short of replicas.
+    /// Returns the outage if the picture should mark it. During a change of members, that's only if some key is short
+    /// of replicas.
     pub(super) fn shown_outage(&self) -> Option<&Outage<'a>> {
         self.outage.as_ref().filter(|outage| self.moves.is_none() || outage.count > 0)
     }
 
-    /// Returns `None` if the latest action isn't about all keys, so that its own headline stays.
+    /// Returns the Keys view's headline. Returns `None` if the latest action isn't about all keys, so that the action's
+    /// own headline stays.
     pub(super) fn headline(
         &self,
         Moment { history, selection, extras, .. }: Moment<'_>,

@@ -22,7 +22,7 @@ pub(super) struct Chart<'a> {
 }
 
 impl Chart<'_> {
-    /// `reason` lists a sentence's lengths, longest first.
+    /// Draws one cluster's chart. `reason` holds wordings of one explanatory sentence, the longest first.
     pub fn draw(&self, name: Option<&str>, mut reason: Option<Vec<String>>, drawing: &mut Drawing) {
         let font = |weight| self.layout.font(15.0, weight);
         let rows = self.columns;
@@ -73,7 +73,7 @@ impl Chart<'_> {
         (0..).zip(&self.load.nodes)
     }
 
-    /// Returns the bottom of a bar, up to this many thousandths.
+    /// Returns the filled part of a bar: from its bottom up to this many thousandths of its height.
     fn filled(&self, column: i32, thousandths: u32) -> Area {
         let bar = self.columns.bar(column);
         let height = bar.height * narrow::<i32>(thousandths.min(1_000)) / 1_000;
@@ -161,7 +161,7 @@ impl Chart<'_> {
         paint(drawing, Hue::Neutral, marks);
     }
 
-    /// Names the parts beside the last bar. Without room there, the footer does.
+    /// Draws the legend beside the last bar. If there's no room there, the footer explains the bars instead.
     fn draw_key(&self, drawing: &mut Drawing) {
         let Columns { key, footer, dropped, queue, bars, .. } = self.columns;
         let font = self.layout.font(LETTERS, 650);

@@ -9,16 +9,17 @@ use crate::scene::Area;
 /// A full queue is a square with this many dots on each side.
 pub(super) const DOTS_IN_A_ROW: i32 = 5;
 const BAR_MAX: f64 = 96.0;
-/// Least and preferred heights. The smallest disc is still large enough to press.
+/// The minimum and preferred heights of the rows for dropped jobs, queues and discs. The smallest disc is still large
+/// enough to press.
 const DROPPED: (f64, f64) = (13.0, 17.0);
 const QUEUE: (f64, f64) = (15.0, 45.0);
 const DISC: (f64, f64) = (24.0, 28.0);
 const TAG: f64 = 15.0;
-/// The width of the words beside the bars, and the least pitch that leaves room for them.
+/// The width of the legend beside the bars, and the minimum distance between columns that leaves room for it.
 const KEY: f64 = 62.0;
 const PITCH_WITH_KEY: f64 = 30.0;
 
-/// Each row spans all columns. A caption that is left out has no height.
+/// The areas of one chart's rows. Each spans all columns, and a caption that is left out has no height.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
     pub title: Area,
@@ -29,7 +30,7 @@ pub(super) struct Columns {
     names: Area,
     pub tags: Area,
     pub footer: Area,
-    /// The width of the words beside the rows, if there is room for them.
+    /// The width of the legend beside the rows, if there is room for it.
     pub key: Option<i32>,
     /// Whether the nodes' discs stand below the bars.
     pub has_discs: bool,

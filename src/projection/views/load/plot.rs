@@ -143,7 +143,8 @@ impl Axes<'_> {
         }
     }
 
-    /// Makes the points buttons, except where one is in another's way. The card has them all.
+    /// Adds a button to each point of a line, unless it would overlap another button. The card still offers every
+    /// point.
     fn add_buttons(&self, of: &ScaleLine, drawing: &mut Drawing) {
         for (point, visits, place) in self.measured(of) {
             let area = Area::around(place, TARGET, TARGET);

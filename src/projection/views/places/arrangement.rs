@@ -20,7 +20,7 @@ const LABEL: (f64, f64) = (16.0, 26.0);
 /// The least and the preferred space around a node, and between two bands.
 const GAP: (f64, f64) = (4.0, 16.0);
 const LINK: (f64, f64) = (26.0, 130.0);
-/// The width that a title keeps for itself, and the least that a client in its line needs.
+/// The width reserved for a band's title, and the minimum width of a client that shares the title's line.
 const NAME: f64 = 78.0;
 const CLIENT: f64 = 88.0;
 

@@ -24,15 +24,16 @@ pub(super) struct Bands<'a> {
 
 /// One request's quorum.
 pub(super) struct Band<'a> {
-    /// Covers the whole branch, including what happens after the cursor.
+    /// The request's record. It covers the whole branch, including what happens after the cursor.
     pub record: &'a OpRecord,
-    /// The nodes that counted, in order of arrival. Answers after the coordinator's decision don't.
+    /// The nodes that counted, in order of arrival. Answers after the coordinator's decision are left out.
     pub members: Vec<Member<'a>>,
     /// What its slots show.
     pub quorum: QuorumProgress,
     /// The request's W or R.
     pub level: u8,
-    /// Differs from `level` during a change of members, or once a leader stops waiting for followers.
+    /// How many answers the request needs. It differs from `level` during a change of members, or once a leader stops
+    /// waiting for followers.
     pub needed: u8,
     /// Whether it is a write at level ANY.
     pub accepts_hint: bool,

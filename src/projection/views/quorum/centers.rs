@@ -30,7 +30,8 @@ pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
     all.copies().ids().map(sentence).collect()
 }
 
-/// Says whether the next read must overlap a write's group, if reads count by data center.
+/// Says whether the next read must reach a node that counted for `write`. Returns `None` unless reads count by data
+/// center.
 pub(super) fn next_read(
     moment: Moment<'_>,
     write: &Band<'_>,

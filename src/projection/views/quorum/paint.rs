@@ -33,7 +33,8 @@ pub(super) struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    /// A lesson's band keeps its color, because the lesson may ask what went wrong.
+    /// Returns true if a read's band should be colored as an anomaly. A lesson's band keeps its usual color, because
+    /// the lesson may ask what went wrong.
     fn has_verdict(&self, read: &Band<'_>) -> bool {
         let is_stale = read.quorum.result == QuorumResult::Stale;
         read.quorum.verdict.is_some() || is_stale && !self.moment.index.withholds_verdicts

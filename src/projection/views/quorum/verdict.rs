@@ -15,7 +15,7 @@ use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
 
-/// One or two sentences. The first can stand alone.
+/// The verdict on the two bands, in one or two sentences. The first can stand alone.
 pub(super) struct Conclusion {
     pub sentences: Vec<String>,
     pub hue: Hue,
@@ -199,7 +199,7 @@ impl Pair<'_> {
         (hue, sentences)
     }
 
-    /// Explains a result that doesn't show the write.
+    /// Explains why a read's result doesn't include the write.
     fn unseen<'a>(
         &'a self,
         moment: Moment<'_>,

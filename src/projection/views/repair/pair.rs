@@ -29,9 +29,11 @@ pub(super) struct Pair<'a> {
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
-    /// The copies that were replaced since `comparison` began, and that its trees still stand for.
+    /// For each side, the old copies that have been replaced since `comparison` began. Its trees still show their
+    /// hashes.
     replaced: [BTreeMap<KeyId, Option<&'a Record>>; 2],
-    /// How many keys a wiped replica has, and how many it should have. A lesson counts only the trees' keys.
+    /// For each side that was wiped: how many keys it has, and how many it should have. A lesson counts only the keys
+    /// in the trees.
     pub refills: [Option<(usize, usize)>; 2],
     /// Whether to mark what differs before the nodes have compared it. A lesson asks about that.
     marks_differences: bool,
@@ -39,7 +41,7 @@ pub(super) struct Pair<'a> {
 
 #[derive(Clone, Copy)]
 pub(super) struct Shown<'a> {
-    /// The initiator's side.
+    /// The side of the replica that began the comparison: 0 for left, 1 for right.
     pub side: usize,
     pub state: &'a Comparison,
 }
@@ -99,7 +101,7 @@ impl<'a> Pair<'a> {
         stored::own_copy(self.world, self.nodes[side], key.id)
     }
 
-    /// Spells what a replica stored when the comparison began, if its copy has changed since.
+    /// Returns the items that a replica stored when the comparison began, as text, if its copy has changed since.
     pub(super) fn earlier_items(&self, side: usize, key: Key) -> Option<String> {
         self.replaced[side].get(&key.id).map(|copy| words::items(*copy))
     }
@@ -180,7 +182,8 @@ fn tree<'a>(
     )
 }
 
-/// Returns each side's copies from before its first change in the initiator's latest comparison.
+/// Returns the copies that each side has replaced since the initiator's latest comparison began, as they were before
+/// the first change.
 fn replaced(
     moment: Moment<'_>,
     nodes: [NodeId; 2],
@@ -201,7 +204,8 @@ fn replaced(
     copies
 }
 
-/// Prefers what the user did last. Routine rounds take the stage only until the user picks a pair.
+/// Picks the two replicas to show, preferring the user's latest command or pick. Routine anti-entropy rounds decide
+/// only until the user picks a pair.
 fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId; 2]> {
     let (world, choice) = (history.world(), selection.repair);
     let exists = |pair: &[NodeId; 2]| {
@@ -227,7 +231,7 @@ fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId;
 /// What has happened to a pair since the last command. Wiping several keys in a row counts as one command.
 #[derive(Default)]
 struct Recent {
-    /// The side whose comparison with the other has ended, if no copy has changed after that.
+    /// The side that began a comparison that has ended, if no copy has changed since.
     ended: Option<usize>,
     changed: [BTreeSet<KeyId>; 2],
 }

@@ -18,12 +18,12 @@ const DISC: f64 = 28.0;
 /// The least width for messages, and the width of a list of carts.
 const LANE: f64 = 104.0;
 const LIST: f64 = 190.0;
-/// The least height of a tree's level, and what its signs and captions add.
+/// The minimum height of one level of a tree, and the extra height for the tree's signs and captions.
 const LEVEL: f64 = 26.0;
 const AROUND_LEVELS: f64 = 26.0;
 const TREES_MAX: f64 = 330.0;
 
-/// Arrays hold the left replica's part first.
+/// The areas of the view's parts. In each array, the left replica's comes first.
 #[derive(Default)]
 pub(super) struct Parts {
     pub title: Area,

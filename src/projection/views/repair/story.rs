@@ -75,7 +75,8 @@ fn title(pair: &Pair<'_>, has_note: bool) -> Vec<String> {
     }
 }
 
-/// Returns the headline of a comparison. At other times, the run's own says more.
+/// Returns the headline of a comparison. Returns `None` if none is shown, because the run's usual headline then says
+/// more.
 pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
     let Shown { side, state } = pair.comparison?;
     let (node, peer) = (pair.name(side), pair.name(1 - side));

@@ -139,7 +139,8 @@ impl Tree<'_> {
             && font.size * 10.4 <= f64::from(area.height)
     }
 
-    /// Draws four digits, or two in a narrow box. Two could look equal, so a compared box gets its sign instead.
+    /// Draws a hash's box with its first four digits, or two if it's narrow. Different hashes could share two digits,
+    /// so a narrow box that was compared shows its = or ≠ sign instead.
     fn hash(&self, place: TreePlace, look: Look) -> Shape {
         let area = self.area(place);
         let hash = self.pair.hash(self.side, place);
@@ -171,7 +172,7 @@ impl Tree<'_> {
         Shape { hue: look.hue(), marks }
     }
 
-    /// Returns = or ≠, on the corner of a box with a hash and inside a smaller one.
+    /// Draws = or ≠ for a compared hash. The sign is on the box's corner, or inside a box that is too small for digits.
     fn sign(&self, place: TreePlace, look: Look) -> Option<Shape> {
         if !look.is_compared() {
             return None;
@@ -274,7 +275,7 @@ impl Tree<'_> {
         Some(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] })
     }
 
-    /// Returns the ground behind everything that a hash covers.
+    /// Draws a tinted background behind a hash and its whole subtree.
     fn cover(&self, place: TreePlace) -> Shape {
         let cell = self.cell(place);
         let area = Area { height: self.room.bottom() - self.layout.units(2.0) - cell.top, ..cell };

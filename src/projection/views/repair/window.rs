@@ -7,7 +7,7 @@ use std::ops::Range;
 
 /// The most leaves of a tree that is drawn whole.
 const LEAVES_MAX: u32 = 16;
-/// The levels shown of a larger tree.
+/// How many levels of a larger tree are shown.
 const LEVELS: u8 = 4;
 
 pub(super) struct Window {

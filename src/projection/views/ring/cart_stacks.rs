@@ -20,7 +20,8 @@ const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Styl
 }
 
 impl Style {
-    /// Smaller type is better than a long tether, but that is better than leaving something out.
+    /// Adapts this style to the carts, and returns how far from its disc the stack may go. A smaller font is better
+    /// than a long tether line, but a long tether is better than leaving something out.
     fn adapted_to(mut self, carts: &[StoredCart]) -> (Self, Reach) {
         let reach = match (self.note, self.chip.listing) {
             (NoteLength::Full, _) => Reach::Near,
@@ -35,7 +36,7 @@ impl Style {
     }
 }
 
-/// The fullest comes first.
+/// The styles to try, the most detailed first.
 const STYLES: [Style; 19] = [
     style(TEXT_HUGE, 140.0, Listing::Whole, 3),
     style(TEXT_LARGE, 124.0, Listing::Whole, 3),
@@ -58,10 +59,10 @@ const STYLES: [Style; 19] = [
     style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
 ];
 
-/// The last resort of a single cart, which would otherwise lose its items.
+/// The style of last resort for a single cart, whose items would otherwise be left out.
 const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
 
-/// Keeps two nodes' siblings from reading as one stack, in unscaled CSS pixels.
+/// The gap that keeps two nodes' siblings from looking like one stack, in unscaled CSS pixels.
 const BETWEEN_STACKS: f64 = 12.0;
 
 /// How many orders of the holders are tried in one style.

@@ -13,11 +13,12 @@ const CART_STACK_WIDTH: f64 = 76.0;
 const CART_STACK_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
 const ROUND_RADIUS_MIN: f64 = 96.0;
-/// On a wide stage, the room beside the ring, and above and below it. A joiner at a pole needs some for its cart.
+/// On a wide stage, the room beside the ring (`x`), and above and below it (`y`). A node that joins at the top or
+/// bottom needs some for its cart.
 const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
-/// The ring takes a wide stage's height only if that makes it this much larger.
+/// The ring grows to a wide stage's full height only if that enlarges it by at least this factor.
 const WIDE_GAIN: f64 = 1.1;
-/// More nodes than this can't all keep away from the poles.
+/// The most initial nodes for the wide layout. With more, some would have to stand at the ring's top or bottom.
 const WIDE_FOUNDERS_MAX: usize = 8;
 /// The smallest ring with room for the hub and the lanes inside it.
 const HUB_RING_MIN: f64 = 84.0;
@@ -25,7 +26,7 @@ const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
 /// The height of the row with the slots, on a stage whose ring is too small for them.
 const BANNER: f64 = 50.0;
-/// The size of a client that has no corner.
+/// The card size for a client that gets none of the stage's corners.
 pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
 pub(super) const CORNERS: usize = 4;
 
@@ -43,12 +44,13 @@ pub(super) struct Frame {
     pub hub: f64,
     /// Whether carts stand only left and right of the ring.
     pub is_flat: bool,
-    /// Whether it's flat because there is plenty of room on both sides, rather than too little above.
+    /// Whether `is_flat` is set because there is plenty of room on both sides of the ring, rather than too little above
+    /// it.
     pub is_wide: bool,
     /// The hub's place, if it isn't in the ring.
     pub banner: Option<Area>,
     pub corners: Corners,
-    /// In tenths of a CSS pixel.
+    /// The size of a client's card, in tenths of a CSS pixel.
     pub card: Size,
 }
 
@@ -109,7 +111,7 @@ pub(super) fn bench_columns(layout: &Layout) -> usize {
     truncate::<usize>((width - GAP) / (BENCH_CARD.x + GAP)).max(1)
 }
 
-/// A lower stage grows, and scrolls.
+/// Returns the stage's minimum height. A lower stage grows to it, and scrolls.
 fn least_height(facts: &RingFacts, blank: &Layout) -> f64 {
     match facts.names.len() {
         // A clicker can't scroll.

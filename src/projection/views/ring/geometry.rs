@@ -19,7 +19,7 @@ const BAND_MARGIN: f64 = 12.0;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
-    /// Its clients are the rooms that their cards may fill.
+    /// The stage's layout. Its client areas are the most that the cards may fill.
     pub(super) layout: Layout,
     pub(super) frame: Frame,
     pub(super) placement: Placement,
@@ -112,7 +112,8 @@ impl Geometry {
         }
     }
 
-    /// Returns a corner for each active client. One moves only if that puts it on its own side.
+    /// Returns a corner for each active client. A client leaves its usual corner only for one on its own side of a
+    /// partition.
     fn choose_corners(&self, facts: &RingFacts) -> [Corner; CORNERS] {
         use Corner::{BottomLeft, BottomRight, TopLeft, TopRight};
         let (mut corners, usable) = match self.frame.corners {

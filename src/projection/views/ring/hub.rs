@@ -18,7 +18,8 @@ use crate::text::page::{self, Texts, pieces as words, ranges, ring, shop};
 use crate::time::SimTime;
 use std::ops::Range;
 
-/// The unscaled radius at which the hub has its smallest type, and the one from which it names the client.
+/// The hub's radius at which it has its smallest font, and the radii from which it also names the client. All are
+/// unscaled.
 const PLAIN_RADIUS: f64 = 52.0;
 const ROOMY_RADIUS: f64 = 58.0;
 const ROOMY_WIDE_RADIUS: f64 = 56.0;
@@ -27,7 +28,7 @@ const ROOMY_WIDE_RADIUS: f64 = 56.0;
 pub(super) struct Hub {
     pub pieces: Vec<Piece>,
     pub words: Vec<Label>,
-    /// For screen readers.
+    /// The hub's contents as text, for screen readers.
     pub description: String,
 }
 
@@ -99,7 +100,7 @@ impl Geometry {
         tenths(self.layout.font(line.letters * self.hub_zoom(), 700).size * 1.22)
     }
 
-    /// Writes lines downward from the top of `column`. Returns false too if one of them doesn't fit.
+    /// Writes lines downward from the top of `column`. Returns their labels, and whether all of them fit.
     fn write(&self, lines: &[Line], column: Area) -> (Vec<Label>, bool) {
         let mut labels = Vec::new();
         let mut all_fit = true;

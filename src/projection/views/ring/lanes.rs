@@ -23,12 +23,12 @@ use std::f64::consts::TAU;
 const PIECES: u8 = 48;
 /// The distance from a disc's edge to the middle of its carts, in unscaled CSS pixels.
 const CART_STACK_REACH: f64 = 34.0;
-/// How far a client's way heads away from its card before it bends, as a share of its length.
+/// How far a client's path heads straight away from its card before it bends, as a share of its length.
 const DOORWAY: f64 = 0.27;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Lane {
-    /// Nearer to the hub.
+    /// The lane for requests, which is nearer to the hub.
     Requests,
     Replies,
 }
@@ -47,7 +47,7 @@ pub(super) struct Lanes {
     approaches: Vec<[Approach; 2]>,
     /// Each client's side of a partition.
     sides: Vec<Option<u16>>,
-    /// A busy stage asks for the same curves at every step.
+    /// The curves computed so far. They're cached, because a busy stage asks for the same ones at every step.
     known: RefCell<BTreeMap<(Endpoint, Endpoint, Lane), Curve>>,
 }
 
@@ -55,7 +55,8 @@ fn parts() -> impl Iterator<Item = f64> {
     (0..=PIECES).map(|at| f64::from(at) / f64::from(PIECES))
 }
 
-/// Rises from 0 to 1 and falls back. A long way reaches its lane sooner, to clear the discs that it passes.
+/// Returns how far a path has dipped toward the hub at the fraction `part`: from 0 up to 1 and back. A long path
+/// reaches its lane sooner, to clear the discs that it passes.
 fn dip(sweep: f64, part: f64) -> f64 {
     let square = (2.0 * part - 1.0).powi(2);
     let steepness = (3.0 * (sweep.abs() - 0.17)).clamp(0.0, 1.0);
@@ -90,7 +91,7 @@ impl Lanes {
 }
 
 impl Geometry {
-    /// Returns the point at which messages leave a client's card. Those without a corner share one.
+    /// Returns the point at which messages leave a client's card. Clients that aren't in a corner share one point.
     fn door(&self, client: usize) -> PointF {
         let layout = &self.layout;
         let room = layout.clients[client];
@@ -116,7 +117,8 @@ impl Geometry {
         Point { x, y: room.top + layout.units(down) }.into()
     }
 
-    /// Picks the gap nearest to a client, if possible on its own side and away from the replicas' carts.
+    /// Returns the angle at which a client's path enters the circle. It picks the nearest gap between nodes, if
+    /// possible on the client's side of a partition and away from the replicas' carts.
     fn gate(&self, facts: &RingFacts, client: usize) -> f64 {
         let side = facts.client_sides[client];
         let toward = self.layout.turn_of(self.door(client));
@@ -156,7 +158,8 @@ impl Geometry {
         best.map_or(wanted, |(turn, _)| turn)
     }
 
-    /// Returns what a client's way would cost the nodes, in turns: it takes the room where their carts would stand.
+    /// Returns a penalty for a client's path that crosses the room where nodes' carts would stand. It's in turns, so it
+    /// can be weighed against a detour.
     fn overlap_cost(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
         let layout = &self.layout;
         // Right under the slots' row, no way in could leave that much room.
@@ -244,7 +247,8 @@ impl Geometry {
         Approach { points, gate }
     }
 
-    /// Returns how far a way turns: the shorter way around, unless only the other one stays on its side.
+    /// Returns the angle that a path sweeps: the shorter way around, unless only the longer way stays on its side of a
+    /// partition.
     fn sweep(&self, from: f64, to: f64) -> f64 {
         let short = shorter_way(from, to);
         let long = short - short.signum();
@@ -266,7 +270,8 @@ impl Geometry {
         self.layout.at(from + sweep * part, self.layout.radius - depth * dip(sweep, part))
     }
 
-    /// A client's way goes straight through its gate before it turns, and runs nearer to the hub than the nodes' ways.
+    /// Returns the point at the fraction `part` of a client's path inside the circle. The path enters straight at the
+    /// angle `gate` before it turns, and runs nearer to the hub than the nodes' paths.
     fn inside_gate(&self, gate: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
         // Right beside its gate, a node needs only a shallow hook.
         let hook = (0.4 + 3.5 * sweep.abs()).min(1.0);
@@ -277,7 +282,8 @@ impl Geometry {
         self.layout.at(gate + sweep * turned, self.layout.radius - depth * dip)
     }
 
-    /// Returns a point on the way from a node to a position on the ring, which is in turns from the lowest.
+    /// Returns a point on the path from a node to a position on the ring. `position` is in turns from the ring's lowest
+    /// position.
     pub(in crate::projection) fn toward_position(
         &self,
         node: NodeId,
@@ -293,7 +299,8 @@ impl Geometry {
         )
     }
 
-    /// Follows the discs that were pushed aside, so that a position stays between the same two nodes.
+    /// Returns the angle at which a ring position is drawn. It shifts with discs that were pushed aside, so that it
+    /// stays between the same two nodes.
     fn turn_of_position(&self, position: f64) -> f64 {
         let wanted = position + self.placement.zero;
         let moved = self.placement.gaps.iter().find_map(|gap| {
@@ -304,7 +311,7 @@ impl Geometry {
         if self.placement.has_band() { wanted } else { moved.unwrap_or(wanted) }
     }
 
-    /// All shoppers share the last card.
+    /// Returns the endpoint whose card or disc stands for `end`. All shoppers share the last card.
     fn drawn_end(&self, end: Endpoint) -> Endpoint {
         let Endpoint::Client(mut client) = end else { return end };
         client.0 = client.0.min(narrow(self.lanes.sides.len().saturating_sub(1)));

@@ -44,7 +44,7 @@ impl<'a> Lettering<'a> {
         lettering
     }
 
-    /// Adds all other numbers or none, because a dial with gaps invites miscounting.
+    /// Labels all the remaining positions or none, because a dial with gaps invites miscounting.
     fn fill_in(&mut self, given: &GivenRing) {
         let Track { geometry, facts, stops, .. } = self.track;
         let step = 1.0 / given.size() as f64;
@@ -134,7 +134,7 @@ impl<'a> Lettering<'a> {
         )
     }
 
-    /// Returns the key's name, and its hash if there's room. The page shows that only on request.
+    /// Returns labels with the key's name, and with its hash if there's room. The page shows the hash only on request.
     pub fn key_labels(&self, taken: &[Area]) -> Vec<Label> {
         let Track { geometry, facts, key_turn, .. } = *self.track;
         let layout = &geometry.layout;

@@ -27,11 +27,12 @@ pub(super) struct Rest {
     pub to: f64,
 }
 
-/// The stretches of a gap on which a bead's middle may lie.
+/// The ranges of angles, within a gap between discs, in which a bead's center may lie.
 struct Thread(Vec<(f64, f64)>);
 
 impl Thread {
-    /// Keeps `margin` away from each gate, or a client's arrow would seem to visit a bead.
+    /// Returns the angles between `from` and `to` that are at least `margin` from each of the `gates`, where clients'
+    /// arrows enter. Otherwise an arrow would seem to visit a bead.
     fn between(from: f64, to: f64, gates: impl Iterator<Item = f64>, margin: f64) -> Self {
         let mut stretches = vec![(from, to)];
         for gate in gates {
@@ -62,7 +63,8 @@ impl Thread {
 }
 
 impl Track<'_> {
-    /// Keeps the stops up to the last disc and the walk's end, and threads the beads among them.
+    /// Drops the tokens that come after both the last disc and the walk's end, and places the remaining beads between
+    /// the discs.
     pub(super) fn magnify(&mut self, buttons: &[PowerButton]) {
         let Self { geometry, facts, .. } = *self;
         let mut is_met = vec![false; facts.names.len()];
@@ -119,7 +121,7 @@ impl Track<'_> {
         add(&mut drawing.below, Hue::Neutral, Role::Solid.path(dots));
     }
 
-    /// Lists what the picture says about its beads and its dotted arc, if the carts leave room.
+    /// Lists the remarks on the beads and on the dotted arc. They're drawn only if the carts leave room.
     pub(super) fn remarks(&self) -> Vec<TokenRemark> {
         let layout = &self.geometry.layout;
         let of_bead = |stop: &Stop| {
@@ -206,7 +208,7 @@ impl Geometry {
 pub(super) struct TokenRemark {
     around: Area,
     pub hue: Hue,
-    /// The longest comes first.
+    /// The remark's wordings, the longest first.
     texts: Vec<String>,
 }
 

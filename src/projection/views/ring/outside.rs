@@ -15,9 +15,9 @@ const STEP: f64 = 5.0;
 pub(super) enum Reach {
     /// Close by, and no closer to another node.
     Near,
-    /// At the end of a tether.
+    /// Farther away, joined to its disc by a tether line.
     Far,
-    /// Wherever there is room, rather than lose a clock or cut a short cart.
+    /// Wherever there is room. It's used where the alternative is to drop a clock or cut a short cart.
     Anywhere,
     /// As close as `Near`, but it may cover the ring's line.
     OverRing,
@@ -25,7 +25,7 @@ pub(super) enum Reach {
 
 pub(super) struct Outside<'a> {
     pub geometry: &'a Geometry,
-    /// The disc.
+    /// The disc that the block belongs to.
     pub around: Area,
     pub taken: [&'a [Area]; 2],
     pub reach: Reach,

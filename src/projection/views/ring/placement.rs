@@ -15,14 +15,15 @@ pub(super) const FULL_DISCS_MAX: usize = 12;
 pub(super) const KEY_DOT: f64 = 5.0;
 /// The least distance between two discs' middles, in radii. It leaves room for the key's dot.
 const PITCH: f64 = 2.9;
-/// On a magnified ring: how much wider than the others the gap with the dotted arc is, and how far into it the key is.
+/// On a magnified ring: the width of the gap with the dotted arc relative to the other gaps, and the key's position as
+/// a fraction of that gap.
 const REST_WIDTH: f64 = 1.6;
 const KEY_SHARE: f64 = 0.72;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PlacedNode {
     pub turn: f64,
-    /// Of the disc, in CSS pixels.
+    /// The disc's radius, in CSS pixels.
     pub radius: f64,
     /// Where it would be if nothing had pushed it aside.
     pub wanted: f64,
@@ -40,7 +41,7 @@ pub(super) struct Gap {
 pub(super) struct Placement {
     /// Indexed by node ID.
     pub nodes: Vec<PlacedNode>,
-    /// Clockwise. The key's dot lies in none of them.
+    /// The gaps between neighboring discs, clockwise. They exclude the key's dot.
     pub gaps: Vec<Gap>,
     pub key: f64,
     /// The angle of the ring's lowest position.
@@ -139,7 +140,7 @@ impl Gap {
         nearest_between(self.from, self.to, wanted, margin)
     }
 
-    /// Finds a place for the key, and shrinks to the larger part beside it.
+    /// Returns an angle in this gap for the key's dot, and shrinks the gap to the larger part beside that angle.
     fn take(&mut self, wanted: f64, margin: f64) -> f64 {
         let taken = self.nearest(wanted, margin);
         if taken < self.middle() - 1e-6 {
@@ -163,8 +164,8 @@ fn turns_along_walk(facts: &RingFacts) -> Vec<f64> {
     turns
 }
 
-/// Returns the angle of each node's token. Without one to stand at, the first nodes stand evenly, and a later one
-/// takes the widest gap.
+/// Returns each node's preferred angle, which is that of its token. If nodes don't stand at tokens, the initial ones
+/// are spaced evenly, and a later one takes the widest gap.
 fn wanted_turns(facts: &RingFacts) -> Vec<f64> {
     let mut turns: Vec<f64> = Vec::new();
     for node in 0..facts.names.len() {
@@ -187,8 +188,8 @@ fn middle_of_widest_gap(mut turns: Vec<f64>) -> f64 {
     widest.map_or(0.0, |pair| ((pair[0] + pair[1]) / 2.0).rem_euclid(1.0))
 }
 
-/// Keeps the new disc at index `at` a `pitch` away from its neighbors. It gives way first, and they move only if
-/// it doesn't fit between them.
+/// Keeps the new disc at index `at` a `pitch` away from its neighbors. The new disc moves first, and the neighbors move
+/// only if it doesn't fit between them.
 fn make_room(turns: &mut [f64], at: usize, pitch: f64) {
     let count = turns.len();
     let pitch = pitch.min(1.0 / count as f64);

@@ -20,7 +20,7 @@ pub(super) struct Border {
 
 #[derive(Debug)]
 pub(super) struct Sectors {
-    /// Clockwise.
+    /// The borders between sectors of different sides, clockwise.
     pub borders: Vec<Border>,
     /// The side of all nodes, if there's no border.
     only: Option<u16>,
@@ -51,7 +51,8 @@ impl Sectors {
         self.borders.iter().filter(|it| clockwise(start, it.turn) < sweep.abs()).count()
     }
 
-    /// Returns true if a side has several sectors. Its messages then pass through the ring's neutral inside.
+    /// Returns true if a side of the partition has several separate sectors. Its messages then pass through the ring's
+    /// inside, which belongs to no side.
     pub fn alternate(&self) -> bool {
         let begins = |side| self.borders.iter().filter(|it| it.sides[1] == side).count();
         self.borders.iter().any(|it| begins(it.sides[1]) > 1)
@@ -69,7 +70,8 @@ impl Geometry {
         self.sectors.side_at(self.layout.turn_of(point.into()))
     }
 
-    /// Returns the sectors' tints. One of over half the circle is two convex polygons that overlap.
+    /// Returns the sectors' tinted areas. A sector larger than half the circle is made of two overlapping convex
+    /// polygons.
     pub(super) fn grounds(&self) -> Vec<GroupArea> {
         let Self { layout, sectors, .. } = self;
         let whole = corners(self.field());
@@ -159,7 +161,8 @@ impl Geometry {
         cuts
     }
 
-    /// Puts the tag on a border, if possible just beyond the carts. Without one, it goes beside a client that is cut off.
+    /// Puts the partition's tag on a border, if possible just beyond the carts. If there's no border, the tag goes
+    /// beside a client that is cut off.
     pub(super) fn partition_tag(&self, facts: &RingFacts, taken: &[Area]) -> Option<PartitionTag> {
         facts.blocked.first()?;
         let layout = &self.layout;

@@ -18,7 +18,7 @@ use std::f64::consts::TAU;
 
 /// A bead's radius, in unscaled CSS pixels.
 pub(super) const BEAD: f64 = 8.5;
-/// Makes up for rounded positions and the band's curve, in CSS pixels.
+/// Extra space between beads, to allow for rounded positions and the band's curve, in CSS pixels.
 const ROUNDING: f64 = 0.3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub(super) struct Track<'a> {
     pub geometry: &'a Geometry,
     pub facts: &'a RingFacts,
     pub walk: Walk,
-    /// Clockwise from the key.
+    /// The tokens that are drawn, clockwise from the key.
     pub stops: Vec<Stop>,
     pub key_turn: f64,
     /// Set if a magnified ring leaves tokens out.
@@ -79,7 +79,8 @@ impl<'a> Track<'a> {
         track
     }
 
-    /// Moves the stops onto the band. Only a small typed ring keeps those that the walk doesn't meet.
+    /// Places the tokens as beads on the band. Tokens that the walk doesn't meet are dropped, except on a small ring
+    /// that was given in numbers.
     fn thread_beads(&mut self) {
         let Self { geometry, facts, .. } = *self;
         let layout = &geometry.layout;
@@ -226,7 +227,7 @@ impl<'a> Track<'a> {
         }
     }
 
-    /// Under traffic, the ranges without a quorum are red and thicker.
+    /// Colors the ring under traffic. The ranges without a quorum are red and thicker.
     fn draw_outages(&self, shop: &ShopFacts, drawing: &mut Drawing) {
         let ring = &self.facts.ring;
         add(&mut drawing.below, Hue::Good, Role::Faint.path(self.arc((0.0, 1.0), 1.0)));
@@ -322,7 +323,7 @@ impl<'a> Track<'a> {
     }
 }
 
-/// A name fills more of a bead than of a disc.
+/// Returns the label with a node's name for a bead. It may fill more of the bead than it would of a disc.
 fn bead_name(layout: &Layout, text: &str, bead: Area, ink: Role) -> Option<Label> {
     name(layout, text, bead.grown(bead.width / 12), ink)
 }

@@ -20,14 +20,15 @@ use crate::sim::flight::Loss;
 use crate::sort::Sorted;
 
 const HEAD: f64 = 8.5;
-/// The radius of the dot that tells where an arrow starts from where it only crosses a lane.
+/// The radius of the dot at an arrow's start. It shows that the arrow starts on that lane, rather than just crossing
+/// it.
 const TAIL: f64 = 2.2;
 
-/// In paint order.
+/// How an arrow is drawn. The variants are in paint order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Weight {
     Faint,
-    /// A held message, or a changed one's old way.
+    /// For a held message, or for the path that a message took before the user changed it.
     Dashed,
     Plain,
     Strong,
@@ -202,7 +203,7 @@ impl Painter<'_> {
         Some(self.window.end_of(key_trace.calls[call].span).is_some())
     }
 
-    /// Returns true if a thin diagram leaves out a question whose answer came too late.
+    /// Returns true if the thin diagram, which saves room, leaves out a message whose answer came too late to matter.
     fn omits(&self, told: &ToldFlight) -> bool {
         self.context.is_thin
             && self.window.end_of(told.span).is_some()
@@ -259,7 +260,8 @@ impl Painter<'_> {
         Arrow { tip: tip.into(), has_head: false, ..stroke }
     }
 
-    /// Returns a changed message's old arrow, which ends among the events of its old time.
+    /// Returns the arrow that a message had before the user changed it. It ends among the events of its old arrival
+    /// time.
     fn old_arrow(&self, told: &ToldFlight, stroke: Arrow) -> Option<Arrow> {
         let old_arrival = self
             .context

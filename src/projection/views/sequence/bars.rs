@@ -51,7 +51,7 @@ impl Painter<'_> {
         }
     }
 
-    /// The result may reach as far as `limit`.
+    /// Draws a request's bar. The text of its result may extend to the x coordinate `limit`.
     fn bar(&mut self, call: &Call, limit: f64) -> Option<()> {
         let (Moment { index, history, .. }, window) = (self.context.moment, self.window);
         let (op, ended) = (call.request.op, window.end_of(call.span));

@@ -17,7 +17,7 @@ use crate::projection::why::end;
 use crate::scene::{Hue, QuorumResult, Role};
 use crate::text::page::sequence as words;
 
-/// The parts of a caption share their padding.
+/// Returns a caption's width. Neighboring parts share the padding between them.
 pub(super) fn caption_width(parts: &[(Label, Style)]) -> f64 {
     parts.iter().map(|(label, _)| label.width() - PADDING).sum()
 }
@@ -93,7 +93,8 @@ impl<'a> DiagramContext<'a> {
 }
 
 impl Painter<'_> {
-    /// A caption begins with its bar, unless the next one or the window's edge pushes it left.
+    /// Draws the requests' captions. Each starts where its bar does, unless the next caption or the window's edge
+    /// pushes it left.
     pub fn draw_captions(&mut self) {
         let (context, window, visible) = (self.context, self.window, self.visible.clone());
         for (at, lane) in self.lanes.all.iter().enumerate() {

@@ -10,7 +10,7 @@ use crate::projection::views::Moment;
 use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
 use crate::text::page::sequence::{Incident, NO_COPY};
 
-/// Everything of a step that the spacing depends on.
+/// The properties of a lesson's step that the diagram's spacing depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Excerpt {
     /// The first column that is drawn.
@@ -51,8 +51,8 @@ impl Excerpt {
 }
 
 impl DiagramContext<'_> {
-    /// Returns true if a message isn't drawn after `past` columns: it's yet to be taught, too late for its get, or
-    /// a faint answer in a thin diagram.
+    /// Returns true if a message is hidden once `past` columns have happened. That applies to one that the lesson
+    /// hasn't taught yet, one that came too late for its get, and a faint answer in a thin diagram.
     pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
         let message = &told.flight.envelope.message;
         if self.moment.extras.hidden_messages.contains(&told.flight.id.0) {
@@ -81,7 +81,8 @@ impl DiagramContext<'_> {
             && !(end.is_some() && told.has_changed_copy && self.tells(Incident::ReadRepair))
     }
 
-    /// Returns the word for a lane whose node has just lost its copy, or is back without one. Only an example has it.
+    /// Returns the label for a lane whose node has just lost its copy, or has come back without one. Only a risk's
+    /// example shows it.
     pub fn emptiness(self, holding: &Holding) -> Option<Label> {
         let is_new = self.excerpt.is_some_and(|it| it.is_example && it.first < holding.span.start);
         let is_empty = holding.state == NodeState::Up && holding.versions.is_empty();

@@ -25,14 +25,14 @@ const DISC: f64 = 32.0;
 /// The room for a power button, and for a client's icon.
 const BUTTON: f64 = 22.0;
 const PERSON: f64 = 15.0;
-/// The distances between the other nodes: as discs, and as dots if they are too many for one row.
+/// The distance between the nodes that have no lane: first as discs, then as dots if they're too many for one row.
 const PITCHES: [f64; 2] = [30.0, 11.0];
-/// A longer name is shortened.
+/// The largest share of the stage's width that the lanes' heads may take. A longer name is shortened.
 const SHARE_MAX: f64 = 0.36;
 const CLIENT: Style = Style { weight: 700, ..LARGE };
 
 pub(super) struct Heads {
-    /// It's the same for the whole branch.
+    /// The width of the lanes' heads. It's the same for the whole branch.
     pub width: f64,
     /// Whether the nodes' names are too long for their discs.
     has_names: bool,
@@ -194,7 +194,8 @@ impl Heads {
     }
 }
 
-/// All shoppers share a lane, although their card names the one being watched.
+/// Returns the name of a client's lane. All shoppers share one lane and its name, although their card names the one
+/// being watched.
 pub(super) fn lane_name(row: &ClientRow) -> &str {
     if row.glyph.id == FIRST_SHOPPER.0 { shop::SHOPPERS } else { &row.glyph.name }
 }

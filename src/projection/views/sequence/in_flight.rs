@@ -14,28 +14,30 @@ use crate::text::page::sequence as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// Whole requests overtake a message that takes this long, so an excerpt aims it at the right edge.
+/// A message that takes this long counts as slow. Whole requests overtake it, so an excerpt aims its arrow at the right
+/// edge.
 const SLOW: SimDuration = SimDuration::from_ms(100);
 const HALO: f64 = 13.0;
-/// How far before its receiver a held message stands. Halfway, it could seem to end on a third lane.
+/// How far before its receiver a held message stops. If it stopped halfway, it could seem to end on a third lane.
 const HELD_GAP: f64 = 11.0;
 
 #[derive(Debug)]
 pub(super) struct InFlight {
     flight: Rc<Flight>,
-    /// Its arrow if it arrived next.
+    /// The full arrow that the message would have if it were the next to arrive.
     whole: Arrow,
-    /// How far its tip may lag behind the events that overtake it. Without a limit, it follows a dashed way.
+    /// How far the arrow's tip may trail the events that overtake it. With `None`, the tip follows a dashed line to its
+    /// end instead.
     lag: Option<f64>,
     is_slow: bool,
     /// The share of its way at which a held message stands.
     stop: Option<f64>,
-    /// Whether it starts slowly, because a stop halfway would seem to end on a third lane.
+    /// Whether the arrow grows slowly at first. If it paused halfway, it would seem to end on a third lane.
     eases_in: bool,
     is_deciding: bool,
 }
 
-/// Lights the message at which a lesson stops.
+/// Draws a halo around the message at which a lesson stops.
 pub(super) fn halo(layout: &Layout, at: PointF) -> Shape {
     let area = Area::around(at.point(), 0, 0).grown(layout.units(HALO));
     Shape { hue: Hue::Accent, marks: vec![circle(Role::Wash, area)] }

@@ -27,13 +27,14 @@ pub(super) const PADDING: f64 = 7.0;
 pub(super) const WORD_GAP: f64 = 5.0;
 pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
-/// A row needs room for its cells' names too.
+/// The maximum width of a value that is a row of cells. It needs room for the cells' names too.
 const ROW_WIDTH_MAX: f64 = 320.0;
-/// A longer row is cut anyway, and needs room only for what sets it apart.
+/// The width for a row of cells that exceeds the maximum. It's cut anyway, so it needs room only for what sets it
+/// apart.
 const CUT_ROW_WIDTH: f64 = 200.0;
-/// An excerpt leaves the writer's context out of a wider clock.
+/// The maximum width of a clock in an excerpt. A wider one is shown without the writer's context.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
-/// A band with more rows counts the rest in its last.
+/// The most rows in a band. If there are more versions, the last row counts the rest.
 pub(super) const ROWS_MAX: usize = 3;
 
 /// Measures a text, with a little slack for rounding.
@@ -41,19 +42,21 @@ pub(super) fn width(style: Style, text: &str) -> f64 {
     f64::from(Font { size: style.size, weight: style.weight }.width(text) + 4) / 10.0
 }
 
-/// A value with words around it, and then small print.
+/// The text on a band or a bar: a value with words before and after it, followed by details in a small font.
 #[derive(Default)]
 pub(super) struct Label {
     pub before: String,
     pub value: Option<HeldValue>,
     pub after: &'static str,
-    /// For whom a copy is kept.
+    /// Says which replica a copy is kept for.
     pub custody: Option<String>,
-    /// How a copy came.
+    /// Says how a copy reached its node.
     pub source: Option<String>,
-    /// Outside an excerpt it always has its room, so that nothing moves when siblings make it show.
+    /// The version's vector clock. Outside an excerpt its room is always reserved, so nothing moves when siblings make
+    /// it appear.
     pub clock: Option<String>,
-    /// A timestamp, and the room for it. That may include microseconds which a later one makes show.
+    /// A timestamp, and the width reserved for it. The width may allow for microseconds, which a later timestamp can
+    /// make necessary.
     pub stamp: Option<(String, f64)>,
     /// What a request asks for beyond the cluster's rules.
     pub terms: Option<String>,
@@ -74,7 +77,7 @@ impl Label {
         }
     }
 
-    /// Includes the padding.
+    /// Returns the label's width, including the padding.
     pub fn width(&self) -> f64 {
         let small = [&self.custody, &self.source, &self.terms, &self.clock].into_iter().flatten();
         let small = small.map(|it| width(SMALL, it)).chain(self.stamp.iter().map(|it| it.1));
@@ -91,14 +94,15 @@ impl Label {
 pub(super) struct Note {
     pub place: Endpoint,
     pub text: String,
-    /// A cause ends at its column, and an effect begins there. So neither covers that column's arrows.
+    /// Whether the note names a cause, which ends at its column, rather than an effect, which begins there. Neither
+    /// covers that column's arrows.
     pub is_cause: bool,
     /// Whether later arrows keep clear of it.
     pub takes_room: bool,
 }
 
 impl Note {
-    /// Returns its left and right, relative to its column.
+    /// Returns the note's left and right edges, relative to its column.
     pub fn extent(&self) -> (f64, f64) {
         let width = width(SMALL, &self.text);
         if self.is_cause { (-width, 0.0) } else { (PADDING, PADDING + width) }
@@ -125,7 +129,7 @@ impl DiagramContext<'_> {
         Label { before, value: Some(LiveVersions::default().bare(value)), ..Label::default() }
     }
 
-    /// Returns a version's vector clock, as the rule of its time has it.
+    /// Formats a version's vector clock, according to the versioning rule in force at that time.
     fn clock(self, held: &Held, order: Order) -> Option<String> {
         let (world, own) = (self.moment.history.world(), held.version.clock());
         let counters = clocks::counters(world, clocks::shared(order, &held.copy).unwrap_or(&own));
@@ -201,7 +205,7 @@ impl DiagramContext<'_> {
         rows
     }
 
-    /// Returns true if the band before has labelled this row, so that it gets no room of its own.
+    /// Returns true if this row's label is left out to save room, because the node's previous band already shows it.
     pub fn omits_label(self, holding: &Holding, row: usize) -> bool {
         let is_whole = holding.state == NodeState::Up && holding.versions.len() <= ROWS_MAX;
         self.is_thin && is_whole && self.key_trace.repeats(holding, &holding.versions[row])
@@ -326,7 +330,7 @@ impl DiagramContext<'_> {
     }
 }
 
-/// Names a request's own counts, where they differ from the cluster's, and its TTL.
+/// Describes a request's TTL, and its own quorum settings, such as R or W, where they differ from the cluster's.
 fn terms(call: &Call) -> Option<String> {
     let (own, usual) = (call.request.needed, call.cluster.policy.quorum);
     let (counts, ttl) = match call.request.ask {

@@ -17,7 +17,7 @@ use std::rc::Rc;
 /// The heights of a row of bands and of a row of bars.
 pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
-/// The least gap between lanes holds a note or a cross.
+/// The minimum gap between lanes, which has room for a note or a cross. An excerpt has a smaller one.
 const GAP_MIN: f64 = 22.0;
 const EXCERPT_GAP_MIN: f64 = 14.0;
 /// The room for a caption.
@@ -51,10 +51,10 @@ impl Lane {
 
 #[derive(Clone)]
 pub(super) struct Lanes {
-    /// From top to bottom.
+    /// The lanes, from top to bottom.
     pub all: Vec<Lane>,
     least_gap: f64,
-    /// The room below the last.
+    /// The room below the last lane.
     bottom: f64,
 }
 
@@ -94,7 +94,8 @@ fn is_busy(key_trace: &KeyTrace, owner: End, columns: &Range<usize>) -> bool {
 }
 
 impl Lanes {
-    /// `still` has the columns of a single slide, which omits idle lanes.
+    /// Picks the lanes to draw. For a single slide, `still` gives its columns, and lanes that are idle in them are left
+    /// out.
     pub fn of(
         context: DiagramContext<'_>,
         facts: &Facts,
@@ -190,7 +191,8 @@ impl Lanes {
         TOP + lanes - self.least_gap + self.bottom
     }
 
-    /// Where there is room, every lane can take a second sibling without moving.
+    /// Spreads the lanes over `height`. If there is room, each reserves space for a second sibling, so that nothing
+    /// moves when one appears.
     pub fn spread(&mut self, height: f64) {
         let reserved = if self.height_with(2.0 * BAND) <= height { 2.0 * BAND } else { 0.0 };
         let (spare, gaps) =

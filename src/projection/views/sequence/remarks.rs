@@ -21,7 +21,8 @@ impl DiagramContext<'_> {
         })
     }
 
-    /// A lesson says in its own words what was changed.
+    /// Returns a column's remark on what was changed. An excerpt has none, because the lesson says that in its own
+    /// words.
     pub fn remark(self, column: &Column) -> Option<String> {
         column.entries.iter().filter(|_| self.excerpt.is_none()).find_map(|entry| match entry {
             Entry::Remark(at) => Some(self.layout.with_short_names(&self.key_trace.remarks[*at])),
@@ -81,7 +82,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Writes above the first lane, or else between the highest lanes that have room.
+    /// Writes a text above the first lane, or else between the topmost lanes that have room for it.
     fn heading(&mut self, text: &str, style: Style, left: f64) {
         let left = left.min(self.window.right - width(style, text) - 1.0).max(self.window.left);
         let heights = Vec::from_iter(self.lanes.all.iter().map(|it| it.top() - LINE / 2.0 - 2.0));

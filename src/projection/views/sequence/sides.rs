@@ -47,7 +47,7 @@ impl<'a> Painter<'a> {
         stripes
     }
 
-    /// Returns the heights of a partition's lines, from the top.
+    /// Returns the y coordinates of a partition's lines, from the top down.
     pub fn lines(&self, partition: &Partition) -> Vec<f64> {
         self.stripes(partition)
             .windows(2)

@@ -11,7 +11,7 @@ use crate::projection::pieces::TEXT;
 use crate::scene::NodeState;
 use std::ops::Range;
 
-/// A still with more requests leaves out the earliest.
+/// The most requests in a still picture. The earliest ones are left out if there are more.
 const REQUESTS_MAX: usize = 12;
 /// How much a short story may be widened.
 const STRETCH_MAX: f64 = 1.8;
@@ -20,7 +20,7 @@ const STRETCH_MAX: f64 = 1.8;
 #[derive(Clone, Copy)]
 pub(super) struct ExportedColumns {
     first: usize,
-    /// A series ends later than its picture.
+    /// The end of the exported columns. In a series, that's beyond the columns of the current picture.
     end: usize,
     past: usize,
 }
@@ -39,12 +39,13 @@ impl ExportedColumns {
         Self { first: fitting.or(cuts.last()).map_or(first, |it| *it), end: past, past }
     }
 
-    /// Returns how wide all of it is.
+    /// Returns the total width of the exported columns.
     pub fn width(self, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
         spacing.columns[self.end - 1].reach - offset_of(self.first..self.end, context, spacing)
     }
 
-    /// `left` is the width of the lanes' heads, and `height` the lanes' least.
+    /// Picks a slide's scale and the part of the diagram that it shows. `left` is the width of the lanes' heads, and
+    /// `height` is the lanes' minimum height.
     pub fn window<'a>(
         self,
         layout: &mut Layout,
@@ -144,8 +145,8 @@ fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spaci
     starts.fold(own, f64::min).max(0.0)
 }
 
-/// Lists the columns from `first` on at which a picture may begin: something that the user did while no client
-/// waited.
+/// Lists the columns from `first` on at which a picture may begin: those where the user did something while no client
+/// was waiting.
 fn cuts(key_trace: &KeyTrace, first: usize, end: usize) -> Vec<usize> {
     let (mut cuts, mut waiting) = (vec![first], 0);
     for (at, column) in key_trace.columns[..end].iter().enumerate() {

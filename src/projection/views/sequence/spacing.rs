@@ -18,10 +18,11 @@ use crate::time::SimDuration;
 
 /// The least horizontal length of an arrow.
 const SLANT: f64 = 26.0;
-/// A slow message looks slow even if nothing overtakes it.
+/// The minimum horizontal length of a slow message's arrow, so that it looks slow even if nothing overtakes it.
 const SLOW_SLANT: f64 = 80.0;
 const EXCERPT_SLANT: f64 = 15.0;
-/// The room for the bands that enter an excerpt: before a request, and before a change that would end one at once.
+/// The room at an excerpt's left edge for what the nodes already hold: first if it begins with a request, then if it
+/// begins with a change, which would end a band at once.
 const LEAD_IN: [f64; 2] = [8.0, 100.0];
 /// The distance that shows which of two arrivals came first.
 pub(super) const STEP: f64 = 7.0;
@@ -32,10 +33,10 @@ pub(super) const OVERHANG: f64 = 6.0;
 /// The room that a new request gets at once, so that the view scrolls once for it, and not at each message.
 const REQUEST_WIDTH: f64 = 230.0;
 
-/// The scale waits for a message that is due within this time.
+/// The scale doesn't change while a message is due to arrive within this time.
 const SOON: SimDuration = SimDuration::from_ms(100);
 
-/// Something that has room for only one thing at a time.
+/// A horizontal strip of the diagram in which things must not overlap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Track {
     Band(End),
@@ -51,15 +52,16 @@ enum Track {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ColumnPosition {
     pub x: f64,
-    /// Where messages begin that were sent between this column and the next.
+    /// The x at which messages begin if they were sent between this column and the next.
     gap: f64,
-    /// Where everything so far ends, labels included.
+    /// The right edge of everything up to this column, labels included.
     pub reach: f64,
-    /// The same, with room for the latest request to go on.
+    /// Like `reach`, but with room reserved for the rest of the latest request.
     pub horizon: f64,
     /// Where the break before the column ends, if it has one.
     pub break_end: Option<f64>,
-    /// The latest column that settled the scale, which stays while a request is under way.
+    /// The index of the latest column at which the scale was chosen. The scale stays fixed while a request is under
+    /// way.
     pub settled: usize,
     /// Whether no client waits, and no message is about to arrive.
     pub is_calm: bool,
@@ -68,11 +70,11 @@ pub(super) struct ColumnPosition {
 #[derive(Debug, Default)]
 pub(super) struct Spacing {
     pub columns: Vec<ColumnPosition>,
-    /// Where each passage begins.
+    /// The x at which each message's arrow begins.
     pub tails: Vec<f64>,
     /// The x from which each track is free.
     free: Vec<(Track, f64)>,
-    /// The calls and the messages that are under way.
+    /// The number of requests under way, and the indexes of the messages in flight.
     waiting: usize,
     flying: Vec<usize>,
     /// What the places depend on, besides the key trace.
@@ -113,7 +115,8 @@ impl Spacing {
         }
     }
 
-    /// Returns the place up to which the scale is planned, after `past` columns. A new request gets its room at once.
+    /// Returns the position up to which the scale must leave room, once `past` columns have happened. A new request
+    /// gets all its room at once.
     pub fn planned(&self, past: usize) -> ColumnPosition {
         let place = self.columns[self.columns[past - 1].settled];
         if place.is_calm {
@@ -215,7 +218,7 @@ impl Spacing {
         self.free.push((track, until));
     }
 
-    /// `last` is the previous column's x.
+    /// Returns the smallest x at which an entry can be drawn. `last` is the previous column's x.
     fn least_x(&self, context: DiagramContext<'_>, entry: Entry, last: f64) -> f64 {
         let key_trace = context.key_trace;
         match entry {
@@ -287,8 +290,8 @@ impl Spacing {
         }
     }
 
-    /// Messages that are lost together end almost above each other. Further apart, the longer arrow would run through
-    /// the shorter one's cross.
+    /// Returns the smallest x for a lost message's cross. Messages that are lost together end almost above each other,
+    /// or the longer arrow would run through the shorter one's cross.
     fn least_x_of_cross(&self, context: DiagramContext<'_>, told: &ToldFlight, tail: f64) -> f64 {
         let (key_trace, last) = (context.key_trace, self.columns.len() - 1);
         let is_in_fan = |other: &ToldFlight| {
@@ -312,7 +315,8 @@ impl Spacing {
         self.free_from(Track::Notes(lane)).max(arrowheads).max(1.0) - note.extent().0
     }
 
-    /// A message that appears late, at `x`, was sent in an earlier column or in the gap after one.
+    /// Records where a message's arrow begins. `x` is the current column's position; a message that appears late was
+    /// sent in an earlier column, or in the gap after one.
     fn add_tail(&mut self, context: DiagramContext<'_>, told: &ToldFlight, x: f64) {
         let start = told.span.start;
         let is_in_gap = told.flight.event >= context.key_trace.columns[start].events.end;

@@ -10,7 +10,8 @@ use std::ops::Range;
 /// Text grows on a stage that is larger than this, which holds about four requests on six lanes.
 const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
 pub(super) const SCALE_MAX: f64 = 1.6;
-/// A shrinking story takes this many steps for a whole unit of scale, so that its type rarely changes.
+/// A shrinking diagram's scale is rounded down to a multiple of 1 divided by this number, so that its font size rarely
+/// changes.
 const SCALE_STEPS: f64 = 24.0;
 /// How much the page may widen a short story.
 const STRETCH_MAX: f64 = 3.0;
@@ -22,7 +23,7 @@ const PLANNED: (f64, f64) = (65.0, 95.0);
 
 pub(super) struct Window<'a> {
     pub spacing: &'a Spacing,
-    /// Those that have happened, without the ones that an export or an excerpt leaves out.
+    /// The columns that have happened, without those that an export or an excerpt leaves out.
     pub columns: Range<usize>,
     pub left: f64,
     pub right: f64,
@@ -71,7 +72,8 @@ impl<'a> Window<'a> {
         if fits { window } else { window.scrolled_to(layout, offset) }
     }
 
-    /// The scale depends only on the stage, so playing on never changes it.
+    /// Returns a window that scrolls at a fixed scale. The scale depends only on the stage, so playback never changes
+    /// it.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -84,7 +86,7 @@ impl<'a> Window<'a> {
         Self::new(spacing, 0..past, [left, right]).scrolled_to(layout, offset)
     }
 
-    /// Without an offset, it follows the playhead.
+    /// Scrolls the window to `offset`. Without one, it follows the playhead.
     fn scrolled_to(self, layout: &Layout, offset: Option<i32>) -> Self {
         let now = self.spacing.columns[self.columns.end - 1];
         let ahead = (self.right - self.left - (now.horizon - now.x)) / self.stretch;
@@ -93,7 +95,8 @@ impl<'a> Window<'a> {
         Self { offset: chosen.unwrap_or(offset_max), offset_max, ..self }
     }
 
-    /// Spreads a step's requests over the stage. It counts those to come, so that the picture rarely has to shrink.
+    /// Returns a window that spreads a lesson step's requests over the stage. It counts the upcoming ones too, so that
+    /// the picture rarely has to shrink.
     pub fn of_excerpt(
         layout: &mut Layout,
         context: DiagramContext<'_>,
@@ -129,7 +132,7 @@ impl<'a> Window<'a> {
         if column < self.columns.start { 0.0 } else { self.placed(self.spacing.columns[column].x) }
     }
 
-    /// Returns the right of the break before a column.
+    /// Returns the right edge of the break in time before a column.
     pub fn break_end(&self, column: usize) -> Option<f64> {
         self.spacing.columns[column].break_end.map(|it| self.placed(it))
     }
@@ -154,7 +157,7 @@ impl<'a> Window<'a> {
         first.max(self.columns.start)..places.partition_point(|it| self.placed(it.x) <= self.right)
     }
 
-    /// Returns the left and right of a span's visible part. What still lasts reaches the window's edge.
+    /// Returns the left and right edges of a span's visible part. A span that hasn't ended reaches the window's edge.
     pub fn clipped(&self, span: Span) -> (f64, f64) {
         let right = self.end_of(span).map_or(self.right, |end| self.x(end));
         (self.x(span.start).max(self.left), right.min(self.right))

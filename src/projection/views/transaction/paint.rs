@@ -41,7 +41,7 @@ const HEADINGS: [f64; 3] = [22.0, 22.0 + LINE, 23.0 + 2.0 * LINE];
 struct Heights {
     heading: f64,
     buttons: f64,
-    /// The caption's row.
+    /// The height of the caption's row, below the lanes.
     under: f64,
 }
 
@@ -113,7 +113,7 @@ fn nodes(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> Vec<NodeId> {
     nodes
 }
 
-/// Returns the height of every lane, of the least headings, and of one line below them.
+/// Returns the picture's minimum height: all lanes, the shortest headings, and one line of text below.
 pub(super) fn least_height(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> f64 {
     2.0 * HEADINGS[0]
         + LINE
@@ -441,7 +441,7 @@ impl Painter<'_, '_> {
     }
 }
 
-/// Returns false if the client gave up by itself.
+/// Returns true if the client got a reply, rather than giving up by itself.
 fn got_reply(moment: Moment<'_>, transaction: &Transaction<'_>) -> bool {
     let end = transaction.record.completed_event.and_then(|end| find(moment.history.trace(), end));
     end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))

@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 
 /// A longer transaction shows only this many round trips around the cursor.
 const ROUNDS_MAX: usize = 9;
-/// The room for a client's request, and between two moments, in columns.
+/// Two widths, in columns: the room for a client's request, and the gap between two moments.
 pub(super) const LEAD: f64 = 0.4;
 const APART: f64 = 0.2;
 
@@ -22,7 +22,7 @@ pub(crate) struct Transaction<'a> {
     pub rounds: Vec<Round<'a>>,
     /// The number of all its round trips, including those that aren't shown.
     pub count: usize,
-    /// When the first of them began.
+    /// When its first round trip began.
     pub began: Option<SimTime>,
     /// Where its first column goes, from the picture's left.
     pub left: f64,
@@ -43,7 +43,7 @@ pub(crate) struct Round<'a> {
     pub inherited: Option<OpId>,
     /// The trace event and the time of its start.
     pub began: (u32, SimTime),
-    /// The same for the last answer that it counted.
+    /// The trace event and the time of the last answer that it counted.
     ended: (u32, SimTime),
     pub answers: Vec<Vote>,
     /// The replicas that accepted its proposal, with their events. Their answers may never arrive.
@@ -58,7 +58,7 @@ pub(crate) struct Round<'a> {
 pub(crate) struct Vote {
     pub event: u32,
     pub from: NodeId,
-    /// Set for a rejection.
+    /// The competing request that the replica preferred, if this answer is a rejection.
     pub rival: Option<OpId>,
 }
 
@@ -71,7 +71,7 @@ impl Round<'_> {
         crate::checked::saturate(self.answers(now).filter(|it| it.rival.is_none()).count())
     }
 
-    /// Returns the request that replicas preferred, unless the round trip succeeded anyway.
+    /// Returns the competing request for which replicas rejected this round trip, unless it succeeded anyway.
     pub fn rival(&self, now: u32) -> Option<OpId> {
         self.answers(now).find_map(|it| it.rival).filter(|_| self.filled(now) < self.needed)
     }
@@ -178,7 +178,8 @@ fn begun<'a>(
     })
 }
 
-/// Numbers a ballot by its rank among the key's ballots. A real one is a timestamp, too long to compare.
+/// Returns a ballot's rank among the key's ballots, to show as its number. A real ballot is a timestamp, too long to
+/// compare at a glance.
 pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
     let requests = moment.index.ledger.iter().filter(|it| it.key == moment.key.id);
     let events =
@@ -190,7 +191,8 @@ pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
     1 + lower.count()
 }
 
-/// Places a request that began after the other had ended to the right of it, and interleaves any others.
+/// Gives each round trip its columns. If the first request ended before the second began, the second goes to its right.
+/// Otherwise they're interleaved.
 pub(super) fn place(transactions: &mut [Transaction<'_>]) {
     if let [first, second] = transactions
         && first.record.completed_event.is_some_and(|end| end < second.record.invoked_event)

@@ -9,13 +9,13 @@ use crate::scene::{Hue, Role};
 use crate::text::page::version_view::PIN_LENGTHS;
 
 const STROKE: f64 = 2.0;
-/// The length of its ends, and of the stem to its pin.
+/// The length of the bracket's two ends, and of the stem to its pin.
 const ARM: f64 = 8.0;
 /// The room at a cart's right for the word "sibling".
 const FATE: f64 = 52.0;
 
 pub(super) struct Bracket {
-    /// Its upright line.
+    /// The bracket's vertical line.
     spine: Slot,
     head: Slot,
     text: String,

@@ -7,10 +7,10 @@ use crate::projection::facts::Reading;
 /// The versions to draw, followed by the puts whose versions aren't on the branch yet.
 pub(super) struct Family<'a> {
     pub entries: Vec<Entry<'a>>,
-    /// The puts that are about to make a version: each one's place in this family, and its client's index.
+    /// The puts that are about to make a version, each as (index in this family, client's index).
     pub puts: Vec<(usize, usize)>,
     pub parents: Vec<Vec<usize>>,
-    /// Those that were written without any context.
+    /// The indexes of the versions and puts that were written without any context.
     pub firsts: Vec<usize>,
     pub steps: Vec<usize>,
     pub lanes: Vec<usize>,

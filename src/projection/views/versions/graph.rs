@@ -29,7 +29,7 @@ const LANE_LEAST: f64 = 36.0;
 const UNWRITTEN: (f64, f64) = (64.0, 30.0);
 /// The place of the empty key, from which several first versions fork.
 const ORIGIN: (f64, f64) = (44.0, 22.0);
-/// The least and greatest width for it and its arrows.
+/// The minimum and maximum width for the empty key and its arrows.
 const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
 const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
@@ -38,7 +38,7 @@ const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 struct Detail {
     letters: f64,
     listing: Listing,
-    /// The room above a cart and below it.
+    /// The room above a cart for its caption, and below it for pins.
     caption: f64,
     pin: f64,
 }
@@ -63,16 +63,16 @@ const DETAILS: [Detail; 7] = [
 pub(super) struct Graph<'a> {
     pub family: Family<'a>,
     chips: Vec<Chip>,
-    /// Indexed like the family's `parents`.
+    /// Each version's box, indexed like the family's `parents`.
     pub boxes: Vec<Slot>,
     /// The width of a generation.
     pub column: f64,
-    /// The part of its room that it uses.
+    /// The area that the graph takes, which may be less than it was given.
     pub room: Slot,
-    /// The width before the first generation. It's 0 unless that forks from the empty key.
+    /// The width left of the first generation. It's 0 unless the empty key is drawn there.
     margin: f64,
     has_captions: bool,
-    /// The gap below a caption, which clears a lined-up version's frame.
+    /// The gap between a caption and its cart. It leaves room for the frame around a version that a lesson compares.
     lift: f64,
     legend: Option<Slot>,
 }
@@ -83,7 +83,7 @@ pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
 }
 
 impl<'a> Graph<'a> {
-    /// Lays out as many versions as fit. Older ones go before the pins lose their room.
+    /// Lays out as many versions as fit. It drops older versions before it takes room from the pins.
     pub fn fit(sheet: &Sheet<'_>, lineage: &Lineage<'a>, room: Slot) -> Self {
         let mut most = lineage.count().min(SHOWN_MAX);
         let mut readings = &lineage.readings[..];

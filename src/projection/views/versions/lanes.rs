@@ -10,7 +10,8 @@ pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<u
     })
 }
 
-/// Does the same for `count` versions of any kind.
+/// Returns, for each of `count` versions, the indexes of those that it directly follows. `precedes(old, new)` gives
+/// their order.
 pub(crate) fn direct_parents(
     count: usize,
     precedes: &dyn Fn(usize, usize) -> bool,
@@ -33,7 +34,8 @@ pub(super) fn generations(parents: &[Vec<usize>]) -> Vec<usize> {
     generations
 }
 
-/// Returns the last step that a version or its arrows occupy. A version without children keeps its lane.
+/// Returns the last step along its lane that a version or its arrows occupy. A version without children keeps its lane
+/// forever.
 pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> usize {
     let children = parents.iter().zip(steps).filter(|(own, _)| own.contains(&of));
     children.map(|(_, step)| step - 1).max().unwrap_or(usize::MAX)

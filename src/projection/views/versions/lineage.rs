@@ -23,7 +23,7 @@ use crate::time::SimTime;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// Replicas that haven't written yet get a counter too, while the clock stays this short.
+/// Replicas that haven't written yet are shown with a counter too, as long as the clock has at most this many counters.
 const IDLE_COUNTERS_MAX: usize = 4;
 
 pub(super) struct Lineage<'a> {
@@ -37,7 +37,7 @@ pub(super) struct Lineage<'a> {
     /// The versions that clients wrote, oldest first, each with its index among all the key's versions. Rows
     /// that a replica mixed from several writes are left out.
     all: Vec<(usize, &'a WrittenVersion)>,
-    /// How many of them exist at the cursor.
+    /// How many of the versions in `all` exist at the cursor.
     pub written: usize,
     /// The live versions, each with its place in `all`.
     live: Vec<(usize, &'a Version)>,
@@ -132,7 +132,8 @@ impl<'a> Lineage<'a> {
         self.moment.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
-    /// Fills up the picks with a lesson's pair, the newest siblings, or else the newest versions.
+    /// Picks the two versions to compare. The user's picks come first, then a lesson's pair, the newest siblings and
+    /// the newest versions.
     fn choose_pair(&self) -> Option<[usize; 2]> {
         let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
         siblings.order_by_key(|place| Reverse(*place));
@@ -194,8 +195,8 @@ impl<'a> Lineage<'a> {
         HeldValue { color: Some(entry.written.letter), difference, clock, is_expired, ..cart }
     }
 
-    /// Returns the clock that the store has for a version. With one clock for all siblings, that's the clock of a
-    /// copy that holds it among others, or of the siblings that a later write replaced.
+    /// Returns the clock that the store keeps for a version. If all siblings share one clock, it's the clock of a copy
+    /// that holds the version, or the joint clock of the siblings that a later write replaced.
     fn stored_clock(&self, place: usize, version: &Version) -> VectorClock {
         if self.order != Order::Clocks {
             return version.clock();
@@ -224,7 +225,7 @@ impl<'a> Lineage<'a> {
         self.order == Order::Clocks && (0..self.written).any(is_mate)
     }
 
-    /// Returns the write that replaced a version without covering it, once that has happened.
+    /// Returns the write that has replaced a version without having that version in its context, if any.
     fn skip_of(&self, version: &Version) -> Option<&'a OpRecord> {
         let ledger = &self.moment.index.ledger;
         let skip = ledger.get(version.origin)?.skipped?;
@@ -249,8 +250,8 @@ impl<'a> Lineage<'a> {
         self.pair.is_some_and(|pair| pair.contains(&place))
     }
 
-    /// Returns at most `most` versions, oldest first. Until the cursor passes that many, they're the first ones
-    /// of the branch. After that, old replaced versions make room.
+    /// Returns at most `most` versions to draw, oldest first. They're the branch's first versions until more than that
+    /// exist at the cursor. After that, old replaced versions are dropped to make room.
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
         places.order_by_key(|at| {
@@ -303,7 +304,7 @@ impl<'a> Lineage<'a> {
         Entry { place, written, version, clock, is_written, is_compared, fate }
     }
 
-    /// Returns true if a node that is down holds such a version.
+    /// Returns true if a node that is down holds a version for which `is_meant` is true.
     fn has_down_node(&self, is_meant: &dyn Fn(&Version) -> bool) -> bool {
         let down = self
             .world
@@ -315,8 +316,8 @@ impl<'a> Lineage<'a> {
         copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
     }
 
-    /// Returns true if an earlier write's timestamp beats this version. The checker stops counting such a write
-    /// as lost once a later one would have replaced it anyway, but that isn't what happened to it.
+    /// Returns true if this version lost to the timestamp of an earlier write. It can't rely on the checker, which
+    /// stops counting such a write as lost once a later write would have replaced it anyway.
     fn lost_to_earlier(&self, version: &Version) -> bool {
         let request = |version: &Version| self.moment.index.ledger.get(version.origin);
         let made_at = |version: &Version| request(version).map(made_at);
@@ -470,7 +471,7 @@ impl Entry<'_> {
         log::value(&self.version.value)
     }
 
-    /// Returns the value, and then what it changed, for where the value doesn't fit.
+    /// Returns the value's text, and a short form for tight spaces: the value or what it changed, whichever is shorter.
     pub fn values(&self) -> [String; 2] {
         let (value, short) = (self.value(), self.written.short.to_string());
         if short.len() < value.len() { [value, short] } else { [value.clone(), value] }

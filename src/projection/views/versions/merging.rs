@@ -18,7 +18,7 @@ use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
-/// Like all sizes here, it's in unscaled CSS pixels.
+/// The picture's maximum width. Like all sizes here, it's in unscaled CSS pixels.
 const WIDTH_MAX: f64 = 600.0;
 const LINE: f64 = 17.0;
 const TITLE: Style = Style { size: 17.0, weight: 700, ..VALUE };
@@ -29,7 +29,7 @@ const CONTRAST: Style = REASON.hued(Hue::Warning);
 struct Copies<'a> {
     names: &'a Names,
     updates: Updates<'a>,
-    /// One side if the copies agree, and never none.
+    /// The copies that differ, or a single one if they all agree. Never empty.
     sides: Vec<Side>,
     merged: Rc<Crdt>,
     /// Whether some node holds `merged`.
@@ -41,7 +41,7 @@ struct Copies<'a> {
     has_sentences: bool,
 }
 
-/// Draws the key if it's a set or a counter.
+/// Draws the key's copies if it's a set or a counter. Returns `None` for any other key.
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> Option<Drawing> {
     let until = moment.history.world().trace_length();
     let data_type = moment.index.ledger.data_type(moment.key.id, until);
@@ -150,7 +150,8 @@ impl<'a> Copies<'a> {
         self.sides.len() > 1
     }
 
-    /// Names a side by its last writer, or by its holders unless every side has a writer of its own.
+    /// Returns a copy's label. It names the last writer if the copies are concurrent and each has its own, and
+    /// otherwise the nodes that hold it.
     fn label(&self, side: &Side) -> String {
         let is_own = self.sides.windows(2).all(|pair| pair[0].client != pair[1].client);
         let name = |node: &NodeId| self.names.node(*node);
@@ -175,7 +176,7 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Writes the title and the rule if more than `needed` is left below them. Returns the rest of the room.
+/// Writes the title and the rule, as far as they leave the height `needed` below them. Returns the rest of the room.
 fn heading(
     sheet: &mut Sheet<'_>,
     room: Slot,

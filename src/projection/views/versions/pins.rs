@@ -33,7 +33,7 @@ impl<'a> Pin<'a> {
         }
     }
 
-    /// Returns its words about this many versions, and its width. `length` picks among the wordings.
+    /// Returns a pin's text and width when it covers this many versions. `length` is the index of the wording to use.
     pub fn measure(&self, sheet: &Sheet<'_>, versions: usize, length: usize) -> (String, f64) {
         let text = words::pin(&self.clients, &sheet.layout.client_names, self.knowledge, versions)
             [length]
@@ -43,7 +43,7 @@ impl<'a> Pin<'a> {
     }
 }
 
-/// Returns one pin for each way in which these clients came to know a version.
+/// Groups the clients into pins: one pin for each way in which they came to know a version.
 fn by_knowledge<'a>(readings: &[&'a Reading]) -> Vec<Pin<'a>> {
     let mut pins: Vec<Pin<'a>> = Vec::new();
     for reading in readings {
@@ -63,7 +63,7 @@ enum Arrangement {
     Beside,
 }
 
-/// Returns each pin's place and words. `length` picks among its wordings.
+/// Returns each pin's place and text. `length` is the index of the wording to use.
 fn arrange(
     sheet: &Sheet<'_>,
     cart: Slot,

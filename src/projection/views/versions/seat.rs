@@ -13,7 +13,7 @@ use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::text::page::seat as words;
 
-/// Like all sizes here, it's in unscaled CSS pixels.
+/// The picture's maximum width. Like all sizes here, it's in unscaled CSS pixels.
 const WIDTH_MAX: f64 = 400.0;
 const SEAT: f64 = 112.0;
 const LINE: f64 = 17.0;

@@ -36,7 +36,8 @@ fn counter_width(
     names.fold(number.max(18.0), f64::max) + 7.0
 }
 
-/// Returns the width that the values need, at least as changes. A very long one doesn't count.
+/// Returns the width of the widest value in its short form: the value or what it changed, whichever is shorter. Very
+/// long values are ignored.
 fn value_width(sheet: &Sheet<'_>, entries: &[Entry<'_>]) -> f64 {
     let widths = entries.iter().map(|entry| sheet.width(VALUE, &entry.values()[1]));
     widths.filter(|it| *it <= 180.0).fold(0.0, f64::max)
@@ -106,7 +107,7 @@ pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> 
 /// The columns of a table. A row has a label, the counters and the version's fate.
 struct Table<'a> {
     lineage: &'a Lineage<'a>,
-    /// `None` while a question asks which is ahead.
+    /// The two compared versions. `None` while a question asks which is ahead.
     pair: Option<[Entry<'a>; 2]>,
     actors: Vec<Actor>,
     /// The number of counters that didn't fit.

@@ -29,7 +29,7 @@ const PILL: f64 = 18.0;
 const PILL_PADDING: f64 = 14.0;
 const TITLE_INDENT: f64 = 10.0;
 const PADDING: f64 = 4.0;
-/// Smaller offsets come from timestamps that were bumped to keep them increasing.
+/// The smallest clock offset that is shown. Smaller ones come from timestamps that were bumped to keep them increasing.
 const OFFSET_LEAST_US: u64 = 1_000;
 
 fn microseconds(time: SimTime) -> i64 {
@@ -68,7 +68,7 @@ struct Write<'a> {
     real_us: Option<i64>,
     /// The columns for the real time and for the timestamp.
     columns: [Slot; 2],
-    /// How many earlier writes share each of those.
+    /// How many earlier writes share this write's column, on the real-time axis and on the timestamp axis.
     levels: [f64; 2],
 }
 
@@ -146,8 +146,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     comparison.draw(sheet, whole.band(height - below, below).inset(PADDING, PADDING / 2.0));
 }
 
-/// Returns where each write is on the two axes, in microseconds. A right clock's timestamp stands at its real time,
-/// unless the slight difference matters for the order.
+/// Returns each write's position on the real-time axis and on the timestamp axis, in microseconds. A correct clock's
+/// timestamp is drawn at its real time, unless the slight difference changes the order.
 fn positions(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<[i64; 2]> {
     let stamp = |at: usize| entries[at].version.timestamp_us;
     let position = |entry: &Entry<'_>| {
@@ -287,7 +287,8 @@ impl Write<'_> {
     }
 }
 
-/// Labels the lines of wrong clocks, where a label covers no other label or line. Returns one that found no place.
+/// Labels each line of a write whose clock was wrong, where the label covers no other label or line. Returns a label
+/// that found no place, if any.
 fn offsets<'a>(
     sheet: &mut Sheet<'_>,
     lineage: &Lineage<'_>,

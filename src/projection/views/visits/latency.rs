@@ -8,12 +8,12 @@ use crate::sim::traffic::{LatencyGoal, Percentiles, Totals};
 use crate::text::page::visits as words;
 use crate::time::SimDuration;
 
-/// A dot's room, largest first.
+/// The sizes to try for one dot with its spacing, largest first.
 const PITCHES: [f64; 5] = [8.0, 7.0, 6.0, 5.0, 4.0];
 /// The axis ends at a multiple of this, so that it rarely changes while dots arrive.
 const STEP_US: u64 = 100_000;
 
-/// All panels share it.
+/// The latency axis, which all panels share.
 pub(super) struct Axis {
     is_get: bool,
     end_us: u64,
@@ -33,7 +33,7 @@ impl Axis {
         }
     }
 
-    /// Returns the figures that it has written.
+    /// Draws one panel's dots and percentiles. Returns the figures that it has written.
     pub(super) fn draw(
         &self,
         sheet: &mut Sheet<'_>,
@@ -123,7 +123,7 @@ fn latencies(totals: &Totals, is_get: bool) -> (&[u32], Option<Percentiles>) {
     }
 }
 
-/// Centers a text on `x` as far as the line allows, and leaves the part of the line to its right.
+/// Writes a text centered on `x`, as far as `line` allows. Then shrinks `line` to the part right of the text.
 fn label(sheet: &mut Sheet<'_>, line: &mut Slot, x: f64, style: Style, text: &str) {
     let width = sheet.width(style, text);
     let across = (x - line.left - width / 2.0).min(line.width - width).max(0.0);

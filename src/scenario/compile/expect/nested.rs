@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Debug, Default)]
 pub(in crate::scenario::compile) struct BindingScope {
     names: Vec<Rc<str>>,
-    /// The enclosing field that hides outer names, and the names that it hides.
+    /// The name of the enclosing field that hides outer `as` names, such as `trial`, and the names that it hides.
     outer: Option<(&'static str, Vec<Rc<str>>)>,
     /// True inside `once` and `always`.
     is_momentary: bool,
@@ -51,7 +51,7 @@ impl Scope<'_> {
         self.meant.outer.as_ref().filter(|_| self.meant.is_momentary).map(|(head, _)| *head)
     }
 
-    /// Returns true directly inside a trial.
+    /// Returns true if the expectation being compiled is directly inside a trial.
     pub(super) fn is_tried(&self) -> bool {
         self.meant.outer.as_ref().is_some_and(|(head, _)| *head == "trial")
     }

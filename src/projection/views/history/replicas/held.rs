@@ -54,7 +54,8 @@ pub(super) struct ReadReply {
 }
 
 impl Holding {
-    /// Lists the longest text first.
+    /// Returns the wordings of what a replica held, the longest first. `is_last` is true for the last stretch of its
+    /// band.
     pub fn texts(&self, is_last: bool) -> Vec<String> {
         match self.state {
             State::Lagging if !is_last => words::lagged(&self.value),
@@ -66,7 +67,7 @@ impl Holding {
     }
 }
 
-/// A replica while the trace is read.
+/// One replica's state, tracked while the trace is read.
 struct Followed {
     node: NodeId,
     copy: Option<Rc<Record>>,
@@ -74,7 +75,8 @@ struct Followed {
 }
 
 impl Replicas {
-    /// Returns `None` for several keys, or if a copy changed without a trace, as it does when a disk is wiped.
+    /// Reads what each replica held over time. Returns `None` if the requests have several keys, or if a copy changed
+    /// without a trace event, as it does when a disk is wiped.
     pub fn of(moment: Moment<'_>, run: &RunHistory) -> Option<Self> {
         let (world, key) = (moment.history.world(), run.ops.first()?.key);
         let now = world.trace_length();
@@ -134,7 +136,7 @@ impl Replicas {
         all.iter().all(is_true).then_some(found)
     }
 
-    /// Starts a new holding on each band whose words change at this event.
+    /// Starts a new stretch on each replica's band whose value or state changes at this event.
     fn note(&mut self, moment: Moment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
         let policy = &moment.history.world().cluster().policy;
         let copies = all.iter().filter_map(|it| it.copy.as_ref());
@@ -177,7 +179,8 @@ impl Replicas {
     }
 }
 
-/// A node reads its copy when it first sends something for the request.
+/// Returns true if `event` is a message that `node` sends for `read`. The first such message marks when the node read
+/// its copy.
 fn is_sent_for(event: &TraceEvent, node: NodeId, read: &OpRecord) -> bool {
     let TraceKind::Sent(flight) = &event.kind else { return false };
     flight.envelope.from == node.into() && flight.envelope.message.op() == Some(read.op)

@@ -30,7 +30,7 @@ struct Row {
     cells: Vec<([String; 3], Style)>,
     total: String,
     outline: (Role, Hue),
-    /// A note between this row and the one above.
+    /// A note between this row and the one above, in a long and a short wording. The first that fits is drawn.
     note: Option<[&'static str; 2]>,
 }
 
@@ -176,7 +176,7 @@ fn column_table(copies: &Copies<'_>, merged: &Counter, actors: &[Actor], most: u
     Table { heads: actors.iter().map(head).chain(others).collect(), rows }
 }
 
-/// Lists the last increments in the leader's number, in the order of its log.
+/// Returns a table of the last `most` increments that the leader's counter includes, in the order of its log.
 fn log_table(copies: &Copies<'_>, most: usize) -> Table {
     let runs = copies.updates.all().flat_map(|op| {
         let runs = op.runs_in(&copies.merged, copies.updates.until).enumerate();

@@ -19,7 +19,7 @@ const GAP: f64 = 10.0;
 /// The room for the arrows.
 const BETWEEN: f64 = 64.0;
 const BOX_WIDTH: f64 = 184.0;
-/// The least width for the sides above each other, with the reasons next to them.
+/// The minimum width at which the copies are drawn one above the other, with the reasons next to them.
 const STACKED_WIDTH: f64 = 470.0;
 const ROWS_MAX: usize = 6;
 const REASONS_MAX: usize = 2;
@@ -33,7 +33,7 @@ struct Row {
 /// One copy's box.
 struct List {
     labels: Vec<String>,
-    /// `None` while a lesson withholds them.
+    /// The copy's items. `None` while a lesson hides them.
     rows: Option<Vec<Row>>,
     outline: (Role, Hue),
 }
