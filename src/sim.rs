@@ -37,7 +37,7 @@ pub mod world;
 // Re-exported for backward compatibility.
 pub use crate::lab::pbs;
 
-/// The released path of [`network_preset`].
+/// The old name of [`network_preset`], kept because it's a released path.
 #[doc(hidden)]
 pub mod weather {
     pub use super::network_preset::NetworkPreset as Weather;

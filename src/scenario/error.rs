@@ -44,7 +44,7 @@ impl Problem {
         Self::new(ProblemKind::Error, Place::Root.path(), sentence)
     }
 
-    /// Creates a problem with a whole line of a story's text.
+    /// Creates a problem that points at a whole line of a story's text.
     pub(crate) fn on_line(kind: ProblemKind, line: usize, sentence: impl Into<String>) -> Self {
         Self::new(kind, Place::Root.path(), sentence).at((line, 0))
     }

@@ -133,7 +133,7 @@ pub(super) enum Expected {
     },
     Ring {
         claim: RingClaim,
-        /// Counts all N replicas instead of only the first.
+        /// Whether to count all N replicas of a key, instead of only the first.
         copies: bool,
         is: Measure,
     },
@@ -144,7 +144,7 @@ pub(super) enum Expected {
     Any(Vec<Expected>),
     Not(Box<Expected>),
     Trial(Trial),
-    /// An index into the scenario's watches.
+    /// An expectation that is tracked over the whole run, by its index in the scenario's watches.
     Watched(usize),
 }
 
@@ -164,7 +164,7 @@ pub(super) enum RingClaim {
     Share(NodeId),
     /// The largest share divided by the mean.
     GreatestOverMean,
-    /// The fraction that has changed owner since this time.
+    /// The fraction of the ring that has changed owner since this time.
     Moved(SimTime),
 }
 

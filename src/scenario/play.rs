@@ -191,8 +191,8 @@ impl Runner<'_> {
         }
     }
 
-    /// Advances toward `goal`. Returns `None` if it runs out of `steps` or has to pause first. The inner
-    /// finding reports an unreachable goal or the result of a convergence check.
+    /// Advances toward `goal`. Returns `None` if it runs out of `steps` or has to pause first. Otherwise returns
+    /// `Some`, with a finding if the goal is unreachable or is a convergence check.
     fn advance_to(&mut self, goal: &Goal, steps: &mut u64) -> Option<Option<Finding>> {
         let last = match goal {
             Goal::Time(time) | Goal::Converged(_, time) => *time,

@@ -83,7 +83,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
     Parts { head, steps, unread, lesson }
 }
 
-/// Reads another kind of file, with a scenario's accepted variations and messages. The caller limits its size.
+/// Reads a file that isn't a scenario, with the same lenient syntax and error messages. The caller limits its size.
 pub(crate) fn read_as<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
     let text = WrittenText::read_any_size(text)?;
     let document = text.document();

@@ -65,7 +65,8 @@ struct NodeReport {
 struct VersionReport {
     value: Option<Value>,
     clock: Clock,
-    /// The write's actor and counter. It's separate from `past` because there may be a gap between them.
+    /// The write's actor and counter. It's separate from `past` because the writer may not have seen the actor's
+    /// previous writes.
     #[serde(skip_serializing_if = "Option::is_none")]
     dot: Option<(String, u64)>,
     /// What the writer had seen.
@@ -90,7 +91,8 @@ struct HintReport {
     key: String,
 }
 
-/// A set or a counter lacks the fields that only apply to a register.
+/// The results of one key's consistency checks. The fields that only apply to a register are left out for a set or a
+/// counter.
 #[serde_with::apply(Option => #[serde(skip_serializing_if = "Option::is_none")])]
 #[derive(Debug, Serialize)]
 struct VerdictReport {

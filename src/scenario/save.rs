@@ -102,7 +102,7 @@ impl CommandLog {
         }
     }
 
-    /// Includes a wait after the last event.
+    /// Extends the saved run to `end`, so that it includes a wait after the last event.
     pub(crate) fn until(self, end: SimTime) -> Self {
         Self { end: end.max(self.end), ..self }
     }
@@ -112,7 +112,8 @@ impl CommandLog {
         json::or_panic(json::compact(&self.file(scenario)))
     }
 
-    /// Returns `scenario` with these commands as its script, and with their story if they alone don't give it.
+    /// Returns `scenario` with these commands as its script. Also saves `story`, unless the commands alone give the
+    /// same story.
     pub(crate) fn file_with(&self, scenario: &Scenario, story: Option<StoryToSave<'_>>) -> File {
         let file = self.file(scenario);
         match story.and_then(|it| story::story(scenario, it)) {

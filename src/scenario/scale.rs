@@ -13,16 +13,17 @@ const DATA_CENTERS: &str =
 
 #[derive(Debug)]
 pub(crate) struct ScalePlan {
-    /// The run's preset, and then the rival's: one leader, or a ring if the run has one leader.
+    /// The presets of the two systems: the run's, and then its rival's. The rival has one leader, or is a ring if the
+    /// run has one leader.
     pub presets: [&'static str; 2],
-    /// Each node's jobs a second.
+    /// How many jobs each node can serve in a second.
     pub capacity: u32,
     /// Empty runs: the first system in each of [`SIZES`], and then the second.
     clusters: Vec<Scenario>,
 }
 
 impl ScalePlan {
-    /// Plans for `scenario` under `policy`, which gets a small capacity if it has none.
+    /// Plans the clusters to measure for `scenario` under `policy`. A policy without a capacity gets a small one.
     ///
     /// # Errors
     /// Returns a sentence if the cluster can't be built in other sizes.
@@ -67,7 +68,7 @@ impl ScalePlan {
         Scaling::new(all(false).chain(all(true)).collect())
     }
 
-    /// Returns the empty run behind a candidate of [`Self::scaling`].
+    /// Returns the empty run that [`Self::scaling`] measures as its candidate number `candidate`.
     pub(crate) fn cluster_of(&self, candidate: usize) -> &Scenario {
         &self.clusters[candidate % self.clusters.len()]
     }

@@ -7,7 +7,7 @@ use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
 use crate::limits::NODES_MAX;
 use serde_json::Value;
 
-/// The settings that aren't knobs, in the order to apply them. Each limits the ones after it.
+/// The settings that aren't knobs, in the order to apply them. Each restricts the values that the later ones may have.
 const BASICS: [&str; 11] =
     ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
 
@@ -140,7 +140,8 @@ impl<'a> Setting<'a> {
         self.first_accepted(with)
     }
 
-    /// Tries the JSON values that the text can stand for, as "off" does for `false` and `null`.
+    /// Passes each JSON value that the typed text could mean to `accept`, and returns the first success. For example,
+    /// "off" can mean `false` or `null`.
     pub(crate) fn first_accepted<T>(
         &self,
         mut accept: impl FnMut(Value) -> Result<T, String>,
@@ -209,7 +210,7 @@ impl Scenario {
         &self.head
     }
 
-    /// Returns the file of a blank scenario.
+    /// Returns the scenario's file as JSON, without a script.
     pub(crate) fn blank_text(&self) -> String {
         json::or_panic(json::compact(&self.head))
     }

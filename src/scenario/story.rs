@@ -7,7 +7,7 @@ use crate::sim::history::History;
 use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, Story};
 use std::rc::Rc;
 
-/// The setup from before the user took nodes away, so that adding them again restores it.
+/// The node names and the quorum from before the user removed nodes. Adding the nodes again restores them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MoreNodes {
     pub names: Vec<Rc<str>>,
@@ -25,7 +25,7 @@ pub(crate) struct StoryToSave<'a> {
 
 pub(crate) struct ReadStory {
     pub story: Story,
-    /// The index of each step's command, unless it's struck out.
+    /// For each step, the index of its command in the run, or `None` if the step is struck out.
     pub commands: Vec<Option<usize>>,
     pub first_system: Option<Scenario>,
     pub more_nodes: Option<MoreNodes>,
@@ -33,7 +33,8 @@ pub(crate) struct ReadStory {
 }
 
 impl Scenario {
-    /// Returns the story of the run that this file played: the saved one if that fits, and a guess for the rest.
+    /// Returns the story of `run`, which was played from this file. It uses the saved story if that fits the run, and
+    /// guesses steps for any other commands.
     pub(crate) fn story_of(&self, run: &History) -> PlayedStory {
         let saved = self
             .read_story()
@@ -45,7 +46,8 @@ impl Scenario {
     }
 }
 
-/// Returns the policy that a saved origin lists its differences from.
+/// Returns the base policy for `preset`: the scenario's if it has that preset, or else the preset's own. A saved story
+/// lists only the rules that differ from it.
 pub(super) fn usual_policy(scenario: &Scenario, preset: &str) -> Policy {
     match preset == scenario.preset() {
         true => scenario.setup.policy.clone(),

@@ -161,7 +161,8 @@ fn decimal(text: &str) -> Option<f64> {
     text.parse().ok()
 }
 
-/// Browsers round as Rust does, whose tables would add 10 KB to the page's first part.
+/// Parses a decimal number with the browser's parser, which rounds as Rust's does. Rust's needs tables that would add
+/// 10 KB to the part of the page that loads first.
 #[cfg(target_arch = "wasm32")]
 fn decimal(text: &str) -> Option<f64> {
     // JavaScript also reads other bases, such as 0x10.

@@ -29,7 +29,7 @@ pub(super) struct WrittenValue<'a, 'p> {
     pub is_strict: bool,
 }
 
-/// The unread JSON of a file inside another. [`WrittenValue`] knows this type by its name.
+/// The unparsed JSON of a file that is embedded in another file. [`WrittenValue`] recognizes this type by its name.
 #[derive(serde::Deserialize)]
 pub(crate) struct EmbeddedFile(pub String);
 
@@ -61,7 +61,7 @@ pub(super) struct ReadError {
 pub(super) enum Reason {
     /// A description of the expected value.
     Expected(String),
-    /// The same, where the author probably meant null.
+    /// A description of the expected value, in a case where the author probably meant null.
     ExpectedOrNull(String),
     /// The unknown field and the valid ones.
     UnknownField(String, Vec<&'static str>),

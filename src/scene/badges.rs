@@ -3,8 +3,8 @@
 use super::{Area, Cause, Mark, Point, Sequence, Stage};
 
 impl Stage {
-    /// Returns the center of the first of `count` badges on a card's edge, and the step to the next. They go
-    /// where they cover the least: neither text nor `taken`, and if possible no other card.
+    /// Places a row of `count` badges on a card's edge, and returns the first one's center and their spacing. The row
+    /// covers as little text and `taken` area as it can, and if possible no other card.
     pub(crate) fn badge_row(&self, card: Area, count: i32, taken: &mut Vec<Area>) -> (Point, i32) {
         let radius = self.badge_radius();
         let step = radius * 9 / 4;
@@ -63,7 +63,7 @@ impl Stage {
         self.letters * 4 / 5
     }
 
-    /// Returns the areas of the texts that stand still.
+    /// Returns the areas of the stage's fixed texts, which excludes the labels of moving messages.
     pub(crate) fn texts(&self) -> impl Iterator<Item = Area> {
         let nodes = self.nodes.iter().flat_map(|it| &it.marks);
         let clients = self.clients.iter().flat_map(|it| &it.marks);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchPanel {
-    /// Oldest first.
+    /// The run's branches, oldest first.
     pub branches: Vec<BranchRow>,
     /// The action that undo would revert.
     pub undo: Option<Rc<str>>,
@@ -22,7 +22,7 @@ impl BranchPanel {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchRow {
-    /// Zero-based.
+    /// The branch's zero-based ID.
     pub id: u32,
     pub name: Rc<str>,
     /// When it forked from its parent.

@@ -25,7 +25,7 @@ pub enum ClientForm {
     Controls,
     /// Name, last result and a line of detail.
     Card,
-    /// The same content on two lines.
+    /// Name, last result and detail, on two lines.
     Short,
     /// Name and result on one line.
     Row,
@@ -44,7 +44,7 @@ pub enum NodeStatus {
     /// Refused the inspected request.
     Refused {
         needed: u8,
-        /// Eligible nodes believed up. `None` if the refusal had another cause.
+        /// How many eligible nodes it believes are up. `None` if the refusal had another cause.
         up: Option<u8>,
     },
     /// Coordinating this client's request.
@@ -102,7 +102,7 @@ pub struct NodeGlyph {
     pub holds: Vec<HeldValue>,
     /// Number of siblings omitted from `holds`, which is always 0.
     pub more: u32,
-    /// `None` in a run with few keys.
+    /// How many keys it stores. `None` in a run with few keys.
     pub key_count: Option<KeyCount>,
     /// Quorum progress, if it's coordinating.
     pub gauge: Option<Gauge>,
@@ -136,11 +136,12 @@ pub struct HeldValue {
     pub items: Vec<Rc<str>>,
     /// How it differs from its siblings, as in "+eggs". Empty unless they have items in common.
     pub(crate) difference: Vec<Rc<str>>,
-    /// The key's values that can be in the same picture, each with its number of items.
+    /// The key's values that can appear in the same picture, each with its number of items. They're used to shorten
+    /// this value so that it still looks different.
     pub(crate) peers: Rc<[(Rc<str>, usize)]>,
-    /// Set only while there are several live siblings.
+    /// The version's letter. Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
-    /// The color that it has for life. `None` for a cell, or a row that mixes several writes.
+    /// The version's color, which never changes. `None` for a cell, or a row that mixes several writes.
     pub color: Option<VersionLetter>,
     /// Who wrote it. Set only while there are several live siblings.
     pub writer: Option<Rc<str>>,
@@ -148,23 +149,24 @@ pub struct HeldValue {
     pub clock: Option<Rc<str>>,
     /// The writer's context, if its clock skipped a number. It shows only with the clock.
     pub(crate) saw: Option<Rc<str>>,
-    /// Whether the clock gets room before the writer does.
+    /// Whether to prefer the clock to the writer's name when space is short.
     pub clock_matters: bool,
     pub tombstone: bool,
     /// Whether it's a tombstone that reads ignore by now.
     pub(crate) is_expired: bool,
     pub(crate) is_row: bool,
-    /// Its key, if a chip may name it.
+    /// The value's key, if the chip that shows the value may name it.
     pub(crate) key: Option<Rc<str>>,
 }
 
 impl HeldValue {
-    /// Returns one item that belongs to no version.
+    /// Returns a value that is just this text, and belongs to no version.
     pub(crate) fn plain(text: Rc<str>) -> Self {
         Self { items: vec![Rc::clone(&text)], text, ..Self::default() }
     }
 
-    /// Returns what to list where the whole value doesn't fit.
+    /// Returns the items to show where the whole value doesn't fit: its difference from its siblings, or else all its
+    /// items.
     pub(crate) fn telling_items(&self) -> &[Rc<str>] {
         if self.difference.is_empty() { &self.items } else { &self.difference }
     }
@@ -255,7 +257,7 @@ pub enum Activity {
 /// Layout requirements other than the stage's size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StageNeeds {
-    /// Whether the stage is the workbench's on a desk, where nodes have buttons for a mouse.
+    /// Whether nodes have buttons for a mouse, as they do in the workbench's desktop layout.
     pub controls: bool,
     /// Minimum font size in tenths of a CSS pixel, or 0 to scale with the stage.
     pub least_letters: i32,

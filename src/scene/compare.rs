@@ -8,13 +8,13 @@ pub(crate) struct SettingsTable {
     pub intro: String,
     /// The index of the measure that every cell shows first, until the user picks another.
     pub lead: usize,
-    /// Row by row, with one row for each R.
+    /// The table's cells, row by row, with one row for each R.
     pub cells: Vec<SettingCell>,
-    /// What the numbers show, once all are there.
+    /// A summary of what the numbers show, once all cells have been measured.
     pub finding: Option<String>,
     /// Which visits were counted, and under which conditions.
     pub notes: Vec<String>,
-    /// Whether each cell is a row that shows one consistency level.
+    /// Whether the table compares consistency levels. Each cell is then a whole row, for one level.
     pub is_by_level: bool,
 }
 
@@ -23,15 +23,15 @@ pub(crate) struct SettingCell {
     pub setting: Setting,
     pub r: String,
     pub w: String,
-    /// Failures, stale reads and lost writes, in that order. Empty until the replay has finished. A level always
-    /// has four: its name, its latencies, how it fares without the last data center, and the stale reads there.
-    /// Each has a value in `share` and a caption in `count`.
+    /// Failures, stale reads and lost writes, in that order. Empty until the replay has finished. A consistency level's
+    /// row always has four entries instead: its name, its latencies, how it fares without the last data center, and the
+    /// stale reads there. Each has a value in `share` and a caption in `count`.
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
-    /// Whether the setting rules out stale reads under the run's faults. Otherwise "none" may be luck.
+    /// Whether the setting rules out stale reads under the run's faults. If not, a result of "none" may be luck.
     pub is_never_stale: bool,
-    /// From 0, where nothing went wrong, to 4.
+    /// How bad the results are, from 0 (nothing went wrong) to 4.
     pub badness: u8,
     /// Whether failures or losses set the badness, rather than stale reads.
     pub is_severe: bool,
@@ -43,9 +43,9 @@ pub(crate) struct SettingCell {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
     pub name: &'static str,
-    /// Such as "3.2%" or "none".
+    /// The share of visits that went wrong, such as "3.2%" or "none".
     pub share: String,
-    /// Such as "32 in 1,000" or, after "none", "in 1,000".
+    /// The same rate as a count, such as "32 in 1,000". If `share` is "none", it's just "in 1,000".
     pub count: String,
     pub is_zero: bool,
     /// False if there was nothing to count.

@@ -8,7 +8,8 @@ pub(crate) use crate::dynamo::value::seat_number;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 
-/// Returns a put's condition, given the client's last reply. Having seen who has a seat doesn't make it free.
+/// Returns the condition for a client's next put: that the key still matches `held`, its last reply. A seat must always
+/// be free, even if the client has seen who has it.
 pub(crate) fn next_condition(key: &str, held: Option<&Record>) -> Condition {
     Condition::of(held.filter(|_| seat_number(key).is_none()))
 }
@@ -22,7 +23,7 @@ pub(crate) struct ConditionPanel {
     /// Whether the client's last request for its key ended with a failed condition.
     pub has_failed: bool,
     pub has_serial_reads: bool,
-    /// `None` without several data centers.
+    /// The switch between SERIAL and LOCAL_SERIAL. `None` without several data centers.
     pub voters: Option<VotersSwitch>,
 }
 
@@ -31,7 +32,7 @@ pub(crate) struct ConditionPanel {
 pub(crate) struct VotersSwitch {
     pub meaning: String,
     pub is_local: bool,
-    /// The setting that a press chooses.
+    /// The value that pressing the switch sets.
     pub other: KnobValue,
 }
 
@@ -53,7 +54,7 @@ pub(crate) enum Undecided {
     Uncommitted,
 }
 
-/// Goes back to a time, and crashes a transaction's coordinator.
+/// An action that rewinds to `at`, and crashes `node`, a transaction's coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct CrashAt {
     pub node: u16,

@@ -12,10 +12,10 @@ pub struct FlightPath {
     pub id: u64,
     pub from: Point,
     pub to: Point,
-    /// The same as `from` and `to`.
+    /// The two ends, which are the same points as `from` and `to`.
     pub ends: [Point; 2],
     pub role: FlightRole,
-    /// The whole way.
+    /// The points of the whole route, from sender to recipient.
     pub(crate) curve: Rc<[Point]>,
 }
 
@@ -25,7 +25,7 @@ impl FlightPath {
         curved_line(&self.curve)
     }
 
-    /// Returns the way that a message at `place` has come, as an SVG path.
+    /// Returns the part of the route that a message at `place` has already traveled, as an SVG path.
     pub(crate) fn trail(&self, place: Point) -> String {
         let away =
             |at: &usize| (self.curve[*at].x - place.x).abs() + (self.curve[*at].y - place.y).abs();
@@ -37,7 +37,7 @@ impl FlightPath {
 }
 
 impl FlightGlyph {
-    /// Returns true for a hint's attempt to reach a node that is still away.
+    /// Returns true for a hinted handoff that is lost, or will be, because its target is still unreachable.
     pub(crate) fn is_vain_retry(&self) -> bool {
         self.label == FlightLabel::Handoff
             && matches!(self.status, FlightStatus::Doomed | FlightStatus::Lost)
@@ -97,9 +97,9 @@ pub struct FlightGlyph {
 pub enum FlightShape {
     /// A labeled pill.
     Pill,
-    /// Used when a pill would cover a card or another label.
+    /// A disc, used when a pill would cover a card or another label.
     Disc,
-    /// Used when there are too many messages for pills.
+    /// A dot, used when there are too many messages for pills.
     Dot,
 }
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// What the stage shows besides the run and the selection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
-    /// The messages of later rounds, which a slide of this round leaves out.
+    /// The IDs of messages to leave out. A slide that shows one round of messages hides those of later rounds.
     pub hidden_messages: Vec<u64>,
     pub plot: Option<Rc<ScalePlot>>,
     /// The run's preset, and the same run's load on a cluster with one leader.
@@ -23,7 +23,7 @@ pub(crate) struct Extras {
     pub purpose: Purpose,
 }
 
-/// What a picture is for. The presenter view shows the first two in large type.
+/// What a picture is for. The presenter view shows `Workbench` and `Lesson` pictures in large type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Purpose {
     #[default]
@@ -49,27 +49,27 @@ impl Purpose {
         matches!(self, Self::Lesson)
     }
 
-    /// Returns true if a diagram shows only what the words beside it speak of.
+    /// Returns true if the Sequence view shows only the part of the run that the text beside it is about.
     pub(crate) const fn has_excerpt(self) -> bool {
         !matches!(self, Self::Workbench | Self::Slide | Self::Poster)
     }
 }
 
-/// The default hides nothing and adds nothing.
+/// What a lesson's step tells the stage to show or leave out. The default hides nothing and adds nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Focus {
     /// The commands that the step has yet to issue.
     pub upcoming: Vec<Command>,
     /// The number of requests before the step's setup.
     pub earlier_requests: u32,
-    /// The first trace event after that setup, or after a puzzle's board.
+    /// The first trace event after the setup of the step or the puzzle.
     pub first_event: Option<u32>,
-    /// The earliest request that a step speaks of: one that it highlights, or else its own first.
+    /// The earliest request that the step is about, among those that it highlights and its own.
     pub first_request: Option<OpId>,
     pub omitted: Omissions,
-    /// The ID of the message at which playback holds.
+    /// The ID of the message that decides the step's result, while playback is paused at it.
     pub deciding: Option<u64>,
-    /// The nodes that hold a copy in any step. Each has its place from the first step on.
+    /// The nodes that hold a copy in any step of the lesson. The picture has room for them from the first step on.
     pub holders: Vec<NodeId>,
     /// Whether a client's card says how long its request took.
     pub shows_waits: bool,

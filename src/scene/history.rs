@@ -3,7 +3,7 @@
 use crate::check::consistency::{Consistency, Judged};
 use std::rc::Rc;
 
-/// One rung of the ladder.
+/// A consistency guarantee. The History view lists them as the rungs of a ladder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Guarantee {
     Model(Consistency),
@@ -13,7 +13,7 @@ pub(crate) enum Guarantee {
 }
 
 impl Guarantee {
-    /// In the order of a lesson's `RungWord`.
+    /// All guarantees, in the same order as a lesson's `RungWord`.
     pub(crate) const ALL: [Self; 7] = [
         Self::Model(Consistency::Linearizable),
         Self::Model(Consistency::Sequential),
@@ -25,27 +25,27 @@ impl Guarantee {
     ];
 }
 
-/// The rung whose proof is drawn.
+/// The guarantee whose proof the History view draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct RungChoice {
     pub guarantee: Guarantee,
-    /// Which of its proofs, where each reader has an order of its own.
+    /// The index of the proof to draw. A guarantee has several if each reader may see its own order.
     pub proof: usize,
 }
 
-/// The default shows the run, with every rung.
+/// What the History view shows. The default is the run, with every guarantee.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HistoryFocus {
-    /// `None` picks the rung that says most.
+    /// The chosen guarantee. `None` picks the weakest one that fails, if any does.
     pub choice: Option<RungChoice>,
-    /// Takes the run's place.
+    /// A history that was typed as text, to show instead of the run.
     pub typed: Option<Rc<Judged>>,
     pub is_editable: bool,
-    /// The rungs to show. None means all.
+    /// The guarantees to show. Empty means all.
     pub rungs: Vec<Guarantee>,
-    /// Those that a lesson's step explains with its answer, and doesn't show before.
+    /// The guarantees that a lesson's step introduces with its answer. They aren't shown before that.
     pub fresh: Vec<Guarantee>,
-    /// Whether the picture has to hold its sentence, because the page shows no headline.
+    /// Whether the picture includes its own caption, because the page shows no headline.
     pub has_caption: bool,
 }
 
@@ -55,7 +55,7 @@ pub(crate) enum BarEnd {
     Reply,
 }
 
-/// An end of a typed request's bar.
+/// A draggable end of a request's bar, in a history that was typed as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Handle {
     pub request: usize,
@@ -72,7 +72,7 @@ pub(crate) enum HistoryAction {
     Choose(RungChoice),
     /// Asks why the run's request with this number ended as it did.
     Ask(u32),
-    /// Gives a typed read the next value that it could have returned.
+    /// Changes the result of this read in a typed history to the next value that it could have returned.
     NextValue(usize),
     Move(Handle),
 }

@@ -50,7 +50,7 @@ pub struct RecordedStep {
     pub wrong: Rc<str>,
     /// The explanation shown for the wrong answer.
     pub because: Rc<str>,
-    /// The same two for every wrong answer on offer.
+    /// The `value` and the explanation of every wrong answer that the question offers.
     pub(crate) options: Vec<(Rc<str>, Rc<str>)>,
     pub(crate) can_add_option: bool,
     /// Whether `ask` is a task for the learner.
@@ -106,7 +106,7 @@ pub struct LessonRow {
     pub is_next: bool,
     /// The title of the chapter that begins with this lesson.
     pub chapter: Option<Rc<str>>,
-    /// The exam's words for what it teaches.
+    /// The exam terms that the lesson teaches.
     pub(crate) terms: Vec<Rc<str>>,
     /// The closing sentence, once the lesson is finished.
     pub(crate) point: Option<Rc<str>>,
@@ -127,7 +127,7 @@ pub enum LessonProgress {
 pub struct LessonScene {
     pub card: Rc<LessonCard>,
     pub light: Spotlight,
-    /// The time being skipped while fast-forwarding.
+    /// A caption that says how much time is being skipped, while fast-forwarding.
     pub passing: Option<Rc<str>>,
     /// The panels that this step needs.
     pub uses: Vec<LessonPanel>,
@@ -135,9 +135,9 @@ pub struct LessonScene {
     pub panel: Option<LessonPanel>,
     /// Whether the timeline is expanded.
     pub has_diagram: bool,
-    /// Takes the place of the panels.
+    /// The few buttons that a puzzle or a task needs. They're shown instead of the panels.
     pub(crate) pad: Option<Rc<super::Pad>>,
-    /// Whether any step has N, R or W above its stage.
+    /// Whether any step shows N, R, W or a rule above its stage. The other steps then keep that line free.
     pub(crate) has_counts: bool,
 }
 
@@ -149,9 +149,9 @@ pub struct Spotlight {
     pub panels: Vec<LessonPanel>,
     /// The steps of the open explanation.
     pub causes: Vec<super::Cause>,
-    /// Its messages that didn't arrive.
+    /// The open explanation's messages that didn't arrive.
     pub story: Vec<StoryMessage>,
-    /// Its trace events.
+    /// The open explanation's trace events.
     pub events: Rc<[u32]>,
 }
 
@@ -208,7 +208,7 @@ pub struct LessonCard {
     pub say: Option<Rc<str>>,
     /// The question or task.
     pub asks: Option<Rc<str>>,
-    /// An answer from a receipt that no longer matches this step.
+    /// A note about an answer in a receipt (a learner's saved answers) that no longer matches this step.
     pub outdated: Option<Rc<str>>,
     /// Whether speaker notes are shown.
     pub is_speaking: bool,
@@ -225,14 +225,14 @@ pub struct LessonCard {
     /// Set if the lesson is a practice question.
     pub practice: Option<super::PracticeCard>,
     pub(crate) invitation: Option<Invitation>,
-    /// What the deciding message does, while playback holds there.
+    /// The step's sentence about the message that decides its result, while playback is paused at that message.
     pub(crate) held: Option<Rc<str>>,
     /// The titles of the parts that the learner has seen, from the first on.
     pub(crate) seen: Vec<Rc<str>>,
     pub(crate) may_skip: bool,
     /// The name and title of the lesson that this step links to.
     pub(crate) see: Option<(Rc<str>, Rc<str>)>,
-    /// What to see in the picture that sums up a course.
+    /// The lines of text that go with a course's recap picture.
     pub(crate) recap: Vec<Rc<str>>,
 }
 
@@ -241,7 +241,7 @@ pub struct LessonCard {
 pub(crate) struct Invitation {
     pub sentence: Rc<str>,
     pub button: Rc<str>,
-    /// The node whose power button does the same.
+    /// The node whose power button also starts the script, if any.
     pub node: Option<u16>,
 }
 
@@ -278,7 +278,7 @@ pub enum LessonPart {
     Puzzles(PuzzleCard),
     /// Read the summary.
     Ends(LessonEnd),
-    /// Read a receipt.
+    /// Read a receipt, which holds a learner's saved answers.
     Reviews(LessonReview),
 }
 
@@ -337,7 +337,7 @@ pub struct Reveal {
     pub is_same: bool,
     /// Feedback on the chosen answer. Its space is reserved while the step plays.
     pub because: Option<Rc<str>>,
-    /// The takeaway. Its space is also reserved.
+    /// The takeaway. Its space is reserved while the step plays.
     pub after: Option<Rc<str>>,
     /// Whether **Why?** can explain the result.
     pub has_why: bool,
@@ -380,19 +380,20 @@ pub struct PuzzleCard {
     pub moves_most: u32,
     /// A description of the allowed moves.
     pub allowed: Rc<str>,
-    /// With a pad, the page explains only the moves that its buttons don't.
+    /// A description of the allowed moves that are only in menus. It replaces `allowed` if the puzzle has a pad of
+    /// buttons for the others.
     pub(crate) in_menu: Option<Rc<str>>,
     /// Whether the result still depends on messages in flight, or on a test.
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
-    /// The number of goals before the first unmet one, and of all that the author has worded.
+    /// The number of goals before the first unmet one. `goals` counts all the goals that the author has worded.
     pub(crate) met: usize,
     pub(crate) goals: usize,
     /// The title of the test that is on the stage.
     pub(crate) test: Option<Rc<str>>,
     pub is_solved: bool,
-    /// What the learner has shown by solving it.
+    /// The takeaway: what the learner has shown by solving the puzzle.
     pub after: Option<Rc<str>>,
     /// Whether the solution was shown in this attempt.
     pub is_shown: bool,
@@ -410,7 +411,7 @@ pub struct LessonEnd {
     pub predictions: u32,
     /// The number of correct predictions.
     pub as_predicted: u32,
-    /// `None` if the lesson has no puzzle.
+    /// Whether the puzzle was solved. `None` if the lesson has no puzzle.
     pub is_solved: Option<bool>,
     /// The next lesson's name and title.
     pub next: Option<(Rc<str>, Rc<str>)>,
@@ -420,7 +421,7 @@ pub struct LessonEnd {
     pub(crate) cure: Option<(Rc<str>, Rc<str>)>,
 }
 
-/// The contents of a receipt.
+/// The contents of a receipt, which holds a learner's saved answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonReview {
     pub total: LessonEnd,
@@ -431,7 +432,7 @@ pub struct LessonReview {
 /// A question and the answer recorded in a receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
-    /// One-based.
+    /// The question's step, counted from 1.
     pub step: u32,
     /// The question.
     pub asks: Rc<str>,
@@ -439,6 +440,6 @@ pub struct ReviewRow {
     pub said: Option<Rc<str>>,
     /// The correct answer.
     pub was: Rc<str>,
-    /// `None` if the answer is missing or no longer matches the question.
+    /// Whether the answer was right. `None` if it's missing or no longer matches the question.
     pub is_right: Option<bool>,
 }

@@ -7,22 +7,22 @@ use std::rc::Rc;
 /// A cluster's work in its last few seconds of traffic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Load {
-    /// By node ID.
+    /// Each node's load, indexed by node ID.
     pub nodes: Vec<NodeLoad>,
-    /// The jobs a second of a node that has no capacity of its own.
+    /// The cluster's capacity in jobs a second. It applies to each node that has none of its own.
     pub capacity: Option<u32>,
     pub has_leader: bool,
-    /// N.
+    /// N, the number of replicas per key.
     pub copies: u8,
     pub visits_per_second: u16,
     pub seconds: Range<u64>,
-    /// Whether the shop has closed since.
+    /// Whether the shop has closed since these seconds of traffic.
     pub is_over: bool,
-    /// The visits that began in these seconds, those saved so far, and those that failed.
+    /// Three counts of the visits that began in `seconds`: all of them, those saved so far, and those that failed.
     pub visits: [u32; 3],
-    /// `None` without visits or capacities, and right after a change.
+    /// Which nodes are full, and why. `None` without visits or capacities, and right after a change.
     pub bottleneck: Option<Bottleneck>,
-    /// Only a lesson's chart keeps score.
+    /// The visits' results since the shop last opened. Set only for a lesson's chart.
     pub score: Option<Score>,
 }
 
@@ -31,10 +31,10 @@ pub(crate) struct NodeLoad {
     pub name: Rc<str>,
     /// Its data center, if there are several.
     pub center: Option<Rc<str>>,
-    /// In thousandths of its time.
+    /// The share of its time that the node spends on reads, in thousandths.
     pub reads: u32,
     pub writes: u32,
-    /// The jobs in its queue now. After closing time, as many as a job typically found there.
+    /// The number of jobs in its queue now. Once the shop has closed, the queue length that a job typically found.
     pub waiting: usize,
     pub queue_limit: usize,
     pub dropped: u32,
@@ -45,7 +45,7 @@ pub(crate) struct NodeLoad {
     pub is_full: bool,
     /// Whether much of its work is for the hot cart.
     pub is_hot: bool,
-    /// Whether it's one of that cart's replicas.
+    /// Whether it's one of the hot cart's replicas.
     pub keeps_hot_cart: bool,
     pub leads: bool,
 }
@@ -56,7 +56,7 @@ pub(crate) enum Bottleneck {
     None {
         busiest: NodeId,
     },
-    /// These are slower than all that have room.
+    /// These nodes are full, and are slower than every node that has room.
     Slow(Vec<NodeId>),
     HotCart(Vec<NodeId>),
     /// The visits alone would fit, but each causes more jobs than usual.
@@ -64,9 +64,9 @@ pub(crate) enum Bottleneck {
         each: u32,
         usual: u32,
     },
-    /// The same, but the extra jobs are mostly hints, and nothing suffers.
+    /// Each visit causes more jobs than usual, but the extra jobs are mostly hints, and do no harm.
     CatchingUp,
-    /// Most nodes, or all.
+    /// Most nodes are full, or all of them.
     Cluster {
         is_all: bool,
     },
@@ -93,13 +93,13 @@ impl Load {
 }
 
 impl NodeLoad {
-    /// In thousandths of its time.
+    /// Returns the share of its time that the node spends on reads and writes, in thousandths.
     pub(crate) fn busy(&self) -> u32 {
         self.reads + self.writes
     }
 }
 
-/// What became of the visits since the shop last opened.
+/// The results of the visits since the shop last opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Score {
     pub saved: u32,
@@ -108,12 +108,12 @@ pub(crate) struct Score {
     pub latency: Option<crate::time::SimDuration>,
 }
 
-/// The most visits a second that two systems save, in each cluster size.
+/// A plot of how many visits a second two systems can save at most, for each cluster size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ScalePlot {
     /// The run's system and its rival, and then both again with one hot cart.
     pub lines: Vec<ScaleLine>,
-    /// Each node's jobs a second.
+    /// How many jobs each node can serve in a second.
     pub capacity: u32,
 }
 
@@ -127,10 +127,10 @@ pub(crate) struct ScaleLine {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ScalePoint {
-    /// Its place among all points.
+    /// The point's index among the points of all lines.
     pub index: usize,
     pub nodes: u16,
-    /// `None` until it's measured.
+    /// The most visits a second that the cluster saves. `None` until it's measured.
     pub visits: Option<u16>,
 }
 

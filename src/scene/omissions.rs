@@ -7,15 +7,15 @@ use super::Withheld;
 pub(crate) enum Omit {
     /// A view's judgment, such as which version is newer.
     Verdict,
-    /// The latest 99th percentile.
+    /// The 99th-percentile latency of the shop's latest opening.
     Tail,
     /// What merging the copies would give.
     Merge,
     /// A view's own sentences. Screen readers still get them.
     Sentences,
-    /// The workbench's headline and cards. The picture then carries what they would say.
+    /// The workbench's headline and cards. The picture then shows their information itself.
     Panels,
-    /// The slots in the ring's hub, which then names the replicas.
+    /// The quorum's slots in the ring's hub. The hub then names the replicas instead.
     Quorum,
     Coordinator,
     Suspicion,
@@ -25,7 +25,7 @@ pub(crate) enum Omit {
     Repair,
     /// Read repair's messages.
     RepairMessages,
-    /// What later requests can expect, which could solve a puzzle.
+    /// Predictions about later requests, which could give a puzzle's solution away.
     Outlook,
     /// Requests that an earlier step has dealt with.
     EarlierRequests,
@@ -33,7 +33,7 @@ pub(crate) enum Omit {
     IdleClients,
     /// Plain puts, while a Paxos proposal can be shown instead.
     PlainPuts,
-    /// Who made the copies of a set or a counter, and how they last met.
+    /// Which clients wrote the copies of a set or a counter, and the copies' last merge.
     Meetings,
 }
 
@@ -41,7 +41,7 @@ pub(crate) enum Omit {
 pub(crate) struct Omissions {
     /// One bit for each [`Omit`].
     bits: u32,
-    /// What a practice question asks for.
+    /// What a practice question asks for, which the picture must not give away.
     pub answer: Option<Withheld>,
 }
 

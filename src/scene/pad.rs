@@ -9,12 +9,13 @@ pub(crate) struct Pad {
     pub buttons: Vec<PadButton>,
     /// Whether it matters which node a client asks.
     pub has_via: bool,
-    /// The keys to switch between. Empty if there's one, or if the picture picks it.
+    /// The keys to switch between. Empty if there's only one, or if the user picks the key in the picture.
     pub keys: Vec<Rc<str>>,
-    /// Whether the picture picks the key, so that a row has to name it.
+    /// Whether each row of buttons names its key, because the user picks the key in the picture.
     pub names_key: bool,
     pub has_settings: bool,
-    /// Whether a partition needs several nodes on each side, which no node's menu can do.
+    /// Whether the pad offers a partition, because the task needs several nodes on each side. A node's menu can't do
+    /// that.
     pub has_cut: bool,
 }
 

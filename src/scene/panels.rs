@@ -83,13 +83,13 @@ pub enum Replaces {
     NothingThere,
     /// The values from the last reply.
     Seen(Vec<Rc<str>>),
-    /// These values, unless the coordinator also holds another.
+    /// These values, unless the coordinator also holds a version that isn't among them.
     SeenIfNothingElse(Vec<Rc<str>>),
     /// Anything with an older timestamp.
     Older,
     /// Whatever the coordinator holds.
     Anything,
-    /// Every version with lower counters, seen or not.
+    /// Every version with a lower clock, whether the client has seen it or not.
     LowerClocks,
 }
 
@@ -118,7 +118,7 @@ pub struct QuorumPanel {
     pub sloppy: bool,
     pub verdict: QuorumVerdict,
     pub tolerance: Tolerance,
-    /// For writes, and for reads.
+    /// How many racks or data centers may fail: first for writes, then for reads.
     pub outages: [Outages; 2],
 }
 
@@ -181,7 +181,7 @@ pub enum QuorumVerdict {
     Gap,
     /// R + W > N in a cluster with leaders.
     LeaderOverlap {
-        /// Minimum overlap, in replicas, unless the risk comes true.
+        /// Minimum overlap, in replicas, unless the failure named by `risk` happens.
         by: u8,
         risk: LeaderRisk,
     },
@@ -294,7 +294,7 @@ pub struct CoordinationPanel {
     pub replicas: Vec<ReplicaProgress>,
     /// The ID, name and color of each replica that wasn't contacted, and the reason.
     pub(crate) skipped: Vec<(u16, Rc<str>, NodeColor, &'static str)>,
-    /// Set while Paxos counts a majority instead of R or W.
+    /// The Paxos phase. Set while Paxos counts a majority instead of R or W.
     pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }
 
@@ -437,7 +437,7 @@ pub struct ReplicaRow {
     pub since: SimTime,
     pub stands_in_for: Option<Rc<str>>,
     pub siblings: Vec<Sibling>,
-    /// The siblings' shared clock, if any.
+    /// The clock that all the siblings share. Empty if they don't share one.
     pub shared_clock: Vec<ClockEntry>,
 }
 
@@ -455,7 +455,7 @@ pub struct NodePanel {
     pub member_status: MemberStatus,
     /// The share of the ring it owns, in thousandths.
     pub share_thousandths: u32,
-    /// The ranges whose first replica it is, or how many there are.
+    /// The hash ranges for which it's the first replica, or else a text that only counts them.
     pub ranges: Vec<String>,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,

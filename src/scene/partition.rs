@@ -28,7 +28,7 @@ pub struct NamedEnd {
 pub struct PartitionPanel {
     /// The nodes that haven't left, followed by the clients.
     pub ends: Rc<[NamedEnd]>,
-    /// Empty if there is no partition.
+    /// The partition's groups. Empty if there is no partition.
     pub groups: Vec<StandingGroup>,
 }
 
@@ -55,7 +55,7 @@ pub enum PartitionProblem {
     ApartAlready,
 }
 
-/// The ground under one card. The grounds of one group merge, and a gap separates the groups.
+/// The tinted area under one card during a partition. The areas of one group merge, and a gap separates the groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupArea {
     pub id: u32,

@@ -9,7 +9,7 @@ pub(crate) struct Piece {
     pub subject: Subject,
     pub area: Area,
     pub marks: Vec<Mark>,
-    /// Where it comes from when it appears.
+    /// The point that the piece moves in from when it appears.
     pub origin: Option<Point>,
 }
 
@@ -30,11 +30,11 @@ pub(crate) enum Subject {
         is_old: bool,
         is_merge: bool,
     },
-    /// What a node answered before its copy changed.
+    /// The value that a node answered with, before its copy changed.
     Answered,
     Note,
     Hub,
-    /// One needed answer. Each of a quorum's conditions has a row.
+    /// A slot for one answer that a quorum needs. Each of the quorum's conditions has a row of slots.
     Slot {
         row: u8,
         node: Option<u16>,
@@ -50,7 +50,7 @@ pub(crate) enum Subject {
     },
 }
 
-/// The row of slots that belong to a request other than the shown one.
+/// The row number for slots that belong to a request other than the shown one.
 pub(crate) const OTHER_REQUESTS_ROW: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,10 +67,10 @@ pub(crate) enum NodeLook {
 /// A stage's pieces.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StagePieces {
-    /// Indexed by node ID. A node's glyph has the same marks, in one list.
+    /// Each node's pieces, indexed by node ID. A node's glyph has the same marks, in one list.
     pub nodes: Vec<Rc<[Piece]>>,
     pub arrows: Rc<[Piece]>,
-    /// The hub and its slots. Its words are the stage's `middle`.
+    /// The hub and its slots. The hub's text is in the stage's `middle` field.
     pub hub: Rc<[Piece]>,
     pub power_buttons: Rc<[PowerButton]>,
 }

@@ -13,7 +13,7 @@ pub enum Places {
 /// A rack or a data center, by its index in the order of the scenario file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// Counts through the racks of all data centers.
+    /// A rack. The index counts the racks of all data centers together.
     Rack(u16),
     DataCenter(u8),
 }
@@ -25,7 +25,7 @@ pub enum PlaceAction {
     Restart(Place),
     /// Cuts a data center's nodes and clients off from all others.
     CutOff(u8),
-    /// Reconnects them.
+    /// Reconnects a data center's nodes and clients.
     Reconnect(u8),
 }
 

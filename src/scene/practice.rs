@@ -57,7 +57,7 @@ impl PracticeKind {
 pub struct PracticeCard {
     pub kind: PracticeKind,
     pub seed: u32,
-    /// Counts only the first answer to each question, of any kind.
+    /// How many questions of any kind have been answered. Only the first answer to each counts.
     pub answered: usize,
     pub right: usize,
 }

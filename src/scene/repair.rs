@@ -14,9 +14,10 @@ pub struct TreePlace {
 /// The user's choices in the Repair view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RepairChoice {
-    /// The replicas to show. By default, those of the latest comparison, or else the first two of the key.
+    /// The two replicas to show. `None` means those of the latest comparison, or else the key's first two replicas.
     pub pair: Option<[u16; 2]>,
-    /// How many commands had run when `pair` was picked. A comparison that is ordered later replaces it.
+    /// How many commands had run when `pair` was picked. If a later command starts a comparison, the view shows its
+    /// replicas instead.
     pub picked_after: usize,
     /// The hash that was pressed.
     pub pinned: Option<TreePlace>,

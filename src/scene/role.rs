@@ -20,7 +20,7 @@ pub(crate) enum Role {
     Wash,
     /// A translucent fill without an outline.
     Tint,
-    /// A fill so pale that an old cart's gray shows on it.
+    /// A rack's fill. It's pale enough that an outdated cart's gray stands out on it.
     Rack,
     /// A pale fill.
     Soft,
@@ -47,7 +47,7 @@ pub(crate) enum Role {
     Crown,
     Person,
     ClientName,
-    /// A client's context, on the versions that it covers.
+    /// The marker that shows which versions a client's context covers.
     Pin,
     #[strum(serialize = "chip version-0")]
     Chip0,
@@ -105,14 +105,14 @@ pub(crate) enum Role {
     CoordinatorRing,
     #[strum(serialize = "chip is-old")]
     ChipOld,
-    /// What a node answered before its copy changed.
+    /// The chip for the value that a node answered with, before its copy changed.
     #[strum(serialize = "chip is-answer")]
     ChipAnswer,
-    /// A value that is no single version.
+    /// The chip for a value that doesn't belong to one version.
     #[strum(serialize = "chip is-unversioned")]
     ChipPlain,
 
-    /// Joins a node to carts that had no room right beside it.
+    /// A line from a node to its carts, when they didn't fit right beside it.
     Tether,
     #[strum(serialize = "card client-plate")]
     ClientPlate,

@@ -11,24 +11,24 @@ use std::rc::Rc;
 pub(crate) struct Sequence {
     /// The part of the stage that scrolls sideways, right of the lanes' heads.
     pub window: Area,
-    /// How much of the diagram lies left of the window.
+    /// The scroll position: how much of the diagram lies left of the window.
     pub offset: i32,
-    /// The offset that shows the playhead.
+    /// The largest offset, which is the one that shows the playhead.
     pub offset_max: i32,
     /// How wide the diagram's unit of length is drawn, in thousandths of a pixel.
     pub zoom: i32,
     /// How many requests are out of sight: earlier ones, and later ones.
     pub hidden: [usize; 2],
-    /// How much wider a still must be to hold its story.
+    /// How much wider an exported still must be to show all its events.
     pub lacking_width: i32,
-    /// From top to bottom, each with the y of its middle.
+    /// Each lane's node or client, and the y of its middle, from top to bottom.
     pub lanes: Vec<(End, i32)>,
     /// The first trace event of each column, and its x. One column beyond each edge is included.
     pub columns: Vec<(u32, i32)>,
     pub bands: Vec<SequenceBand>,
     /// The messages that have arrived or are lost.
     pub arrows: Vec<SequenceArrow>,
-    /// The same story in sentences, each with its trace event.
+    /// The diagram's events as sentences, each with its trace event's number.
     pub story: Vec<(u32, Rc<str>)>,
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct Sequence {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SequenceBand {
     pub node: u16,
-    /// The lengths of the trace at which it's true.
+    /// The range of trace lengths for which the band describes the node.
     pub events: Range<u32>,
     pub state: NodeState,
     /// Each version's value, and the replica that it's meant for.
@@ -51,7 +51,7 @@ pub(crate) struct SequenceArrow {
     pub tail: Point,
     pub head: Point,
     pub is_lost: bool,
-    /// Whether it neither counted nor changed anything.
+    /// Whether the message is drawn faint, because it neither counted toward a quorum nor changed anything.
     pub is_faint: bool,
 }
 
@@ -84,7 +84,7 @@ impl Sequence {
 /// What the user has done in the Sequence view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SequenceFocus {
-    /// Without one, the view follows the playhead.
+    /// The scroll position that the user chose. With `None`, the view follows the playhead.
     pub offset: Option<i32>,
     pub old_arrival: Option<OldArrival>,
     /// The trace's length in the first picture of an exported series. From there to the branch's edge, all pictures
@@ -92,11 +92,11 @@ pub(crate) struct SequenceFocus {
     pub series_start: Option<u32>,
     /// An export leaves out what came before this trace event.
     pub first_event: u32,
-    /// Whether the run is a risk's example, which must fit a phone as a whole.
+    /// Whether the run is the example for one of the cluster's risks. Its whole diagram must then fit on a phone.
     pub is_example: bool,
 }
 
-/// A changed message, as it was before the change.
+/// When a message arrived before the user changed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct OldArrival {
     pub message: u64,

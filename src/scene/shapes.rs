@@ -40,7 +40,7 @@ impl Drawing {
 pub struct KeyDot {
     pub key: Rc<str>,
     pub place: Point,
-    /// Whether the shown change of members gives it a new replica, among those counted.
+    /// Whether the shown membership change gives the key a new replica, among the replicas that the view counts.
     pub is_moved: bool,
     /// Whether a read or a write would fail, even with stand-ins.
     pub lacks_quorum: bool,
@@ -75,7 +75,7 @@ pub enum Hue {
     Bad,
 }
 
-/// A pointer's shortcut to something that also has a button.
+/// An area of the picture that a pointer can use as a shortcut. Its target also has a button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     pub area: Area,
@@ -117,7 +117,7 @@ pub enum StageAction {
     },
     /// Sets W or R to a consistency level.
     SetLevel(QuorumCount, Level),
-    /// Adds a version to the compared pair.
+    /// Picks a version as one of the two that are compared.
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),
     AddNode,
@@ -142,6 +142,6 @@ impl StageAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RerunAction {
     Crash(super::conditions::CrashAt),
-    /// Runs this point of the plot of visits against nodes.
+    /// Runs the cluster behind this point of the plot of visits against nodes.
     RunPoint(usize),
 }

@@ -15,11 +15,11 @@ pub struct Strip {
     pub(crate) first: u64,
     pub(crate) bars: Vec<Rc<SecondBar>>,
     pub(crate) marks: Vec<StripMark>,
-    /// `None` while a lesson's question is open.
+    /// The totals since the last change. `None` while a lesson's question is open.
     pub(crate) figures: Option<Rc<Figures>>,
-    /// The range of the latency lane.
+    /// A label for the range of the latency lane.
     pub(crate) slowest: Rc<str>,
-    /// The latest second that shows the worst fate on the strip.
+    /// The worst fate of any visit on the strip, and the latest second that has it, as (second, fate).
     pub(crate) worst: Option<(u64, Fate)>,
     /// The playhead's second, while one visit is being watched.
     pub(crate) watched: Option<u64>,
@@ -27,25 +27,26 @@ pub struct Strip {
     pub(crate) is_news: bool,
 }
 
-/// One second. Heights are in thousandths of their lane.
+/// The bar for one second. Heights are in thousandths of their lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SecondBar {
     pub second: u64,
-    /// From the bottom up: fine, stale, lost, waiting and not saved.
+    /// The heights of the bar's parts, from the bottom up: visits that are fine, stale, lost, waiting and not saved.
     pub parts: [u32; 5],
     /// The puts' typical and 99th-percentile latency.
     pub latency: [u32; 2],
     pub worst: Option<Fate>,
-    /// All of its numbers.
+    /// All of the second's numbers, as text.
     pub text: Rc<str>,
 }
 
 /// A fault or a change of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StripMark {
-    /// In thousandths of the strip's width.
+    /// Its position, in thousandths of the strip's width.
     pub place: u32,
-    /// Its label, which stands to the right, over the seconds that it describes. Empty if they're too few.
+    /// The lines of its label, which is drawn to the right, over the seconds that it describes. Empty if those seconds
+    /// leave too little room.
     pub lines: Vec<String>,
 }
 

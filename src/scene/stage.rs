@@ -15,7 +15,7 @@ pub use crate::dynamo::message::RequestOutcome;
 pub struct Stage {
     /// The stage size used for layout. It's taller than the selected size if the view's data needs that.
     pub size: Size,
-    /// By how much it's taller, in tenths of a CSS pixel.
+    /// How much taller the stage is than the selected size, in tenths of a CSS pixel.
     pub(crate) overflow: i32,
     #[doc(hidden)]
     #[deprecated(note = "always false, because a client's controls are in the bar")]
@@ -27,7 +27,7 @@ pub struct Stage {
     pub key: Option<Rc<KeyMark>>,
     /// The words in the ring's hub.
     pub middle: Rc<Vec<Label>>,
-    /// Always false, because messages go around the ring's words.
+    /// Whether messages cover the text inside the ring. Always false, because they go around it.
     pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
     #[doc(alias = "font_size")]
@@ -52,11 +52,12 @@ pub struct Stage {
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
     pub(crate) pieces: Rc<StagePieces>,
-    /// Set in the Sequence view, which draws messages as arrows. There `flights` only lists them.
+    /// The Sequence view's diagram, if that view is shown. It draws messages as arrows, so `flights` then only lists
+    /// them.
     pub(crate) sequence: Option<Rc<super::Sequence>>,
-    /// False for the pictures of a leader and of data centers, which take its place.
+    /// Whether a ring is drawn. False when a picture of a leader or of data centers replaces the ring.
     pub(crate) is_ring: bool,
-    /// The hub's rim, which runs down to the time-out. It changes every frame.
+    /// The hub's rim, which shrinks as the time-out nears. It changes every frame.
     pub(crate) countdown: Rc<[Shape]>,
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether there is a partition, even in a view without its tag.
@@ -211,13 +212,13 @@ impl MemberStatus {
 /// A coordinator's progress toward its quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gauge {
-    /// Writes count toward W, and reads toward R.
+    /// The kind of request. Writes count toward W, and reads toward R.
     pub kind: RequestKind,
     pub needed: u8,
     /// Responses counted so far.
     pub filled: u8,
     pub outcome: RequestOutcome,
-    /// Set while Paxos counts a majority instead of R or W.
+    /// The Paxos phase. Set while Paxos counts a majority instead of R or W.
     pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }
 

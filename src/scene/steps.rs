@@ -5,14 +5,14 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Lock {
-    /// Its later cues are still a surprise.
+    /// The run is a lecture's scene, and listing its steps would give its later cues away.
     Scene,
     Traffic,
     ManualDelivery,
     TooLong,
 }
 
-/// In the order of their list.
+/// A kind of step that a user can add, in the order that the page lists them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Action {

@@ -26,18 +26,19 @@ pub struct SystemPanel {
     pub clients: Vec<Rc<str>>,
     /// Tokens per node.
     pub virtual_nodes: u16,
-    /// Set if the nodes claim partitions, which makes `virtual_nodes` meaningless.
+    /// The ring sizes to choose from. Set if the nodes claim partitions, which makes `virtual_nodes` meaningless.
     pub(crate) partitions: Option<RingSizes>,
     /// The random seed.
     pub seed: u64,
-    /// `None` if a file gave other racks and data centers than the panel offers.
+    /// The arrangement of racks and data centers. `None` if a file gave one that the panel doesn't offer.
     pub places: Option<super::Places>,
 }
 
 /// The possible numbers of partitions in Riak's ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RingSizes {
-    /// Each size, with the tokens per node that ask for it. The present size has the present tokens.
+    /// Each number of partitions, with the tokens per node that produce it. The current size is paired with the current
+    /// tokens per node.
     pub choices: Vec<(u16, u16)>,
 }
 

@@ -14,9 +14,9 @@ pub struct Knot {
 /// A monotonic, piecewise linear scale. Idle periods are compressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
-    /// Two knots have the same time if steps give that instant a width.
+    /// The points that define the scale. Two knots have the same time if that instant's events are drawn side by side.
     knots: Rc<[Knot]>,
-    /// Where the playhead is within such an instant.
+    /// The playhead's position, if it's within an instant whose events are drawn side by side.
     playhead: Option<Knot>,
 }
 

@@ -31,7 +31,7 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Returns the ends of messages at an instant with steps, as (event, x).
+    /// Returns the sends and arrivals at `time` as (event, x), if that instant's events are drawn side by side.
     fn steps_at(&self, time: SimTime) -> impl Iterator<Item = (u32, i32)> {
         let strokes = if self.scale.has_steps(time) { &self.strokes[..] } else { &[] };
         let ends = strokes.iter().flat_map(|it| {
@@ -47,7 +47,7 @@ impl Timeline {
             .map_or_else(|| self.scale.x_of(at), |step| step.1)
     }
 
-    /// Returns the event nearest to `x`, where the time alone doesn't identify one.
+    /// Returns the event nearest to `x`, if `x` is within an instant whose events are drawn side by side.
     pub(crate) fn step_near(&self, x: i32) -> Option<u32> {
         Some(self.steps_at(self.scale.time_at(x)).min_by_key(|step| step.1.abs_diff(x))?.0)
     }
@@ -68,7 +68,7 @@ pub struct Overview {
 pub struct Bar {
     /// The bar's center.
     pub x: i32,
-    /// In thousandths of the tallest bar, on a log scale.
+    /// The bar's height in thousandths of the tallest bar, on a log scale.
     pub height: i32,
 }
 

@@ -11,7 +11,7 @@ pub struct TimelineOverlay {
     pub lineage: Option<Lineage>,
     pub steps: Vec<StepMark>,
     pub labels: Vec<StrokeLabel>,
-    /// Covers the selected span, or else the whole branch. Only the main view has counters.
+    /// The message counts for the selected span, or else for the whole branch. Only the main view has them.
     pub counts: Option<TrafficCounts>,
     pub span: Option<(SimTime, SimTime)>,
     /// The log of the selected span.
@@ -30,7 +30,7 @@ pub struct Lineage {
 pub struct StepMark {
     pub number: u8,
     pub is_background: bool,
-    /// Where the step happened. The disc moves aside to avoid other discs.
+    /// Where the step happened. The step's numbered disc may be drawn aside, to avoid other discs.
     pub anchor: Point,
     pub disc: Area,
 }

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum ValueKind {
     #[default]
     Carts,
-    /// Anything else. A put replaces the whole value, with the next number or any text.
+    /// Any values other than carts. A put replaces the whole value, with the next number or any text.
     Numbers,
 }
 
@@ -53,7 +53,8 @@ impl ValueKind {
         })
     }
 
-    /// Returns the kind for sentences that count keys. A few others among many stored carts don't change it.
+    /// Returns the kind that describes the run's keys as a whole, for sentences that count keys. A run with filled
+    /// carts or a shop counts as carts, even if a few keys hold other values.
     pub fn of_all_keys(history: &History) -> Option<Self> {
         let mut found = None;
         for logged in history.commands() {

@@ -31,27 +31,27 @@ pub struct WhyPanel {
 /// A step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// Counts from 1.
+    /// The step's number, counted from 1.
     pub number: u8,
     pub event: u32,
     pub at: SimTime,
     pub places: Vec<End>,
     pub text: Rc<str>,
     pub is_background: bool,
-    /// Whether `at` is only when it began.
+    /// Whether the cause lasted for a while, so that `at` is only when it began.
     pub(crate) is_lasting: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alternative {
     pub change: Rc<str>,
-    /// `None` until the fork has run.
+    /// The result with this change. `None` until the fork has run.
     pub result: Option<Rc<str>>,
     pub differs: bool,
     pub can_open: bool,
 }
 
-/// A run and its fork on one clock. In each pair, the run comes first.
+/// A run and its fork, shown at the same simulated time. In each pair of values, the run's comes first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub change: Rc<str>,
@@ -64,7 +64,8 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Returns the result that goes with the pictures: the last that differs, or at a replay's first difference that one.
+    /// Returns the row to show with the two pictures, which is usually the last whose answers differ. A replay on
+    /// another system uses the first such row if it has traffic totals, or hasn't passed its first difference.
     pub(crate) fn deciding_row<'a>(
         &'a self,
         replay: Option<&'a SystemReplay>,
@@ -100,7 +101,7 @@ pub(crate) struct SystemReplay {
     /// How much of the runs has been played. There is no comparison until both are complete.
     pub percent: u64,
     pub titles: [Rc<str>; 2],
-    /// The traffic up to the shared clock. Empty if the shop never opens.
+    /// The totals of the shop's visits, up to the time that both runs show. Empty if the shop never opens.
     pub totals: Vec<OutcomeRow>,
     pub notes: Rc<[Rc<str>]>,
     pub skipped: Rc<[SkippedStep]>,

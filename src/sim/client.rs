@@ -94,7 +94,8 @@ pub struct Client {
     pub pending: BTreeMap<OpId, Pending>,
     /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
-    /// The context for each key whose last reply is a put's and has siblings that the client never read.
+    /// The next put's context, for each key whose last reply came from a put and had siblings that the client never
+    /// read.
     narrowed: BTreeMap<KeyId, VectorClock>,
     /// The client's own writes. Shoppers record none, because they always read first.
     pub(super) written: OpSet,
@@ -104,13 +105,15 @@ pub struct Client {
     pub failure_detector: Beliefs,
     /// The leader named in the last `NotLeader` reply.
     pub leader: Option<NodeId>,
-    /// The latest request that may fail over, and the last node that took it, or else its first choice.
+    /// The latest request that may fail over, and the node that it was last sent to. Until it's sent, that's the
+    /// client's first choice.
     pub(crate) connection: Option<(OpId, NodeId)>,
     /// The wall clock's offset when it was last set, in microseconds. A client whose clock is skewed or drifts
     /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
     drift: Drift,
-    /// The empty node that coordinates its requests, once it has asked the replicas itself.
+    /// A node without data that coordinates for a client that contacts the replicas directly. Set once the client has
+    /// done so.
     pub(super) coordinator: Option<Rc<Node>>,
     /// The random stream for picking coordinators.
     pub stream: Stream,
@@ -153,8 +156,9 @@ impl Client {
         siblings.filter(move |version| narrowed.is_none_or(|context| covers(context, version)))
     }
 
-    /// Returns the context after a put that sent `sent`, or `None` if the client knows every sibling in the
-    /// reply. Contexts come from reads (Dynamo section 4.4), so the others must survive the next put.
+    /// Returns the client's context after a put with the context `sent`, or `None` if it knows every sibling in
+    /// `reply`. Contexts come from reads (Dynamo section 4.4), so siblings that it hasn't read must survive its next
+    /// put.
     ///
     /// A counter stands for all lower numbers too. So if the client's own write skipped a number, the context can't
     /// cover it, and it stays a sibling until the client reads. The skipped write may be gone from this reply, and
@@ -209,7 +213,7 @@ impl Client {
         self.held.insert(key, record);
     }
 
-    /// Returns the key whose siblings the client has just read, if it's idle and its last answer was such a get's.
+    /// Returns the key of the client's last request, if that was a get that returned siblings and the client is idle.
     pub(crate) fn key_to_merge(&self) -> Option<KeyId> {
         let ended = self.ended.filter(|it| it.kind == OpKind::Get && it.outcome == Outcome::Ok)?;
         let has_siblings = self.held.get(&ended.key)?.siblings.len() > 1;

@@ -262,8 +262,8 @@ impl Command {
         matches!(self, Self::Invoke(_) | Self::Seed(_) | Self::Fill(_))
     }
 
-    /// Returns false for initial data, and for what only moves messages along. Exports and the list of steps number
-    /// the others.
+    /// Returns true if exports and the list of steps give this command a number. Initial data and commands that only
+    /// move messages along get none.
     pub(crate) const fn is_numbered(&self) -> bool {
         !matches!(
             self,
@@ -286,7 +286,7 @@ impl Command {
         }
     }
 
-    /// Returns the node of a fault that hits just one.
+    /// Returns the command's node, if it's a fault or a similar action on exactly one node.
     pub(crate) fn only_node_mut(&mut self) -> Option<&mut NodeId> {
         match self {
             Self::Kill(nodes)

@@ -54,12 +54,13 @@ pub(crate) fn blank(key: Rc<str>) -> Seed {
     Seed { key, value, on: None, clock, dot: None, timestamp_us: Seed::OLDEST_US }
 }
 
-/// Returns a client's own cart: a fill's, but with an empty clock, so that the client's first put makes no sibling.
+/// Returns the initial data for a client's own cart. It has the same items as a filled cart, but an empty clock, so
+/// that the client's first put makes no sibling.
 pub(crate) fn own_cart(cart: u16) -> Seed {
     seed(cart, false)
 }
 
-/// Returns true if the command stores an [`own_cart`]. Stored runs may have a [`blank`] in its place.
+/// Returns true if the command stores an [`own_cart`], or the [`blank`] that saved runs may have instead.
 pub(crate) fn is_own_cart(command: &Command) -> bool {
     let Command::Seed(seed) = command else { return false };
     number(&seed.key).is_some_and(|it| *seed == own_cart(it) || *seed == blank(name(it)))
@@ -72,7 +73,7 @@ pub(crate) struct Filled {
     pub count: u16,
     /// The carts that were written or seeded before a fill reached them.
     taken: Rc<BTreeSet<u16>>,
-    /// Those of them that started as an [`own_cart`].
+    /// The carts in `taken` that started as an [`own_cart`].
     own: Rc<BTreeSet<u16>>,
 }
 
@@ -113,7 +114,7 @@ impl Filled {
         self.count > 0
     }
 
-    /// Returns true if a fill stored this key, or left it to its client.
+    /// Returns true if a fill stored this key, or skipped it because it's a client's own cart.
     pub(crate) fn covers(&self, key: &str) -> bool {
         self.has(key)
             || number(key).is_some_and(|cart| cart <= self.count && self.own.contains(&cart))

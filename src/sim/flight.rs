@@ -79,7 +79,7 @@ pub struct Flight {
     pub event: u32,
 }
 
-/// What people call a message. It still means something in another run.
+/// Describes a message by its sender, receiver and kind. Unlike an ID, this still applies in another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MessageName {
     pub from: Endpoint,

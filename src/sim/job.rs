@@ -83,7 +83,8 @@ pub(crate) struct JobQueue {
     jobs: VecDeque<Job>,
     /// When the first job ends, or would have ended if the node hadn't been paused.
     pub(super) ends_at: SimTime,
-    /// What earlier jobs' times lost by rounding down, in microseconds times the capacity.
+    /// The time lost by rounding earlier jobs' lengths down, in microseconds times the capacity. It carries over to the
+    /// next job.
     remainder: u32,
 }
 
@@ -105,8 +106,8 @@ impl JobQueue {
         self.jobs.front()
     }
 
-    /// Returns the job that a message becomes here. A rebuilt follower's copy waits behind queued log entries,
-    /// or they would bring back writes that the leader has lost.
+    /// Returns the kind of job that a message becomes in this queue, if any. The data for a rebuilt follower waits
+    /// behind queued log entries, which would otherwise bring back writes that the leader has lost.
     pub(super) fn kind_of(&self, message: &Message) -> Option<JobKind> {
         match message {
             Message::LeaderAnnounce { asked: Some(_), .. } => {
@@ -129,7 +130,8 @@ impl JobQueue {
         self.jobs.pop_front()
     }
 
-    /// Returns the next job's length. Lengths differ by a microsecond, so that the rate is exact.
+    /// Returns how long the next job takes. The lengths vary by a microsecond, so that the jobs per second match the
+    /// capacity exactly.
     pub(super) fn next_length(&mut self, capacity: Option<u32>) -> SimDuration {
         let Some(per_second) = capacity else { return SimDuration::ZERO };
         let due = 1_000_000 + self.remainder % per_second;

@@ -27,7 +27,7 @@ pub(crate) struct KeyTypes {
     written: BTreeMap<Rc<str>, DataType>,
     /// Every item that an add or a remove has named, by key.
     items: BTreeMap<Rc<str>, BTreeSet<Rc<str>>>,
-    /// The most carts that a fill has stored, and that the shop has had.
+    /// The most carts that any fill has stored. `shop_carts` is the most that the shop has had.
     filled: u16,
     shop_carts: u16,
 }
@@ -39,7 +39,7 @@ impl KeyTypes {
         types
     }
 
-    /// Returns `None` if nothing has written the key.
+    /// Returns the key's type, or `None` if nothing has written the key.
     pub fn of_key(&self, key: &str) -> Option<DataType> {
         let is_cart = fill::number(key).is_some_and(|cart| cart <= self.filled)
             || traffic::cart_number(key).is_some_and(|cart| cart <= self.shop_carts);

@@ -40,9 +40,9 @@ pub struct OpRecord {
     pub key: KeyId,
     /// The value to write. `None` for a read.
     pub value: Option<Value>,
-    /// True for a read that says nothing about the whole value: one of selected cells, or one of a cart that
-    /// a fill stored later. Also true for a named client's request for one of the shop's carts, since the
-    /// ledger lacks the shoppers' writes.
+    /// Whether the result says nothing about the whole value. That's true for a read of selected cells, and for a read
+    /// of a cart that a fill stored later. It's also true for a named client's request for one of the shop's carts,
+    /// since the ledger lacks the shoppers' writes.
     pub is_partial: bool,
     /// The context that a write sent.
     pub context: VectorClock,
@@ -50,9 +50,9 @@ pub struct OpRecord {
     pub dot: Option<Dot>,
     /// The write's version, once a coordinator has created it.
     pub written: Option<Rc<Version>>,
-    /// The time and trace event at which a coordinator created the version. This determines which versions it
-    /// replaces. If it was created more than once, the first time is used. With leaders, the last time before
-    /// the write reached a quorum or another write built on it is used instead.
+    /// The time and trace event at which a coordinator created the version. This determines which versions it replaces.
+    /// If it was created more than once, the first time counts. With leaders, the last time counts instead, up to when
+    /// the write reached a quorum or another write built on it.
     pub made: Option<(SimTime, u32)>,
     /// The writes its leader accepted earlier. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
@@ -93,22 +93,22 @@ pub struct OpRecord {
     pub hinted: Vec<NodeId>,
     /// The primary and trace event of each hint that a coordinator stored or a stand-in confirmed.
     hints: Vec<(NodeId, u32)>,
-    /// The rule under which the write's version was created.
+    /// How conflicts were resolved when the write's version was created.
     pub(crate) resolution: Option<Resolution>,
     pub(crate) ttl: Option<SimDuration>,
     /// Whether the clock limit dropped part of the context that the client sent.
     pub(crate) is_truncated: bool,
-    /// The write that replaced this one without covering it.
+    /// The write that replaced this one although its client hadn't seen this one.
     pub(crate) skipped: Option<Skip>,
     /// Each time that a node's copy gained the write, in order.
     pub(crate) stores: Vec<Store>,
-    /// A request that is coordinated twice gets two dots.
+    /// Every dot that the write was given. A request that is coordinated twice gets two.
     dots: Vec<Dot>,
     pub(crate) intent: Option<Rc<Intent>>,
     updating: Option<Box<updates::UpdateRecord>>,
     /// Whether the client or a forwarding node sent the request again after it got no answer.
     pub(crate) is_repeated: bool,
-    /// The writes that met the condition. Under Paxos, this write follows them.
+    /// The earlier writes that satisfied this write's condition. Under Paxos, this write is ordered after them.
     checked: Vec<OpId>,
 }
 
@@ -145,8 +145,9 @@ impl OpRecord {
         sent.unwrap_or((self.invoked_at, self.invoked_event))
     }
 
-    /// Returns the write's position in creation order, capped at its acknowledgment. The cap matters when a
-    /// delete finds nothing and is acknowledged, and a duplicate of the request later writes a tombstone.
+    /// Returns the time and trace event that order this write: its creation, or its acknowledgment if that came first.
+    /// That happens when a delete finds nothing and is acknowledged, and a duplicate of the request later writes a
+    /// tombstone.
     pub fn place(&self) -> (SimTime, u32) {
         let made = self.made.filter(|_| self.is_write()).unwrap_or_else(|| self.began());
         let acknowledged = self.completed_at.zip(self.completed_event);
@@ -248,7 +249,7 @@ impl OpRecord {
 pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
     initial: initial::InitialData,
-    /// See [`Self::frontier`].
+    /// For each key, the writes that no acknowledged write has replaced. See [`Self::frontier`].
     frontiers: BTreeMap<KeyId, Vec<OpId>>,
     /// The adds, removes and increments of each key.
     updates: BTreeMap<KeyId, Vec<OpId>>,
@@ -276,7 +277,7 @@ impl Ledger {
         }
     }
 
-    /// Returns `None` if the trace has no such operation.
+    /// Returns an operation's record, or `None` if the trace has no such operation.
     pub fn get(&self, op: OpId) -> Option<&OpRecord> {
         self.ops.get(&op)
     }

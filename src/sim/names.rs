@@ -42,7 +42,7 @@ pub(crate) fn unaccented(name: &str) -> String {
     decomposed.replace(|letter| ('\u{300}'..='\u{36f}').contains(&letter), "")
 }
 
-/// Uses the browser's Unicode tables, so the page doesn't have to ship them.
+/// Normalizes `name` to NFC with the browser's Unicode tables, so the page doesn't have to ship them.
 #[cfg(target_arch = "wasm32")]
 fn to_nfc(name: &str) -> Cow<'_, str> {
     Cow::Owned(js_sys::JsString::from(name).normalize("NFC").into())

@@ -101,7 +101,7 @@ pub(crate) struct Placed<'a> {
     pub names: Vec<Rc<str>>,
     pub members: Members,
     pub spread: Spread,
-    /// The previewed change of members, or else the run's, until the next command.
+    /// The membership change to show: the previewed one, or else the run's latest, which stays until the next command.
     pub change: Option<Change>,
 }
 
@@ -167,7 +167,7 @@ impl<'a> Placed<'a> {
         Some(self.spread.moved_since(&self.change.as_ref()?.before, self.choice.copies))
     }
 
-    /// Returns the nodes that the change of members gives the key at this index.
+    /// Returns the nodes that become replicas of the key at this index through the membership change.
     pub(crate) fn gainers(&self, at: usize) -> impl Iterator<Item = NodeId> {
         let (spread, copies) = (&self.spread, self.choice.copies);
         self.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
@@ -188,7 +188,8 @@ impl<'a> Placed<'a> {
             || store.is_some_and(|store| store.get(self.keys[at].id, Replica::own(node)).is_some())
     }
 
-    /// Counts the copies on each node, by node ID. A first copy that is on its way counts for its old node.
+    /// Counts the copies on each node, by node ID. If only first replicas count, a copy that is still being transferred
+    /// counts for its old node.
     pub(crate) fn loads(&self) -> Vec<usize> {
         if self.choice.is_preview() {
             return self.spread.loads(self.choice.copies, self.names.len());
@@ -220,7 +221,7 @@ impl<'a> Placed<'a> {
         node.map_or(0, |node| node.leftovers(self.world.cluster().policy.quorum.n).count())
     }
 
-    /// Returns true if a counted replica doesn't have the key at this index.
+    /// Returns true if any of the replicas that the view counts lacks the key at this index.
     pub(crate) fn lacks_copy(&self, at: usize) -> bool {
         self.spread.replicas(at, self.choice.copies).iter().any(|node| !self.is_stored(at, *node))
     }
@@ -232,7 +233,7 @@ impl<'a> Placed<'a> {
         names.keys().filter(|(name, key)| !is_stored(key) && filled.covers(name)).count()
     }
 
-    /// Returns how many copies are counted once every replica has its own.
+    /// Returns how many copies the view counts in total, once every replica has its copy.
     pub(crate) fn copies(&self) -> usize {
         (0..self.keys.len()).map(|at| self.spread.replicas(at, self.choice.copies).len()).sum()
     }
@@ -243,7 +244,8 @@ impl<'a> Placed<'a> {
         (self.copies() + members / 2) / members
     }
 
-    /// Returns the old replicas while they still serve the reads.
+    /// Returns the placement from before a membership change, while keys are being transferred and the old replicas
+    /// still serve the reads.
     fn transferring_from(&self) -> Option<&Spread> {
         let stage = self.world.cluster().view.change.as_ref()?.stage;
         let is_transferring = stage == ChangePhase::Transferring && !self.choice.is_preview();
@@ -283,7 +285,8 @@ impl<'a> Placed<'a> {
     }
 }
 
-/// Returns each key's own hash. A given ring rounds or replaces it.
+/// Returns each key's true hash. A key's position can differ from it, because a ring that the scenario gives rounds or
+/// replaces the hash.
 fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
     let names = world.names();
     let hash = |key: &Key| {
@@ -310,8 +313,8 @@ fn resized(world: &World, now: &Members, count: usize, names: &mut Vec<Rc<str>>)
     Members { ring, nodes }
 }
 
-/// Returns the members before the latest change, if it's running or nothing was done since. Keys that came
-/// later never moved, so they end the comparison, and so does a new N.
+/// Returns the members before the latest membership change, if it's still running or was the last command. Returns
+/// `None` if N has changed since, or if keys were added, because those never moved.
 fn before_latest_change(history: &History, keys: &[Key]) -> Option<Members> {
     let world = history.world();
     let before = world.before_change().filter(|it| it.n == world.cluster().policy.quorum.n)?;

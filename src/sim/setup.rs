@@ -34,7 +34,8 @@ pub struct Network {
     pub latency: Latency,
     /// Delay between clients and nodes.
     pub client_latency: Latency,
-    /// Delay between data centers. `None` uses the other two, or keeps the current value in a command.
+    /// Delay between data centers. With `None`, `latency` and `client_latency` apply there too. In a command, `None`
+    /// keeps the current value.
     pub remote_latency: Option<Latency>,
     pub loss: Probability,
     pub duplicate: Probability,

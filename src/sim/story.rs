@@ -39,9 +39,10 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 use timing::End;
 
-/// A run with more commands isn't treated as a story, because recording and replaying it would take noticeable time.
+/// The most commands in a run that is treated as a story. Recording and replaying a longer one would take noticeable
+/// time.
 pub(crate) const STEPS_MAX: usize = 200;
-/// Nor is a run with more of the simulator's steps.
+/// The most simulation steps in a run that is treated as a story.
 pub(crate) const EVENTS_MAX: u64 = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,19 +51,19 @@ pub(crate) struct Story {
     pub setup: Setup,
     steps: Vec<Step>,
     end: End,
-    /// Empty unless the story is a scene's.
+    /// The cues of a lecture's scene. Empty for any other story.
     cues: Cues,
     next_id: StepId,
 }
 
-/// It stays with its step through all edits.
+/// Identifies a step. It stays the same through all edits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct StepId(pub usize);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Step {
     pub id: StepId,
-    /// Its nodes and clients are numbered as in the origin's names.
+    /// The step's command. Its node and client IDs refer to `origin.names`.
     pub command: Rc<Command>,
     pub origin: Origin,
     pub start: Start,
@@ -77,37 +78,39 @@ pub(crate) struct Origin {
     pub policy: Rc<Policy>,
     /// How many nodes the ring had.
     pub members: usize,
-    /// The step that gave this one its context, its sibling, its request or its backup.
+    /// The earlier step that this one builds on, for its context, its sibling, its request or its backup.
     pub source: Option<StepId>,
     pub basis: Basis,
     /// Whether a conditional put expected what its client last saw.
     pub expects_last_seen: bool,
-    /// What was in the way even then is part of the story.
+    /// Whether something already blocked the step when it was recorded. That's then part of the story, so a replay
+    /// doesn't skip or reroute the step.
     pub was_blocked: bool,
 }
 
-/// What a step holds besides its command, which is only what it came to in one run.
+/// What a step needs to remember besides its command. The command only shows what the step did in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Basis {
     Nothing,
-    /// Playing decides the whole cart. A put without this holds exactly its value.
+    /// The items that a put adds and removes. The whole cart is computed when the step plays. A put without this writes
+    /// exactly its value.
     Cart(CartChange),
     /// The clients' own carts, which a fill stores first unless they exist by then.
     OwnCarts(Vec<Seed>),
-    /// The network before the step. The step holds only the fields that it changed.
+    /// The network settings before the step. The step applies only the fields that it changed.
     Network(Box<Network>),
-    /// A get named nodes that couldn't serve it even then.
+    /// A get named nodes that couldn't serve it even when it was recorded.
     UnfitContact,
-    /// How many versions a merge's client held.
+    /// For a merge, how many versions its client held.
     Versions(usize),
     /// All initial values of the key.
     Seeds(Vec<Seed>),
-    /// How long after the source's start a backup was taken.
+    /// For a restore, how long after the start of the `source` step its backup was taken.
     Backup(SimDuration),
     Message(Target),
 }
 
-/// A message of the run that a step was recorded in.
+/// The message that a step acts on, in the run that the step was recorded in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Target {
     pub id: FlightId,
@@ -115,13 +118,15 @@ pub(crate) struct Target {
     pub op: Option<OpId>,
     /// The step whose request it belongs to.
     pub request: Option<StepId>,
-    /// Whether it travels by itself, and no earlier message could be mistaken for it.
+    /// Whether a replay may act on the message before the step's turn. That's safe if it wasn't held, and no earlier
+    /// message could be mistaken for it.
     pub can_catch_early: bool,
-    /// Set if the step was typed, and so means any message that fits its words.
+    /// Which of the message's ends the step names. Set if the step was typed as text, and so means any message that
+    /// fits.
     pub typed: Option<NamedEnds>,
 }
 
-/// The ends of a message that its typed step names. The other end of its [`MessageName`] means nothing.
+/// Which ends of a message a typed step names. An end that it doesn't name is meaningless in its [`MessageName`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NamedEnds {
     Sender,
@@ -129,17 +134,17 @@ pub(crate) enum NamedEnds {
     Both,
 }
 
-/// A story, and what became of its steps in one run.
+/// A story, and how each of its steps played in one run.
 #[derive(Clone, Debug)]
 pub(crate) struct PlayedStory {
     pub story: Story,
-    /// One for each of the story's steps.
+    /// How each of the story's steps played, in the same order.
     pub steps: Vec<PlayedStep>,
     /// How many commands the run has.
     pub commands: usize,
-    /// The end of a recovery can come after the last event.
+    /// When the story ended. That can be after the last event, if it ended with a wait for the cluster to recover.
     pub ends_at: SimTime,
-    /// One for each of a scene's cues, and the end.
+    /// The position in the run of each of a scene's cues, and then of its end.
     pub stops: Vec<Stop>,
     pub deviations: Vec<Deviation>,
     /// The time that passed after a what-if's restarts and heals, until the cluster had recovered.
@@ -152,11 +157,12 @@ pub(crate) struct PlayedStep {
     pub command: Option<usize>,
     pub op: Option<OpId>,
     pub blocker: Option<Blocker>,
-    /// Whether a file's command alone gives this step again. False where in doubt.
+    /// Whether this step can be rebuilt from its command alone, so that a file needn't save it. False if in doubt.
     pub is_guessable: bool,
 }
 
-/// A position in a run. Many steps can share a time, and time passes between steps.
+/// A position in a run. It needs both a time and a cursor, because many simulation steps can share a time, and time
+/// passes between them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Stop {
     pub at: SimTime,
@@ -174,7 +180,7 @@ impl Stop {
 }
 
 impl Story {
-    /// `next_id` must be above every ID that the steps have or name.
+    /// Creates a story from these steps. `next_id` must be above every ID that the steps have or refer to.
     pub fn of_steps(
         preset: &'static str,
         setup: &Setup,
@@ -219,12 +225,12 @@ impl Step {
 }
 
 impl PlayedStory {
-    /// Returns true if a file's script alone gives this story again.
+    /// Returns true if this story can be rebuilt from a file's script alone.
     pub fn is_guessable(&self) -> bool {
         self.steps.iter().all(|it| it.is_guessable)
     }
 
-    /// Returns an ID for a command that the story doesn't cover.
+    /// Returns a step ID for the run's command at this index, which comes after the story's last step.
     pub fn id_of_later(&self, command: usize) -> StepId {
         StepId(self.story.next_id.0 + command - self.commands)
     }
@@ -238,7 +244,7 @@ impl PlayedStory {
         self.steps.get(self.story.index_of(id)?).copied()
     }
 
-    /// Lists each step with what became of it.
+    /// Lists each step with how it played.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Step, &PlayedStep)> {
         self.story.steps.iter().zip(&self.steps)
     }

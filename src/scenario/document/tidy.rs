@@ -24,7 +24,7 @@ enum Next {
     Comma,
 }
 
-/// `None` if the text is ambiguous or invalid.
+/// The result of reading a piece of text: `None` if the text is ambiguous or invalid.
 type Understood = Option<()>;
 
 struct Tidier<'t> {
@@ -35,7 +35,7 @@ struct Tidier<'t> {
     /// The stack of open objects (true) and lists (false).
     open: Vec<bool>,
     next: Next,
-    /// The JSON offset of the trailing comma, if any.
+    /// The offset in the JSON of a comma that nothing has followed yet, if any.
     comma: Option<usize>,
 }
 
@@ -218,7 +218,7 @@ impl<'t> Tidier<'t> {
         rest[blanks(rest)..].starts_with([':', '\u{ff1a}'])
     }
 
-    /// Returns true if a value can end before `rest`.
+    /// Returns true if `rest` can follow a complete value, as a separator, a line break or a comment can.
     fn is_end(&self, rest: &str) -> bool {
         let (space, rest) = rest.split_at(blanks(rest));
         let ends = [',', ':', '}', ']', '\u{ff0c}', '\u{ff1a}', '\u{ff5d}', '\u{ff3d}'];

@@ -43,7 +43,7 @@ impl AllOf {
 struct Search<'a> {
     all: &'a AllOf,
     run: Observed<'a>,
-    /// The depth and failure message of the deepest attempt.
+    /// The most names that any attempt has bound, and that attempt's failure message.
     furthest: (usize, Option<String>),
 }
 
@@ -77,7 +77,7 @@ impl Search<'_> {
         None
     }
 
-    /// Returns the failures among the expectations that become checkable at this depth.
+    /// Checks the expectations that need exactly `depth` names bound, and returns a message for each that fails.
     fn failed(&self, depth: usize, chosen: &[OpId]) -> Vec<String> {
         let run = Observed { chosen, ..self.run };
         let due = self.all.forms.iter().zip(&self.all.due).enumerate();

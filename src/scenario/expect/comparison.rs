@@ -53,7 +53,7 @@ impl FieldComparison {
         self.fields.push(found);
     }
 
-    /// Records the result of a list, with details for the items that pass the filter.
+    /// Records whether a list of expectations held, with the details of each item that `is_reported` accepts.
     pub fn parts(
         &mut self,
         held: bool,

@@ -12,7 +12,7 @@ use crate::sim::ledger::OpRecord;
 pub(super) const NO_REGISTER: &str = "this only applies to plain values; for a set or a counter, check \
     stale_reads and lost_acknowledged_writes in a verdict";
 
-/// Judges one key with the checker behind the History view.
+/// Checks whether the key is sequentially consistent, with the same checker as the History view.
 pub(super) fn sequential(
     run: Observed<'_>,
     key: &str,

@@ -175,7 +175,7 @@ impl<'a> Observed<'a> {
         judge::judge(self.ledger, world, self.at, key, initial)
     }
 
-    /// Returns true if the key, or without one any key, is a set or a counter.
+    /// Returns true if `key` is a set or a counter. With `None`, returns true if any key is.
     pub(super) fn has_merging(self, key: Option<&str>) -> bool {
         let mut keys =
             self.world().names().keys().filter(|(name, _)| key.is_none_or(|key| *key == ***name));

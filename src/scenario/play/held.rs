@@ -48,7 +48,7 @@ impl Runner<'_> {
         None
     }
 
-    /// Reports a step's missing message, and how to name one that is held instead.
+    /// Reports that the message a step names isn't held. If a related message is held, explains how to name that one.
     fn not_held(&self, op: OpId, node: NodeId, traffic: Traffic, is_answer: bool) -> Finding {
         let what = |traffic, is_answer| match (traffic, is_answer) {
             (Traffic::Request, false) => "request to",
@@ -137,7 +137,8 @@ impl Runner<'_> {
         wanted.into_iter().find_map(|kind| self.held_of_kind(op, node, kind, answers))
     }
 
-    /// Returns a transaction's newest message, because those left over from earlier phases are obsolete.
+    /// Returns the newest held Paxos or commit message of `op` to `node`, or from it if `is_answer`. Messages left over
+    /// from earlier phases are obsolete.
     fn held_of_transaction(&self, op: OpId, node: NodeId, is_answer: bool) -> Option<FlightId> {
         let role = if is_answer { MessageRole::Reply } else { MessageRole::Request };
         let held = self.history.world().held().filter(|flight| {

@@ -47,7 +47,8 @@ pub(super) fn unreached_goal(goal: &Goal, is_manual: bool) -> String {
     }
 }
 
-/// Suggests how to use fewer steps, starting with background traffic.
+/// Returns advice on using fewer steps: to run gossip and anti-entropy less often if they're on, or else to shrink the
+/// run.
 fn rounds(policy: &Policy) -> String {
     let all = [
         (policy.gossip.is_some(), "\"gossip\""),

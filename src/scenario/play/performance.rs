@@ -8,7 +8,8 @@ use crate::scenario::compiled::{Scenario, Script};
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-/// A script being played at the live edge of a run. If the history moves elsewhere, create a new one.
+/// A script being played at a run's live edge, its latest simulated step. If the history moves elsewhere, create a new
+/// performance.
 #[derive(Clone, Debug)]
 pub struct Performance {
     script: Script,
@@ -17,8 +18,8 @@ pub struct Performance {
 }
 
 impl Performance {
-    /// Starts `script` at time `at`. `ops` lists the file's operations so far. Any later events stay on
-    /// another branch.
+    /// Starts `script` at time `at`. `ops` lists the file's operations so far. If the cursor is in the past, the run
+    /// forks, and its later events stay on the old branch.
     pub fn new(
         script: &Script,
         scenario: &Scenario,

@@ -85,7 +85,7 @@ impl Performer {
         }
     }
 
-    /// Continues a script that has ended, at a step that was added since.
+    /// Restarts a finished script at `step`, which was appended after the script ended.
     pub fn resume_at(&mut self, step: usize) {
         self.step = step;
         self.stage = Stage::Begins;
@@ -148,7 +148,8 @@ impl Performer {
     }
 }
 
-/// Returns the time that a step names. A wait before it lasts only until then, as in a run that was saved mid-wait.
+/// Returns the absolute time that a step names, if any. A wait before this step ends at that time at the latest, as in
+/// a run that was saved mid-wait.
 fn fixed_time(step: &PlannedStep) -> Option<SimTime> {
     match (step.when, &step.task) {
         (When::At(at), _) | (_, &Task::UntilTime(at)) => Some(at),

@@ -5,7 +5,7 @@ use crate::sim::world::World;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Up to this second, the list has an entry for every second, so that it can be indexed.
+/// Up to this second of a run, the report's list has an entry for every second, so that readers can index it by second.
 const LISTED_SECONDS_MAX: u64 = 86_400;
 
 #[derive(Debug, Serialize)]
@@ -94,7 +94,7 @@ impl TotalsReport {
 }
 
 impl TrafficReport {
-    /// Returns `None` if the shop never opened.
+    /// Sums up the shop's visits. Returns `None` if the shop never opened.
     pub(super) fn of(world: &World) -> Option<Self> {
         let (shop, mut seconds): (&Shop, Vec<SecondReport>) = (world.shop()?, Vec::new());
         let report = |second: u64, totals: &Totals| SecondReport {

@@ -5,7 +5,8 @@ use crate::scenario::format::{self, Conditions, Exponential};
 use crate::sim::latency::Latency;
 use crate::sim::setup::Network;
 
-/// Writes every field, so that the step doesn't depend on earlier settings.
+/// Converts network settings to their file form. It writes every field, so that the step doesn't depend on earlier
+/// settings.
 pub(in crate::scenario) fn network(network: &Network) -> Conditions {
     Conditions {
         latency: Some(latency(&network.latency)),

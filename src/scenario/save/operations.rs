@@ -6,10 +6,10 @@ use crate::sim::command::Command;
 use crate::sim::history::{Logged, NamedContexts};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The referenced operations and the number of the next operation.
+/// The operations that later commands refer to, and the number that the next operation gets.
 pub(super) struct Operations {
     meant: BTreeSet<OpId>,
-    /// For each write whose context names a request, that request.
+    /// Maps a write to the earlier request that it takes its context from.
     sources: BTreeMap<OpId, OpId>,
     next: u32,
 }

@@ -20,7 +20,8 @@ use crate::sim::traffic::Traffic;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// `has_clocks` says whether the cluster has vector clocks when the command runs.
+/// Converts a command to a script action. If the cluster has vector clocks at that time (`has_clocks`), a seed always
+/// spells out its clock, even an empty one.
 pub(crate) fn action_under(names: &Names, command: &Command, has_clocks: bool) -> Action {
     let mut action = action(names, command);
     if let (Action::Seed(seed), true) = (&mut action, has_clocks) {
@@ -268,7 +269,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Writes the plain put or get, and adds its `if` or `serial`.
+    /// Converts a conditional put or a serial get to an action: a plain put with `if`, or a plain get with `serial`.
     fn with_intent(self, invocation: &Invocation) -> Action {
         let (operation, condition) = match invocation.operation.clone() {
             ClientOp::PutIf { value, condition, ttl } => {

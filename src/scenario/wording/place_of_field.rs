@@ -7,12 +7,12 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 
 /// The correct location for a group of misplaced fields.
 struct Home {
-    /// A field that identifies the object containing the misplaced fields.
+    /// A valid field of the object that the misplaced fields were found in. It identifies that object.
     stray_in: &'static str,
     /// The fields that belong elsewhere.
     fields: fn() -> Vec<&'static str>,
     place: &'static str,
-    /// The JSON around the field, which goes at the underscore.
+    /// A JSON template that shows where the field belongs. An underscore marks the spot.
     around: &'static str,
 }
 

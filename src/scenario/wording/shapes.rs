@@ -18,7 +18,8 @@ const EXAMPLES: [(&[&str], &str); 13] = [
     (&["nodes", "on", "to", "from", "between", "contact", "acks", "members"], r#"["A", "B"]"#),
 ];
 
-/// Shows how to write the field at `path`, or the one around it, if serde expected a bare list or object.
+/// Returns an example of the field at `path`, or else of its parent field. Only does so if serde expected just "a list"
+/// or "an object".
 pub(super) fn example(expected: &str, path: &[Segment]) -> Option<String> {
     if !matches!(&*super::plain(expected), "a list" | "an object" | "a list of two items") {
         return None;

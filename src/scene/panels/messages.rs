@@ -32,7 +32,7 @@ pub struct MessagePanel {
     pub in_hand: bool,
     /// The versions it carries.
     pub carries: Vec<Sibling>,
-    /// The siblings' shared clock, if any.
+    /// The clock that all the siblings share. Empty if they don't share one.
     pub shared_clock: Vec<ClockEntry>,
     /// Whether it's held individually, rather than by a link or network rule, and can be released.
     pub is_held_by_itself: bool,

@@ -14,16 +14,17 @@ pub struct ClockEntry {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VersionClock {
-    /// The version's dot, unless it directly follows the context.
+    /// The version's dot. `None` if its counter directly follows the context's, and is part of `entries`.
     pub event: Option<ClockEntry>,
     /// The writer's context. Includes the dot if `event` is `None`.
     pub entries: Vec<ClockEntry>,
-    /// The inclusive range of counters between the context and the dot.
+    /// The first and last counter between the context and the dot, which the writer never saw. `None` if there's no
+    /// gap.
     pub unseen: Option<(u64, u64)>,
 }
 
 impl VersionClock {
-    /// Returns the plain vector clock: the context, raised to the dot.
+    /// Returns the plain vector clock: the context, with the dot's counter for the dot's actor.
     pub(crate) fn counters(&self) -> Vec<ClockEntry> {
         let mut counters = self.entries.clone();
         let Some(dot) = &self.event else { return counters };
@@ -70,7 +71,7 @@ pub struct Sibling {
     /// none, or a word that says that it has expired.
     pub items: Vec<Rc<str>>,
     pub tombstone: bool,
-    /// Empty if the siblings share a clock.
+    /// The version's own clock. Empty if the siblings share a clock.
     pub clock: VersionClock,
     /// The timestamp in microseconds, if versions are ordered by time or arrival.
     pub stamp_us: Option<i64>,
@@ -84,7 +85,7 @@ pub struct VersionsPanel {
     pub key: Rc<str>,
     pub size: Size,
     pub versions: Vec<VersionGlyph>,
-    /// Arrows from a version to one that supersedes it, as SVG paths.
+    /// Arrows from a version to one that supersedes it, as (older version's ID, newer version's ID, SVG path).
     pub edges: Vec<(u32, u32, Rc<str>)>,
     /// The number of live versions across all replicas. More than one means a conflict.
     pub live: u32,
@@ -93,7 +94,7 @@ pub struct VersionsPanel {
     /// The number of versions that no running node holds but that aren't superseded or lost.
     pub astray: u32,
     pub order: Order,
-    /// The siblings' shared clock, if any.
+    /// The clock that all the siblings share. Empty if they don't share one.
     pub shared_clock: Vec<ClockEntry>,
     pub lost: Vec<LostWrite>,
 }
@@ -131,7 +132,7 @@ pub struct VersionGlyph {
     /// What the version added or removed relative to its parents.
     pub text: Rc<str>,
     pub author: Rc<str>,
-    /// Empty if the siblings share a clock.
+    /// The version's own clock. Empty if the siblings share a clock.
     pub clock: VersionClock,
     /// The timestamp in microseconds, if versions are ordered by time or arrival.
     pub stamp_us: Option<i64>,
@@ -143,7 +144,7 @@ pub struct VersionGlyph {
     pub color: Option<NodeColor>,
     /// True if a running node holds it and nothing supersedes it.
     pub live: bool,
-    /// Set only while there are several live siblings.
+    /// The version's letter. Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
     /// True if it was acknowledged but no node has kept it.
     pub lost: bool,

@@ -12,7 +12,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(super) struct Branch {
     pub id: BranchId,
-    /// The branch that it was played from the start in. Forks share their parent's root, and with it the setup.
+    /// The branch that this one descends from, and that was played from the start. Branches with the same root share
+    /// their setup.
     pub root: BranchId,
     pub name: Rc<str>,
     /// Whether to keep the branch even if it adds nothing to its parent.
@@ -203,7 +204,8 @@ impl Branch {
         self.replay(world, &mut Trace::muted(), |world, _| world.steps() == steps);
     }
 
-    /// Replays from before the watch's first visit to `until`, and returns the traffic's events that it picks.
+    /// Replays from before the first visit of `watch` up to `until`. Returns the updated watch, and the traffic events
+    /// that it selected.
     pub fn replay_watching(&self, watch: Watch, until: SimTime) -> (Watch, Vec<TraceEvent>) {
         let is_before =
             |world: &World| world.shop().is_none_or(|it| it.begun() <= watch.first_visit);

@@ -10,11 +10,12 @@ use std::rc::Rc;
 /// The most keys for which checkpoints are [`CHECKPOINT_STEPS`] apart.
 const DENSE_KEYS_MAX: u64 = 256;
 
-/// Under traffic, every checkpoint copies all stores. This is about two seconds at 50 visits a second.
+/// The fewest steps between checkpoints while the shop is busy, because each checkpoint then copies all stores. This is
+/// about two seconds at 50 visits a second.
 const TRAFFIC_STEPS: u64 = 2_048;
 
-/// Returns the steps between recent checkpoints, a power of two. Each checkpoint copies the stores of busy
-/// nodes, so the distance grows with the keys. Otherwise moving all keys would cost their number squared.
+/// Returns the steps between recent checkpoints, a power of two. Each checkpoint copies the stores of busy nodes, so
+/// the distance grows with the number of keys. Otherwise the cost of moving all keys would be quadratic.
 pub(super) fn steps_between(world: &World) -> u64 {
     let keys = world.names().key_count() as u64;
     let steps = CHECKPOINT_STEPS * keys.div_ceil(DENSE_KEYS_MAX).next_power_of_two();

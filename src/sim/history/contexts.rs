@@ -12,7 +12,8 @@ pub(crate) struct NamedContexts(Vec<Rc<NamedContext>>);
 #[derive(Debug)]
 struct NamedContext {
     op: OpId,
-    /// Another branch can give the same number to another request.
+    /// The write itself. `op` alone doesn't identify it, because another branch can give that number to another
+    /// request.
     write: Invocation,
     source: OpId,
 }

@@ -7,24 +7,24 @@ use crate::sim::traffic::{Fate, Sample, Watch};
 use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
-/// An excerpt goes on this long after the fate is decided, so that late messages arrive in it.
+/// How long an excerpt continues after its visit's outcome is decided, so that it includes late messages.
 const AFTERMATH: SimDuration = SimDuration::from_s(1);
 
 /// A branch's trace together with the traffic's events about one cart.
 #[derive(Debug)]
 pub(super) struct Excerpt {
-    /// The branch and its edge. The excerpt ends when either changes.
+    /// The branch and its edge when the excerpt was made. The excerpt is no longer valid once either changes.
     of: (BranchId, Cursor),
     watch: Watch,
     visit: (Fate, Sample),
-    /// Later events about the cart are missing.
+    /// The time up to which the excerpt has the cart's events.
     until: SimTime,
     pub events: Vec<TraceEvent>,
 }
 
 impl History {
-    /// Adds the sample's story to the trace, until [`Self::unwatch`] or until the branch grows or changes.
-    /// The fingerprint stays the same.
+    /// Adds the events of a sampled visit's cart to the trace, until [`Self::unwatch`] or until the branch grows or
+    /// changes. The fingerprint stays the same.
     pub(crate) fn watch(&mut self, sample: Sample) {
         let until = sample.ended + AFTERMATH;
         let watch = Watch::new(sample.key, sample.first_visit);
@@ -41,7 +41,7 @@ impl History {
         });
     }
 
-    /// Returns the worst fate for which this is a second's sample.
+    /// Returns the worst fate that any second keeps this visit as its example of, or else `Saved`.
     fn fate_of(&self, sample: Sample) -> Fate {
         let seconds = self.edge_world().shop().map_or(&[][..], |shop| shop.seconds());
         let is_it = |fate: &Fate| seconds.iter().any(|second| second.sample(*fate) == Some(sample));
@@ -74,7 +74,8 @@ impl History {
         self.excerpt().is_some_and(|excerpt| time <= excerpt.until)
     }
 
-    /// Returns false for a message of the traffic, unless it is watched.
+    /// Returns true if the trace has this message's events. It lacks those of the shop's traffic, unless they're
+    /// watched.
     pub(crate) fn shows(&self, message: &Message) -> bool {
         self.here.shop().is_none_or(|shop| !shop.owns(message))
             || self.watched().is_some_and(|watch| watch.covers(message))

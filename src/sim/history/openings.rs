@@ -6,7 +6,7 @@ use crate::sim::traffic::{Second, Totals};
 use std::ops::Range;
 
 impl History {
-    /// Lists the openings up to the cursor, the latest first: each one's index among the commands, and its seconds.
+    /// Lists the shop's openings up to the cursor, the latest first, as (index of its command, seconds that it covers).
     pub(crate) fn openings(&self) -> impl Iterator<Item = (usize, Range<u64>)> {
         let done = self.done().iter().enumerate().rev();
         let openings =
@@ -24,7 +24,8 @@ impl History {
         Totals::of(&all[place(seconds.start)..place(seconds.end)])
     }
 
-    /// `back` is 0 for the latest opening, 1 for the one before, and so on.
+    /// Totals the visits of one opening of the shop. `back` is 0 for the latest opening, 1 for the one before, and so
+    /// on.
     pub(crate) fn visits_of_opening(&self, back: usize) -> Totals {
         self.openings().nth(back).map(|(_, seconds)| self.visits_in(seconds)).unwrap_or_default()
     }

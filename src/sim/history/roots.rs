@@ -4,7 +4,7 @@ use super::{BranchId, History, TakenBack};
 use crate::limits::BRANCHES_MAX;
 
 impl History {
-    /// Returns the first branch of the current one's family.
+    /// Returns the branch that the current one descends from, and that was played from the start.
     pub(crate) fn root(&self) -> BranchId {
         self.branch().root
     }
@@ -23,8 +23,8 @@ impl History {
         self.branches.iter().any(|branch| !branch.commands.is_empty())
     }
 
-    /// Makes the current branch of `other` a new branch, and moves to its end. To make room, it deletes the oldest
-    /// of the adopted branches that the user hasn't named. Returns false if that isn't enough.
+    /// Adds the current branch of `other` to this run, and moves to its end. To make room, it deletes the oldest
+    /// branches that were added this way and that the user hasn't named. Returns false if that isn't enough.
     pub(crate) fn adopt(&mut self, mut other: Self) -> bool {
         while self.branches.len() >= BRANCHES_MAX as usize
             || self.bytes + other.bytes >= self.max_bytes
@@ -58,7 +58,8 @@ impl History {
         Some(self.copy_up_to(branch, &end))
     }
 
-    /// Takes back the branch's last command, and keeps no branch with it. Returns false at the branch limit.
+    /// Removes the branch's last command for good: unlike an undo, it leaves no branch that has the command. Returns
+    /// false at the branch limit.
     pub(crate) fn retract(&mut self) -> bool {
         let Some(last) = self.commands().last().map(|it| it.after) else { return false };
         let (cursor, old) = (self.cursor, self.branch());

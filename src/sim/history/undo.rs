@@ -8,7 +8,7 @@ use super::{BranchId, Cursor, History, Logged};
 pub struct TakenBack {
     branch: BranchId,
     cursor: Cursor,
-    /// Where the branch ended, if this undo directly followed another.
+    /// The edge of the unused fork that the cursor was on. Set if this undo directly followed another.
     end: Option<Cursor>,
 }
 
@@ -35,7 +35,8 @@ impl History {
         self.done().last()
     }
 
-    /// Returns the position that [`Self::do_again`] comes back to, even if leaving it discards an unused fork.
+    /// Returns the current position, for [`Self::do_again`] to come back to. It stays valid even if the cursor is on an
+    /// unused fork, which is discarded when the cursor leaves it.
     pub(crate) fn position(&self) -> TakenBack {
         let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
         let end = parent.map(|_| self.edge());

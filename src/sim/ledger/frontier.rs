@@ -5,8 +5,8 @@ use super::{Ledger, OpRecord, Resolution};
 use crate::dynamo::ids::{KeyId, OpId};
 
 impl Ledger {
-    /// Returns the key's frontier, including pending and failed writes. A chain of acknowledged writes, each
-    /// covering the one before, leads from every other write to one of these.
+    /// Returns the key's frontier, including pending and failed writes. Every other write has been replaced by one of
+    /// these, directly or through a chain of acknowledged writes.
     pub(crate) fn frontier(&self, key: KeyId) -> impl Iterator<Item = &OpRecord> {
         self.frontiers.get(&key).into_iter().flatten().filter_map(|op| self.get(*op))
     }

@@ -15,13 +15,13 @@ pub(super) struct InitialData {
     filled: Filled,
     /// The carts that the last fill stored, in order.
     last_filled: Vec<u16>,
-    /// The cart that the last command asked for, unless it's filled already.
+    /// The number of the cart that the latest request is for, unless a fill has already stored that cart.
     asked: Option<u16>,
-    /// The requests for carts that weren't filled at the time.
+    /// The requests for carts that no fill had stored at the time, as (cart number, request).
     early: Vec<(u16, OpId)>,
     /// The most carts that the shop has had.
     shop_carts: u16,
-    /// The number of the shop's cart that the last command asked for.
+    /// The number of the shop's cart that the latest request is for, if any.
     asked_of_shop: Option<u16>,
     /// The named clients' requests for carts that the shop didn't have at the time.
     before_shop: Vec<(u16, OpId)>,

@@ -27,7 +27,8 @@ impl Resolution {
         }
     }
 
-    /// Reads the rule off the copy that a coordinator created, because the policy can change during a run.
+    /// Infers how conflicts are resolved from the copy that a coordinator created. It doesn't use the policy, which can
+    /// change during a run.
     pub(super) fn of_write(copy: &Record, version: &Version) -> Self {
         let counter = copy.crdt.as_ref().and_then(|state| state.counter());
         match version {

@@ -12,7 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct UpdateRecord {
     update: Update,
-    /// The trace events at which the client, or a node that forwarded it, tried a node.
+    /// The trace event of each attempt to send the update to a node, by the client or by a forwarding node.
     attempts: Vec<u32>,
     runs: Vec<Run>,
 }
@@ -30,12 +30,13 @@ impl OpRecord {
         self.updating.as_ref().map(|it| &it.update)
     }
 
-    /// Returns an update's runs before trace event `until`.
+    /// Lists the times that a coordinator applied this update, before trace event `until`.
     pub(crate) fn runs(&self, until: u32) -> impl DoubleEndedIterator<Item = &Run> {
         self.updating.iter().flat_map(|it| &it.runs).filter(move |run| run.event < until)
     }
 
-    /// Returns the runs before `until` that have reached a copy.
+    /// Lists the times that a coordinator applied this update before trace event `until`, if `state` includes their
+    /// effect.
     pub(crate) fn runs_in<'a>(
         &'a self,
         state: &'a Crdt,
@@ -53,7 +54,7 @@ impl OpRecord {
         self.updating.iter().flat_map(|it| &it.attempts).filter(|event| **event < until).count()
     }
 
-    /// Returns true if any run of this update has reached the copy.
+    /// Returns true if the copy includes this update, as applied by any coordinator.
     pub(crate) fn is_in(&self, copy: &Record) -> bool {
         copy.crdt.as_ref().is_some_and(|state| self.runs_in(state, u32::MAX).next().is_some())
     }
@@ -76,7 +77,7 @@ impl Ledger {
         self.updates.contains_key(&key)
     }
 
-    /// Follows an event that the rest of the ledger has read.
+    /// Records what an event says about updates. The rest of the ledger must have read the event first.
     pub(super) fn read_update(&mut self, event: &TraceEvent) -> Option<()> {
         let number = event.number;
         match &event.kind {

@@ -40,7 +40,8 @@ pub(crate) fn balanced(prose: &str) -> String {
     text
 }
 
-/// Prepares an author's text for a place in one of our sentences, where no element can give it a direction.
+/// Wraps an author's text in a direction isolate if it could reorder the sentence around it. This is for plain text,
+/// where no HTML element can set the direction.
 pub(crate) fn isolated(prose: &str) -> String {
     // The range has Hebrew, Arabic and their neighbors, which run from right to left.
     let turns = |letter| is_direction_control(letter) || ('\u{590}'..='\u{8ff}').contains(&letter);
@@ -50,8 +51,8 @@ pub(crate) fn isolated(prose: &str) -> String {
     }
 }
 
-/// Prepares output that may quote anything. Isolates each pair of controls within a line, and drops the others,
-/// because it's no longer known where their text ends.
+/// Keeps direction controls in quoted text from affecting the rest of `output`. It isolates each pair of controls
+/// within a line, and drops unpaired ones, because it's no longer known where their text ends.
 pub(crate) fn contained(output: &str) -> String {
     if !output.contains(is_direction_control) {
         return output.to_owned();
@@ -91,7 +92,7 @@ fn without_unpaired(line: &str) -> impl Iterator<Item = char> {
 mod tests {
     use super::{balanced, contained};
 
-    /// Reads `<>` as an embedding, and `[]` as an isolate.
+    /// Replaces `<` and `>` with the controls of an embedding, and `[` and `]` with those of an isolate.
     fn spelled(text: &str) -> String {
         let controls = [('<', "\u{202b}"), ('>', "\u{202c}"), ('[', "\u{2068}"), (']', "\u{2069}")];
         controls.iter().fold(text.to_owned(), |text, (sign, control)| text.replace(*sign, control))

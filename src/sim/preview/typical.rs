@@ -10,11 +10,11 @@ use crate::dynamo::ring::spread::Copies;
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// The most tokens that one average places, so that it fits into a frame of the slider. Rings with many tokens
-/// vary less, so fewer of them are enough.
+/// The most tokens to place for one average, so that it's computed within one frame while the slider moves. Rings with
+/// many tokens vary less, so fewer of them are enough.
 const TOKENS_MAX: usize = 16_000;
 const RINGS_MAX: usize = 200;
-/// Fewer rings say nothing about what is typical.
+/// The fewest rings to average. Fewer would say nothing about what is typical.
 const RINGS_MIN: usize = 5;
 
 /// Everything that an average depends on, besides the number of tokens.

@@ -12,11 +12,11 @@ pub(crate) enum Blocker {
         from: NodeId,
         to: NodeId,
     },
-    /// The run has no such node or client. It's numbered as in the step's own names.
+    /// The run has no such node or client. The ID refers to the names that the step was recorded with.
     Absent(Endpoint),
     NotRunning(NodeId),
     NotDown(NodeId),
-    /// The cluster is in that state already.
+    /// The step would change nothing, because the cluster is already in the state that it asks for.
     Done,
     Incompatible(Incompatibility),
     /// The run has reached a limit.

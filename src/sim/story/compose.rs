@@ -20,7 +20,7 @@ pub(crate) enum Pace {
     DuringPut(SimDuration),
 }
 
-/// Returns the sides of a partition that parts `ends` from all other nodes and clients.
+/// Returns the two sides of a partition that cuts `ends` off from all other nodes and clients.
 pub(crate) fn cut_off_sides(names: &Names, ends: &[Endpoint]) -> Vec<Vec<Endpoint>> {
     let nodes = (0..narrow(names.nodes.len())).map(|it| Endpoint::Node(NodeId(it)));
     let clients = (0..narrow(names.clients.len())).map(|it| Endpoint::Client(ClientId(it)));
@@ -29,7 +29,7 @@ pub(crate) fn cut_off_sides(names: &Names, ends: &[Endpoint]) -> Vec<Vec<Endpoin
 }
 
 impl Story {
-    /// `first` is the setup's first world.
+    /// Builds a story from commands, each with what it waits for. `first` is the setup's initial world.
     pub fn compose(
         preset: &'static str,
         setup: &Setup,

@@ -41,16 +41,16 @@ pub(crate) enum Revision {
     Sides(Vec<Vec<Endpoint>>),
 }
 
-/// What becomes of a changed message.
+/// What happens to a message that the user changed.
 #[derive(Clone, Debug)]
 pub(crate) enum Fate {
     Dropped,
-    /// It arrives after this trace event.
+    /// It arrives after this trace event. The milestone lets a replay recognize that event.
     After(u32, Milestone),
 }
 
 impl Step {
-    /// Returns a node's number in the step's own names, which learn it if it's new.
+    /// Returns a node's ID in the names that the step was recorded with. Adds the name if it's new.
     fn number_of(&mut self, name: &Rc<str>) -> NodeId {
         let nodes = &mut Rc::make_mut(&mut self.origin.names).nodes;
         let known = nodes.iter().position(|it| it == name);
@@ -60,7 +60,8 @@ impl Step {
         })))
     }
 
-    /// `now` are the names of the run in which the user made the revision.
+    /// Applies a revision to the step, or returns `None` if it doesn't fit. `now` holds the names of the run in which
+    /// the user made it.
     fn revise(&mut self, revision: Revision, now: &Rc<Names>) -> Option<()> {
         let mut command = Command::clone(&self.command);
         match (&mut command, revision) {
@@ -91,7 +92,7 @@ impl Step {
 }
 
 impl Story {
-    /// Removes a step. The steps about one message go together, or it would stay held.
+    /// Removes a step. If it acts on a message, all steps on that message go too, or the message would stay held.
     pub fn remove(&mut self, id: StepId) -> Option<()> {
         let removed = self.steps.remove(self.index_of(id)?);
         if let Some(target) = removed.target() {
@@ -176,7 +177,7 @@ impl Target {
 
 /// These edits depend on how the story played in `run`. They leave `self` as it is, and return the new story.
 impl PlayedStory {
-    /// Returns how many steps lie before the point at which `commands` commands are done.
+    /// Returns how many of the story's steps have been played once the run's first `commands` commands are done.
     pub fn steps_before(&self, commands: usize) -> usize {
         let is_done = |(step, played): (&Step, &super::PlayedStep)| {
             step.target().is_none() && played.command.is_some_and(|it| it < commands)
@@ -200,7 +201,8 @@ impl PlayedStory {
         Some(story)
     }
 
-    /// Inserts the last step of `past`, a copy of the run that went on differently, as the step at `at`.
+    /// Returns the story with a new step at index `at`, and that step's ID. The step is the last one of `past`, a copy
+    /// of the run that continued differently.
     pub fn with_last_of(&self, past: &History, at: usize) -> Option<(Story, StepId)> {
         let (mut story, index) = (self.story.clone(), past.commands().len().checked_sub(1)?);
         let first = *commands_of_step(past.commands(), index).start();
@@ -214,8 +216,8 @@ impl PlayedStory {
         Some((story, id))
     }
 
-    /// Makes the steps in this time wait only for replies. The cluster won't be quiet until it has given up on a
-    /// changed message and repaired its loss, and by then nobody could see the effect.
+    /// Makes the steps within `time` wait only for replies, instead of for a quiet cluster. After a changed message,
+    /// the cluster is only quiet once it has repaired the loss, and by then nobody could see the effect.
     fn keep_pace(&self, story: &mut Story, run: &History, time: RangeInclusive<SimTime>) {
         for step in story.steps.iter_mut().filter(|it| matches!(it.start, Start::Quiet(_))) {
             let Some(index) = self.step(step.id).and_then(|it| it.command) else { continue };

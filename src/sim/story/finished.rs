@@ -9,7 +9,7 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// An event of the original run that a replay can recognize in its own.
+/// An event of the original run that can be recognized again in a replay.
 #[derive(Clone, Debug)]
 pub(crate) enum Milestone {
     /// The request's client has its reply, or has given up.
@@ -23,9 +23,9 @@ pub(crate) enum Milestone {
 pub(crate) struct FinishedFlight<'a> {
     pub flight: &'a Rc<Flight>,
     pub end: &'a TraceEvent,
-    /// From its sending up to the cursor.
+    /// The trace from the message's sending up to the cursor.
     events: &'a [TraceEvent],
-    /// The event that first held it, or else its end.
+    /// The number of the event that first held the message, or else of its delivery or loss.
     stopped: u32,
 }
 
@@ -47,8 +47,8 @@ impl<'a> FinishedFlight<'a> {
         matches!(self.end.kind, TraceKind::Lost(..))
     }
 
-    /// Returns where a command can catch the message: halfway if possible, so that the ring shows it there.
-    /// Returns `None` if it arrived in the instant of its sending.
+    /// Returns a position in the run at which a command can act on the message: halfway if possible, so that the ring
+    /// shows it there. Returns `None` if it arrived as soon as it was sent.
     pub fn catch(&self, run: &History) -> Option<Stop> {
         let Flight { id, sent_at, ends_at, event, .. } = **self.flight;
         let halfway = ends_at.map(|end| SimTime(sent_at.as_us().midpoint(end.as_us())));
@@ -60,7 +60,7 @@ impl<'a> FinishedFlight<'a> {
         is_caught.then(|| Stop { at, cursor: Cursor(world.steps()) })
     }
 
-    /// Lists what the message can be delivered after, each with its trace event.
+    /// Lists the later events that the message can be delayed past, each with its trace event's number.
     pub fn milestones(&self) -> impl Iterator<Item = (u32, Milestone)> {
         let later = self.events.iter().filter(|it| it.number > self.stopped);
         later.filter_map(|event| Some((event.number, self.milestone(event)?)))
@@ -80,7 +80,8 @@ impl<'a> FinishedFlight<'a> {
         }
     }
 
-    /// A message that was sent later may be an effect of this one, and would then never come.
+    /// Returns true if `other` has the same receiver, kind and key, and was sent before this message was held or ended.
+    /// A message sent later may be an effect of this one, and would then never come.
     fn races_with(&self, other: &Flight) -> bool {
         let aim = |it: &Flight| {
             (

@@ -9,7 +9,7 @@ use crate::sim::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// An idle gap of this length becomes a wait, which has a row and skips the background rounds.
+/// An idle gap of this length becomes a wait step, which has its own row in Steps and skips the background rounds.
 pub(crate) const LONG_GAP: SimDuration = SimDuration::from_s(60);
 
 impl PlayedStory {
@@ -30,7 +30,8 @@ impl PlayedStory {
     }
 
     /// Matches a saved story with its run. `commands` has the index of each step's command, unless it was skipped.
-    /// Returns `None` if those aren't the run's first commands. Finding why steps were skipped plays the story again.
+    /// Returns `None` if those aren't the run's first commands. If steps were skipped, it plays the story again to find
+    /// out why.
     pub fn of_saved(
         story: Story,
         commands: &[Option<usize>],
@@ -59,7 +60,7 @@ impl PlayedStory {
         Some(played)
     }
 
-    /// Adds a step for each of the run's further commands, up to the first `commands`.
+    /// Adds steps for the run's commands that the story doesn't cover yet, until it covers the first `commands`.
     pub fn record(&mut self, run: &History, commands: usize, author: Author) {
         if self.commands >= commands {
             return;
@@ -75,7 +76,7 @@ impl PlayedStory {
         }
     }
 
-    /// Forgets the steps that became any but the first `commands`. Skipped steps stay.
+    /// Keeps only the steps behind the run's first `commands` commands, and the skipped steps.
     pub fn keep_commands(&mut self, commands: usize) {
         let is_kept = |it: &PlayedStep| it.command.is_none_or(|index| index < commands);
         let mut played = self.steps.iter();
@@ -84,7 +85,7 @@ impl PlayedStory {
         self.commands = self.steps.iter().filter_map(|it| it.command).max().map_or(0, |it| it + 1);
     }
 
-    /// Returns the story as an edit needs it: with `setup`, and ending as `run` does.
+    /// Returns a copy of the story that is ready for an edit: it has `setup`, and ends the way `run` does.
     pub fn until_end_of(&self, run: &History, setup: &Setup) -> Self {
         let mut played = self.clone();
         played.story.setup = setup.clone();

@@ -18,7 +18,8 @@ pub(super) struct NameLookup<'a> {
     first_nodes: usize,
 }
 
-/// Finds a name among `now`. One of the first `renamable` that has a new name keeps its number.
+/// Converts an index into `then` to the index of the same name in `now`. An index below `renamable` stays the same if
+/// its entry was only renamed.
 fn find(number: u16, then: &[Rc<str>], now: &[Rc<str>], renamable: usize) -> Option<u16> {
     let (at, name) = (usize::from(number), then.get(usize::from(number))?);
     if now.get(at) == Some(name) {
@@ -62,7 +63,7 @@ impl<'a> NameLookup<'a> {
         Ok(())
     }
 
-    /// Keeps the nodes that exist, if any does.
+    /// Converts node IDs to the other run's, and drops the nodes that it lacks. Fails if none remain.
     fn nodes(self, nodes: &mut Vec<NodeId>) -> Result<(), Blocker> {
         let first = nodes.first().copied();
         nodes.retain_mut(|node| self.node(node).is_ok());
@@ -75,7 +76,8 @@ impl<'a> NameLookup<'a> {
         first.filter(|_| ends.is_empty()).map_or(Ok(()), |it| Err(Blocker::Absent(it)))
     }
 
-    /// Nodes that the step didn't know join the largest side, or they would bridge the partition.
+    /// Converts a partition's sides to the other run's IDs. Nodes that the step didn't know join the largest side, or
+    /// they would bridge the partition.
     fn sides(self, sides: &mut Vec<Vec<Endpoint>>) -> Result<(), Blocker> {
         let mut lacking = Ok(());
         sides.retain_mut(|side| self.ends(side).map_err(|it| lacking = Err(it)).is_ok());
@@ -90,7 +92,8 @@ impl<'a> NameLookup<'a> {
         Ok(())
     }
 
-    /// A clock that a file wrote out can't be renumbered without changing its order.
+    /// Fails if the clock names a node or client that the other run lacks. A clock that a file wrote out isn't
+    /// renumbered, because that would change its order.
     fn clock(self, clock: &VectorClock) -> Result<(), Blocker> {
         let mut owners = clock.entries().iter().filter_map(|entry| match entry.actor {
             Actor::Node(node, _) => Some(Endpoint::Node(node)),
@@ -131,7 +134,7 @@ impl<'a> NameLookup<'a> {
         }
     }
 
-    /// Returns the step's command with the other run's numbers.
+    /// Returns the step's command with the other run's node and client IDs.
     pub fn command(self, step: &Step) -> Result<Command, Blocker> {
         use Command as C;
         let mut command = Command::clone(&step.command);

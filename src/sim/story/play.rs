@@ -14,7 +14,7 @@ use crate::sim::translator::Translator;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 
-/// How long a script's end waits for repairs and transfers, which a dead node can hold up for good.
+/// The longest that a script's end waits for repairs and transfers. A dead node can hold them up forever.
 const IDLE_WAIT: SimDuration = SimDuration::from_ms(1_000);
 
 pub(super) struct Player<'a> {
@@ -25,11 +25,11 @@ pub(super) struct Player<'a> {
     pub steering: Steering,
     /// A scene's what-ifs that have yet to apply.
     pub waiting: Vec<WhatIf>,
-    /// It can be later than the last event.
+    /// The current time in the story, which can be later than the last event.
     pub now: SimTime,
     /// The start of the previous step or cue.
     pub previous: SimTime,
-    /// The latest wait.
+    /// The latest wait step.
     wait: Option<StepId>,
     ledger: Ledger,
 }
@@ -119,7 +119,8 @@ impl Player<'_> {
         PlayedStep { is_guessable: is_guessable && played.blocker.is_none(), ..played }
     }
 
-    /// Returns true if recording `command` here would give a step that every edit treats like `step`.
+    /// Returns true if `step` can be rebuilt from `command` alone: recording it here would give a step that behaves the
+    /// same under every edit.
     fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
         self.ledger.catch_up(self.history.whole_trace());
         let (world, origin) = (self.history.world(), &step.origin);
@@ -202,7 +203,7 @@ impl Player<'_> {
         steps.iter().filter_map(|id| self.translator.op(*id)).collect()
     }
 
-    /// Runs until only the `overlaps` are under way, and returns their requests.
+    /// Runs until the only steps still under way are those in `overlaps`, and returns their requests.
     fn await_replies(&mut self, overlaps: &[StepId]) -> Vec<OpId> {
         if let Some(end) = self.history.world().wait_end()
             && self.wait.is_some_and(|wait| !overlaps.contains(&wait))
@@ -216,7 +217,8 @@ impl Player<'_> {
         overlapped
     }
 
-    /// Manual delivery has no timers, so a request that lacks its message would wait forever.
+    /// Under manual delivery, times out the pending requests, except those of the steps in `overlaps`. There are no
+    /// timers, so a request that lacks its message would wait forever.
     fn time_out_by_hand(&mut self, overlaps: &[StepId]) {
         if !self.history.world().is_manual() {
             return;

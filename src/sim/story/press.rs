@@ -5,7 +5,7 @@ use crate::sim::fill;
 use crate::sim::history::Logged;
 use std::ops::RangeInclusive;
 
-/// Returns the commands of the step that begins at `first`. The last one stands for the step.
+/// Returns the index range of the commands of the step that begins at `first`. Its last command represents the step.
 pub(crate) fn step_from(commands: &[Logged], first: usize) -> RangeInclusive<usize> {
     let own = commands[first..].iter().take_while(|it| fill::is_own_cart(&it.command)).count();
     let is_fill =
@@ -13,7 +13,7 @@ pub(crate) fn step_from(commands: &[Logged], first: usize) -> RangeInclusive<usi
     first..=if commands.get(first + own).is_some_and(is_fill) { first + own } else { first }
 }
 
-/// Returns the commands of the step that ends with `last`.
+/// Returns the index range of the commands of the step that ends at `last`.
 pub(crate) fn commands_of_step(commands: &[Logged], last: usize) -> RangeInclusive<usize> {
     let earlier = (0..last).rev().take_while(|first| *step_from(commands, *first).end() == last);
     earlier.last().unwrap_or(last)..=last

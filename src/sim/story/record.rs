@@ -22,10 +22,10 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Where a command came from, which decides what it is taken to mean.
+/// Where a command came from, which decides how it's interpreted as a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Author {
-    /// It keeps its pace and its values, whatever its clients read.
+    /// A script. Its steps keep their timing and their values, whatever the clients read.
     Script,
     /// A file that doesn't hold its story, so the story is a guess.
     File,
@@ -52,7 +52,7 @@ impl Recorder {
         Self { preset, author: Author::Script, ledger, requests, starts, previous: SimTime::ZERO }
     }
 
-    /// Goes on after the first `commands` of a run that `played` describes.
+    /// Creates a recorder that continues after the first `commands` commands of `run`. `played` is that run's story.
     pub(super) fn after(played: &PlayedStory, run: &History, commands: usize) -> Self {
         let mut recorder = Self { author: Author::User, ..Self::of_script(played.story.preset) };
         for (step, played) in played.iter().filter(|(step, _)| step.target().is_none()) {
@@ -116,7 +116,7 @@ impl Recorder {
         at.since(self.previous)
     }
 
-    /// Describes the moment `at`, whose world is `world`.
+    /// Returns what a step that began at time `at` should wait for in a replay. `world` is the world at that time.
     pub(super) fn start(&self, run: &History, world: &World, at: SimTime) -> Start {
         let sets_own_pace = world.is_manual()
             || world.faults().holds_all
@@ -156,7 +156,7 @@ impl Recorder {
         }
     }
 
-    /// Returns the origin of a step that builds on nothing.
+    /// Returns the origin of a step that doesn't depend on any earlier step.
     pub(super) fn plain_origin(&self, world: &World, at: SimTime) -> Origin {
         Origin {
             at,
@@ -250,8 +250,8 @@ impl Recorder {
     }
 }
 
-/// Lists the carts that are the clients' own at a fill: those that it stored from `first` on, and those that a
-/// client had written before.
+/// Lists the clients' own carts at the time of a fill: those seeded by the commands from index `first` on, and those
+/// that a client had written before.
 fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
     let mut carts: Vec<Seed> = Vec::new();
     for (index, logged) in earlier.iter().enumerate() {

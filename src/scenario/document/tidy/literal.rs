@@ -16,8 +16,9 @@ const QUOTES: [(&str, &str); 4] = [
 /// Characters allowed in an unquoted word, besides letters and digits.
 const IN_WORDS: &str = "_-./%$@#*+~\u{b5}\u{2212}";
 
-/// Reads the quoted string at the start of `text` and returns its length and JSON, or `Some(None)` if its end
-/// is ambiguous. `is_end` checks whether a value can end before the remaining text.
+/// Reads the quoted string at the start of `text`, and returns its length and JSON. Returns `None` if `first` is no
+/// quote, and `Some(None)` if the string's end is ambiguous. `is_end` checks whether the remaining text can follow a
+/// value.
 pub(super) fn quoted(
     text: &str,
     first: char,
