@@ -3,7 +3,8 @@
 
 use std::cmp::Ordering;
 
-/// Works like `collect`, which for a B-tree compiles a standard sort too.
+/// Collects items into a B-tree by inserting them. Unlike `collect`, that doesn't compile another copy of the standard
+/// sort.
 pub(crate) trait Gather: Iterator + Sized {
     fn gather<Tree: Default + Extend<Self::Item>>(self) -> Tree {
         let mut tree = Tree::default();
@@ -46,7 +47,8 @@ fn sort_shared<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
     swaps.iter().enumerate().for_each(|(place, other)| items.swap(place, *other));
 }
 
-/// Returns for each place, in turn, the place to swap it with. It's empty if the items are in order.
+/// Returns the swaps that sort `length` items: for each index in turn, the index to swap it with. It's empty if the
+/// items are in order.
 #[allow(clippy::disallowed_methods, reason = "the one copy")]
 #[inline(never)]
 fn swaps(length: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {

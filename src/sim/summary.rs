@@ -74,7 +74,8 @@ impl Summary {
         summary
     }
 
-    /// Adds what the shop counted instead of recording it. The result can't take further events.
+    /// Adds the shop's message counts and hash, because its events aren't in the trace. Don't add further events to the
+    /// result.
     pub(crate) fn with_traffic(mut self, shop: Option<&Shop>) -> Self {
         if let Some(shop) = shop {
             let _ = writeln!(self.fingerprint, "traffic {}", shop.digest());

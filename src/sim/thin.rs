@@ -56,8 +56,8 @@ impl Trace {
     }
 }
 
-/// Decides which of `events` to keep. They lack only the traffic's events;
-/// `before` has already been thinned.
+/// Returns whether to keep each of `events`, which are complete except for the traffic's events. `before` is the
+/// earlier trace, already thinned.
 fn stays(before: &[TraceEvent], events: &[TraceEvent]) -> Vec<bool> {
     let from = events.first().map_or(0, |first| first.number);
     let place_of = |number: u32| {

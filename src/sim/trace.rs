@@ -129,7 +129,7 @@ pub struct Trace {
     pub(super) events: Vec<TraceEvent>,
     pub(super) summary: Summary,
     muted: bool,
-    /// Picks the traffic's events to record. Without it, none are.
+    /// Picks which of the traffic's events to record. With `None`, none are recorded.
     watch: Option<Watch>,
     pub(super) effects: Effects,
 }

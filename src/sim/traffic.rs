@@ -63,8 +63,8 @@ pub(crate) enum Phase {
     Reload,
 }
 
-/// Visits have their own range of operation IDs. That way a request keeps its ID in a fork, and the named
-/// clients' requests are numbered as they would be without traffic.
+/// The first operation ID of the range reserved for visits. With their own range, a request keeps its ID in a fork, and
+/// the named clients' requests are numbered as they would be without traffic.
 const FIRST_OP: u32 = 1 << 31;
 const _: () = assert!(VISITS_MAX < FIRST_OP / 4);
 
@@ -81,7 +81,7 @@ pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
     Some((number / 4, *phase))
 }
 
-/// Shoppers take turns, so that each visit has its own client.
+/// The first client ID of the shoppers. Visits take the IDs from here in turn, so that each has its own client.
 pub(crate) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
 const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOPPER.0);
 

@@ -30,7 +30,7 @@ pub(crate) enum Incompatibility {
     Replicas(u8),
     MoreReplicasThanNodes(u8),
     Count(QuorumCount, Level),
-    /// A promotion or a rebuild, without a single leader.
+    /// The step promotes or rebuilds a node, but the other run has no single leader.
     NoSingleLeader,
     /// A write that names a follower as its coordinator.
     NotLeader,
@@ -55,14 +55,14 @@ pub(crate) enum Incompatibility {
     NoHint,
     NoAntiEntropy,
     TooFewNodes,
-    /// The shop, where clients ask the replicas.
+    /// The step opens the shop, which can't run if clients ask the replicas themselves.
     NoTraffic,
 }
 
 #[derive(Debug)]
 pub(crate) struct Translator {
     preset: &'static str,
-    /// When each step so far began in the other run, and its request there.
+    /// For each step translated so far: when it began in the other run, and the ID of its request there, if any.
     done: BTreeMap<StepId, (SimTime, Option<OpId>)>,
     ledger: Ledger,
     /// The nodes that were told to leave, or were replaced.
@@ -82,7 +82,8 @@ impl Translator {
         self.done.get(&step)?.1
     }
 
-    /// Returns `None` if the step was recorded on the same system, where every setting fits.
+    /// Returns the rules for carrying the step's settings over to this system. Returns `None` if the step was recorded
+    /// on the same system, where every setting fits.
     fn rules(&self, step: &Step) -> Option<Rules> {
         (step.origin.preset != self.preset).then(|| Rules::new(step.origin.preset, self.preset))
     }
@@ -163,7 +164,8 @@ impl Translator {
         Ok(command)
     }
 
-    /// Applies what a step changed in its own policy to the other run's.
+    /// Returns the policy of `world` with the changes that the step made to its original policy. `after` is the policy
+    /// that the step set.
     fn settings(
         &self,
         step: &Step,
@@ -187,12 +189,14 @@ impl Translator {
         }
     }
 
-    /// A shopper's request has the same number in every run.
+    /// Returns the other run's ID for the request `op`, which `step` made. A shopper's request has the same ID in every
+    /// run.
     fn request_of(&self, op: OpId, step: Option<StepId>) -> Option<OpId> {
         visit_of(op).map(|_| op).or_else(|| self.op(step?))
     }
 
-    /// Finds the message with the same ends and request. Its kind may differ, as a digest does from a copy.
+    /// Finds the message in `world` with the target's sender, receiver and request. Its kind may differ, as a digest
+    /// does from a copy.
     fn message<'a>(&self, target: &Target, world: &'a World) -> Option<&'a Rc<Flight>> {
         let MessageName { from, to, kind } = target.name;
         let op = match target.op {

@@ -15,13 +15,13 @@ pub(crate) struct NodeUsage {
     pub writes_us: u64,
     /// The jobs that arrived, except the handoffs that were turned away.
     pub jobs: u32,
-    /// Those of `jobs` that were for the shop's hot cart.
+    /// How many of `jobs` were for the shop's hot cart.
     pub hot: u32,
-    /// Those of `jobs` that found the queue full.
+    /// How many of `jobs` found the queue full.
     pub dropped: u32,
-    /// Those of `jobs` that were hints or a leader's log, sent again.
+    /// How many of `jobs` were hints or a leader's log, sent again.
     pub handoffs: u32,
-    /// The jobs that were waiting, summed over the arrivals of `jobs`.
+    /// How many jobs were already waiting when each of `jobs` arrived, summed over all arrivals.
     pub met_waiting: u64,
 }
 
@@ -48,7 +48,7 @@ impl NodeUsage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct UsedSecond {
     number: u64,
-    /// By node ID. Nodes at the end are left out if they had no jobs.
+    /// Each node's work, indexed by node ID. Nodes at the end are left out if they had no jobs.
     nodes: Vec<NodeUsage>,
 }
 
@@ -61,7 +61,8 @@ impl Usage {
         self.0.is_empty()
     }
 
-    /// Sums these seconds for each of the first `nodes` nodes. A job's whole time counts once it begins.
+    /// Returns the total work in these seconds for each of the first `nodes` nodes. A job's whole time counts once it
+    /// begins.
     pub(crate) fn during(&self, seconds: Range<u64>, nodes: usize) -> Vec<NodeUsage> {
         let mut sums = vec![NodeUsage::default(); nodes];
         let first = self.0.partition_point(|second| second.number < seconds.start);
@@ -86,12 +87,12 @@ impl Usage {
         &mut nodes[id]
     }
 
-    /// Counts a period of service in the seconds that it touches.
+    /// Adds the time that a node spends on a job to each second that `period` overlaps.
     pub(super) fn book(&mut self, node: NodeId, kind: JobKind, period: Range<SimTime>) {
         by_second(period).for_each(|(second, us)| *self.at(second, node).time_mut(kind) += us);
     }
 
-    /// Takes back the end of a booked period, because a crash or a pause cut it short.
+    /// Subtracts `period` from a node's busy time. It's the unserved end of a job that a crash or a pause cut short.
     pub(super) fn refund(&mut self, node: NodeId, kind: JobKind, period: Range<SimTime>) {
         by_second(period).for_each(|(second, us)| *self.at(second, node).time_mut(kind) -= us);
     }
@@ -108,7 +109,7 @@ impl Usage {
     }
 }
 
-/// Splits a period into seconds, each with its microseconds.
+/// Splits a period at whole seconds. Yields each second's number, and the period's microseconds in it.
 fn by_second(Range { mut start, end }: Range<SimTime>) -> impl Iterator<Item = (u64, u64)> {
     std::iter::from_fn(move || {
         let second = Second::number_at(start);

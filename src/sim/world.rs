@@ -123,7 +123,7 @@ enum Event {
     },
     /// A node has served the first job in its queue.
     JobDone(NodeId),
-    /// A wait's parked timers must run again.
+    /// The timers that a long wait set aside must run again.
     Wake,
     WaitEnds,
 }
@@ -252,7 +252,7 @@ impl World {
         self.network.as_deref()
     }
 
-    /// The released name of [`Self::is_manual`].
+    /// An older name for [`Self::is_manual`], kept because it was released.
     #[doc(hidden)]
     pub fn is_by_hand(&self) -> bool {
         self.is_manual()

@@ -19,8 +19,8 @@ pub(crate) fn could_mean(shown: &str, text: &str) -> bool {
     rest.is_some_and(|rest| !rest.is_empty())
 }
 
-/// Returns an excerpt, such as "Meet…on Friday", that can't be read as another of `all`. If `fits` accepts
-/// none, the text's number in `all` sets it apart.
+/// Returns an excerpt, such as "Meet…on Friday", that can't be mistaken for another text in `all`. If no such excerpt
+/// `fits`, the text's number in `all` sets it apart.
 pub(crate) fn excerpt(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
     match row::cells(text) {
         Some(cells) => row::excerpt(text, &cells, all, fits),
@@ -67,7 +67,7 @@ impl<'a> Excerpt<'a> {
         text
     }
 
-    /// Returns the index of the piece that has this byte, or else of the last.
+    /// Returns the index of the piece that contains this byte offset, or else of the last piece.
     fn piece_at(&self, byte: usize) -> usize {
         let mut end = 0;
         let found = self.pieces.iter().position(|piece| {
@@ -77,7 +77,8 @@ impl<'a> Excerpt<'a> {
         found.unwrap_or(self.pieces.len() - 1)
     }
 
-    /// Keeps one piece after another, each where the most similar text that is left begins to differ.
+    /// Returns an excerpt that can't be mistaken for any of `others`, or `None` if none fits. It adds one piece at a
+    /// time, at the point where the most similar remaining text begins to differ.
     fn telling(
         mut self,
         text: &str,

@@ -11,13 +11,13 @@ pub(crate) use values::{Style, is_bare_client, is_reserved, length, network, quo
 
 use strum::{EnumString, VariantArray};
 
-/// A gap in a pattern.
+/// A placeholder in a form's pattern, such as `{nodes}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
 #[strum(serialize_all = "snake_case")]
 pub(crate) enum Slot {
     Client,
     Key,
-    /// A key that may be left out.
+    /// A key that the line may leave out.
     AnyKey,
     /// A key after "to" or "from", where a node could stand too.
     KeyNotNode,
@@ -38,7 +38,7 @@ pub(crate) enum Slot {
     Sides,
     Number,
     Length,
-    /// A length that counts as negative.
+    /// A length of time that counts as negative, for a clock that is behind.
     Behind,
     Offset,
     /// What a clock gains, such as "4 s a day".
@@ -51,21 +51,21 @@ pub(crate) enum Slot {
     Settings,
     Network,
     Message,
-    /// Words that are only printed.
+    /// Words that are printed, but ignored when the line is read.
     Remark,
 }
 
 /// Where a form stands in a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
-    /// Before a step.
+    /// The words before a step that say when it starts, such as "Meanwhile:".
     Start,
     Request,
-    /// After a request.
+    /// A detail that follows a request.
     Detail,
     /// Any step but a request.
     Step,
-    /// A step that only a row shows. In a text it's JSON, or has no place.
+    /// A step that has words only as a row of Steps. A story's text writes it as JSON, or leaves it out.
     Row,
 }
 
@@ -76,7 +76,7 @@ pub(crate) struct Words {
     pub also: &'static [&'static str],
     /// The step as a noun, for Undo, branches and Why?.
     pub name: &'static str,
-    /// What happened, for Why?. It's empty where that needs the run.
+    /// The step in the past tense, for Why?. It's empty if the wording depends on the run.
     pub past: &'static str,
 }
 
@@ -84,7 +84,7 @@ macro_rules! forms {
     ($($part:ident { $(
         $form:ident: $line:literal $(, name $name:literal)? $(, past $past:literal)? $(, also $also:tt)?;
     )+ })+) => {
-        /// A reader tries the forms of a part in this order.
+        /// One way to word a step or a piece of it. The parser tries the forms of each `Part` in this order.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
         pub(crate) enum Form { $($($form,)+)+ }
 

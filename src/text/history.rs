@@ -59,7 +59,7 @@ pub(crate) fn name(model: Consistency) -> &'static str {
     }
 }
 
-/// Returns what a model's orders keep.
+/// Names what a consistency model's order of requests must respect, such as "real time".
 pub(crate) fn kept(model: Consistency) -> &'static str {
     match model {
         Consistency::Linearizable => "real time",

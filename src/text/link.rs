@@ -40,7 +40,7 @@ fn views() -> String {
     format!("Write {} or {}.", others.join(", "), last.concat())
 }
 
-/// `suggestion` is empty, or a question that starts with a semicolon.
+/// Gives advice on an unknown option in a link. `suggestion` is empty, or a question that starts with a semicolon.
 pub(crate) fn unknown(name: &str, suggestion: &str) -> String {
     match suggestion {
         "" => {
@@ -55,7 +55,8 @@ pub(crate) fn no_lesson(why: &str) -> String {
     format!("Couldn't open this link. {}", invalid(why))
 }
 
-/// Passes on `meant`, the closest name. A list of all names would be too long for a notice.
+/// Reports an unknown lesson, followed by `meant`, which suggests the closest name or is empty. A list of all names
+/// would be too long for a notice.
 pub(crate) fn unknown_lesson(name: &str, meant: &str) -> String {
     let advice = if meant.is_empty() { "; choose one from the list" } else { meant };
     format!("unknown lesson \"{name}\"{advice}")

@@ -34,7 +34,8 @@ pub(crate) const NO_WRITE_ABOVE: &str =
 pub(crate) const TOO_LONG: &str =
     "this would take too long to play; shorten the waits, or write a scenario file";
 
-/// Lines that work, and the starts of the words that suggest them. The first is the default.
+/// Valid lines to suggest in an error, each with the word stems in the user's input that select it. The first is the
+/// default.
 pub(crate) const EXAMPLES: [(&str, &str); 20] = [
     ("{client} puts 1 via {node}", "put writ set stor sav updat"),
     ("{client} gets via {node}", "get read ask"),
@@ -58,7 +59,7 @@ pub(crate) const EXAMPLES: [(&str, &str); 20] = [
     ("From now on: W = 1", "quorum rule chang from"),
 ];
 
-/// Shortens a text that a message repeats.
+/// Shortens the user's text for quoting in an error message.
 fn brief(text: &str) -> String {
     const LETTERS_MAX: usize = 60;
     match text.char_indices().nth(LETTERS_MAX) {
@@ -79,7 +80,7 @@ pub(crate) fn unread(line: &str, nearest: &str) -> String {
     format!("can't read “{}”; the nearest line that works is “{nearest}”", brief(line))
 }
 
-/// `clients` is given where one could stand too.
+/// Reports an unknown name, and lists the nodes. `clients` is `Some` if a client's name would be valid there too.
 pub(crate) fn unknown_name(name: &str, nodes: &[String], clients: Option<&[String]>) -> String {
     let (name, nodes) = (brief(name), some(nodes));
     match clients {
@@ -179,7 +180,7 @@ pub(crate) fn aside(text: &str) -> String {
     format!("“{}” is read as a comment; begin it with # to say so", brief(text))
 }
 
-/// `meant` is empty, or continues the sentence with a suggestion.
+/// Reports a text that isn't a setting. `meant` is empty, or continues the sentence with a suggestion.
 pub(crate) fn unknown_setting(text: &str, meant: &str) -> String {
     let advice = if meant.is_empty() {
         "; write settings such as “5 nodes, W = 2, strict”, and steps on lines of their own"

@@ -308,7 +308,7 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
 }
 
 pub const LEADER: &str = "leader";
-/// Ends a request whose client couldn't connect.
+/// The result shown for a request whose client couldn't connect.
 pub(crate) const NOT_SENT: &str = "not sent";
 pub(crate) const HIDDEN_VALUE: &str = "?";
 

@@ -17,7 +17,7 @@ const DISC_LETTERS: usize = 3;
 #[derive(Debug)]
 pub(crate) struct ShortNames {
     names: Vec<Rc<str>>,
-    /// Most pictures have room for every name, and never need these.
+    /// Each name's short forms. They're computed on first use, because most pictures have room for every name.
     forms: OnceCell<Vec<Vec<String>>>,
 }
 
@@ -40,7 +40,7 @@ impl ShortNames {
         self.names.iter().any(|it| **it == *name)
     }
 
-    /// Returns a name's short forms, the most telling first. No other name has any of them.
+    /// Returns a name's short forms, the most informative first. No other name has any of them.
     pub fn forms(&self, name: &str) -> &[String] {
         let at = self.names.iter().position(|it| **it == *name);
         at.map_or(&[], |at| &self.forms.get_or_init(|| all_forms(&self.names))[at])
@@ -114,7 +114,8 @@ fn words(name: &str) -> Vec<&str> {
     name.split_inclusive(is_separator).collect()
 }
 
-/// Returns the words that vary among the names of the same length, as "db1" does in "db1.example.org".
+/// Returns the words of `own` that differ among names with the same number of words, such as "db1" in
+/// "db1.example.org".
 fn core(own: &[&str], all: &[Vec<&str>]) -> String {
     let varies = |at: &usize| all.iter().any(|it| it.len() == own.len() && it[*at] != own[*at]);
     let mut core: String = (0..own.len()).filter(varies).map(|at| own[at]).collect();

@@ -7,25 +7,25 @@ use crate::sim::ledger::{Ledger, Resolution};
 
 #[derive(Debug)]
 pub(crate) struct Terms {
-    /// A write that is kept for a replica that missed it.
+    /// The noun for a write that is kept for a replica that missed it, such as "hint".
     pub backlog: &'static str,
-    /// Follows "kept the write".
+    /// The words that follow "kept the write", such as "as a hint".
     pub kept_as: &'static str,
-    /// The message that delivers such a write, and its acknowledgement.
+    /// The nouns for the message that delivers a kept write, and for its acknowledgement.
     handoff: [&'static str; 2],
-    /// Several versions of one key.
+    /// The noun for several versions of one key, such as "siblings".
     pub versions: &'static str,
-    /// What a delete sends to the replicas.
+    /// The noun for what a delete sends to the replicas, such as "tombstone".
     pub deletion: &'static str,
     /// The sentence about what a delete removes.
     pub delete_rule: &'static str,
     /// The sentence about a stored write that timed out.
     pub time_out_rule: &'static str,
-    /// A read from the leader, and one from any replica.
+    /// The names of a read from the leader, and of a read from any replica.
     pub reads: [&'static str; 2],
 }
 
-/// Dynamo and Riak.
+/// The terms of Dynamo and Riak.
 const SIBLINGS: Terms = Terms {
     backlog: "hint",
     kept_as: "as a hint",
@@ -37,21 +37,21 @@ const SIBLINGS: Terms = Terms {
     reads: ["read", "read"],
 };
 
-/// Cassandra.
+/// The terms of Cassandra.
 const TIMESTAMP: Terms = Terms {
     versions: "versions",
     delete_rule: "Its tombstone wins over every value with an older timestamp.",
     ..SIBLINGS
 };
 
-/// Riak with `last_write_wins`.
+/// The terms of Riak with `last_write_wins`.
 const ARRIVAL: Terms =
     Terms { delete_rule: "Its tombstone replaces whatever a replica holds.", ..TIMESTAMP };
 
 /// A write that a leader sends again, from its log.
 pub(crate) const LOG_ENTRY: &str = "log entry";
 
-/// MySQL.
+/// The terms of MySQL.
 const LEADER: Terms = Terms {
     backlog: LOG_ENTRY,
     kept_as: "in its log",
@@ -63,12 +63,13 @@ const LEADER: Terms = Terms {
     ..SIBLINGS
 };
 
-/// DynamoDB.
+/// The terms of DynamoDB.
 const PARTITION_LEADER: Terms =
     Terms { reads: ["strongly consistent read", "eventually consistent read"], ..LEADER };
 
 impl Terms {
-    /// `has_clock` tells MySQL, which counts writes like a GTID set, from DynamoDB.
+    /// Returns the terms of the system that resolves conflicts this way. `has_clock` is true for MySQL, which counts
+    /// writes like a GTID set, and false for DynamoDB.
     fn of(resolution: Resolution, has_clock: bool) -> &'static Self {
         match resolution {
             Resolution::Siblings => &SIBLINGS,

@@ -13,12 +13,12 @@ pub(crate) const MORE_ITEMS: [&str; 8] =
     ["eggs", "jam", "tea", "rice", "figs", "ham", "oil", "nuts"];
 
 impl ValueKind {
-    /// Fits a text in which "cart" means what a key holds.
+    /// Adapts a text in which "cart" means a key's value. For other kinds of value, the word becomes "value".
     pub(crate) fn about_value(self, text: &'static str) -> String {
         self.reworded(text, ["value", "Value"])
     }
 
-    /// Fits a text in which "cart" means a key.
+    /// Adapts a text in which "cart" means a key to this kind of value.
     pub(crate) fn about_keys(self, text: &'static str) -> String {
         self.reworded(text, ["key", "Key"])
     }

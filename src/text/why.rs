@@ -67,7 +67,7 @@ pub fn first_difference(at: SimTime) -> String {
     format!("First difference at {}", moment(at))
 }
 
-/// Dates a step. One that covers a whole request only begins then.
+/// Formats a step's time. A step that lasts a whole request gets "from" before it.
 pub(crate) fn time(at: SimTime, is_lasting: bool) -> String {
     if is_lasting { format!("from {}", moment(at)) } else { moment(at) }
 }
@@ -76,7 +76,7 @@ pub fn only_in(is_fork: bool, event: &str) -> String {
     format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
 }
 
-/// Adds that a fork's later commands, faults too, waited for a slower request.
+/// Adds that a fork's later commands, including faults, waited `delay` for a slower request.
 pub(crate) fn with_delay(difference: &str, delay: crate::time::SimDuration) -> String {
     let delay = super::log::length(delay);
     format!("{difference} With the change, later steps and faults wait {delay} for replies.")
@@ -123,7 +123,7 @@ pub fn what_if(change: &str) -> String {
     format!("What if: {change}")
 }
 
-/// Names the things of one run.
+/// Puts a run's nodes, requests and results into words.
 #[derive(Clone, Copy)]
 pub struct Wording<'a> {
     pub names: &'a Names,
@@ -334,7 +334,7 @@ impl<'a> Wording<'a> {
         question.op().and_then(|op| self.ledger.get(op)?.update()).is_some()
     }
 
-    /// Names the write whose copy a step is about. Without one, the copy is a read's repair.
+    /// Names the write whose copy a step is about, or "the repair" if the copy comes from read repair.
     fn cargo(self, step: &Step) -> String {
         step.write.map_or_else(|| "the repair".to_owned(), |write| self.written(write))
     }
@@ -389,7 +389,7 @@ impl<'a> Wording<'a> {
     }
 }
 
-/// Picks the word that agrees with a step's places.
+/// Returns the singular `one` if the step is about one node or client, and otherwise the plural `many`.
 fn agree<'w>(step: &Step, one: &'w str, many: &'w str) -> &'w str {
     if step.places.len() == 1 { one } else { many }
 }

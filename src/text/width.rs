@@ -134,7 +134,7 @@ mod tests {
         assert!(regular("iii") < regular("mmm") / 2.0);
     }
 
-    /// `tests/e2e/font.spec.mjs` checks the same file in a browser.
+    /// Checks computed widths against `widths.json`. `tests/e2e/font.spec.mjs` checks the same file in a browser.
     #[test]
     fn widths_match_browser_measurements() {
         #[derive(serde::Deserialize)]

@@ -58,7 +58,7 @@ pub(crate) enum PageMsg {
     LeavePanel,
     /// Opens an action under "Add a step".
     Action(Option<Action>),
-    /// Lights these trace events in the Sequence view.
+    /// Highlights these trace events in the Sequence view.
     Point(Option<Range<u32>>),
     Toggle(Fold),
     Help(bool),

@@ -88,7 +88,7 @@ pub(crate) fn store(name: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
 }
 
-/// Returns `None` in a frame, because all frames of a tab share this storage.
+/// Returns `sessionStorage`, or `None` in a frame, because all frames of a tab share it.
 fn tab_storage() -> Option<Storage> {
     window().filter(|_| !is_framed())?.session_storage().ok().flatten()
 }
@@ -148,7 +148,7 @@ pub(crate) fn copy(text: &str) -> Option<Promise> {
     (!clipboard.is_undefined()).then(|| clipboard.write_text(text).unchecked_into())
 }
 
-/// Returns `None` if the browser can't copy pictures.
+/// Starts copying a PNG to the clipboard. Returns `None` if the browser can't copy pictures.
 pub(crate) fn copy_png(bytes: &[u8]) -> Option<Promise> {
     const PNG: &str = "image/png";
     let forms = js_sys::Object::new();
@@ -276,13 +276,14 @@ pub(crate) fn reveal_target(event: &Event) {
     reveal_element(event.target().and_then(|it| it.dyn_into().ok()));
 }
 
-/// Returns true unless the focus is in the contents of the fold that the event is about.
+/// Returns true unless the focus is in the contents of the collapsible section that fired the event. Its summary counts
+/// as outside.
 pub(crate) fn is_focus_outside(event: &Event) -> bool {
     let fold = event.target().and_then(|it| it.dyn_into::<Element>().ok());
     fold.is_some_and(|it| it.query_selector(":focus:not(summary)").is_ok_and(|it| it.is_none()))
 }
 
-/// Unfolds what hides the first element that matches, scrolls to it, and focuses it.
+/// Finds the first element that matches the selector, expands the sections that hide it, scrolls to it, and focuses it.
 pub(crate) fn unfold_and_focus(selector: &str) -> Option<()> {
     let found: HtmlElement = document()?.query_selector(selector).ok()??.dyn_into().ok()?;
     if let Some(fold) = found.closest("details").ok()? {

@@ -10,7 +10,8 @@ use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
-/// How far a color's channel may stray. Some privacy settings add noise that nobody can see.
+/// How far a color channel that is read back may differ from what was painted. Some privacy settings add noise that
+/// nobody can see.
 const NOISE_MAX: u8 = 16;
 
 pub(crate) fn create() -> Option<HtmlCanvasElement> {

@@ -20,7 +20,7 @@ pub(crate) enum Fold {
 impl Fold {
     const ALL: [Self; 6] =
         [Self::Request, Self::Replicas, Self::Log, Self::Timeline, Self::Sheet, Self::Details];
-    /// Only one of these is open, because each takes the place of the steps.
+    /// The panels that take the place of the steps. At most one of them is open.
     const PANELS: [Self; 3] = [Self::Request, Self::Replicas, Self::Log];
 
     pub(crate) fn name(self) -> &'static str {

@@ -39,7 +39,7 @@ impl AppLink {
         Self { values, ..self }
     }
 
-    /// Returns a link whose settings hold from the run's start.
+    /// Returns a link whose changes to settings apply from the run's start.
     pub(crate) fn for_setup(&self) -> Self {
         Self { is_for_setup: true, ..self.clone() }
     }

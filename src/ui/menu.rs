@@ -44,7 +44,8 @@ pub(crate) fn close(id: &str) {
     }
 }
 
-/// Returns the style of the button that opens the menu `id`. Before Chrome 133, it isn't the menu's anchor by itself.
+/// Returns the style that makes a button the anchor of the menu `id` that it opens. Before Chrome 133, that isn't
+/// automatic.
 pub(crate) fn anchor(id: &str) -> String {
     format!("anchor-name:--{id}")
 }

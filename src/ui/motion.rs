@@ -15,9 +15,10 @@ const BEAT_MS: u32 = 1_000;
 #[derive(Properties, PartialEq)]
 pub(crate) struct MotionProps {
     pub is_moving: bool,
-    /// Whether forks need frames to run in. They get them under reduced motion too.
+    /// Whether forks are being computed. That work needs animation frames, even under reduced motion.
     pub has_forks: bool,
-    /// The same for the replays of Compare settings, the search for risks, and the trials of "How far does it scale?".
+    /// Whether Compare settings, the search for risks or "How far does it scale?" is computing. Like forks, they always
+    /// need animation frames.
     pub is_comparing: bool,
 }
 

@@ -31,7 +31,7 @@ pub(crate) enum ViewsPlace {
     Row,
     /// Beside the headline, as one menu.
     Menu,
-    /// A phone's headline needs the whole width.
+    /// In the header, because a phone's headline needs the whole width.
     Header,
 }
 

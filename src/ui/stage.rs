@@ -157,7 +157,8 @@ fn StillStage(props: &StageProps) -> Html {
     in_room(room, &props.stage, stage)
 }
 
-/// A finger never leaves what it touched, so only a mouse points.
+/// Returns the message that highlights the Merkle hash under a mouse. Touches are ignored, because no event would end
+/// their highlight.
 fn point_at_hash(event: PointerEvent) -> Option<Msg> {
     if event.pointer_type() != "mouse" {
         return None;
@@ -198,7 +199,8 @@ fn in_room(room: NodeRef, stage: &scene::Stage, drawn: Html) -> Html {
     html! { <div ref={room} class={classes!("stage-room", is_outgrown.then_some("is-outgrown"))} tabindex={is_outgrown.then_some("0")}>{ drawn }</div> }
 }
 
-/// Tells the styles how much taller than its room a stage is. Whole pixels keep the room's size exact.
+/// Returns the CSS variable for how much taller a stage is than its container. Whole pixels keep the container's size
+/// exact.
 pub(crate) fn overflow_style(stage: &scene::Stage) -> String {
     format!("--overflow:{}px", (stage.overflow + 5) / 10)
 }
@@ -269,7 +271,8 @@ pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     in_room(room, &props.stage, drawn)
 }
 
-/// `presses` has the handler of clicks, and the targets of the ring's arrows.
+/// Draws the stage's picture. An interactive stage passes `presses`: the click handler, and the click targets of the
+/// ring's arrows.
 fn picture(
     stage: &scene::Stage,
     light: &Spotlight,

@@ -7,7 +7,8 @@ use web_sys::{PointerEvent, PointerEventInit};
 /// How far a finger moves before its direction counts, in CSS pixels.
 const SLOP: i32 = 8;
 
-/// The points are where the finger started, in the viewport.
+/// The direction of a swipe that began on a time control. A variant's two numbers are the x and y where the finger
+/// started, in the viewport.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Swipe {
     Undecided(i32, i32),
@@ -31,8 +32,8 @@ impl Swipe {
         matches!(self, Self::Across(..))
     }
 
-    /// Decides the direction once the finger has moved far enough. A swipe across the control becomes a cut
-    /// when it reaches the stage.
+    /// Decides the direction once the finger has moved far enough. A vertical swipe that reaches the stage goes on to
+    /// draw a partition there.
     pub(crate) fn follow(&mut self, event: &PointerEvent) {
         if !is_finger(event) {
             return;

@@ -13,13 +13,13 @@ use crate::sim::traffic::visit_of;
 use crate::sim::translator::Incompatibility;
 use crate::time::SimTime;
 
-/// The steps about messages that have yet to apply, by their index.
+/// The steps about messages that haven't been applied yet. Each list holds indexes into the story's steps.
 pub(super) struct Steering {
-    /// Their time hasn't come. They apply early if their message would get away.
+    /// The steps whose time hasn't come. One applies early if its message is about to arrive or be lost.
     ahead: Vec<usize>,
-    /// Their time has come. They wait for their message to be sent.
+    /// The steps whose time has come, and that wait for their message to be sent.
     due: Vec<usize>,
-    /// They wait for their message to be halfway.
+    /// The steps that wait for their message to be halfway to its receiver.
     midway: Vec<usize>,
 }
 
@@ -32,7 +32,8 @@ impl Steering {
 }
 
 impl Player<'_> {
-    /// Makes a step about a message due, unless it applied early.
+    /// Queues the message step at `index`, to apply once its message exists or is halfway. A step that already applied
+    /// early isn't queued again.
     pub fn order(&mut self, index: usize) {
         if self.story.steps[index].start == Start::Midway {
             self.steering.midway.push(index);
@@ -63,7 +64,8 @@ impl Player<'_> {
         has_stepped
     }
 
-    /// Returns when the next awaited message is halfway, its step's place among those that wait, and that message.
+    /// Finds the `midway` step whose message is halfway first. Returns that time, the step's position in `midway`, and
+    /// the message.
     fn first_midway(&self) -> Option<(SimTime, usize, FlightId)> {
         let halfway = |(at, index): (usize, &usize)| {
             let (_, id) = self.find(&[*index], &|_| true)?;
@@ -89,7 +91,7 @@ impl Player<'_> {
         }
     }
 
-    /// Runs until the message that a step's own raced with has arrived, or can't arrive anymore.
+    /// Runs until `racer`, the message that this step's message raced with, has arrived or can't arrive anymore.
     pub fn await_arrival(&mut self, step: &Step, racer: &Target) {
         let is_over = |player: &Self| {
             let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_counterpart(step, racer, own));
@@ -117,7 +119,8 @@ impl Player<'_> {
         self.played.steps[index] = self.act(command, None);
     }
 
-    /// Returns the place of the first of these steps whose message can be caught and fits, and that message.
+    /// Finds the first of `steps` whose message is held or in flight, and satisfies `fits`. Returns its position in
+    /// `steps`, and the message.
     fn find(&self, steps: &[usize], fits: &dyn Fn(&Flight) -> bool) -> Option<(usize, FlightId)> {
         let world = self.history.world();
         steps.iter().enumerate().find_map(|(at, index)| {

@@ -12,17 +12,18 @@ use std::rc::Rc;
 pub(super) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
 pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 
-/// "The previous step" is never one about a message, because those follow their message. `overlaps` lists the requests
-/// and waits that the step doesn't wait for.
+/// When a step starts. "The previous step" skips steps about messages, because their message sets their time.
+/// `overlaps` lists the requests and waits that the step doesn't wait for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Start {
     /// This long after the cluster has settled.
     Quiet(SimDuration),
     /// This long after the previous step's start or the last reply, whichever is later.
     After { overlaps: Rc<[StepId]>, gap: SimDuration },
-    /// This long after the previous step's start, unless replies come later. A script sets its own pace.
+    /// `distance` after the previous step's start, or later if replies are still due. This lets a script set its own
+    /// pace.
     Scheduled { overlaps: Rc<[StepId]>, distance: SimDuration },
-    /// This long after the start of whichever step is the previous one, whatever is under way.
+    /// This long after the previous step's start, even if requests are still under way.
     Timed(SimDuration),
     /// When this message has arrived.
     Behind(Target),
@@ -48,7 +49,7 @@ pub(super) struct End {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Aftermath {
     Nothing,
-    /// The messages on their way, for a moment.
+    /// The messages in flight keep moving for a moment.
     Messages,
     /// Everything until the cluster has settled.
     Settling,
@@ -59,12 +60,13 @@ pub(super) enum Aftermath {
 pub(crate) enum Timing {
     WhenQuiet,
     RightAfter,
-    /// Holds the delay after the previous step's start.
+    /// Starts this long after the previous step's start, without waiting for it to end.
     During(SimDuration),
 }
 
 impl Step {
-    /// Returns `None` if the step follows a message or a script's clock.
+    /// Returns this start as a choice that the user can pick, or `None` if the step follows a message or a script's
+    /// clock.
     pub fn timing(&self) -> Option<Timing> {
         match &self.start {
             _ if self.target().is_some() => None,
@@ -76,11 +78,11 @@ impl Step {
     }
 }
 
-/// Says how long the page plays on by itself after some commands.
+/// The times of recent commands, which decide how long the page keeps playing by itself after them.
 pub(super) struct Settling {
     last: SimTime,
     outage_ended: Option<SimTime>,
-    /// The last command that wasn't a request.
+    /// The time of the last command that wasn't a request.
     disturbed: SimTime,
 }
 
@@ -96,8 +98,8 @@ impl Settling {
         }
     }
 
-    /// Returns the latest time at which to look again, or `None` if the cluster has settled by `now`. A dead node can
-    /// hold up a join for good, so nothing is awaited for ever.
+    /// Returns the latest time at which to check again whether the cluster has settled, or `None` if it has by `now`.
+    /// Every wait has a limit, because a dead node can block a join forever.
     pub fn next_look(&self, world: &World, now: SimTime) -> Option<SimTime> {
         let ahead = |limit: SimTime| Some(limit).filter(|it| now < *it);
         let reply = || ahead(self.last + REPLY_WAIT).filter(|_| pending(world).next().is_some());
@@ -137,7 +139,7 @@ pub(super) fn pending(world: &World) -> impl Iterator<Item = OpId> {
     world.clients().iter().flat_map(|client| client.pending.keys().copied())
 }
 
-/// Continues a run past its live edge until no client waits.
+/// Plays a run on past the furthest point simulated so far, until no client waits for a reply.
 pub(crate) fn with_replies(mut run: History) -> History {
     run.seek(run.edge());
     let last = run.world().now() + REPLY_WAIT;

@@ -22,21 +22,22 @@ pub(crate) struct WhatIf {
     /// The index of the cue before which it's due.
     cue: usize,
     command: Rc<Command>,
-    /// It waits until this many nodes exist, because it may name one that joins later.
+    /// How many nodes must exist before the command applies, because it may name one that joins later.
     nodes: usize,
 }
 
 /// A scene's step or a what-if that couldn't be done as written.
 #[derive(Clone, Debug)]
 pub(crate) struct Deviation {
-    /// The index of the last stop before it.
+    /// The index of the last stop between cues before this step or what-if.
     pub stop: usize,
     pub command: Rc<Command>,
     pub blocker: Blocker,
 }
 
 impl WhatIf {
-    /// Returns false for requests, and for commands that belong to one moment or message.
+    /// Returns true if the command can be a what-if. Requests can't, nor can commands that belong to one moment or
+    /// message.
     pub fn can_be(command: &Command) -> bool {
         use Command::{
             Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut, Wait,
@@ -76,13 +77,13 @@ impl WhatIf {
         Self { cue, command: Rc::clone(&logged.command), nodes }
     }
 
-    /// Returns the clock that this sets. It holds for the whole run, because a timestamp outlives the clock that
-    /// gave it.
+    /// Returns the node or client whose clock this what-if sets. The setting applies to the whole run, because a
+    /// timestamp outlives the clock that gave it.
     fn clock(&self) -> Option<Endpoint> {
         if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
     }
 
-    /// Returns true if the other one would never take effect. A policy replaces the whole of the one before it.
+    /// Returns true if this what-if makes `other` pointless: both set the whole policy, and are due at the same moment.
     fn overrides(&self, other: &Self) -> bool {
         (self.cue, self.nodes) == (other.cue, other.nodes)
             && matches!((&*self.command, &*other.command), (Command::Set(_), Command::Set(_)))
@@ -96,7 +97,8 @@ impl Cues {
 }
 
 impl PlayedStory {
-    /// Returns the story of a scene that waits at each of `stops`, except at the last, which is the run's end.
+    /// Returns this story with a cue at each of `stops`, where the scene waits for a press. The last stop is the run's
+    /// end, and gets no cue.
     pub fn with_cues(&self, run: &History, stops: &[Stop]) -> Story {
         let first_step = |stop: &Stop| {
             let done = run.commands().partition_point(|it| it.after < stop.cursor);
@@ -109,7 +111,8 @@ impl PlayedStory {
 }
 
 impl Story {
-    /// Adds these commands of `run` before a cue. Earlier what-ifs hold from there too.
+    /// Adds these commands of `run` as what-ifs that apply before `cue`. Existing what-ifs that were due later move up
+    /// to that cue.
     pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
         let all = &mut self.cues.what_ifs;
         all.iter_mut().for_each(|it| it.cue = it.cue.min(cue));
@@ -140,7 +143,7 @@ impl Player<'_> {
         }
     }
 
-    /// Stops before a step that begins a cue, and applies the what-ifs that are due there.
+    /// Records a stop if `step` begins a cue, after applying the what-ifs that are due there.
     pub fn pass_cues(&mut self, step: StepId) {
         for _ in self.story.cues.all.iter().filter(|it| **it == step) {
             self.apply_due(self.played.stops.len());

@@ -38,7 +38,8 @@ pub(super) struct Cart {
 struct Added {
     item: Rc<str>,
     visit: u32,
-    /// Its `op` is the last acknowledged put with the item, which is the one that the checkers blame.
+    /// The example to report if the item is lost. Its `op` is the last acknowledged put with the item, which the
+    /// checkers blame.
     sample: Sample,
     is_saved: bool,
     /// Whether a node replaced its copy with a later one that lacks the item.
@@ -95,7 +96,7 @@ impl Cart {
         self.saving.iter().map(|(op, _)| *op).filter(|op| *op != Phase::Save.op(visit)).collect()
     }
 
-    /// Takes note of the end of a visit's put.
+    /// Records that a visit's put has ended. If it failed, stops tracking the item that the visit added.
     pub fn end_put(&mut self, visit: u32, is_saved: bool) {
         let op = Phase::Save.op(visit);
         for (_, cart) in self.saving.extract_if(.., |it| it.0 == op).filter(|_| is_saved) {
@@ -109,12 +110,13 @@ impl Cart {
         });
     }
 
-    /// Returns true if a node that replaces its copy drops an item that should still be there.
+    /// Returns true if replacing the copy `before` with `after` drops an item that should still be in the cart.
     pub fn misses_item(&self, before: &Record, after: &Record) -> bool {
         self.added.iter().any(|it| !has_item(after, &it.item) && has_item(before, &it.item))
     }
 
-    /// Takes note that a node replaced its copy.
+    /// Updates the tracked items after a node replaced its copy `before` with `after`, and marks those that were
+    /// overwritten.
     pub fn follow_store(&mut self, before: &Record, after: &Record) {
         self.added.retain_mut(|added| {
             let holds = |version: &&Rc<Version>| version.value.items().contains(&added.item);

@@ -71,8 +71,8 @@ pub(crate) struct Shop {
     /// The visits scheduled since `opened`.
     slots: u64,
     begun: u32,
-    /// Decides when visits begin and which carts they take, and nothing else. So all settings get the same
-    /// visits.
+    /// The random stream that decides only when visits begin and which carts they take. So the cluster's settings don't
+    /// change the visits.
     stream: Stream,
     /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
     pub(in crate::sim) front: Client,
@@ -83,7 +83,7 @@ pub(crate) struct Shop {
     /// The puts that were acknowledged.
     saved: OpSet,
     carts: Rc<Vec<Rc<Cart>>>,
-    /// Each key's place in `carts`, indexed by key ID.
+    /// Each key's index in `carts`, indexed by key ID.
     places: Rc<Vec<Option<u16>>>,
     items: Rc<[Rc<str>]>,
     seconds: Seconds,
@@ -170,7 +170,7 @@ impl Shop {
         self.carts.iter().take(self.traffic.keys.into()).map(|cart| cart.key)
     }
 
-    /// Returns the cart that gets a fixed share of the visits, or all of them.
+    /// Returns the hot cart: the one that gets a fixed share of the visits, or the shop's only cart.
     pub(crate) fn hot_cart(&self) -> Option<Key> {
         let is_hot = self.traffic.hot_percent > 0 || self.traffic.keys == 1;
         self.carts().next().filter(|_| is_hot)
@@ -201,7 +201,7 @@ impl Shop {
         Rc::make_mut(&mut self.carts).push(Rc::new(Cart::new(key)));
     }
 
-    /// Opens the shop, or changes its settings. `event` is the command's.
+    /// Opens the shop, or changes its settings. `event` is the number of the command's trace event.
     pub(in crate::sim) fn open(&mut self, traffic: Traffic, now: SimTime, event: u32) {
         (self.traffic, self.opened, self.closed, self.slots) = (traffic, (now, event), None, 0);
     }
@@ -248,7 +248,8 @@ impl Shop {
     }
 }
 
-/// Adds up a list and the entries that `earlier` doesn't have in the same place.
+/// Estimates the bytes of `list` that it doesn't share with `earlier`: the list itself, and each entry that isn't the
+/// same `Rc` at the same index.
 fn unshared_bytes<T>(list: &[Rc<T>], earlier: &[Rc<T>], bytes: fn(&T) -> usize) -> usize {
     if std::ptr::eq(list, earlier) {
         return 0;

@@ -8,7 +8,7 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Returns a shopper's put, if `read` is its reload and the shop counts that as stale.
+/// Returns the put that `read` missed, if `read` is a shopper's reload and the shop counts it as stale.
 pub(crate) fn missed_own_put(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
     let (visit, _) = visit_of(read.op).filter(|(_, phase)| *phase == Phase::Reload)?;
     let put = ledger.get(Phase::Save.op(visit))?;
@@ -27,7 +27,7 @@ pub(crate) fn missed_own_put(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
 pub(super) struct SentPut {
     op: OpId,
     sent_at: SimTime,
-    /// The cart's other puts that were under way then.
+    /// The cart's other puts that were under way when this one was sent.
     overlaps: Vec<OpId>,
     /// The coordinator's copy after the put. It lacks the put if another had already won there.
     pub reply: Option<Rc<Record>>,
@@ -38,8 +38,8 @@ impl SentPut {
         Self { op, sent_at, overlaps, reply: None }
     }
 
-    /// Returns true unless the reload returned this put, or a version that may replace it. `is_saved` says
-    /// if a shopper's put was acknowledged.
+    /// Returns true if the reload missed this put: it returned neither the put nor a version that may replace it.
+    /// `is_saved` says if a shopper's put was acknowledged.
     pub fn is_missed_by(&self, reload: &[Rc<Version>], is_saved: &dyn Fn(OpId) -> bool) -> bool {
         let mut versions = self.reply.iter().flat_map(|copy| &copy.siblings);
         let own = versions.rfind(|version| version.origin == self.op);

@@ -17,23 +17,23 @@ pub(crate) enum Fate {
     Lost,
 }
 
-/// A request that shows one fate, with what a replay needs to know.
+/// A request that serves as an example of one `Fate`, with what a replay needs to show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Sample {
     /// The request that failed, the stale reload, or the put that was saved or lost.
     pub op: OpId,
     pub key: KeyId,
-    /// The earliest visit to the cart that is part of the story.
+    /// The earliest visit to the cart that a replay must show to explain the fate.
     pub first_visit: u32,
     pub began: SimTime,
     /// When the fate was decided.
     pub ended: SimTime,
 }
 
-/// The visits of any period.
+/// The counts and latencies of the visits in some period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
-    /// Includes the visits that are still under way.
+    /// How many visits began, including those still under way.
     pub visits: u32,
     pub saved: u32,
     pub not_saved: u32,
@@ -43,7 +43,7 @@ pub(crate) struct Totals {
     pub failed_reloads: u32,
     pub stale: u32,
     pub lost: u32,
-    /// The latencies of the requests that succeeded, as their shoppers saw them, in microseconds.
+    /// The latencies of the puts that succeeded, as their shoppers saw them, in microseconds.
     pub puts_us: Vec<u32>,
     pub gets_us: Vec<u32>,
 }
@@ -55,11 +55,11 @@ pub(crate) struct Percentiles {
     pub p99: SimDuration,
 }
 
-/// The most that a percentile of the visits' latencies may be.
+/// An upper limit for one percentile of the visits' get or put latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LatencyGoal {
     pub is_get: bool,
-    /// The 99th percentile, or else the median.
+    /// Whether the goal is for the 99th percentile, rather than the median.
     pub is_tail: bool,
     pub most_ms: u64,
 }
@@ -97,7 +97,7 @@ impl Totals {
     }
 }
 
-/// Uses the nearest rank, so each figure is the latency of a real request.
+/// Returns the median and the 99th percentile. It uses the nearest rank, so each is the latency of a real request.
 fn percentiles(latencies_us: &[u32]) -> Option<Percentiles> {
     let mut all = latencies_us.to_vec();
     let mut at = |percent: usize| {

@@ -11,7 +11,8 @@ use std::rc::Rc;
 pub(crate) struct Watch {
     pub key: KeyId,
     pub first_visit: u32,
-    /// The cart's visits from `first_visit` on, as far as they are known. Most events name only a request.
+    /// The cart's visits seen so far, from `first_visit` on. They're needed because most events name a request but no
+    /// key.
     visits: Rc<BTreeSet<u32>>,
 }
 
@@ -30,7 +31,7 @@ impl Watch {
         self.is_about(Subject::of_message(message))
     }
 
-    /// Returns true if the event is a command, or part of the cart's story.
+    /// Returns true if the event is a command, or is about the watched cart or its visits.
     pub(crate) fn is_step(&self, event: &TraceEvent) -> bool {
         matches!(event.kind, TraceKind::Commanded(_)) || self.is_about(Subject::of(&event.kind))
     }

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// A step that the other system skips or does differently.
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
-    /// `None` for the settings that the run starts with.
+    /// The step that the remark is about, or `None` if it's about the settings that the run starts with.
     pub step: Option<Step>,
     pub incompatibility: Incompatibility,
 }
@@ -22,13 +22,14 @@ pub(crate) struct CommandFeed {
     translator: Translator,
     /// The number of commands translated so far.
     done: usize,
-    /// The other system's ID for each request that it has too.
+    /// Maps a request's ID in the run to its ID in the other system, for the requests that both have.
     pub ops: BTreeMap<OpId, OpId>,
     pub remarks: Vec<Remark>,
 }
 
 impl CommandFeed {
-    /// Takes the run's preset, then the other one. `incompatibilities` are those of [`super::Rules::start`].
+    /// Creates a feed from the run's preset `own` to the preset `other`. `incompatibilities` are those of
+    /// [`super::Rules::start`].
     pub fn new([own, other]: [&'static str; 2], incompatibilities: &[Incompatibility]) -> Self {
         Self {
             recorder: Recorder::of_script(own),

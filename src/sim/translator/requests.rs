@@ -15,7 +15,8 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Where the timestamps of initial values begin, if they come from clocks. Writes get later ones.
+/// The earliest timestamp given to an initial value whose vector clock is converted to a timestamp. Writes get later
+/// ones.
 const SEEDS_FROM_US: i64 = -1_000_000;
 
 fn has_contexts(policy: &Policy) -> bool {
@@ -40,7 +41,8 @@ pub(in crate::sim) fn has_unfit_contact(asked: &Invocation, world: &World) -> bo
 }
 
 impl Translator {
-    /// Makes a merge or a conditional put follow what its client has now read.
+    /// Adapts a merge or a conditional put to what its client has read in this run. Returns an error if the siblings
+    /// that it needs are missing.
     fn follow_read(
         &self,
         asked: &mut Invocation,
@@ -168,8 +170,8 @@ impl Translator {
         }
     }
 
-    /// Gives a write the clock that its source's reply now has. A blind write stays blind, and a clock that no reply
-    /// had stays as it is.
+    /// Sets a write's context to the clock that its source request returned in the other run. A write without a source
+    /// keeps its clock: it's blind, or no reply had that clock.
     fn follow_context(&mut self, clock: &mut VectorClock, step: &Step, other: &History) {
         let Some(source) = step.origin.source else { return };
         self.ledger.catch_up(other.whole_trace());

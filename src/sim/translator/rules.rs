@@ -10,7 +10,7 @@ use crate::sim::setup::Network;
 
 #[derive(Debug)]
 pub(crate) struct Rules {
-    /// The original run's preset, as a file has it and as the page creates it.
+    /// Two forms of the original run's preset: as a file has it, and as the page creates it.
     source: [Policy; 2],
     /// The other system's preset.
     target: Policy,
@@ -52,7 +52,8 @@ impl Rules {
         self.carry(&usual, start, (policy, nodes), incompatibilities)
     }
 
-    /// Applies to the policy of a cluster of `nodes` what changed from `before` to `after`.
+    /// Returns `policy` with the changes from `before` to `after`, for a cluster of `nodes` nodes. Changes that don't
+    /// fit go to `incompatibilities`.
     pub(super) fn carry(
         &self,
         before: &Policy,
@@ -154,7 +155,7 @@ impl Rules {
     }
 }
 
-/// Applies the fields that `after` changed in the network `before` to the network `now`.
+/// Returns the network `now` with the fields that changed from `before` to `after`.
 pub(crate) fn carry_network(before: &Network, after: &Network, now: &Network) -> Network {
     fn field<T: Clone + PartialEq>(before: &T, after: &T, now: &T) -> T {
         if before == after { now.clone() } else { after.clone() }
@@ -169,7 +170,8 @@ pub(crate) fn carry_network(before: &Network, after: &Network, now: &Network) ->
     }
 }
 
-/// Applies what `after` changed in the policy `before`, of a ring of `members`, to another cluster of the same system.
+/// Returns the policy of `other`, a cluster of the same system, with the changes from `before` to `after`. `members` is
+/// the size of the cluster where they were made.
 pub(crate) fn carry_changes(
     (before, members): (&Policy, usize),
     after: &Policy,

@@ -23,7 +23,7 @@ use std::rc::Rc;
 pub(super) enum Target {
     Any,
     Only(NodeId),
-    /// Goes on to the next node on the ring if this one fails.
+    /// Asks this node first, and the next node on the ring if it fails.
     First(NodeId),
 }
 
@@ -142,7 +142,8 @@ impl World {
         nodes
     }
 
-    /// Returns a replica of the key that the client's neighbors don't use.
+    /// Returns the node that a client usually asks for this key. It's picked by the client's ID, so that consecutive
+    /// clients use different replicas.
     pub(crate) fn usual_coordinator(&self, client: ClientId, key: Key) -> Option<NodeId> {
         let nodes = self.coordinators_for(client, key);
         let replicas = usize::from(self.cluster.policy.quorum.n).max(2).min(nodes.len());

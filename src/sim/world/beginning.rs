@@ -39,7 +39,7 @@ impl Host {
 }
 
 impl World {
-    /// Returns a copy with these names, and an idle client for each new client's name.
+    /// Returns a copy of the world with these names. It adds an idle client for each client name that is new.
     pub(in crate::sim) fn with_names(&self, names: Rc<Names>) -> Self {
         let mut world = Self { names, ..self.clone() };
         for id in self.clients.len()..world.names.clients.len() {

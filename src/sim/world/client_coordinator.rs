@@ -22,13 +22,13 @@ impl World {
         self.hosts.iter().map(|host| &host.node).chain(self.client_coordinators())
     }
 
-    /// Lists those that are neither down nor paused.
+    /// Lists the nodes that are neither down nor paused, and the clients' own nodes.
     pub(super) fn running_nodes(&self) -> impl Iterator<Item = &Rc<Node>> {
         let running = self.hosts.iter().filter(|host| host.health == Health::Up);
         running.map(|host| &host.node).chain(self.client_coordinators())
     }
 
-    /// Hands a request to its client's own node. That takes no message.
+    /// Hands a request to the node that runs inside its client. No message is sent.
     pub(super) fn coordinate_at_client(
         &mut self,
         request: Rc<ClientRequest>,

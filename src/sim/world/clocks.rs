@@ -15,7 +15,7 @@ impl Command {
         if let Self::Skew(of, _) | Self::Drift(of, _) = self { Some(*of) } else { None }
     }
 
-    /// Returns its owner's clock after the command.
+    /// Returns `clock` as this command leaves it: with a new skew or drift, or else unchanged.
     pub(crate) fn applied_to(&self, clock: WallClock, now: SimTime) -> WallClock {
         match *self {
             Self::Skew(_, offset_us) => clock.with_offset(now, offset_us),

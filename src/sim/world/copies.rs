@@ -10,7 +10,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A row keeps the time of a delete that removed nothing from it, so it can change although no write takes effect.
+/// Returns true if the same writes are in effect in both copies. Plain equality won't do, because a row keeps the time
+/// of a delete that removed nothing from it.
 fn has_same_writes(one: &Record, other: &Record) -> bool {
     let standing = |it: &Record| Vec::from_iter(it.siblings.iter().flat_map(|it| it.standing()));
     one.values().eq(other.values()) && standing(one) == standing(other)
@@ -27,7 +28,7 @@ impl World {
         self.copies_and_hints(key, at, |_| true)
     }
 
-    /// Returns the same without the hints that would lose against their target's copy.
+    /// Works like `surviving_copies`, but leaves out the hints that would lose against their target's copy.
     pub(crate) fn lasting_copies(
         &self,
         key: KeyId,
@@ -59,7 +60,8 @@ impl World {
             .chain(hints.filter(move |it| it.key.id == key && counts(it)).map(|it| &it.record))
     }
 
-    /// Returns the proposals that such nodes have accepted, but not seen committed.
+    /// Returns the key's Paxos proposals that were accepted but not seen committed, on nodes that are up or may
+    /// restart.
     pub(crate) fn surviving_proposals(&self, key: KeyId) -> impl Iterator<Item = &Rc<Record>> {
         let hosts = self.hosts.iter().filter(|host| !self.is_gone(host));
         hosts.filter_map(move |host| host.node.store().acceptor(key)?.unfinished())

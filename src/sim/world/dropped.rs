@@ -53,7 +53,8 @@ impl World {
         }
     }
 
-    /// Combines a request with the canceled joins of the nodes that it removes.
+    /// Returns `wanted`, merged with any canceled joins of the nodes that it removes. Those joins leave the `dropped`
+    /// list.
     pub(super) fn with_dropped(&mut self, wanted: ChangeRequest) -> ChangeRequest {
         let is_meant = |change: &mut ChangeRequest| {
             change.joins.iter().any(|node| wanted.leaves.contains(node))
@@ -66,7 +67,7 @@ impl World {
     }
 }
 
-/// Separates a joiner's part of a change, with the node that it replaces, from the rest.
+/// Splits a change in two: first this node's join, with the removal of any node that it replaces, and then the rest.
 fn split(change: &ChangeRequest, joiner: NodeId) -> (ChangeRequest, ChangeRequest) {
     let (mut own, mut rest) = (ChangeRequest::default(), change.clone());
     own.joins = rest.joins.extract_if(.., |node| *node == joiner).collect();

@@ -7,12 +7,12 @@ use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::ranges::Handover;
 use std::rc::Rc;
 
-/// A change of members that has begun. No node reads it.
+/// A change of members that has begun. It's recorded only for display, and no node reads it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct BegunChange {
     /// The number of its first trace event.
     pub event: u32,
-    /// Empty for a replacement, which inherits all ranges.
+    /// The ranges that move to other nodes. Empty for a replacement, which inherits all ranges.
     pub handovers: Rc<[Handover]>,
 }
 

@@ -118,7 +118,8 @@ impl World {
         dead.filter(|node| self.is_down(*node)).collect()
     }
 
-    /// Merges a dead node's removal into its queued join, so that its replacement takes over its role.
+    /// Merges the queued removal of each `gone` node into that node's earlier queued join, so that its replacement
+    /// takes over its role.
     fn join_in_place_of(&mut self, gone: &[NodeId]) {
         for node in gone {
             let joins = self.waiting.iter().position(|change| change.joins.contains(node));

@@ -16,11 +16,11 @@ pub(in crate::sim) struct BeforeChange {
     pub ring: Rc<Ring>,
     pub members: Rc<[NodeId]>,
     pub n: u8,
-    /// Sorted by ID.
+    /// The keys stored at that moment, sorted by ID.
     pub keys: Vec<Key>,
     version: RingVersion,
     at: SimTime,
-    /// The number of trace events.
+    /// The number of trace events at that moment.
     events: u32,
 }
 
@@ -28,7 +28,7 @@ pub(in crate::sim) struct BeforeChange {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LastChange<'a> {
     pub wanted: &'a ChangeRequest,
-    /// The first ring version that has it.
+    /// The first ring version that includes the change.
     pub version: RingVersion,
     pub at: SimTime,
     /// The number of its first trace event.

@@ -40,8 +40,8 @@ impl World {
         })
     }
 
-    /// Returns true if, at `now`, a running node hasn't noticed that a peer has been within reach since `since`, or
-    /// has a hint that can get home.
+    /// Returns true if a running node can deliver a hint, or still doubts a peer that it can reach. `since` is when the
+    /// outage ended.
     pub(crate) fn is_recovering(&self, since: SimTime, now: SimTime) -> bool {
         let needs_heartbeats = self.cluster.policy.judges_by_heartbeats();
         let doubts = |node: &Node, peer: NodeId| {
@@ -71,7 +71,8 @@ impl World {
             && (!newest.is_settled() || self.hosts.iter().any(is_behind))
     }
 
-    /// Returns true unless traffic or the user's own deliveries set the pace.
+    /// Returns true if the page may play on until the cluster recovers. It may not while traffic runs, messages are
+    /// held or delivery is manual.
     pub(crate) fn may_wait_for_recovery(&self) -> bool {
         let has_held = self.faults.holds_all || self.held().next().is_some();
         !self.is_manual() && !has_held && !self.shop().is_some_and(Shop::is_busy)
@@ -83,7 +84,7 @@ impl World {
     }
 
     /// Returns when the next suspicion of a running, reachable node runs out. Until then, one lost message would get
-    /// the next request refused. A node that a hint waits for is left to the handoff.
+    /// the next request refused. Skips nodes that a hint waits for, because the handoff covers them.
     pub(crate) fn next_lapse(&self, now: SimTime) -> Option<SimTime> {
         let has_hint =
             |peer| self.hosts.iter().any(|it| it.node.store().hint_targets().any(|to| to == peer));

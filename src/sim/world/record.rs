@@ -22,7 +22,8 @@ impl World {
     }
 }
 
-/// Not inlined, so that runs without traffic can write each event straight into the trace.
+/// Shows an event to the shop, and passes it to the trace as traffic or as a normal event. It isn't inlined, so that
+/// runs without traffic can write each event straight into the trace.
 #[inline(never)]
 fn record_with_shop(shop: &mut Shop, event: TraceEvent, trace: &mut Trace) {
     match shop.observe(&event) {

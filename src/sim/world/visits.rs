@@ -13,7 +13,7 @@ use crate::sim::trace::Trace;
 use crate::sim::traffic::{self, Closing, Next, Phase, Request, Shop, Traffic};
 use std::rc::Rc;
 
-/// The visits between two sweeps of the event queue.
+/// How many visits begin between two calls of `sweep_queue`.
 const SWEEP_VISITS: u32 = 8;
 
 impl World {

@@ -13,11 +13,12 @@ use crate::sim::traffic::Shop;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// Covers the fixed time-outs, such as a net tick's.
+/// The base time that a cluster gets to settle after a change. It covers the fixed time-outs, such as a net tick's.
 const SETTLING: SimDuration = SimDuration::from_s(60);
-/// The accrual detector convicts after at most 37 silent rounds.
+/// The gossip rounds that a cluster gets to settle. The accrual detector suspects a peer after at most 37 silent
+/// rounds.
 const GOSSIP_ROUNDS: u64 = 40;
-/// The messages in a row that it takes two nodes to trust each other again, with some to spare.
+/// How many messages in a row two nodes need to trust each other again, with some to spare.
 const HOPS: u64 = 8;
 
 /// A wait under way.
@@ -28,9 +29,9 @@ pub(super) struct Wait {
     since: SimTime,
     until: SimTime,
     changed_at: SimTime,
-    /// The longest flight that began during the wait.
+    /// The longest travel time of any message sent during the wait.
     slowest: SimDuration,
-    /// Timers, each with the time at which it came due.
+    /// The background timers that are set aside during the wait, each with the time at which it came due.
     parked: Vec<(SimTime, Event)>,
     /// Whether something has changed since the timers were parked.
     is_stirred: bool,
@@ -125,7 +126,8 @@ impl World {
         self.record(Some(wait.event), TraceKind::Waited(self.now.since(wait.since)), trace);
     }
 
-    /// Parks the event that has come due, or else processes it.
+    /// Handles an event that comes due during a wait. Sets it aside if it's a background timer that can change nothing,
+    /// and otherwise processes it.
     pub(super) fn process_in_wait(&mut self, event: Event, trace: &mut Trace) {
         let wake_at = self.parks_until(&event);
         match (&mut self.wait, wake_at) {
@@ -142,7 +144,7 @@ impl World {
         }
     }
 
-    /// Returns when the rounds must go on at the latest, or `None` if this event can't be put off.
+    /// Returns the latest time until which this timer event can be set aside, or `None` if it must be processed now.
     fn parks_until(&self, event: &Event) -> Option<SimTime> {
         let (Some(wait), Event::Timer { node, timer, .. }) = (&self.wait, event) else {
             return None;
@@ -162,7 +164,8 @@ impl World {
         (wake_at > self.now).then_some(wake_at)
     }
 
-    /// Returns how long after a change this timer's rounds can still change something, or `None` if it has no rounds.
+    /// Returns how long after a change this timer's rounds can still have an effect, or `None` if the timer isn't
+    /// periodic.
     fn settling_time(&self, timer: Timer, wait: &Wait) -> Option<SimDuration> {
         let policy = &self.cluster.policy;
         let period = timer.period(policy)?;
@@ -181,7 +184,8 @@ impl World {
         Some(detection + times(HOPS, wait.slowest) + own)
     }
 
-    /// Returns true if any round may be the first to get through, or the shop sends requests.
+    /// Returns true if background rounds can't be skipped: messages get lost at random, so any round may be the first
+    /// to get through, or the shop is busy.
     fn depends_on_chance(&self) -> bool {
         let of_links = self.faults.rules.iter().filter_map(|rule| match &rule.effect {
             LinkEffect::Travel(conditions) => conditions.loss,

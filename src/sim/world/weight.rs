@@ -11,12 +11,12 @@ use std::rc::Rc;
 /// the trace.
 const ENTRY_BYTES: u64 = 64;
 
-/// Estimated sizes of what only traffic leaves out of the trace: a message or a queued hint without its copy,
-/// a copy without its versions, and a version with its cart.
+/// Estimated size of a message or a queued hint, without its copy. The next two constants are for a copy without its
+/// versions, and a version with its cart. Only traffic needs them, because the trace omits its events.
 const MESSAGE_BYTES: usize = 192;
 const COPY_BYTES: usize = 128;
 const VERSION_BYTES: usize = 192;
-/// The cells of a version under last-write-wins: one node of a B-tree.
+/// Estimated size of a version's cells under last-write-wins: one node of a B-tree.
 const ROW_BYTES: usize = 1_024;
 
 impl World {

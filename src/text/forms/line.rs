@@ -18,7 +18,8 @@ use crate::text::{log, page};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// A line, with its subject apart. The subject is what the user chose: a value, a node or a length.
+/// A line, split into its subject and the text before and after it. The subject is what the user chose: a value, a node
+/// or a length.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Phrase {
     pub before: String,
@@ -39,7 +40,7 @@ impl Line {
         Self { form, slots: Vec::new(), details: Vec::new() }
     }
 
-    /// Fills a slot, in place of what it had.
+    /// Fills a slot with `text`, replacing any earlier text.
     pub fn with(mut self, slot: Slot, text: impl Into<String>) -> Self {
         self.slots.retain(|it| it.0 != slot);
         self.slots.push((slot, text.into()));
@@ -99,7 +100,7 @@ impl Line {
         self.filled(own.unwrap_or(self.form.words().name))
     }
 
-    /// Says what happened, without a full stop. Returns `None` where that needs the run.
+    /// Says what happened, without a full stop. Returns `None` if the wording depends on the run.
     pub fn past(&self) -> Option<String> {
         Some(self.filled(self.form.words().past)).filter(|it| !it.is_empty())
     }
@@ -112,12 +113,12 @@ pub(crate) struct Context<'a> {
     pub style: Style,
     /// The policy before a change of rules.
     pub policy: Option<&'a Policy>,
-    /// The network before a change of it.
+    /// The network settings before a command changed them.
     pub network: Option<&'a Network>,
     pub message: Option<MessageWords>,
     /// How much later a delayed message arrives.
     pub delay: SimDuration,
-    /// What a put adds and removes, unless it holds its whole value.
+    /// The items that a put adds and removes. `None` if the put gives its whole value instead.
     pub change: Option<&'a CartChange>,
     pub expects_last_seen: bool,
     pub names_keys: bool,
@@ -149,7 +150,7 @@ impl<'a> Context<'a> {
         self
     }
 
-    /// Adds what the world before `command` says about it.
+    /// Fills in the policy, the network and the command's message from `world`, the state just before `command`.
     pub fn within(mut self, world: &'a World, command: &Command) -> Self {
         (self.policy, self.network) = (Some(&world.cluster().policy), world.network());
         let flight = command.message().and_then(|it| world.in_hand(it));

@@ -8,7 +8,7 @@ use crate::text::page::{self, setup};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// These end a name or a value, so one that is spelled like them needs quotes.
+/// The words that end a name or a value in a line. A name or value that is spelled like one needs quotes.
 const RESERVED: [&str; 24] = [
     "via",
     "only",
@@ -36,12 +36,12 @@ const RESERVED: [&str; 24] = [
     "vs",
 ];
 
-/// How a line is used.
+/// Where a line will be used, which decides how its values are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Style {
-    /// In a row or a text. It can be read back.
+    /// In a row of Steps or a story's text. The line can be parsed again.
     Exact,
-    /// In a sentence, which names at most this many of a list.
+    /// In a sentence. A list names at most this many of its items.
     Prose(usize),
 }
 
@@ -50,7 +50,7 @@ impl Style {
         if self == Self::Exact { quoted(text) } else { text.to_owned() }
     }
 
-    /// A client's name may have spaces.
+    /// Writes a client's name. Unlike other names, it may contain spaces without needing quotes.
     pub(super) fn client(self, name: &str) -> String {
         if is_bare_client(name) { name.to_owned() } else { self.word(name) }
     }
@@ -79,7 +79,8 @@ fn is_bare(word: &str) -> bool {
     word.chars().all(is_plain) && word.ends_with(char::is_alphanumeric) && !is_reserved(word)
 }
 
-/// Returns true for a name such as "Alice", "Mary Ann" or "client 2", whose end a reader can tell.
+/// Returns true if a client's name needs no quotes, because the parser can tell where it ends. Examples are "Alice",
+/// "Mary Ann" and "client 2".
 pub(crate) fn is_bare_client(name: &str) -> bool {
     let (first, rest) = name.split_once(' ').unwrap_or((name, ""));
     let is_numbered = ["client", "user"].iter().any(|it| it.eq_ignore_ascii_case(first));
@@ -109,13 +110,13 @@ pub(crate) fn length(length: SimDuration) -> String {
     format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// A message, as far as its step names it.
+/// The words that a step uses to identify a message. The sender or the receiver may be left out.
 #[derive(Clone, Debug)]
 pub(crate) struct MessageWords {
     pub noun: &'static str,
     pub from: Option<Rc<str>>,
     pub to: Option<Rc<str>>,
-    /// The number of its request, from 1, unless that's the one above.
+    /// The number of the message's request, from 1. `None` if it's the request just above this step.
     pub request: Option<usize>,
 }
 
@@ -129,7 +130,8 @@ impl MessageWords {
     }
 }
 
-/// Names a preset, or else the shares that differ from `before`. Returns `None` if that isn't all.
+/// Names the preset that `after` matches, or else lists the loss and duplicate rates that differ from `before`. Returns
+/// `None` if neither describes the change.
 pub(crate) fn network(before: Option<&Network>, after: &Network) -> Option<String> {
     if let preset @ Some(_) = NetworkPreset::of(after) {
         return Some(setup::network(preset));

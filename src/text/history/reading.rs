@@ -21,7 +21,7 @@ pub(crate) fn written(history: &TypedHistory) -> String {
     if keeps_starts { text } else { stating(&all) }
 }
 
-/// Writes "0" if that's every key's start value, or else "x=0, y=1".
+/// Writes the start values of `keys`, as in "x=0, y=1". Writes just the value if all keys of the history share it.
 fn starts(history: &TypedHistory, keys: &[usize]) -> String {
     let value = |key: usize| quoted(&history.starts[key].value);
     if keys.len() == history.keys.len() && keys.iter().all(|key| value(*key) == value(0)) {
@@ -50,7 +50,7 @@ pub(crate) fn start_advice(history: &TypedHistory) -> Option<String> {
     Some(format!("If {key} starts at {value}, write the line “initial: {line}”."))
 }
 
-/// Lists where the text may mean something else.
+/// Returns warnings about the places where the typed history may have been misread.
 pub(crate) fn notes(history: &TypedHistory) -> Vec<String> {
     let mut notes = Vec::from_iter(start_advice(history));
     notes.extend(history.assumptions.iter().copied().map(assumed));

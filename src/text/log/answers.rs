@@ -85,7 +85,8 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
     }
 }
 
-/// Says how many nodes did something. "2 of 3" would read as two of three replicas. `place` follows "nodes".
+/// Reports a time-out, as in "1 node answered, 2 needed". It avoids "2 of 3", which would read as two of three
+/// replicas. `place` goes right after the word "nodes".
 pub(super) fn tally_at_time_out(
     Tally { filled, needed, .. }: Tally,
     place: &str,

@@ -7,7 +7,7 @@ pub fn mixed(value: &str) -> String {
     format!("mixed {value}")
 }
 
-/// Returns the author shown for a mixed row.
+/// Returns the author shown for a row whose cells come from several writes, as in "a mix of Alice and Bob".
 pub fn nobody<T: AsRef<str>>(clients: &[T]) -> String {
     match clients {
         [only] => only.as_ref().to_owned(),

@@ -55,7 +55,8 @@ pub(crate) fn skips_commit_wait(node: &str, ask: RequestSubject<'_>) -> String {
     format!("At level ANY, nobody waits for the commit: {node} can answer {}.", ask.client)
 }
 
-/// Says which of several regions vote. `local` names the only one, at LOCAL_SERIAL.
+/// Says which regions vote in Paxos, for a cluster that has several. At `LOCAL_SERIAL`, `local` names the only one that
+/// does.
 pub(crate) fn voters(regions: usize, local: Option<&str>) -> String {
     match (local, regions) {
         (Some(region), _) => format!("LOCAL_SERIAL counts only {region}."),
@@ -64,7 +65,8 @@ pub(crate) fn voters(regions: usize, local: Option<&str>) -> String {
     }
 }
 
-/// `holds` is `None` for a serial read.
+/// Reports the value that a Paxos coordinator found, and whether the condition `holds`. `holds` is `None` for a serial
+/// read.
 pub(crate) fn checks(
     node: &str,
     ask: RequestSubject<'_>,
@@ -83,7 +85,8 @@ pub(crate) fn confirms_first(node: &str, ask: RequestSubject<'_>) -> String {
     format!("{node} asks whether it still leads, before it tells {} the value.", ask.client)
 }
 
-/// `update` names what is proposed or committed, unless that's empty.
+/// Reports the start of a Paxos phase. `update` names the change to propose or commit, or is `None` if there's no
+/// change.
 pub(crate) fn begins(
     node: &str,
     ask: RequestSubject<'_>,
@@ -167,7 +170,7 @@ pub(crate) fn failed(ask: RequestSubject<'_>, found: Option<&Record>, note: Earl
     format!("Condition failed: {key} {}. {rest}", state_of(found))
 }
 
-/// What became of the attempts before the one whose condition failed.
+/// What happened to a conditional put's earlier attempts, when the condition of its last attempt failed.
 #[derive(Clone, Copy)]
 pub(crate) enum Earlier {
     None,

@@ -16,11 +16,12 @@ pub(crate) enum ConflictCause<'a> {
     OldContext(RequestSubject<'a>),
     /// This request timed out, so its client's next write didn't replace it.
     Unconfirmed(RequestSubject<'a>),
-    /// This request's number came after writes that its client hadn't seen, so no context could cover it alone.
+    /// This request's counter came after writes that its client hadn't seen. So no context could cover this write
+    /// without covering those too.
     Skipped(RequestSubject<'a>),
     /// This request was still under way when its client sent the next.
     Unanswered(RequestSubject<'a>),
-    /// Several clients wrote this kind of value.
+    /// Several clients wrote without seeing each other's writes. Holds the noun for the kind of value.
     Unseen(&'a str),
 }
 
@@ -99,7 +100,7 @@ pub(crate) fn merged_and_restored(
     format!("Resolved, but “{items}” came back. {} replaces {siblings} siblings.", ask.of())
 }
 
-/// `dropped` is the verdict's sentence.
+/// Reports a lost update. `dropped` is the verdict's sentence about what was lost.
 pub(crate) fn lost_update(dropped: &str) -> String {
     format!("Lost update: {dropped}")
 }

@@ -88,7 +88,8 @@ pub(crate) fn saved_by_center(
     )
 }
 
-/// Returns `None` if no other data center is `lacking` the write or was `reached` by it.
+/// Says that a write was saved in `local`, and which other data centers are still `lacking` it or were `reached` later.
+/// Returns `None` if both lists are empty.
 pub(crate) fn saved_locally(local: &str, lacking: &[&str], reached: &[&str]) -> Option<String> {
     let (others, how) = match (lacking, reached) {
         ([], []) => return None,

@@ -17,7 +17,7 @@ pub(crate) fn crashed_while_sending<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} {are} down. This crash also loses what {they_were} still sending.", list(nodes))
 }
 
-/// Reports a message that was lost because the node `down` is.
+/// Reports a message that was lost because a node crashed. `down` names that node.
 pub(crate) fn lost_to_crash(what: &str, from: &str, to: &str, down: &str) -> String {
     let why = if down == from { "crashed while sending it" } else { "is down" };
     format!("The {what} from {from} to {to} is dropped: {down} {why}.")
@@ -98,7 +98,7 @@ pub fn skewed(of: &str, offset_us: i64) -> String {
     format!("{of}'s clock is {by} {ahead}.")
 }
 
-/// Formats the size of a rate exactly, as in "4 s a day" or "50 ppm".
+/// Formats a clock's drift rate exactly and without its sign, as in "4 s a day" or "50 ppm".
 pub(crate) fn rate(us_per_day: i64) -> String {
     let daily = crate::time::SimDuration::from_us(us_per_day.unsigned_abs());
     match whole_ppm(us_per_day) {

@@ -128,7 +128,7 @@ pub(crate) fn settled_without(joiner: &str) -> String {
     format!("The cluster continues without {joiner}, which can join again when it's back.")
 }
 
-/// Keeps a line that begins with the node I from reading as a pronoun.
+/// Puts "Node" before a line that begins with the node named I, so that the name doesn't read as a pronoun.
 pub(crate) fn without_pronoun(line: String) -> String {
     match line.starts_with("I ") && !line.starts_with("I and ") {
         true => format!("Node {line}"),

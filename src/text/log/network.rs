@@ -50,7 +50,7 @@ fn share(share: Probability) -> String {
     }
 }
 
-/// Requires `other` to be nonzero.
+/// Returns the largest number that divides both. `other` must be nonzero.
 fn greatest_common_divisor(one: u32, other: u32) -> u32 {
     if one == 0 { other } else { greatest_common_divisor(other % one, one) }
 }

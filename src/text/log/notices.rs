@@ -38,7 +38,7 @@ pub const fn started_over() -> &'static str {
     "The run is back to its original state. Undo restores your changes."
 }
 
-/// Returns a reason to pass to [`not_begun`].
+/// Returns the reason for a node count, token count or seed that isn't a whole number, to pass to [`not_begun`].
 pub const fn no_whole_number() -> &'static str {
     "the node count, tokens and seed must be whole numbers, such as 6, 8 and 42."
 }

@@ -21,7 +21,8 @@ pub(crate) fn put_invoked(
     format!("{} asks {node} to put {} in {}{ttl}.", ask.client, quoted(value), ask.key)
 }
 
-/// Says why a client that asks the replicas sent a write to just one.
+/// Adds why a client that asks the replicas itself sent its write to one node first: a node must count the write in its
+/// clock.
 pub(crate) fn with_counting_node(text: &str, node: &str) -> String {
     format!("{text} It went to {node} first, because a node must count it.")
 }
@@ -71,7 +72,7 @@ pub(crate) fn read_unconfirmed(reader: &str, value: &Value) -> String {
     format!("{reader} reads the put that timed out. {} was stored after all.", quoted(value))
 }
 
-/// Adds a repair to a request's result. Returns `None` for an errand that repairs nothing.
+/// Adds to a request's result which nodes a repair updated. Returns `None` if `errand` isn't a kind of repair.
 pub(crate) fn with_repair<T: AsRef<str>>(
     result: &str,
     errand: Errand,
@@ -181,9 +182,9 @@ pub(crate) fn uncommitted(ask: RequestSubject<'_>, tally: Tally) -> String {
     format!("{start} {} may still commit, or never.", ask.of())
 }
 
-/// Explains a time-out although enough nodes were within reach.
+/// Explains why a request timed out although enough nodes were within reach.
 pub(crate) const SEARCH_TOOK_TOO_LONG: &str = "Finding enough live nodes took too long: try again.";
-/// The same for a read that gave up with a live replica unasked.
+/// Explains why a read timed out without having asked a replica that was up.
 pub(crate) const ASKS_ONE_MORE: &str = "A read tries only one spare replica.";
 /// Explains a quorum with fewer nodes than answers.
 pub(crate) const COUNTS_TWICE: &str = "counted more than once";
@@ -192,12 +193,12 @@ pub(crate) fn counts_twice(node: &str) -> String {
     format!("{node} {COUNTS_TWICE}, as a stand-in.")
 }
 
-/// Puts a lost write in front of the latest news.
+/// Says that no node has a write anymore, followed by the `news` of the latest event.
 pub(crate) fn last_copy_gone(write: &str, news: &str) -> String {
     format!("{write} is lost: no node has it. {news}")
 }
 
-/// Reports a get of a deleted value that had been gone.
+/// Reports a get that returns a deleted value, which had disappeared and has come back.
 pub(crate) fn revived(client: &str, values: &[&Value]) -> String {
     let values = Vec::from_iter(values.iter().map(|value| quoted(value)));
     format!("Deleted, but back: {client} reads {}.", list(&values))

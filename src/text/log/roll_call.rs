@@ -24,7 +24,7 @@ fn named(names: &Names, nodes: &[NodeId]) -> String {
     }
 }
 
-/// Returns "A thinks B is down", unless it suspects nobody.
+/// Says which nodes `by` suspects, as in "A thinks B is down". Returns `None` if it suspects nobody.
 pub(crate) fn thinks_down(
     names: &Names,
     by: NodeId,
@@ -72,7 +72,8 @@ pub(crate) fn stops_waiting(names: &Names, leader: &str, roll: &RollCall) -> Str
     format!("{leader} stops waiting for followers. {}.", too_few_confirmed(names, roll))
 }
 
-/// Names a replica's node, or a stand-in's extra copy. The stand-in's own copy may be up to date.
+/// Names where a copy is, as in "B", or "E's copy for B" on a stand-in. Just "E" would mislead, because the stand-in's
+/// own copy may be up to date.
 pub(crate) fn copy_on(names: &Names, replica: Replica) -> String {
     match replica.is_stand_in() {
         true => {

@@ -30,7 +30,8 @@ pub(crate) fn tagged(node: &str, item: &str, tag: &str) -> String {
     format!("{node} gives “{item}” the tag {tag}.")
 }
 
-/// `left` lists the tags that the item still has on the coordinator.
+/// Reports whether a remove took an item out of a set. `left` lists the tags that the item still has on the
+/// coordinator.
 pub(crate) fn untagged(node: &str, item: &str, client: &str, left: &[String]) -> String {
     match left {
         [] => {
@@ -66,7 +67,7 @@ pub(crate) fn nothing_to_remove(client: &str, node: &str, item: &str) -> String 
     format!("Not removed: {node} has no “{item}”. {client} can read first, to send a context.")
 }
 
-/// `point` is what the merge shows, as a sentence.
+/// Reports that a node merged copies by itself. The line begins with `point`, a sentence on what the merge shows.
 pub(crate) fn merged_itself(point: &str, node: &str, value: &Value) -> String {
     format!("{point} {node} merged the copies by itself, and has {}.", quoted(value))
 }

@@ -5,7 +5,7 @@ use crate::check::forecast::Forecast;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// What went away during a wait, and how clocks drifted.
+/// How many things expired or were removed during a wait, and how far clocks drifted.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lapses {
     pub tombstones: usize,
@@ -22,7 +22,7 @@ pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
 pub(crate) const STILL_DIFFER: [&str; 2] = ["replicas still differ.", "Replicas still differ."];
 pub(crate) const ANTI_ENTROPY_OFF: &str = "Anti-entropy is off.";
 
-/// Follows the result of a request that began before a wait.
+/// Adds how much time has passed to the result of a request that began before a wait.
 pub(crate) fn then_passed(result: &str, passed: SimDuration) -> String {
     format!("{result} Then {}", wait_ended(passed))
 }
@@ -63,7 +63,7 @@ fn drifted(drifts: &[(Rc<str>, i64)]) -> Option<String> {
     })
 }
 
-/// Continues [`later`], unless nothing went away or drifted.
+/// Says what expired, was removed or drifted during a wait, to follow [`later`]. Returns `None` if nothing did.
 pub(crate) fn lapsed(
     Lapses { tombstones, hints, values, reaped, drifts }: Lapses,
 ) -> Option<String> {

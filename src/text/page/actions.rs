@@ -20,7 +20,7 @@ pub(crate) const fn group(group: ActionGroup) -> &'static str {
     }
 }
 
-/// Returns an action's title, and the other words that find it.
+/// Returns an action's title, and further search words for it.
 pub(crate) const fn entry(action: Action) -> (&'static str, &'static str) {
     match action {
         Action::Put => ("Put", "write save set store update insert"),
@@ -113,7 +113,7 @@ impl Rule {
         own.into_iter().chain(Knob::ALL.iter().copied().map(Self::Knob))
     }
 
-    /// Returns its title, and the other words that find it.
+    /// Returns the control's title, and further search words for it.
     pub const fn entry(self) -> (&'static str, &'static str) {
         match self {
             Self::System => ("System", "preset dynamo riak cassandra dynamodb mysql"),

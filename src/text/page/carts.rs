@@ -14,7 +14,7 @@ pub(crate) fn some_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, REST)
 }
 
-/// Lists the first `kept` items as a line of a cart that wraps.
+/// Lists the first `kept` items as one line of a cart that takes several lines.
 pub(crate) fn line<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, ",")
 }
@@ -25,7 +25,7 @@ pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
 }
 
-/// Returns true for the end of [`counted_items`].
+/// Returns true for a text such as "2 more", with which [`counted_items`] ends.
 pub(crate) fn is_count_of_rest(text: &str) -> bool {
     text.strip_suffix(" more").is_some_and(|count| count.parse::<usize>().is_ok())
 }
@@ -73,7 +73,7 @@ pub(crate) fn key_counts(count: KeyCount) -> [String; 2] {
     [key_count(count), format!("×{}", count.keys)]
 }
 
-/// Says how many of its keys a wiped node has again, longest first.
+/// Says how many of its `due` keys a wiped node has got back, in three wordings, longest first.
 pub(crate) fn keys_of_due(count: KeyCount, due: usize) -> [String; 3] {
     let (has, all) = (super::keys::number(count.keys), key_count(KeyCount { keys: due, ..count }));
     [format!("{has} of {all}"), super::keys::part(count.keys, due), format!("{}/{due}", count.keys)]

@@ -33,7 +33,8 @@ pub(crate) fn reaches_all(client: &str) -> String {
     format!("{client} isn't cut off, and can reach every side.")
 }
 
-/// `number` is the step's, unless it's skipped now.
+/// Says how an edit changed a request's result. `number` is the request's step number, or `None` if the step is now
+/// skipped.
 pub(crate) fn changed_result(
     request: &str,
     number: Option<usize>,
@@ -91,7 +92,7 @@ fn senders(names: &Names, Flight { envelope, .. }: &Flight) -> String {
     format!("{}'s {noun}", names.endpoint(envelope.from))
 }
 
-/// Names a message by the end that tells it from the rest of its round.
+/// Names a message by what sets it apart from others sent with it: the sender of a reply, or else the receiver.
 fn short_name(names: &Names, flight: &Flight) -> String {
     let kind = flight.envelope.message.kind();
     if kind.role() == MessageRole::Reply {

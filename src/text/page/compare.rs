@@ -26,7 +26,7 @@ pub(crate) mod labels {
     pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
     pub(crate) const MEASURE: &str = "The large number in each cell";
-    /// Each has a shorter form for a narrow cell.
+    /// The caption for a setting whose reads can never be stale, and a shorter form for a narrow cell.
     pub(crate) const NEVER_STALE: [&str; 2] = ["by guarantee", "proven"];
     pub(crate) const NONE_SEEN: [&str; 2] = ["seen, but possible", "so far"];
     pub(crate) const PENDING: &str = "…";
@@ -80,10 +80,11 @@ pub(crate) const PRIMARIES_STAY: &str = "PR, PW and DW stay as they are in the r
 pub(crate) const SINGLE_MESSAGES: &str =
     "A replay skips actions on single messages once it differs from the run.";
 
-/// The intro names this many faults.
+/// The most faults that the intro names. It only counts the rest.
 const FAULTS_NAMED: usize = 2;
 
-/// A fault without a time is there from the start.
+/// Returns the intro, which says what is replayed. `named` has each fault's name and time, or `None` if the fault is
+/// there from the start.
 pub(crate) fn intro(
     has_faults: bool,
     named: &[(String, Option<SimTime>)],
@@ -114,7 +115,7 @@ pub(crate) fn level(level: Level) -> String {
     level.word().map_or_else(|| number(level.of(0).into()), str::to_owned)
 }
 
-/// Formats a rate. Rounding never turns a few into none, or most into all.
+/// Formats a rate as a percentage. Rounding never makes a small rate 0% or a large one 100%.
 pub(crate) fn share(rate: Rate) -> String {
     match rate.thousandths() {
         _ if rate.of == 0 => NO_NUMBER.to_owned(),
@@ -126,7 +127,7 @@ pub(crate) fn share(rate: Rate) -> String {
     }
 }
 
-/// Returns the words that follow [`share`].
+/// Returns the counts that follow [`share`], as in "3 in 200".
 pub(crate) fn count(rate: Rate) -> String {
     match rate {
         Rate { of: 0, .. } => "no data".to_owned(),
@@ -186,7 +187,7 @@ pub(crate) fn description(setting: Setting, tally: Option<&Tally>) -> String {
     )
 }
 
-/// Where stale reads occurred. A later variant outweighs the earlier ones.
+/// Which settings had stale reads. If several variants apply, the last one counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Staleness {
     NoReloads,
@@ -197,7 +198,7 @@ pub(crate) enum Staleness {
     FromLeader,
 }
 
-/// Sums up the table. Each rate is that of its worst setting.
+/// Sums up the table. `failed` and `failed_reloads` are each the rate of the worst setting.
 pub(crate) fn finding(staleness: Staleness, failed: Rate, failed_reloads: Rate) -> String {
     let stale = match staleness {
         Staleness::NoReloads => return "No visit could reload its cart, with any setting.".into(),
@@ -223,7 +224,7 @@ pub(crate) fn default_visits(all: u32) -> String {
     format!("The run has no traffic, so each setting gets {} default visits.", number(all))
 }
 
-/// Says how many visits each setting gets. `own` of them are the run's.
+/// Says that each setting gets `all` visits. `own` of them come from the run, and the rest are added.
 pub(crate) fn visits(all: u32, own: u32) -> String {
     let source = match all - own {
         0 => "all from the run".to_owned(),

@@ -29,7 +29,7 @@ pub(crate) fn failed() -> Texts {
     vec!["condition failed".to_owned(), "not saved".to_owned()]
 }
 
-/// Says what the key holds instead.
+/// Says what the key holds, after a put's condition has failed.
 pub(crate) fn current(value: Option<&Value>) -> Texts {
     let Some(value) = value else { return vec!["the key is absent".to_owned()] };
     vec![format!("it holds {}", log::quoted(value)), format!("now {}", log::quoted(value))]
@@ -51,7 +51,7 @@ pub(crate) fn no_majority() -> Texts {
     vec!["no majority agreed".to_owned(), "no majority".to_owned()]
 }
 
-/// Returns what a replica has done once it counts toward a phase.
+/// Returns the verb for a replica that has answered in a Paxos phase, such as "promised".
 pub(crate) const fn done(phase: Phase) -> &'static str {
     match phase {
         Phase::Prepare => "promised",
@@ -69,14 +69,14 @@ pub(crate) fn heading(phase: Phase) -> [String; 2] {
     [phase.name(), ["prep.", "read", "prop.", "com."][phase as usize]].map(str::to_owned)
 }
 
-/// How far the round trips with one ballot have come.
+/// The state of one Paxos attempt: the round trips that share a ballot.
 #[derive(Clone, Copy)]
 pub(crate) enum AttemptEnd<'a> {
     Open,
     Rejected,
-    /// They carry this client's unfinished put.
+    /// The attempt completes this client's unfinished put.
     Finishes(&'a str),
-    /// They propose no change.
+    /// The attempt proposes no change.
     Empty,
     Wins,
 }
@@ -165,7 +165,8 @@ pub(crate) const NO_MAJORITY: &str = "Paxos needs a majority of the replicas up,
 pub(crate) const COMMIT_AT_ANY: &str = "At level ANY, nobody waits for the commit.";
 pub(crate) const NO_COMMIT: &str = "Nothing changes, so there's nothing to commit.";
 
-/// `plain` is the time of the commit and of the client's own messages.
+/// Compares the round trips and time of a conditional put with those of a plain put. `plain` is the time of the commit
+/// and of the client's own messages.
 pub(crate) fn cost(round_trips: usize, took: SimDuration, plain: SimDuration) -> String {
     let (took, plain) = (log::length(took), log::length(plain));
     format!(

@@ -51,7 +51,7 @@ fn answer(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
     }
 }
 
-/// Names the count of visits that changed most.
+/// Compares the number of stale, failed or lost visits before and now, whichever changed most.
 fn visits([before, now]: &[Totals; 2]) -> String {
     let counts = [
         ("Stale", before.stale, now.stale),

@@ -51,13 +51,13 @@ pub(crate) fn setting(w: u8, r: u8) -> String {
     format!("W = {w}, R = {r}")
 }
 
-/// Returns N, as a sum if each data center has its own.
+/// Formats N. If each data center has its own, it's written as a sum, such as "3+3".
 pub(crate) fn copies(panel: &QuorumPanel) -> String {
     let each: Vec<String> = panel.n_by_center.iter().map(u8::to_string).collect();
     if each.is_empty() { panel.n.to_string() } else { each.join("+") }
 }
 
-/// Compares R + W with N, unless something else decides whether a get meets a put.
+/// Returns "R + W > N" or "R + W ≤ N". Returns `None` if that sum doesn't decide whether a get sees a put.
 pub(crate) fn arithmetic(panel: &QuorumPanel) -> Option<&'static str> {
     // Under ANY, a hint counts as W = 1.
     match (panel.verdict, panel.r.saturating_add(panel.w) > panel.n) {

@@ -93,7 +93,7 @@ pub(crate) fn seconds(count: u16) -> String {
     format!("Lasts {count} s, and ends with this picture.")
 }
 
-/// Pads the number, so that the files sort in order.
+/// Returns the file name of a step's picture. Its number is padded, so that the files sort in order.
 pub(crate) fn step_file(number: usize, last: usize) -> String {
     format!("step-{number:0digits$}.png", digits = last.to_string().len().max(2))
 }
@@ -107,7 +107,7 @@ pub(crate) fn key(name: &str) -> String {
     format!("key: {name}")
 }
 
-/// Adds to a headline about another key which key the picture shows.
+/// Inserts a sentence that names the key in the picture, for a headline that is about a different key.
 pub(crate) fn other_key(headline: &str, shown: &str) -> String {
     let (first, rest) = super::workbench::split(headline);
     format!("{first} The picture shows another key, {shown}.{rest}")

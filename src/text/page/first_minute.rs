@@ -16,9 +16,9 @@ pub const RIVAL_ITEMS: [&str; 2] = ["jam", "tea"];
 #[derive(Clone, Copy, Debug)]
 pub struct Facts<'a> {
     pub servers: usize,
-    /// N.
+    /// The number of replicas, N.
     pub copies: usize,
-    /// W.
+    /// The number of answers that a write needs, W.
     pub needed: usize,
     pub clients: [&'a str; 2],
     /// The replica that was killed, or the one to suggest killing.
@@ -84,7 +84,7 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     }
 }
 
-/// Returns the ring's name for the key.
+/// Returns the key's label on the ring, as in "Alice's cart".
 pub(crate) fn cart(client: &str) -> String {
     format!("{client}'s cart")
 }

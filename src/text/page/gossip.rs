@@ -67,7 +67,8 @@ pub(crate) fn failure_title(node: &str, is_down: bool) -> [String; 2] {
     [format!("Who {verb} that {node} is down?"), format!("Who suspects {node}?")]
 }
 
-/// Explains how a node decides. `None` means manual delivery.
+/// Explains how nodes come to suspect `node`, in a long and a short wording. `detector` is `None` under manual
+/// delivery.
 pub(crate) fn rule(detector: Option<Detector>, node: &str) -> [String; 2] {
     let (long, short) = match detector {
         Some(Detector::Lazy) => (
@@ -112,7 +113,7 @@ pub(crate) fn waited_for(node: &str) -> [String; 2] {
     [format!("Time waited for {node}"), "Waited".to_owned()]
 }
 
-/// Describes the counts for screen readers.
+/// Reads out the count of each gossip round, for screen readers.
 pub(crate) fn rounds(counts: &[(u64, usize)]) -> String {
     let counts = counts.iter().map(|(round, count)| format!(" Round {round}: {count}."));
     counts.collect()

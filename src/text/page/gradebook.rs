@@ -44,13 +44,13 @@ pub(crate) fn other_maximum(theirs: &str, ours: usize) -> String {
     )
 }
 
-/// Takes each student with the cell's old value.
+/// Warns that marks replace values in the gradebook. `cells` has each student with the cell's old value.
 pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
     let each = Vec::from_iter(cells.iter().map(|(student, old)| format!("{student} had {old}")));
     format!("This replaces another value in {}: {}.", counted(cells.len(), "cell"), each.join("; "))
 }
 
-/// Takes each student with the hand-in's path.
+/// Warns of hand-ins that match a student only by name. `students` has each student with the hand-in's path.
 pub(crate) fn only_by_name(students: &[(String, &str)]) -> String {
     format!("These match by name, but not by id or address. {}", check(students))
 }

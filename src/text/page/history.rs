@@ -43,7 +43,7 @@ pub(crate) mod labels {
     pub(crate) const SHOW: &str = "Show it";
 }
 
-/// Returns a rung's name, and what it means.
+/// Returns the name of a guarantee on the History view's ladder, and what it means.
 pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
     match guarantee {
         Guarantee::Model(model) => {
@@ -61,7 +61,7 @@ pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
     }
 }
 
-/// What a rung says about a history.
+/// Whether a history meets one guarantee on the ladder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RungAnswer {
     Yes,
@@ -101,7 +101,8 @@ pub(crate) fn ordered(model: Consistency) -> String {
     }
 }
 
-/// `place` counts from 0.
+/// Says that the numbered order explains a client's reads, and how to see the next reader's. `place` is the client's
+/// index among the `readers`, from 0.
 pub(crate) fn ordered_for(
     client: &str,
     model: Consistency,
@@ -138,7 +139,7 @@ fn write_of(value: &str) -> String {
     if value == NOTHING { "delete".to_owned() } else { format!("write of {value}") }
 }
 
-/// Does the same where the value alone is enough.
+/// Names a write by its value alone, or as "the delete" if it has none.
 fn written(value: &str) -> &str {
     if value == NOTHING { "the delete" } else { value }
 }
@@ -147,7 +148,8 @@ pub(crate) fn went_back((client, old): Said<'_>, (_, new): Said<'_>) -> String {
     format!("{client} saw {new}, and then went back to {old}.")
 }
 
-/// `last` leads to the read from `witness`, which is a read, or else from the write itself.
+/// Explains that `read` missed `write`. `witness` is an earlier read that saw the write, if any. `last` is how the
+/// witness, or else the write, is ordered before `read`.
 pub(crate) fn missed(
     read: Said<'_>,
     write: Said<'_>,
@@ -245,7 +247,8 @@ pub(crate) fn typed_value(key: Option<&str>, value: &str) -> String {
     key.map_or_else(|| value.to_owned(), |key| format!("{key}\u{a0}=\u{a0}{value}"))
 }
 
-/// Begins a bar's label. A colon separates a value from a key, and a result from its request.
+/// Returns the start of a request's label on its bar, such as "get x:". The colon separates a value from a key, or a
+/// result from its request.
 pub(crate) fn verb(verb: &str, key: Option<&str>, has_colon: bool) -> String {
     let colon = if has_colon { ":" } else { "" };
     key.map_or_else(|| format!("{verb}{colon}"), |key| format!("{verb} {key}{colon}"))
@@ -261,7 +264,7 @@ pub(crate) fn served_by(is_write: bool, nodes: &[&str]) -> String {
     }
 }
 
-/// Says the same in a bar that has no room for a second line.
+/// Appends a request's nodes to its label in parentheses, for a bar that has no room for a second line.
 pub(crate) fn with_nodes(label: &str, nodes: &str) -> String {
     if nodes.is_empty() { label.to_owned() } else { format!("{label} ({nodes})") }
 }
@@ -271,7 +274,7 @@ pub(crate) fn lagging(held: &str) -> Vec<String> {
     vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
 }
 
-/// The same for a replica that has caught up since.
+/// Describes a replica that lacked a write, but has caught up since. The longest text is first.
 pub(crate) fn lagged(held: &str) -> Vec<String> {
     vec![format!("lagged: had {held}"), "lagged".to_owned()]
 }

@@ -76,7 +76,7 @@ pub(crate) fn not_added(why: &str) -> String {
     format!("Can't add this lesson: {why}")
 }
 
-/// Returns an assignment's title, or a word in its place.
+/// Returns an assignment's title, or a default if it's blank.
 pub(crate) fn title(title: &str) -> &str {
     if title.trim().is_empty() { HOMEWORK } else { title }
 }

@@ -58,7 +58,8 @@ pub(crate) const fn carts(count: usize) -> &'static str {
     if count == 1 { "cart" } else { "carts" }
 }
 
-/// Returns the words under the number of carts, while each counts several times.
+/// Returns the caption under the number of carts when all copies are counted, as in "carts × 3 copies", and a shorter
+/// form.
 pub(crate) fn times_copies(carts: &str, copies: usize) -> [String; 2] {
     [format!("{carts} × {copies} copies"), format!("{carts} × {copies}")]
 }
@@ -69,7 +70,7 @@ pub(crate) const fn own_tokens(are_listed: bool) -> &'static str {
     if are_listed { "given" } else { "even" }
 }
 
-/// `node` is the first that reuses a color.
+/// Says that the colors repeat from `node`, the first node that reuses one.
 pub(crate) fn colors_repeat(node: &str) -> String {
     format!("Colors repeat from node {node}")
 }
@@ -89,7 +90,7 @@ pub(crate) fn fair_share(count: usize) -> [String; 2] {
     [format!("fair share: {}", number(count)), format!("fair: {}", number(count))]
 }
 
-/// `count` is rounded.
+/// Says how many copies each node would hold in an even split. `count` is already rounded.
 fn fair_share_is(count: usize) -> String {
     match count {
         0 => "A fair share is less than one.".to_owned(),
@@ -124,7 +125,7 @@ pub(crate) fn key_on(key: &str, replicas: &[&str]) -> [String; 2] {
     [format!("{key} on {}", replicas.join(", ")), key.to_owned()]
 }
 
-/// How far a change of members has got.
+/// Whether a change of members is still to come, under way or done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tense {
     Preview,
@@ -237,7 +238,7 @@ pub(crate) struct Outage<'a> {
     pub values: ValueKind,
     pub down: Vec<&'a str>,
     pub worst: Reach,
-    /// The carts with the worst reach, or 0 if all have enough replicas up.
+    /// How many carts have the `worst` reach, or 0 if all have enough replicas up.
     pub count: usize,
     pub of: usize,
     pub needed: u8,
@@ -309,7 +310,7 @@ impl Outage<'_> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Missing {
     pub values: ValueKind,
-    /// Carts that lack a counted copy, but have another.
+    /// How many carts lack one of the copies being counted, but still have another.
     pub short: usize,
     /// Carts without any copy.
     pub gone: usize,
@@ -318,7 +319,7 @@ pub(crate) struct Missing {
 }
 
 impl Missing {
-    /// Returns the count that the caption is about.
+    /// Returns the number for the caption: the carts without any copy, or if there are none, those that lack one.
     pub(crate) const fn count(self) -> usize {
         if self.gone > 0 { self.gone } else { self.short }
     }

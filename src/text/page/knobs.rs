@@ -273,7 +273,7 @@ pub(crate) fn badge(
     }
 }
 
-/// Names R and W. Next to a level for data centers, both are in Cassandra's capitals.
+/// Names the levels of R and W. If either counts by data center, both use Cassandra's names, such as QUORUM.
 pub(crate) fn levels(r: Level, w: Level) -> (String, String) {
     let name = |one: Level| match r.names_data_centers() || w.names_data_centers() {
         true => crate::text::log::level_name(one),

@@ -97,7 +97,7 @@ pub const CLOCK_TIP: &str =
 pub const EVENT_TIP: &str = "The writer's context. The clock skipped a number, so this version replaces only what is listed here";
 pub const TIME_STAMP: &str = "Timestamp from the client's or the coordinator's clock";
 pub const SHARED_CLOCK: &str = "shared clock:";
-/// The values shown are phi times log10(e).
+/// The label of a node's phi values. They're shown multiplied by log10(e).
 pub const NODE_PHI: &str = "suspicion (phi)";
 pub const NODE_KEYS: &str = "stores";
 pub const NODE_NO_KEYS: &str = "nothing yet";

@@ -8,7 +8,7 @@ use crate::sim::story::{Blocker, Deviation};
 use crate::sim::translator::Incompatibility;
 use crate::text::log;
 
-/// A title, the label of each cue, and the speaker's note.
+/// A lecture scene's title, the label of each cue, and the speaker's note.
 pub(crate) type DemoWords = (&'static str, &'static [&'static str], &'static str);
 
 pub(crate) const QUORUM: DemoWords = (
@@ -170,7 +170,8 @@ pub(crate) const NEXT_PART: &str = "Next part";
 pub(crate) const END: &str = "That's the end of the lecture.";
 pub(crate) const OWN_QUESTION: &str = "What will happen?";
 
-/// Takes the place of a title, which could give the answer away. `number` is zero-based.
+/// Returns a label that only numbers the scene, shown while its title could give the answer away. `number` is
+/// zero-based.
 pub(crate) fn untitled(number: usize, of: usize, is_in_lecture: bool) -> String {
     format!("{} {} of {of}", if is_in_lecture { "Part" } else { "Scene" }, number + 1)
 }
@@ -186,7 +187,7 @@ pub(crate) fn what_if(written: &Policy, new: &Policy) -> String {
     )
 }
 
-/// `contrast` is about a request before the question.
+/// Says that a what-if changed the result of a request before the scene's question. `contrast` says how.
 pub(crate) fn already_changed(contrast: &str) -> String {
     format!("An earlier result changed. {contrast}")
 }

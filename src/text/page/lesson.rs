@@ -13,7 +13,7 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 pub const WORKBENCH: &str = "Workbench";
-/// Released, but no longer used.
+/// The workbench's old name. The page no longer uses it, but it was released.
 #[doc(hidden)]
 pub const SANDBOX: &str = "Sandbox";
 pub const LESSONS: &str = "Lessons";
@@ -271,7 +271,7 @@ pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
     counts((n, r, w), [true; 3])
 }
 
-/// Lists those of N, R and W that are shown.
+/// Lists the values of N, R and W. `shown` says which to include, in that order.
 pub(crate) fn counts((n, r, w): (u8, Level, Level), shown: [bool; 3]) -> String {
     let (r, w) = super::levels(r, w);
     let all = [format!("N = {n}"), format!("R = {r}"), format!("W = {w}")];
@@ -299,7 +299,7 @@ pub fn counter(actor: &str) -> String {
     format!("Counter for {actor}")
 }
 
-/// `number` starts at 1.
+/// Returns the heading of one of a puzzle's tests, as in "Test 2 of 3", with its title. `number` starts at 1.
 pub(crate) fn test(number: usize, of: usize, title: Option<&str>) -> String {
     let test = if of == 1 { "Test".to_owned() } else { format!("Test {number} of {of}") };
     format!("{test}: {}", isolated(title.unwrap_or("Watch how your moves hold up.")))

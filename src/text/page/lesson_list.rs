@@ -25,7 +25,7 @@ pub(crate) fn go_on(progress: LessonProgress, is_first: bool) -> &'static str {
     }
 }
 
-/// Released, but no longer used.
+/// Labels a button that starts or continues a lesson. The page no longer uses it, but it was released.
 pub fn go(progress: LessonProgress, number: usize) -> String {
     match progress {
         LessonProgress::Begun(_) => format!("Continue lesson {number}"),

@@ -12,7 +12,7 @@ pub(crate) const READS: &str = "reads";
 pub(crate) const WRITES: &str = "writes";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const DROPPED: &str = "dropped";
-/// A headline counts the nodes if there are more.
+/// The most nodes that a headline names. If there are more, it counts them.
 const NAMES_MAX: usize = 4;
 
 pub(crate) mod card {
@@ -41,7 +41,7 @@ pub(crate) fn own_title(preset: &str) -> String {
     format!("A ring ({})", super::preset(preset).0)
 }
 
-/// Says how many visits failed, or else what is about to come, longest first.
+/// Says how many visits failed, or describes the `next` traffic if there's no score yet. The longest wording is first.
 pub(crate) fn score(
     cluster: Option<&str>,
     score: Option<Score>,
@@ -88,7 +88,7 @@ pub(crate) fn against_goal(goal: LatencyGoal, found: Option<SimDuration>) -> Vec
         .into()
 }
 
-/// Returns the data center that has all these nodes, and whether it has no other working ones.
+/// Returns the data center that contains all of `nodes`, if one does, and whether they are its only working nodes.
 fn center_of<'a>(load: &'a Load, nodes: &[NodeId]) -> Option<(&'a str, bool)> {
     let of = |node: &NodeId| load.nodes[usize::from(node.0)].center.as_deref();
     let center = of(nodes.first()?).filter(|first| nodes.iter().all(|it| of(it) == Some(first)))?;

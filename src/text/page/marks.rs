@@ -22,7 +22,7 @@ pub(crate) const PUZZLE: &str = "The puzzle";
 pub(crate) const TO_TABLE: &str = "Back to the marks";
 pub(crate) const REPLAY: &str = "Replay in a new tab";
 pub(crate) const ONLY_RECEIPTS: &str = "Each receipt is marked for its own lesson.";
-/// Stands for the file of a hand-in that was opened as a link.
+/// Shown instead of a file name for a hand-in that was opened as a link.
 pub(crate) const LINK: &str = "link";
 pub(crate) const FILE_NAME: &str = "marks";
 
@@ -85,7 +85,8 @@ pub(crate) const fn puzzle(is_solved: bool) -> &'static str {
     if is_solved { "Solved." } else { "Not solved." }
 }
 
-/// The last column. Notes are ASCII, so that only names can make the CSV need a byte order mark.
+/// The notes in the last column of the marks. They're ASCII, so that only names can make the CSV need a byte order
+/// mark.
 pub(crate) mod notes {
     use super::counted;
     use crate::limits::{

@@ -30,7 +30,8 @@ pub(crate) const fn type_name(data_type: DataType, plain: ValueKind) -> &'static
 /// What each client adds unless it types another item.
 pub(crate) const ITEMS: [&str; 4] = ["eggs", "jam", "milk", "tea"];
 
-/// Returns the usual name for a key of this type. `taken` counts the names that were in use.
+/// Returns the default name for a new key of this type. `taken` counts the names already found in use, and adds a
+/// suffix such as "-2".
 pub(crate) fn key_name(data_type: DataType, taken: usize) -> Rc<str> {
     let name = match data_type {
         DataType::Plain => "cart",
@@ -135,7 +136,8 @@ pub(crate) fn counts_again(update: &str, count: usize) -> String {
 
 pub(crate) const RETRY_IS_NEW: &str = "A counter can't tell a retry from a new increment.";
 
-/// Says how a merge picks each column. Without decrements, the newer column is simply the larger.
+/// Says how a merge of counters picks each column, in a long and a short wording. Without decrements, the newer column
+/// is simply the larger.
 pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'static str; 2] {
     match (rule, has_decrements) {
         (_, false) => ["take the larger number in each column", "take the larger"],
@@ -151,7 +153,8 @@ pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'s
 pub(crate) const NEWER_SUBTOTAL: [&str; 2] =
     ["take the newer number in each column, by its node's clock", "take the newer"];
 
-/// Formats a column with all that a merge compares, then without it.
+/// Formats a counter's column three ways: with everything that a merge compares, the same more tightly, and as just its
+/// subtotal.
 pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) -> [String; 3] {
     let subtotal = number(column.subtotal());
     let whole = match rule {
@@ -174,7 +177,7 @@ pub(crate) fn total(total: &str) -> String {
     format!("total {total}")
 }
 
-/// Reads one copy aloud.
+/// Describes one copy for screen readers.
 pub(crate) fn spoken(label: &str, parts: &[String]) -> String {
     format!("{label}: {}.", if parts.is_empty() { NO_ITEMS.to_owned() } else { parts.join(", ") })
 }

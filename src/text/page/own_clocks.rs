@@ -2,7 +2,7 @@
 
 use crate::text::log::list;
 
-/// Figure 3 of the Dynamo paper, before the merge.
+/// The example clocks: those of Figure 3 in the Dynamo paper, before the merge.
 pub(crate) const EXAMPLE: &str = "D1 = [Sx:1]\nD2 = [Sx:2]\nD3 = [Sx:2, Sy:1]\nD4 = [Sx:2, Sz:1]";
 
 #[cfg(target_arch = "wasm32")]
@@ -30,7 +30,8 @@ pub(crate) fn merged(clock: &str, has_siblings: bool) -> String {
     format!("The merged clock is {clock}. {next} adds 1 to its coordinator's counter.")
 }
 
-/// Relates a version to the others, which are those it descends from, equals and is concurrent with.
+/// Says how a version relates to the others. `others` has three lists: the versions that it descends from, equals, and
+/// is concurrent with.
 pub(crate) fn relations(name: &str, others: &[Vec<&str>; 3]) -> Option<String> {
     let verbs = ["descends from", "has the same clock as", "is concurrent with"];
     let parts = verbs.iter().zip(others).filter(|(_, names)| !names.is_empty());

@@ -5,7 +5,7 @@ use crate::sort::Sorted;
 pub(crate) const PRINT: &str = "Print";
 pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles are left out. A lesson's later pictures can show earlier answers, so set practice questions for a test.";
 pub(crate) const SHEETS: &str = "Sheet";
-/// These also seed the practice questions.
+/// The names of the worksheet's two versions. They also seed the practice questions.
 pub(crate) const VERSIONS: [&str; 2] = ["Version A", "Version B"];
 pub(crate) const KEY: &str = "Key";
 pub(crate) const DRAWING: &str = "Drawing the pictures…";
@@ -68,7 +68,7 @@ pub(crate) const FORMULAS: [(&str, &str); 4] = [
     ("1 / n", "of the keys move, on average, when an nth node joins the ring."),
 ];
 
-/// Figure 3 of the Dynamo paper: what happens, the cart and its clock. A test plays it.
+/// The rows of Figure 3 in the Dynamo paper. Each has what happens, the cart and its clock. A test plays them.
 pub(crate) const MERGE: [[&str; 3]; 4] = [
     ["After two puts through Sx, Alice and Bob read", "milk", "Sx:2"],
     ["Alice adds eggs through Sy", "milk, eggs", "Sx:2 Sy:1"],
@@ -84,7 +84,7 @@ pub(crate) fn sorted_terms() -> Vec<(&'static str, &'static str)> {
     terms
 }
 
-/// A test compares these with `docs/reference/terms.md`.
+/// The glossary: each term with its meaning. A test compares it with `docs/reference/terms.md`.
 pub(crate) const TERMS: [(&str, &str); 47] = [
     ("token", "one of a node's positions on the hash ring"),
     ("replica", "one of the N nodes that should hold a key"),
@@ -144,7 +144,8 @@ pub(crate) fn anchor(heading: &str) -> String {
     kept.map(|it| if it == ' ' { '-' } else { it.to_ascii_lowercase() }).collect()
 }
 
-/// The first row and column are headings. A test compares the first two facts with `docs/reference/systems.md`.
+/// A table that compares the systems, with headings in its first row and column. A test compares the first two facts
+/// with `docs/reference/systems.md`.
 pub(crate) const SYSTEMS: [[&str; 6]; 6] = [
     ["System", "Dynamo", "Riak", "Cassandra at QUORUM", "DynamoDB", "MySQL"],
     [

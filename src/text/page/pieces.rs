@@ -13,15 +13,15 @@ const HOUR_US: u64 = 3_600_000_000;
 pub(crate) const COORDINATES: &str = "coordinates";
 pub(crate) const OLD: &str = "old";
 pub(crate) const ANSWERED: &str = "answered";
-/// Marks the copy beside an earlier answer.
+/// Labels a node's current copy, where it's shown beside the answer that the node gave earlier.
 pub(crate) const NOW: &str = "now";
 pub(crate) const NO_COPY: &str = "no copy";
-/// A copy of a write whose request failed.
+/// Labels a copy that a node stores although the write's request failed.
 pub(crate) const KEPT_ANYWAY: &str = "kept anyway";
 pub(crate) const LACKS_A_SIBLING: [&str; 2] = ["lacks a sibling", "behind"];
 pub(crate) const BETWEEN_NOTES: &str = " · ";
 
-/// Returns the names of a quorum's two conditions: any answers, and those of primaries.
+/// Returns the names of a quorum's two counts: R or W for all answers, and PR or PW for those of primaries.
 pub(crate) const fn condition_names(kind: RequestKind) -> [&'static str; 2] {
     match kind {
         RequestKind::Get => ["R", "PR"],
@@ -33,7 +33,7 @@ pub(crate) fn request(client: &str, kind: RequestKind) -> String {
     log::whose(client, log::verb(kind))
 }
 
-/// Returns "W = 2".
+/// Formats a request's quorum setting, as in "W = 2".
 pub(crate) fn setting(kind: RequestKind, needed: u8) -> String {
     format!("{} = {needed}", condition_names(kind)[0])
 }
@@ -86,7 +86,8 @@ pub(crate) fn count(filled: usize, needed: u8) -> String {
     format!("{filled} of {needed}")
 }
 
-/// Says how far a pending request has come, under a count of its answers.
+/// Returns "Enough" or "Waiting" for a pending request. It has no number, because the count of answers is shown above
+/// it.
 pub(crate) fn without_count(result: QuorumResult) -> &'static str {
     if result == QuorumResult::Met { "Enough" } else { "Waiting" }
 }
@@ -112,7 +113,7 @@ pub(crate) fn result(result: QuorumResult, filled: u8, needed: u8) -> Texts {
     texts.iter().map(|text| (*text).to_owned()).collect()
 }
 
-/// Words a result for someone who might take "2 siblings" for the two nodes above it.
+/// Words a result for a beginner. It says "2 carts", because "2 siblings" could be mistaken for the two nodes above it.
 pub(crate) fn plain_result(outcome: QuorumResult, filled: u8, needed: u8) -> Texts {
     match outcome {
         QuorumResult::Found(count @ 2..) => vec![format!("{count} carts")],
@@ -132,7 +133,7 @@ pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &st
     }
 }
 
-/// Stands for an answer with no version, or with several.
+/// Describes an answer that has no single value to show: "not found", or its number of siblings.
 pub(crate) fn answer_of(versions: usize) -> String {
     if versions == 0 { "not found".to_owned() } else { log::many(versions, "sibling") }
 }
@@ -145,7 +146,7 @@ pub(crate) fn without(item: &str) -> String {
     format!("no {item}")
 }
 
-/// Follows the hub's description.
+/// Tells screen readers what a node answered before its copy changed. It follows the hub's description.
 pub(crate) fn spoken_answer(node: &str, value: &str) -> String {
     format!(" {node} answered “{value}”, and its copy has changed since.")
 }
@@ -184,7 +185,8 @@ pub(crate) fn errand(errand: Errand) -> Texts {
     texts.map(str::to_owned).into()
 }
 
-/// Says why a replica got no hint, longest first. One that isn't down was paused or cut off, or is back.
+/// Says that a replica got no hint because it was gone longer than `window`, longest first. It says "away" unless
+/// `is_down`: the node was paused or cut off, or is back.
 pub(crate) fn no_hint(window: SimDuration, is_down: bool) -> [String; 2] {
     let state = if is_down { "down" } else { "away" };
     let window = match window.as_us() {
@@ -229,8 +231,8 @@ pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
     vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }
 
-/// Adds the number of pending requests to each wording, if there are several. Narrow cards get the last wording
-/// without it.
+/// Adds the number of pending requests to each wording, if there are several. The last wording is repeated without the
+/// number, for narrow cards.
 pub(crate) fn with_other_requests(result: Vec<String>, others: usize) -> Vec<String> {
     if others == 0 {
         return result;

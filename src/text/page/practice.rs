@@ -19,7 +19,7 @@ pub(crate) const KINDS: &str = "Kind of question";
 pub(crate) const NUDGE: &str = "Try it first, or press again to see the answer.";
 #[cfg(target_arch = "wasm32")]
 pub(crate) const BACK_TIP: &str = "Previous question (PageUp)";
-/// The labels of a wrong answer, of the right one, and of an answer that was right.
+/// The labels of the learner's wrong answer, of the right answer, and of the learner's answer if it was right.
 #[cfg(target_arch = "wasm32")]
 pub(crate) const TOLD: [&str; 3] = ["your answer", "right answer", "you're right"];
 
@@ -142,7 +142,7 @@ pub(crate) mod clocks {
     pub(crate) const SAY: &str =
         "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
     pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
-    /// Each relation, and why it doesn't hold if it's the wrong answer.
+    /// Each relation between two clocks, with the feedback for a learner who picks it wrongly.
     pub(crate) const BECAUSE: [(&str, &str); 3] = [
         ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
         ("after", "Bob's clock is ahead on some counter, so Alice's can't be after his."),
@@ -205,7 +205,7 @@ pub(crate) mod quorum {
         )
     }
 
-    /// Shows the working for the `asked` letter, given the other one.
+    /// Shows how to work out the smallest R or W. `asked` is the letter to find, and `given` is the other one.
     pub(crate) fn after_smallest([asked, given]: [char; 2]) -> String {
         format!(
             "R + W must be more than N, so {asked} = N − {given} + 1 = {{N}} − {{{given}}} + 1 = {{{asked}}}. \

@@ -9,12 +9,12 @@ use std::fmt;
 pub(crate) const NO_WRITE: &str = "No put yet";
 pub(crate) const ALREADY_STORED: &str = "Stored earlier";
 pub(crate) const NO_READ: &str = "No get yet";
-/// Sentences count more nodes than this instead of naming them.
+/// The most nodes that a sentence names. If there are more, it counts them.
 const NAMED_MAX: usize = 4;
 /// The longest value that a sentence quotes, in characters.
 const QUOTED_MAX: usize = 36;
 
-/// Displays as "Alice's write".
+/// A request, named by its client and kind. It displays as "Alice's write".
 #[derive(Clone, Copy)]
 pub(crate) struct Request<'a> {
     pub client: &'a str,
@@ -49,44 +49,48 @@ pub(crate) enum Progress {
     TimedOut,
     /// The client couldn't connect.
     Unsent,
-    /// Without a shortfall, the client reached no node that could take the request.
+    /// The request was refused, for this reason. `None` means that the client reached no node that could take it.
     Refused(Option<Shortfall>),
 }
 
-/// What a read made of a write. Each `&str` without a name is the read's result, already quoted.
+/// Whether a read saw a write, and why. An unnamed `&str` is the read's result, already quoted, unless the variant says
+/// otherwise.
 #[derive(Clone, Copy)]
 pub(crate) enum Finding<'a> {
-    /// The client has no result, and no node has sent the write. If `is_final`, neither band will grow.
+    /// The reader has no result, and no node has sent it the write. `is_final` means that the read has met its quorum
+    /// and the write no longer waits.
     Open {
         is_final: bool,
     },
-    /// The client has no result, but these nodes have sent the write.
+    /// The reader has no result, but the nodes in `by` have answered with the write.
     Sent {
         by: &'a [&'a str],
         is_final: bool,
     },
     SeenByOverlap(&'a str),
-    /// These nodes sent the write without having counted for it.
+    /// These nodes answered with the write, although they didn't count toward its quorum.
     SeenAnyway(&'a str, &'a [&'a str]),
-    /// The same, where an earlier read had repaired all of them.
+    /// Like `SeenAnyway`, but an earlier read had repaired all of these nodes.
     SeenByRepair(&'a str, &'a [&'a str]),
     /// The read began before the write did, and returned this.
     BeganFirst(&'a str),
-    /// These nodes sent the write, but it lost to another version.
+    /// These nodes answered with the write, but it lost to another version.
     Outvoted(&'a str, &'a [&'a str]),
-    /// The shared nodes answered before they stored the write.
+    /// The nodes in both quorums answered the read before they stored the write.
     AnsweredEarly,
-    /// The shared nodes confirmed the write without storing it.
+    /// The nodes in both quorums confirmed the write without storing it.
     KeptAnother(&'a str),
-    /// A shared node had stored the write. `is_saved` if the write succeeded before the read began.
+    /// A node in both quorums had stored the write, but the read didn't return it. `is_saved` is true if the write
+    /// succeeded before the read began.
     NotReturned {
         got: &'a str,
         is_saved: bool,
     },
     MissedUnconfirmed,
-    /// The write hadn't succeeded, but this client's earlier read had returned it.
+    /// The read missed a write that hadn't succeeded, but that this client's earlier read had returned.
     MissedAfterSeen(&'a str),
-    /// The stand-ins' names, and the letter of the quorum that they counted toward.
+    /// The read missed the write because of stand-ins. Holds their names, and the quorum that they counted toward: 'R'
+    /// or 'W'.
     MissedByStandIns(&'a [&'a str], char),
     Missed(&'a str),
     /// The result is from a later write, or only part of a row.
@@ -259,7 +263,7 @@ pub(crate) fn gets(client: &str, got: &str) -> String {
     format!("{client} gets {got}.")
 }
 
-/// What the next read can make of a write's group.
+/// Whether the next read must overlap the nodes that confirmed a write.
 #[derive(Clone, Copy)]
 pub(crate) enum NextRead {
     MustOverlap,

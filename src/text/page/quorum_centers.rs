@@ -16,7 +16,7 @@ pub(crate) enum Share {
         filled: usize,
         needed: u8,
     },
-    /// These answers count toward a total.
+    /// This many answers from the data center count toward a total for all data centers.
     Adds(usize),
 }
 
@@ -45,7 +45,8 @@ pub(crate) fn needs(counting: Counting) -> String {
     }
 }
 
-/// `missing` is a data center whose reads can miss the write.
+/// Says whether every read at this level must overlap a write's group. `missing` is a data center whose reads can miss
+/// the write.
 pub(crate) fn next_read(level: Level, missing: Option<&str>) -> String {
     let level = level_name(level);
     match missing {

@@ -64,7 +64,7 @@ pub(crate) fn and_more(count: usize) -> String {
     format!("and {count} more")
 }
 
-/// A range that gets another first replica.
+/// A range whose first replica changes from one node to another.
 pub(crate) struct Handed<'a> {
     pub range: Range<i64>,
     pub from: &'a str,
@@ -78,7 +78,7 @@ pub(crate) enum Length {
     Brief,
 }
 
-/// The most ranges in a headline, and in a line of the log.
+/// The most ranges that a headline lists. The next constant is the limit for a line of the log.
 const HEADLINE_MAX: usize = 3;
 const LOG_MAX: usize = 32;
 

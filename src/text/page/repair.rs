@@ -24,7 +24,8 @@ pub(crate) fn heading(kind: ValueKind, node: &str, count: usize) -> [String; 3] 
     [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
 }
 
-/// Replaces [`heading`] for a wiped node. Its tree covers only the keys that it shares with one peer.
+/// Says how many keys a wiped node has got back, longest first. It replaces [`heading`], because the node's tree covers
+/// only the keys that it shares with one peer.
 pub(crate) fn refilled(kind: ValueKind, node: &str, has: usize, due: usize) -> [String; 3] {
     let all = format!("{node} has {} of {}", number(has), kind.keys(due));
     [all, format!("{node}: {}", part(has, due)), node.to_owned()]
@@ -104,7 +105,8 @@ pub(crate) fn as_compared() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
-/// Names a cart above its items. `earlier` has those that the trees' hashes stand for, if they're different.
+/// Returns the heading above a cart's items, longest first. `earlier` has the items that the trees' hashes were
+/// computed from, if the cart has changed since.
 pub(crate) fn cart_heading(key: &str, earlier: Option<&str>) -> Vec<String> {
     let dated = earlier.map(|items| [format!("{key} was {items}. Now:"), format!("{key}, now:")]);
     dated.into_iter().flatten().chain([key.to_owned()]).collect()
@@ -251,7 +253,8 @@ pub(crate) fn is_busy(node: &str, peer: &str) -> String {
     format!("{node} is still comparing with {peer}. Wait for that to end, or skip ahead.")
 }
 
-/// Replaces the title where [`as_compared`] has no line of its own.
+/// Returns a title with the hashes compared and the keys to send before the repair. It's used where [`as_compared`] has
+/// no line of its own.
 pub(crate) fn counts_as_compared(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
     let [hashes, carts] = [hashes(compared), kind.keys(sent)];
     vec![

@@ -267,7 +267,8 @@ pub fn hop(hop: &Hop) -> &'static str {
     }
 }
 
-/// Explains an outcome. A failed condition ends with a proposal too, which could pass for a success.
+/// Explains a request's outcome. A failed condition gets its own text, because it also ends with a Paxos proposal,
+/// which could look like a success.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn request_meaning(panel: &RequestPanel) -> &'static str {
     let phase = panel.coordinations.last().and_then(|one| one.phase);

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 pub(crate) const KEPT_BY: &str = "kept by";
-/// Stands for the replicas while a question asks for them.
+/// Shown instead of the replicas' names while a question asks for them.
 pub(crate) const UNKNOWN: &str = "?";
 pub(crate) const WITHOUT_KEY: &str = "The nodes own ranges of a hash ring.";
 
@@ -33,12 +33,13 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
-/// The words beside a token whose node is a replica already. Like those below, the longest comes first.
+/// Returns the words beside a token that is skipped because its node is already a replica. Here and below, the longest
+/// wording is first.
 pub(crate) fn skipped(node: &str) -> [String; 2] {
     [format!("{node} again: skipped"), "skipped".to_owned()]
 }
 
-/// The words beside a token that makes its node count once more, as a stand-in.
+/// Returns the words beside a token whose node counts a second time, as a stand-in.
 pub(crate) fn counts_again(node: &str) -> [String; 2] {
     [format!("{node} counts again"), "counts again".to_owned()]
 }
@@ -106,12 +107,12 @@ pub(crate) enum Errand {
     ReadRepair,
     AntiEntropy,
     Purge,
-    /// Its copy is what it answered to the shown get.
+    /// The copy shown is the one that the node answered the get with.
     Answer,
     Join,
     /// A change of members brought the copy.
     Transfer,
-    /// That change left the copy where it was.
+    /// A change of members left the copy where it was.
     Stay,
     /// A change of members took the copy away.
     Release,

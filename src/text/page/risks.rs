@@ -27,7 +27,7 @@ pub(crate) mod program {
     pub(crate) const JSON: &str = "Print the answers as one JSON object, each with its scenario";
 }
 
-/// Stands under the answers if R + W > N, and yet this one is a Yes.
+/// Returns the warning under the answers that R + W > N isn't strong consistency, if this assessment shows that.
 pub(crate) fn not_strong(assessment: &Assessment) -> Option<String> {
     let flaw = match (assessment.risk, assessment.answer) {
         (Risk::StaleRead, RiskAnswer::Yes(Fault::WrongClock, _)) => {
@@ -55,7 +55,8 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// Names the fault too, unless it's only slow messages.
+/// Returns "Yes", "No" or "Unknown" for a risk. A Yes also names the fault that it takes, unless that's only slow
+/// messages.
 pub(crate) fn answer(assessment: &Assessment, members: usize) -> String {
     let fault = match assessment.answer {
         RiskAnswer::Yes(fault, _) => fault,

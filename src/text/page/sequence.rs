@@ -32,7 +32,7 @@ pub(crate) const EXPIRED: &str = "expired";
 pub(crate) const TOMBSTONE_EXPIRED: &str = "tombstone expired";
 pub(crate) const OLDER: &str = "older";
 pub(crate) const ON_THE_WAY: &str = "on the way";
-/// A longer key would crowd out its value.
+/// The most letters in a key that counts as short. A longer key would crowd out its value.
 const KEY_LETTERS_MAX: usize = 3;
 
 /// Something that gets a note beside its lane.
@@ -41,7 +41,7 @@ pub(crate) enum Incident {
     ReadRepair,
     Handoff,
     AntiEntropy,
-    /// A whole request has passed while a copy was on its way.
+    /// A copy arrived late: a whole request began and ended while it was on its way.
     Late,
     OlderTimestamp,
     /// The node's reply is overdue. It can still count if it comes.
@@ -56,7 +56,7 @@ pub(crate) enum Incident {
     Leads,
     /// The node has replaced its data with this leader's.
     Rebuilt(NodeId),
-    /// A copy with the same timestamp as the node's own has lost to it.
+    /// An incoming copy lost a tie against the node's own, which has the same timestamp.
     LostTie,
     HintExpired,
     /// A coordinator keeps no hint for the node, which has been away longer than the hint window.
@@ -65,11 +65,11 @@ pub(crate) enum Incident {
         is_down: bool,
     },
     DigestsDiffer,
-    /// A get waits for a repair that the node's own copy outranks.
+    /// A get waits for a read repair that the node ignores, because its own copy wins.
     RepairIgnored,
     /// A change of members has taken the key away from the node.
     Released,
-    /// The user has told a node to do this, or done it to the node.
+    /// The user has intervened on the node in this way.
     Told(Intervention),
 }
 
@@ -88,17 +88,17 @@ pub(crate) enum Intervention {
     Promote,
     Compact,
     CleanUp,
-    /// In jobs a second.
+    /// Sets the node's capacity, in jobs a second.
     Capacity(Option<u32>),
 }
 
 impl Incident {
-    /// Returns true if it leads to what happens next, rather than following from an arrival.
+    /// Returns true if the incident causes what happens next, rather than resulting from a message's arrival.
     pub const fn is_cause(self) -> bool {
         matches!(self, Self::NoReplyFrom(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
     }
 
-    /// Returns the node that its note ends with, if a lane can have several such notes at once.
+    /// Returns the peer that the incident is about, for the kinds whose note can list several peers.
     const fn peer(self) -> Option<NodeId> {
         match self {
             Self::NoReplyFrom(node) | Self::CannotReach(node) => Some(node),
@@ -211,7 +211,8 @@ pub(crate) fn held_for(receiver: &str) -> String {
     format!("held for {receiver}")
 }
 
-/// Marks the left and the right edge, beyond which these many requests lie.
+/// Returns the labels for the left and right edges. `hidden` counts the earlier and the later requests that are out of
+/// sight.
 pub(crate) fn out_of_sight(hidden: [usize; 2]) -> [Option<String>; 2] {
     let requests = |count: usize| if count == 1 { "request" } else { "requests" };
     let [earlier, later] = hidden.map(|count| (count > 0).then_some(count));

@@ -46,7 +46,7 @@ pub(crate) const ONLY_FROM_NOW: &str = "Only from now on";
 pub(crate) const SIDES: [&str; 2] = ["Before", "Now"];
 pub(crate) const SIDES_TITLE: &str = "Before and after your change";
 
-/// Labels a stepper's button, apart from the bar's.
+/// Labels a plus or minus button in Setup, so that it differs from the same button in the bar.
 pub(crate) fn stepper(name: &str, is_up: bool) -> String {
     format!("{name} in Setup: one {}", if is_up { "more" } else { "fewer" })
 }
@@ -81,8 +81,8 @@ pub(crate) fn named_level(level: Level, n: u8) -> Level {
     named.filter(|_| is_number).find(|it| it.of(n) == level.of(n)).unwrap_or(level)
 }
 
-/// Returns the places of the levels that a menu of names lists, and of the chosen one. Levels that repeat ONE, QUORUM
-/// or ALL are left out.
+/// Returns the indexes in `row.choices` of the levels that a menu lists by name, and the index of the chosen level.
+/// Levels that equal ONE, QUORUM or ALL are left out.
 pub(crate) fn listed_levels(row: &CountRow, n: u8) -> (Vec<usize>, usize) {
     let chosen = row.level.map(|it| named_level(it, n));
     let is_listed = |level: &Option<Level>| match *level {
@@ -144,7 +144,7 @@ pub(crate) fn summary(
     ]
 }
 
-/// Returns the value that switches off one of Setup's switches.
+/// Returns the value that a knob gets when its switch in Setup is turned off.
 pub(crate) const fn off(knob: Knob) -> KnobValue {
     match knob {
         Knob::ReadRepair => KnobValue::Word("none"),
@@ -173,7 +173,7 @@ fn rule(changed: Knob, before: KnobValue, now: KnobValue) -> String {
     }
 }
 
-/// Names the settings of `after` that `before` doesn't have.
+/// Names the settings that changed from `before` to `after`, with their new values.
 pub(crate) fn changes(before: &Policy, after: &Policy) -> String {
     let mut all = Vec::new();
     all.extend(
@@ -239,7 +239,7 @@ pub(crate) fn overridden(step: usize, changes: &str) -> String {
     format!("But step {step} changes that to {changes}.")
 }
 
-/// Titles the two runs of an edit. `was` names the old setup, if the edit changed that.
+/// Returns the titles of the runs before and after an edit. `was` names the old setup, if the edit changed the setup.
 pub(crate) fn sides(was: Option<&str>, edit: &str, is_of_setup: bool) -> [String; 2] {
     match (was, is_of_setup) {
         (Some(was), _) if was != edit => [format!("Before: {was}"), format!("Now: {edit}")],

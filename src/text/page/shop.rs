@@ -41,7 +41,8 @@ fn carts(count: usize) -> String {
     format!("{} {}", number(count), super::keys::carts(count))
 }
 
-/// Labels a node's share of the messages. The Load view counts jobs, which a coordinator doesn't do.
+/// Labels a node's share of the messages, longest first. It differs from the Load view, which counts jobs: coordinating
+/// isn't a job.
 pub(crate) fn load(percent: u32) -> [String; 3] {
     [format!("{percent}% of messages"), format!("{percent}% share"), format!("{percent}%")]
 }
@@ -56,7 +57,7 @@ pub(crate) fn keeps_for(nodes: &[Rc<str>]) -> [String; 4] {
     ]
 }
 
-/// Formats a share. Only none is 0% and only all is 100%.
+/// Formats a share as a percentage. It's rounded to 0% or 100% only if that's exact.
 pub(crate) fn percent(count: u32, of: u32) -> String {
     match (u64::from(count) * 100 + u64::from(of) / 2).checked_div(of.into()) {
         None => NOTHING_YET.to_owned(),
@@ -72,7 +73,7 @@ pub(crate) fn latency(length: SimDuration) -> String {
     log::length(SimDuration::from_us((length.as_us() + unit / 2) / unit * unit))
 }
 
-/// The words in the middle of the ring, the longest first.
+/// Returns the two lines in the middle of the ring: "shoppers visit", and the number of carts.
 pub(crate) fn visited(count: usize) -> [String; 2] {
     ["shoppers visit".to_owned(), carts(count)]
 }
@@ -85,12 +86,12 @@ pub(crate) fn describe(all: usize, failing: usize) -> String {
     )
 }
 
-/// What is different about the cluster.
+/// The state of the cluster that the shop's headline names, such as nodes that are down.
 pub(crate) enum State<'a> {
     Down(Vec<&'a str>),
     Paused(Vec<&'a str>),
     DownOrPaused(Vec<&'a str>),
-    /// With the nodes that are down besides.
+    /// The network is partitioned. Holds the nodes that are also down.
     Split(Vec<&'a str>),
     Back(Vec<&'a str>),
     Leaving(Vec<&'a str>),
@@ -115,7 +116,7 @@ pub(crate) enum Effect {
         count: u32,
         of: u32,
     },
-    /// The visits that were lost between two seconds.
+    /// `count` visits lost their saved item in the period `seconds`.
     Lost {
         count: u32,
         seconds: (u64, u64),
@@ -149,7 +150,7 @@ pub(crate) enum Reason<'a> {
     HomeDown(&'a str),
     StaysHome(&'a str),
     NoLeader,
-    /// In a partition without stand-ins.
+    /// The network is partitioned, and without stand-ins a node has too few replicas on its own side for a quorum.
     OwnSide,
     /// A put and its reload fall on different sides of a partition.
     OtherSide,
@@ -161,9 +162,9 @@ pub(crate) enum Reason<'a> {
     SloppyMiss,
     /// A put overwrites items that its shopper never saw. That needs no fault.
     Overwrites,
-    /// Two puts through one node, with a clock per version.
+    /// One put overwrote another, because both went through one node and each version has its own clock.
     HigherCounters,
-    /// Only the story of a visit can tell.
+    /// The totals don't show the reason, so the user has to look at a single visit.
     AskVisit,
     Invitation,
 }
@@ -193,7 +194,8 @@ impl State<'_> {
     }
 }
 
-/// Readers take the state for the effect's cause, so it's `None` unless it is.
+/// Returns the shop's headline: the cluster's state, its effect on the visits, and the reason. Pass `state` only if it
+/// caused the effect, because readers will assume so.
 pub(crate) fn headline(
     state: Option<&State<'_>>,
     effect: Effect,
@@ -230,7 +232,7 @@ pub(crate) fn headline(
     format!("{state}{effect}.{reason}")
 }
 
-/// Names a share in words if a simple fraction is within four points.
+/// Names a share in words, if it's within four percentage points of a simple fraction.
 fn fraction(count: u32, of: u32) -> String {
     const WORDS: [(u64, &str); 5] = [
         (250, "a quarter"),
@@ -362,7 +364,7 @@ pub(crate) fn scale(top: SimDuration) -> String {
     format!("latency from 0 to {}", latency(top))
 }
 
-/// Says which visits the figures count. Those that still wait aren't among them.
+/// Says how many visits the figures cover, and in which seconds. Visits that still wait are counted separately.
 pub(crate) fn counted(totals: &Totals, seconds: &Range<u64>) -> String {
     let ended = totals.saved + totals.not_saved;
     let waiting = match totals.visits - ended {

@@ -90,7 +90,8 @@ pub fn node_status(status: &NodeStatus) -> Texts {
     }
 }
 
-/// Keeps naming the observers on a narrow card. Alone, "suspected" reads as a fact about the node.
+/// Says which nodes suspect a node, longest first. Even the short wordings name them, because "suspected" alone reads
+/// as a fact about the node.
 fn suspected(by: &[Rc<str>]) -> Texts {
     let short = match by {
         [only] => format!("{only} suspects"),
@@ -207,7 +208,8 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     }
 }
 
-/// Names the key of a result that isn't about the key on the stage. The last choice stays, for narrow cards.
+/// Puts the key before each wording of a result that isn't about the key on the stage. The last wording is repeated
+/// without it, for narrow cards.
 pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
     let named = result.iter().map(|text| format!("{key} · {text}"));
     named.chain(result.last().cloned()).collect()

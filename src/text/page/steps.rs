@@ -84,7 +84,8 @@ pub(crate) fn row(context: &Context<'_>, command: &Command, tried: &[NodeId]) ->
     phrase
 }
 
-/// Returns the whole cart of a put whose row names only a change, unless that change is all of it.
+/// Formats the whole cart that a put writes, if its row names only the change. Returns `None` if the added items are
+/// the whole cart.
 pub(crate) fn cart(change: Option<&CartChange>, command: &Command) -> Option<String> {
     let value = command.request()?.operation.written()?;
     (change?.added != value.items() || value.items().is_empty()).then(|| log::value(value))

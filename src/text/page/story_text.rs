@@ -80,7 +80,7 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
     ),
 ];
 
-/// Gives a reader's message a capital and a full stop.
+/// Turns a message from the parser into a sentence, with a capital and a full stop.
 pub(crate) fn sentence(message: &str) -> String {
     let mut letters = message.chars();
     let first = letters.next().map(|it| it.to_ascii_uppercase());

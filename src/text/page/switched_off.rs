@@ -11,7 +11,8 @@ pub(crate) fn note(preset_name: &str) -> String {
     format!("We switched it off. The real {} runs it.", preset(preset_name).0)
 }
 
-/// Names the rules that a lesson has switched off, as in "R = 1 · no hints". Alone, that would read as a title.
+/// Names the rules that a lesson has switched off. If the text `follows_counts`, it reads as in "R = 1 · no hints".
+/// Otherwise it's "hints switched off", since "no hints" alone would read as a title.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) -> Option<String> {
     use crate::dynamo::policy::Knob;
@@ -36,7 +37,7 @@ pub(crate) fn no_repair(preset_name: &str) -> String {
     )
 }
 
-/// Rewords a headline that ends by saying that anti-entropy is off.
+/// Changes a headline's ending from saying that anti-entropy is off to "We switched anti-entropy off."
 pub(crate) fn by_us(headline: &str) -> String {
     let rest = headline.trim_end_matches(crate::text::log::ANTI_ENTROPY_OFF);
     format!("{rest}We switched anti-entropy off.")

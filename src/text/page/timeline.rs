@@ -40,12 +40,12 @@ pub fn effects(count: usize) -> String {
 /// The lanes' names, with long ones cut down to the part that differs.
 pub(crate) struct LaneLabels {
     pub texts: Vec<String>,
-    /// In tenths of an em.
+    /// The width of the widest label, in tenths of an em.
     pub widest: i32,
 }
 
 impl LaneLabels {
-    /// `room` is in ems.
+    /// Creates the labels, shortening the names that are wider than `room` ems.
     pub fn of(names: &[Rc<str>], room: f32) -> Self {
         let ems = |text: &str| width(text, 1.0, Weight(650));
         let fits = |text: &str| ems(text) <= room;
@@ -58,7 +58,7 @@ impl LaneLabels {
     }
 }
 
-/// Accounts for the messages that have no arrow yet.
+/// Says how many messages are still held. They have no arrow on the timeline yet.
 pub(crate) fn held(count: usize) -> String {
     counted(count, "message") + " still held"
 }

@@ -65,7 +65,7 @@ pub(crate) enum VersionRelation {
     Concurrent,
     /// The counters suggest an order, but the dots deny it.
     ConcurrentByDots,
-    /// The same, for two versions of one client.
+    /// Like `ConcurrentByDots`, for two versions that one client wrote.
     ConcurrentWithOwn,
     /// Siblings without clocks of their own.
     SharedClock,
@@ -207,7 +207,8 @@ pub(crate) fn by_value(value: &str) -> String {
     format!("“{value}”")
 }
 
-/// Returns an empty name unless vector clocks order the versions.
+/// Names a version by its vector clock, in square brackets. Returns an empty string unless vector clocks order the
+/// versions.
 pub(crate) fn by_clock(order: Order, clock: Option<&str>) -> String {
     match (order, clock) {
         (Order::Events | Order::Clocks | Order::VersionClocks, Some(clock)) => format!("[{clock}]"),
@@ -262,7 +263,7 @@ pub(crate) fn whose_put(client: &str) -> [String; 2] {
     [format!("{client}'s put"), client.to_owned()]
 }
 
-/// How a client came to know the versions under its pin.
+/// How a client came to know the versions in its context, which the view marks with a pin.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Knowledge {
     Read,
@@ -298,7 +299,7 @@ pub(crate) fn pin(
     [format!("{names} {long}{which}"), format!("{names} {short}{which}"), names, least]
 }
 
-/// Describes a pin for screen readers.
+/// Tells screen readers which versions a client's context covers. The view shows that as a pin.
 pub(crate) fn context_covers(client: &str, values: &[String]) -> String {
     let values: Vec<String> = values.iter().map(|it| by_value(it)).collect();
     format!("{client}'s context covers {}", log::list(&values))
@@ -306,7 +307,7 @@ pub(crate) fn context_covers(client: &str, values: &[String]) -> String {
 
 pub(crate) const ALREADY_STORED: &str = "already stored";
 
-/// Stands for the key before its first version.
+/// The label for the key's state before its first version.
 pub(crate) const ORIGIN: &str = "empty";
 
 /// Captions a write whose counter skipped numbers that other writes had taken.

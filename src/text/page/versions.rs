@@ -70,7 +70,8 @@ pub(super) fn time_with_decimals(us: i64, decimals: u32) -> String {
     }
 }
 
-/// Returns the whole day or hour that is less than two minutes from `us`, or else its whole minutes, with their words.
+/// Rounds `us` to a whole day or hour that is less than two minutes away, or else down to whole minutes. Returns the
+/// result in microseconds and in words.
 fn round_time(us: u64) -> (u64, String) {
     const MINUTE_US: u64 = 60_000_000;
     const UNITS: [(u64, &str); 3] = [(1_440, "d"), (60, "h"), (1, "min")];

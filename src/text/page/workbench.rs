@@ -98,7 +98,8 @@ pub fn system(preset: &str) -> String {
     format!("This cluster works like {name}. {about}")
 }
 
-/// Describes a new cluster. Its preset's description may be false once a rule has changed.
+/// Describes a new cluster by its preset. If rules were changed, it names one instead, because the preset's description
+/// may be false.
 pub(crate) fn cluster(panel: &SystemPanel) -> String {
     let rule = |row: &KnobRow| {
         format!("“{}” is “{}”", super::knob(row.knob).0, super::knob_value(row.knob, row.value))
@@ -221,7 +222,7 @@ pub(crate) fn earlier_run(
     format!("{name}, {actions} {}", if actions == 1 { "action" } else { "actions" })
 }
 
-/// Tells a run from another with the same label.
+/// Appends a detail in parentheses, to distinguish two runs with the same label.
 pub(crate) fn with_detail(label: &str, detail: &str) -> String {
     format!("{label} ({detail})")
 }

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::Path;
 
-/// A run may have thousands.
+/// The most keys that a message lists. A run may have thousands.
 const KEYS_MAX: usize = 10;
 
 pub(crate) const MAKE_ROOM: &str = "make room, or give --output a path on another disk";

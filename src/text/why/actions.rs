@@ -172,7 +172,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Lists actions as noun phrases, without the first `told`. Namesakes get their times.
+    /// Lists actions as noun phrases, skipping the first `told`. Actions with the same name also get their times.
     pub(super) fn actions(self, all: &[Rc<Action>], told: usize) -> String {
         let plain = |action: &Rc<Action>| match &action.kind {
             ActionKind::Setting(it) => setting(it.parameter, &it.after),

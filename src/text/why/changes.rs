@@ -92,8 +92,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Lists the what-ifs with their labels. Two forks can undo different commands that have one name, such as
-    /// two partitions. Only the first is offered then.
+    /// Lists the what-ifs with their labels. If two have the same label, as when they undo two different partitions,
+    /// only the first is listed.
     pub(crate) fn what_ifs<'i>(
         self,
         inquiry: &'i Inquiry,
@@ -125,7 +125,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns true if the only node that a change keeps up was a leader that was replaced.
+    /// Returns true if a change undoes just one crash, that of a leader which was then replaced by a promotion.
     fn prevents_failover(self, spared: &[(u32, NodeId)], trace: &[TraceEvent]) -> bool {
         let [(crash, node)] = *spared else { return false };
         let last = self.ledger.iter().rfind(|op| op.made.is_some_and(|(_, event)| event < crash));
@@ -152,7 +152,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns a fork's answer, and adds its price if the write in question fails there.
+    /// Words a fork's answer, and adds any catch, such as that the write in question fails there.
     pub fn result(self, inquiry: &Inquiry, trial: &Trial) -> String {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();

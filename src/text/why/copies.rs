@@ -89,7 +89,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what a command did to the data on a step's places.
+    /// Says what a command did to the nodes or clients that a step is about.
     pub(super) fn commanded(self, step: &Step, command: &Command) -> String {
         let who = self.ends(&step.places);
         match *command {

@@ -8,7 +8,7 @@ use crate::text::log::{length, level_name};
 use crate::time::SimDuration;
 
 impl Wording<'_> {
-    /// Returns `None` if the step reads the same as with one data center.
+    /// Words a step for a cluster with several data centers. Returns `None` if it reads the same as with one.
     pub(super) fn across_centers(self, who: &str, step: &Step) -> Option<String> {
         let all = self.names.several_centers()?;
         let center = |end: Endpoint| all.name(all.center_of(end));

@@ -6,7 +6,8 @@ use crate::dynamo::note::Reason;
 use crate::text::log;
 
 impl Wording<'_> {
-    /// `who` names the step's places.
+    /// Words a step in deciding a conditional put or a serial read. `who` names the nodes or clients that the step is
+    /// about.
     pub(super) fn deciding(self, who: &str, step: &Step, deciding: &Deciding) -> String {
         match deciding {
             Deciding::Held(found) => format!(

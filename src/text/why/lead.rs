@@ -15,7 +15,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::text::log;
 
-/// How well a step says where a result began, the weakest first.
+/// Ranks a step as the place where a result began, from weakest to strongest. The short answer names the strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Origin {
     Write,
@@ -28,7 +28,7 @@ enum Origin {
     Design,
 }
 
-/// How well a step says what decided a result, the weakest first.
+/// Ranks a step as what finally decided a result, from weakest to strongest. The short answer names the strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Ending {
     Routine,
@@ -38,7 +38,7 @@ enum Ending {
 }
 
 impl Wording<'_> {
-    /// Returns `None` until the explanation is complete.
+    /// Returns the one-sentence answer, or `None` until the explanation is complete.
     pub(crate) fn lead(self, inquiry: &Inquiry) -> Option<String> {
         let steps = inquiry.steps()?;
         let causes = || steps.iter().filter(|step| !step.is_background());
@@ -78,7 +78,8 @@ impl Wording<'_> {
         })
     }
 
-    /// Tells how a write came to a node that had missed it. The answer is the same without that, but it's the news.
+    /// Says how a write reached a node that had first missed it. That doesn't change the result, but it's the part
+    /// worth telling.
     fn detour(self, steps: &[Step], inquiry: &Inquiry) -> Option<String> {
         let arrival = steps
             .iter()
@@ -449,7 +450,8 @@ fn replicas(count: u8) -> String {
     if count == 1 { "replica".to_owned() } else { format!("{count} replicas") }
 }
 
-/// Fits a sentence into another. Only our own first words lose their capital; a name keeps it.
+/// Turns a sentence into a clause by dropping its full stop. A leading "The", "With" or "By" loses its capital, but a
+/// name keeps it.
 pub(super) fn clause(text: &str) -> String {
     let text = text.strip_suffix('.').unwrap_or(text);
     match text.split_once(' ') {

@@ -12,7 +12,7 @@ use crate::text::log;
 use crate::text::page::actor_name;
 use crate::text::page::merging::{number, tag, times};
 
-/// A longer sum is given only by its total.
+/// The most columns of a counter that a sum spells out. A longer sum shows only its total.
 const COLUMNS_MAX: usize = 6;
 
 impl Wording<'_> {

@@ -15,7 +15,7 @@ pub(crate) const ONLY_NAMED_CLIENTS: &str = "This command explains only named cl
 pub(crate) const LAST_REQUEST: &str =
     "That needs no explanation. The last request ended like this:";
 
-/// The error lists this many ids.
+/// The most ids that an error lists.
 const IDS_MAX: usize = 12;
 
 pub(crate) fn no_request(id: &str, known: &[String]) -> String {

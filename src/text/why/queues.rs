@@ -3,7 +3,7 @@
 use crate::check::why::QueueEffect;
 use crate::text::log;
 
-/// `what` names the job, such as "read".
+/// Says how the queue of the node `who` delayed or dropped a job. `what` names the job, such as "read".
 pub(super) fn queue(who: &str, waiting: u32, what: &str, effect: QueueEffect) -> String {
     let had = format!("{who} had {} waiting", log::jobs(waiting));
     match (effect, waiting) {

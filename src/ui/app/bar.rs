@@ -22,7 +22,7 @@ impl App {
         }
     }
 
-    /// `last` ends the row of playback buttons.
+    /// Renders the control bar. `last` goes at the end of the row of playback buttons.
     pub(super) fn bar(&self, scene: &Scene, last: Html) -> Html {
         let (form, position) = (self.bar_form(), self.model.position());
         let waits =

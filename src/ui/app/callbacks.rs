@@ -14,7 +14,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
-/// They are created once to avoid needless re-renders.
+/// The root component's callbacks. They're created once to avoid needless re-renders.
 pub(super) struct Callbacks {
     pub link: AppLink,
     pub on_page: Callback<PageMsg>,

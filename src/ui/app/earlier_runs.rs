@@ -5,7 +5,7 @@ use crate::app::{FileMsg, Snapshot};
 use crate::ui::browser;
 use yew::prelude::*;
 
-/// The storage key for the displaced runs.
+/// The storage key for the earlier runs, which newer ones have replaced.
 const EARLIER: &str = "quorumscope.earlier";
 
 impl App {
@@ -15,7 +15,8 @@ impl App {
         }
     }
 
-    /// Returns false if the run couldn't be stored. The oldest runs give way to it, but never the one that it displaces.
+    /// Stores the run, and keeps the previously stored one among the earlier runs. If storage is full, it drops the
+    /// oldest runs, but never that previous one. Returns false if the run still doesn't fit.
     pub(super) fn store_beside_earlier_runs(&mut self, run: Option<&Snapshot>, text: &str) -> bool {
         self.recall_earlier_runs();
         let before = self.earlier_runs.write();

@@ -133,7 +133,7 @@ impl App {
 struct HeadlineProps {
     text: Rc<str>,
     tone: &'static str,
-    /// An author may have written a prompt, in any script.
+    /// Whether the text is a prompt, which an author may have written in any alphabet.
     is_prompt: bool,
 }
 

@@ -53,7 +53,8 @@ impl App {
         }
     }
 
-    /// Outside this view, a new run ends the demo.
+    /// Returns the panel of the current demo. Outside the presenter view, it's `None` once a new run has ended the
+    /// demo.
     pub(super) fn demo_panel(&self) -> Option<DemoPanel> {
         self.model.demo_panel().filter(|_| self.presents || self.model.is_in_demo())
     }

@@ -17,8 +17,8 @@ use crate::ui::{browser, screen};
 use yew::Context;
 
 impl App {
-    /// Returns the element that should have the focus at this stage of asking why, and the question.
-    /// A comparison of systems or of editions has no question.
+    /// Returns the ID of the title that should have the focus while an explanation or a comparison is open, and its
+    /// question. A comparison of systems or of editions has no question.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
         if self.model.shows_other_system() || self.model.compared_editions().is_some() {
             return Some((COMPARISON_TITLE, None));
@@ -83,7 +83,8 @@ impl App {
         browser::after_render(move || browser::reveal_and_focus(&title));
     }
 
-    /// Gives the side column to a panel, and moves the focus there or back to what opened the last one.
+    /// Shows a panel in the side column, and moves the focus into it. When a panel closes, the focus returns to the
+    /// control that opened it.
     pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
         let title = match (panel, self.model.panel()) {
             (Panel::Rules, _) => SETUP_TITLE.to_owned(),
@@ -131,7 +132,7 @@ impl App {
         self.apply(ViewMsg::SelectMessage(None), context);
     }
 
-    /// Leads back to the steps, or from there closes the presenter view's column.
+    /// Goes back to the list of steps. If that's already showing, closes the presenter view's column.
     pub(super) fn leave_panel(&mut self, context: &Context<Self>) {
         match self.column(&self.model.scene()) {
             Column::Steps => self.unfolded.set(Fold::Details, false),
@@ -141,7 +142,7 @@ impl App {
         self.open_panel(Panel::Home, context);
     }
 
-    /// Shows what a message selects.
+    /// Applies a message that selects something, and opens the panel that shows the selection.
     pub(super) fn inspect(&mut self, msg: Msg, context: &Context<Self>) {
         if matches!(msg, Msg::View(ViewMsg::SelectRequest(_))) && !self.model.is_in_lesson() {
             self.clear_column(context);
@@ -154,7 +155,7 @@ impl App {
         self.apply(msg, context);
     }
 
-    /// An open client's panel follows the bar.
+    /// Makes a phone's bar show this client. If a client's panel is open, it switches to this client too.
     pub(super) fn turn_to(&mut self, client: u16, context: &Context<Self>) {
         self.phone_client = client;
         if matches!(self.model.panel(), Panel::Client(_)) {

@@ -132,7 +132,8 @@ impl App {
         })
     }
 
-    /// Elsewhere the headline has it.
+    /// Renders a phone's button that switches repair on, if that's offered. On other screens, the headline has this
+    /// button.
     fn repair_switch(&self) -> Option<Html> {
         let offer = self.model.repair_offer().filter(|_| self.bar_form() == BarForm::Phone)?;
         Some(html! {
@@ -141,7 +142,8 @@ impl App {
         })
     }
 
-    /// Elsewhere the headline has it.
+    /// Renders a phone's button for the first offer that follows a changed setting. On other screens, the headline has
+    /// this button.
     fn offer_of_setting(&self) -> Option<Html> {
         let line = self
             .model
@@ -154,7 +156,8 @@ impl App {
         })
     }
 
-    /// On a phone it's beside the question, because the headline needs its whole row.
+    /// Renders the button that returns from a risk's example to the user's own run. On a phone it's beside the
+    /// question, because the headline needs its whole row.
     fn way_back_from_example(&self) -> Option<Html> {
         self.model.has_run_behind_example().then(|| html! {
             <button key="own-run" class="button restart-all" data-testid="back-to-my-run"

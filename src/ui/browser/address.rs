@@ -59,7 +59,8 @@ fn show_address(address: &str) {
     }
 }
 
-/// Returns `None` in a frame, which shares its host's history and keeps the address that its author gave it.
+/// Returns the browser's history, or `None` in a frame. A frame shares its host's history, and keeps the address that
+/// its author gave it.
 fn history() -> Option<History> {
     window().filter(|_| !is_framed())?.history().ok()
 }

@@ -36,7 +36,8 @@ fn enter(page: Element) {
     }
 }
 
-/// Handles a method's refusal. web-sys discards these methods' promises, which makes it an uncaught error.
+/// Calls `on_refusal` if `reply` is a promise that gets rejected. web-sys discards these methods' promises, so a
+/// refusal would otherwise be an uncaught error.
 fn settle(reply: JsValue, on_refusal: impl FnOnce(JsValue) + 'static) {
     if let Ok(promise) = reply.dyn_into::<Promise>() {
         let settled = JsFuture::from(promise);

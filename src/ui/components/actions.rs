@@ -107,11 +107,11 @@ fn reveal_rule(rule: Rule) {
 #[derive(Properties, PartialEq)]
 struct StepFieldProps {
     typed: TypedSteps,
-    /// False while the text may be a search.
+    /// Whether to show the parser's error. It's false while the text may be a search rather than a step.
     shows_error: bool,
 }
 
-/// It's a text area, because an input would join pasted lines.
+/// Renders the field for typing steps. It's a text area, because an input would join pasted lines.
 #[component]
 fn StepField(StepFieldProps { typed, shows_error }: &StepFieldProps) -> Html {
     let link = use_link();

@@ -30,7 +30,7 @@ impl BarForm {
 #[derive(Properties, PartialEq)]
 pub(crate) struct SplitSwitchProps {
     pub is_partitioned: bool,
-    /// A single node can't be split.
+    /// Whether there are at least two nodes to split.
     pub can_split: bool,
 }
 

@@ -21,7 +21,7 @@ pub(crate) struct CaptionProps {
     pub in_past: bool,
     /// What the last change did. It replaces the headline's details.
     pub line: Option<ChangeLine>,
-    /// A phone has no room here for the line's buttons.
+    /// Whether to show the buttons that go with `line`. A phone has no room for them here.
     #[prop_or_default]
     pub has_offers: bool,
     /// Switches on the rule that the headline names.

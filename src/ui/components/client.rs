@@ -35,7 +35,8 @@ pub(crate) struct ClientCardProps {
     pub draft: Rc<Draft>,
     pub coordinators: Rc<[NodeName]>,
     pub is_shown: bool,
-    /// The panel has only what this bar lacks. A lesson has no bar.
+    /// The form of the control bar, so that the panel can leave out what the bar has. `None` in a lesson, which has no
+    /// bar.
     #[prop_or_default]
     pub bar: Option<BarForm>,
 }
@@ -141,7 +142,8 @@ fn activity_class(activity: Activity) -> &'static str {
     }
 }
 
-/// `has_field` tells whether a field beside Put already shows the number.
+/// Renders the Put and Get buttons. Put's label includes the next value, unless `has_field` says that a field beside it
+/// already shows that.
 fn put_and_get(client: u16, draft: &Draft, is_conditional: bool, has_field: bool) -> Html {
     let title = match draft.next_text().filter(|_| !has_field) {
         _ if is_conditional => page::conditions::PUT_IF.to_owned(),
@@ -182,7 +184,8 @@ fn blind_switch(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the context that the next put will send. A lesson's move forgets it just once.
+/// Renders the context that the next put will send. `has_forget` adds the button that forgets it, which a lesson's move
+/// does just once.
 fn context(panel: &ClientPanel, has_forget: bool, link: &AppLink) -> Html {
     let held = if panel.context.is_empty() {
         html! { <span class="muted">{ labels::CONTEXT_EMPTY }</span> }

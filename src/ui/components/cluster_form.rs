@@ -9,9 +9,9 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ClusterFormProps {
-    /// Comma-separated names.
+    /// The nodes' names, separated by commas.
     pub nodes: String,
-    /// Comma-separated names.
+    /// The clients' names, separated by commas.
     pub clients: String,
     /// Tokens per node.
     pub tokens: u16,

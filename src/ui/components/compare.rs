@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The index of the stale reads among the measures.
 const STALE: usize = 1;
 const TITLE_ID: &str = "compare-title";
-/// A table with more columns leaves out the units.
+/// The most columns for which the table shows units.
 const ROOMY_COLUMNS: usize = 3;
 
 /// Returns a callback that opens the card and starts the replays.

@@ -8,7 +8,8 @@ pub(super) fn link(class: &'static str, name: &'static str, label: &'static str)
     link_to("", class, name, label)
 }
 
-/// Links a term to its definition. A host's own list may have terms that the guide lacks.
+/// Links a term to its definition in the guide. A term that the guide lacks, as from a site's own lesson list, stays
+/// plain text.
 pub(super) fn term(term: &str) -> Html {
     if !TERMS.iter().any(|(known, _)| *known == term) {
         return html! { <span class="path-term">{ term }</span> };

@@ -17,7 +17,7 @@ pub(crate) struct NodeInspectorProps {
     pub panel: Option<Rc<NodePanel>>,
     pub prompts: Vec<Prompt>,
     pub is_partitioned: bool,
-    /// The presenter view leaves out rare actions and the ring's statistics.
+    /// Whether this is the presenter view, which leaves out rare actions and the ring's statistics.
     pub presents: bool,
     pub on_close: Callback<()>,
 }

@@ -127,7 +127,7 @@ pub(crate) struct LessonNavProps {
     pub is_playing: bool,
     /// Replaces the main button's label.
     pub onward: Option<&'static str>,
-    /// The speaker's tool.
+    /// The speaker's Notes or Votes button, if any.
     pub children: Html,
 }
 

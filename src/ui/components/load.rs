@@ -67,7 +67,7 @@ struct RateSliderProps {
     traffic: Traffic,
 }
 
-/// Changes the rate only when the thumb is let go, so that a drag is one step to undo.
+/// Renders the slider for visits a second. It changes the rate only on release, so that a drag is one step to undo.
 #[component]
 fn RateSlider(&RateSliderProps { traffic }: &RateSliderProps) -> Html {
     let (link, dragged) = (use_link(), use_state_eq(|| None::<u16>));
@@ -132,7 +132,8 @@ fn capacity(chosen: Option<u32>, link: &AppLink) -> Html {
     }
 }
 
-/// One button starts, repeats and closes the measurement, so it keeps the focus.
+/// Renders "How far does it scale?" and its results. One button starts, repeats and closes the measurement, so it keeps
+/// the focus.
 fn measurement(panel: &LoadPanel, link: &AppLink) -> Html {
     let (label, msg) = match panel.plot {
         Some(_) if !panel.is_outdated => (scale::card::CLOSE, LoadMsg::ClosePlot),

@@ -9,7 +9,7 @@ use crate::ui::link::{AppLink, use_link};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// How long a notice stays visible: at least `STAYS_MS`, and long enough to read it twice.
+/// The least time that a notice stays visible. A long one stays long enough to be read twice.
 const STAYS_MS: u32 = 6_000;
 const MS_PER_LETTER: u32 = 100;
 

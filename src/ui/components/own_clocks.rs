@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 const TITLE_ID: &str = "own-clocks-title";
 const RESULT_ID: &str = "own-clocks-result";
-/// The height of a row and the width of a lane, in sixteenths of a rem.
+/// The height of a row, in sixteenths of a rem. The next constant is the width of a lane.
 const ROW: usize = 28;
 const LANE: usize = 16;
 

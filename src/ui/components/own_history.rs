@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 const TITLE_ID: &str = "own-history-title";
 const BUTTON_ID: &str = "open-own-history";
-/// Browsers limit how often a page may rewrite its address.
+/// The delay before the typed history is written to the URL. Browsers limit how often a page may rewrite its address.
 const ADDRESS_DELAY_MS: u32 = 400;
 
 /// Renders the button that opens the card.

@@ -36,7 +36,7 @@ pub(crate) fn RunItems(props: &RunItemsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ScreenItemsProps {
-    /// Set in a demo.
+    /// Opens or closes the speaker's notes. It's set only in a demo.
     pub on_notes: Option<Callback<MouseEvent>>,
     pub on_blank: Callback<Option<Blank>>,
     pub on_present: Callback<bool>,
@@ -56,7 +56,7 @@ pub(crate) fn ScreenItems(props: &ScreenItemsProps) -> Html {
     }
 }
 
-/// Renders an item that keeps its place while it can't be used.
+/// Renders a menu item. Unless `is_enabled`, it's disabled rather than hidden, so that the menu doesn't shift.
 fn item_if(
     is_enabled: bool,
     name: &'static str,

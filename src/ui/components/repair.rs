@@ -8,7 +8,8 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Enough carts for most of eight leaves, when two of six nodes share a third of them.
+/// How many carts the button stores. That fills most of a tree's eight leaves, when two of six nodes share a third of
+/// the carts.
 const CARTS: u16 = 100;
 
 #[derive(Properties, PartialEq)]
@@ -80,7 +81,8 @@ fn list(
     html! { <Choice {label} {name} chosen={chosen.unwrap_or(0).to_string()} {options} {on_choose} /> }
 }
 
-/// Picking the other side's replica swaps the two.
+/// Renders the menu that picks the left (`side` 0) or the right replica. Picking the other side's replica swaps the
+/// two.
 fn replica(props: &RepairCardProps, side: usize, link: &AppLink) -> Html {
     let (nodes, now) = (&props.nodes, props.trees.pair);
     let choose = |node: &NodeName| {

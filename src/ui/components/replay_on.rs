@@ -11,13 +11,14 @@ pub(crate) const REPLAY_BUTTONS: [&str; 2] = ["replay-on", "replay-shop-on"];
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ReplayOnProps {
-    /// From `Model::other_systems`.
+    /// The presets that the run can be replayed on, from `Model::other_systems`.
     pub presets: Vec<&'static str>,
     #[prop_or_default]
     pub in_shop: bool,
 }
 
-/// Keeps its place while there is nothing to replay, so that the first command moves no control.
+/// Renders the button and its menu. With nothing to replay, the button is disabled rather than hidden, so that no
+/// control moves at the first command.
 #[component]
 pub(crate) fn ReplayOn(props: &ReplayOnProps) -> Html {
     let (link, id) = (use_link(), REPLAY_BUTTONS[usize::from(props.in_shop)]);

@@ -18,7 +18,7 @@ pub(crate) struct RisksProps {
     pub panel: Rc<RiskPanel>,
     /// The risk whose example is on the stage.
     pub shown: Option<Risk>,
-    /// Goes into the row of that risk.
+    /// The button that returns to the user's own run. It goes into the row of the `shown` risk.
     pub way_back: Option<Html>,
     /// Goes below the answers.
     pub children: Html,

@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 pub(crate) const SETUP_TITLE: &str = "setup-title";
 const TOKENS: [u16; 8] = [1, 2, 4, 8, 16, 32, 64, 256];
-/// The first screen has all the values of these rules.
+/// The rules whose values are all offered on Setup's first screen, so the collapsible sections needn't repeat them.
 const SHOWN: [Knob; 3] = [Knob::Versioning, Knob::QuorumMode, Knob::HintedHandoff];
 
 #[derive(Properties, PartialEq)]
@@ -77,7 +77,8 @@ pub(crate) fn Setup(SetupProps { panel, children }: &SetupProps) -> Html {
     }
 }
 
-/// A fold at the column's foot would open out of sight. One that a search has opened shows its rule instead.
+/// Scrolls a section into view when it's expanded, since one at the column's foot would open out of sight. It doesn't
+/// if a search has focused a rule inside.
 fn reveal_opened(event: Event) {
     if browser::is_focus_outside(&event) {
         browser::reveal_target(&event);
@@ -114,7 +115,7 @@ fn menu<T: Clone + PartialEq + 'static>(
     choice_of(label, name, options, chosen, link.reads(move |it| Some(msg(it))))
 }
 
-/// `to` has the messages for one fewer and one more, where that's possible.
+/// Renders a value with minus and plus buttons. `to` has their messages, in that order, and `None` disables a button.
 fn stepper(label: &'static str, value: String, to: [Option<Msg>; 2], link: &AppLink) -> Html {
     let name = format!("setup-{}", label.to_ascii_lowercase());
     let button = |is_up: bool| {

@@ -11,13 +11,13 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Exit {
     ToSteps,
-    /// The presenter view has the column only on demand.
+    /// Closes the column, as in the presenter view, which shows it only on demand.
     Close,
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SideProps {
-    /// The panel's name. Each starts at its top.
+    /// The panel's name. When it changes, the new panel starts scrolled to its top.
     pub name: &'static str,
     pub exit: Option<Exit>,
     pub on_exit: Callback<()>,
@@ -55,10 +55,11 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub shows_log: bool,
-    /// The stage shows the key, so a pointer reaches its panel there.
+    /// Whether the stage shows the key. A click there opens the Replicas panel, so its button here is only for the
+    /// keyboard.
     pub has_key_on_stage: bool,
     pub on_fold: Callback<Fold>,
-    /// Ends the row.
+    /// Content shown at the end of the row of buttons.
     pub children: Html,
 }
 

@@ -92,7 +92,8 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     }
 }
 
-/// Scrolls the list, and the column if that's low. `scrollIntoView` would move a phone's whole page.
+/// Scrolls the row at index `at` into view, in the list and, if needed, in the column. `scrollIntoView` would move a
+/// phone's whole page.
 fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
     let list = rows.cast::<Element>()?;
     let row = list.query_selector(&format!(":scope > :nth-child({})", at? + 1)).ok()??;
@@ -116,7 +117,7 @@ pub(crate) struct EditedPartProps {
     pub title: Rc<str>,
 }
 
-/// Leads from a lecture's run back to its part.
+/// Names the lecture part whose run is being edited, with a button that saves the run back to it.
 #[component]
 pub(crate) fn EditedPart(EditedPartProps { title }: &EditedPartProps) -> Html {
     let onclick = use_link().sends(TeachMsg::SaveToPart);

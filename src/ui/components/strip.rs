@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The seconds between two labels of the axis.
 const TICK: u64 = 10;
-/// The last seconds get no label, because the latency lane's range is written there.
+/// How many seconds at the end of the axis get no label, because the latency lane's range is written there.
 const SCALE_SLOTS: u64 = 16;
 
 #[derive(Properties, PartialEq)]
@@ -165,7 +165,7 @@ fn Footer(props: &FooterProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct WatchButtonProps {
-    /// A second and its worst fate. Without one, there is no button.
+    /// The second whose visit the button shows, and its worst fate. With `None`, there is no button.
     pub worst: Option<(u64, Fate)>,
 }
 

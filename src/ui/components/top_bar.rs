@@ -35,7 +35,7 @@ pub(crate) enum Editable {
     Run,
     Lecture,
     Lesson,
-    /// In homework, the lesson's form would show the answers.
+    /// Nothing can be edited in homework, because the lesson's form would show the answers.
     Nothing,
 }
 

@@ -21,7 +21,7 @@ pub(crate) struct TimelineToolsProps {
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
     pub has_log: bool,
-    /// Set in the presenter view, whose bar has no slider and no jump to the end.
+    /// The timeline for a slider. It's set in the presenter view, whose bar has no slider and no jump to the end.
     #[prop_or_default]
     pub picture: Option<Rc<Timeline>>,
 }

@@ -26,7 +26,8 @@ pub(crate) struct ViewSwitchProps {
 }
 
 impl ViewSwitchProps {
-    /// A single leader stores every key on every node, so it has no spread to show and no trees to compare.
+    /// Returns true if the switch lists this view. A single leader stores every key on every node, so it gets neither
+    /// Keys nor Repair.
     fn offers(&self, view: StageView) -> bool {
         view == self.shown
             || match view {
@@ -72,7 +73,7 @@ pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
     }
 }
 
-/// `has_shown` tells whether the menu has the shown view.
+/// Renders the button that opens the menu of views. `has_shown` is true if the current view is one of the menu's items.
 fn opener(props: &ViewSwitchProps, has_shown: bool) -> Html {
     let name = if has_shown { views::name(props.shown, props.picture).0 } else { views::OTHERS };
     match props.place {

@@ -53,7 +53,7 @@ fn WaitButtons(props: &WaitButtonsProps) -> Html {
     html! { <>{ for page::WAITS.iter().map(button) }</> }
 }
 
-/// Fast-forwards a lesson, where time that passes isn't a move.
+/// Renders a lesson's card for fast-forwarding. Letting time pass doesn't count as a move.
 #[component]
 pub(crate) fn WaitCard() -> Html {
     let link = use_link();

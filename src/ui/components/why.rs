@@ -14,7 +14,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub(crate) const WHY_TITLE: &str = "why-title";
-/// The button that gets the focus back.
+/// The ID of the button that gets the focus back when the explanation closes.
 pub(crate) const WHY_BUTTON: &str = "ask-why";
 
 #[derive(Properties, PartialEq)]

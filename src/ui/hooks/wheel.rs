@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-/// The maximum delta per event, and the delta that zooms by a factor of e, both in pixels.
+/// The most that one wheel event counts, in pixels. The next constant is the delta that zooms by a factor of e.
 const TURN_MAX: f64 = 50.0;
 const ZOOM_SCALE: f64 = 130.0;
 /// Pixels per line, for browsers that report deltas in lines.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 pub(super) struct BackdropProps {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub size: Size,
-    /// On the ring, discs only slide along it.
+    /// Whether this is the Ring view. Its discs only slide along the ring, so the shapes needn't wait.
     pub is_ring: bool,
     pub children: Html,
 }

@@ -39,7 +39,7 @@ impl ArrowPath {
         self.points[self.points.len() - 1]
     }
 
-    /// Returns the square of the distance.
+    /// Returns the squared distance from a point to this arrow.
     fn distance(&self, to: Point) -> i64 {
         let of_segment = |ends: &[Point]| to.squared_distance_to([ends[0], ends[1]]);
         self.points.windows(2).map(of_segment).min().unwrap_or(i64::MAX)
@@ -66,7 +66,7 @@ impl Arrows {
         self.paths().iter().min_by_key(|it| it.distance(to)).map(|it| it.message)
     }
 
-    /// Draws the pointer's target, and marks the picked arrow.
+    /// Draws the invisible path that catches clicks on the arrows, and highlights the picked arrow.
     fn view(&self, picked: Option<u64>) -> Html {
         let paths = self.paths();
         let all: String = paths.iter().map(|it| polyline(&it.points)).collect();
@@ -79,7 +79,7 @@ impl Arrows {
         }
     }
 
-    /// Returns the arrow after or before `from`. Without one, it starts at the newest.
+    /// Returns the arrow after or before that of the message `from`. Without `from`, returns the newest arrow.
     fn neighbor(&self, from: Option<u64>, is_later: bool) -> Option<ArrowPath> {
         let paths = self.paths().into_iter();
         match from {
@@ -127,7 +127,8 @@ impl ChangeProps {
     }
 }
 
-/// It's a part of the picture, so that whatever is drawn over an arrow keeps its own clicks.
+/// Renders the click targets of the ring's arrows. They're part of the picture, so that whatever is drawn over an arrow
+/// keeps its own clicks.
 #[component]
 pub(super) fn RingTargets(props: &ChangeProps) -> Html {
     let arrows = props.arrows.clone();
@@ -138,7 +139,7 @@ pub(super) fn RingTargets(props: &ChangeProps) -> Html {
     html! { <g {onclick}>{ props.arrows.view(props.picked()) }</g> }
 }
 
-/// The tab stop and the menu.
+/// Renders the focusable element for picking an arrow by keyboard, and the picked message's menu.
 #[component]
 pub(super) fn ChangeControls(props: &ChangeProps) -> Html {
     let link = use_link();

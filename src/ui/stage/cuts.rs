@@ -11,7 +11,8 @@ pub(crate) struct GroupLayerProps {
     pub cuts: Rc<Vec<CutLine>>,
 }
 
-/// The outlines show only in forced colors. The fills hide their inner edges.
+/// Draws the area of each side of a partition, and the cuts. The areas' outlines show only in forced-colors mode, and
+/// the fills hide their inner edges.
 #[component]
 pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {

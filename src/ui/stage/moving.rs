@@ -22,7 +22,7 @@ pub(super) struct MovingShapes {
     pub countdown: Rc<[Shape]>,
 }
 
-/// Calls `draw` with the stage's still parts, and provides the rest.
+/// Calls `draw` with the stage's still parts, and provides the moving parts as Yew contexts.
 pub(super) fn provide(stage: &Stage, draw: &dyn Fn(Stage) -> Html) -> Html {
     let mut still = stage.clone();
     let moving = Moving {

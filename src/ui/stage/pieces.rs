@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(super) struct PiecesProps {
     pub pieces: Rc<[Piece]>,
     pub size: Size,
-    /// The point that the pieces' parent glides with.
+    /// The position of the pieces' parent, which they glide along with.
     #[prop_or_default]
     pub anchor: Point,
 }
@@ -68,7 +68,7 @@ struct PieceViewProps {
 #[derive(Clone)]
 struct Before(Option<Rc<[Piece]>>);
 
-/// A piece reads them only when it appears, so they are no reason to render it again.
+/// Always equal. A piece reads the previous pieces only when it appears, so a change in them needn't re-render it.
 impl PartialEq for Before {
     fn eq(&self, _: &Self) -> bool {
         true

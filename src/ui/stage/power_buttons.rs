@@ -28,7 +28,8 @@ pub(super) fn PowerButtons(props: &PowerButtonsProps) -> Html {
     html! { <div>{ for props.buttons.iter().filter_map(button) }</div> }
 }
 
-/// Under traffic a node's glyph changes on every frame, but these don't.
+/// The few facts about a node that its button needs. Under traffic the node's glyph changes on every frame, but these
+/// don't.
 #[derive(Properties, PartialEq)]
 struct SwitchProps {
     button: PowerButton,

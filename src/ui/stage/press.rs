@@ -67,7 +67,7 @@ pub(super) fn follow(
 
 /// Returns the dot nearest to a press, if one is within a fingertip.
 fn nearest(dots: &[KeyDot], to: Point) -> Option<&KeyDot> {
-    /// In tenths of a CSS pixel.
+    /// How far from a dot a press still hits it, in tenths of a CSS pixel.
     const REACH: i64 = 220;
     let squared =
         |dot: &&KeyDot| i64::from(dot.place.x - to.x).pow(2) + i64::from(dot.place.y - to.y).pow(2);

@@ -10,13 +10,13 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Browsers round an offset to their pixels. In tenths of a CSS pixel.
+/// The tolerance when comparing scroll offsets, which browsers round to their pixels. In tenths of a CSS pixel.
 const ROUNDING: i32 = 20;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct SequenceWindowProps {
     pub sequence: Rc<Sequence>,
-    /// They stay over the window while it scrolls.
+    /// Content that stays in place over the window while it scrolls.
     #[prop_or_default]
     pub children: Html,
 }
@@ -71,7 +71,7 @@ pub(super) struct FollowProps {
     /// The offset that shows the playhead.
     pub offset: i32,
     pub zoom: i32,
-    /// The left of the window, which stays in place while the scale changes.
+    /// The x of the window's left edge, which stays in place while the scale changes.
     pub left: i32,
     pub size: Size,
     pub children: Html,

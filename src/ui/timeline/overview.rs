@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The height of the view box, which is stretched to fit.
 const HEIGHT: i32 = 1_000;
-/// The hit radii of the handle's ends and of landmarks, in tenths of a pixel.
+/// The hit radius of the handle's ends, in tenths of a pixel. The next constant is that of landmarks.
 const GRIP: i32 = 90;
 const LANDMARK: i32 = 80;
 

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A message's hit radius for mouse and for touch, in tenths of a pixel.
+/// A message's hit radius for a mouse, in tenths of a pixel. The next constant is for touch.
 const REACH: i32 = 60;
 const REACH_OF_FINGER: i32 = 140;
 /// Shorter drags count as clicks.

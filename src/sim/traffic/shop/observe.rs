@@ -11,18 +11,18 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Observed {
-    /// Indexed by message kind.
+    /// How many messages the traffic has sent, indexed by message kind.
     sent: [u64; MessageKind::ALL.len()],
     /// The messages that were sent, and neither delivered nor lost yet.
     outstanding: u32,
     /// A hash of when and how each request ended. It stands in for the dropped events in the fingerprint.
     digest: u64,
-    /// The traffic's last event that ran a node.
+    /// The number of the traffic's last event that made a node act.
     trigger: Option<u32>,
     /// The messages that each node received in the second `load_second`, and in the one before.
     load: [Vec<u32>; 2],
     load_second: u64,
-    /// The places of the carts that may have lost an item in this step.
+    /// The indexes of the carts that may have lost an item in this simulation step.
     doubts: Vec<usize>,
 }
 

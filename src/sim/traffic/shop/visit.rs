@@ -11,12 +11,12 @@ use crate::sim::traffic::{Fate, Phase, Sample, shopper_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The most visits a second whose requests become trips.
+/// The most visits a second whose requests the stage draws as dots.
 const TRIPS_A_SECOND: u16 = 50;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Visit {
-    /// The place of its cart.
+    /// The index of its cart in the shop's `carts`.
     cart: usize,
     key: Key,
     began: SimTime,
@@ -51,7 +51,7 @@ impl Request {
 /// What a shopper does after a request.
 pub(in crate::sim) enum Next {
     Ask(Request),
-    /// Waits this long before the visit's reload.
+    /// The visit with this number waits this long before its reload.
     Pause(u32, SimDuration),
     Leave,
 }
@@ -84,7 +84,8 @@ impl Shop {
         visit.put = Some(SentPut::new(op, now, self.carts[visit.cart].open_puts(number)));
     }
 
-    /// Takes the end of a request that went to `node`. `reply` is `None` if the shopper gave up.
+    /// Records the end of a request that went to `node`, and returns what the shopper does next. `reply` is `None` if
+    /// the shopper gave up.
     pub(in crate::sim) fn end_request(
         &mut self,
         (op, node): (OpId, NodeId),
@@ -192,7 +193,8 @@ impl Shop {
     }
 }
 
-/// Returns the limit that a cart has outgrown. Every request costs time and memory in proportion to both.
+/// Returns the limit that a cart exceeds, if any: on siblings or on clock entries. Every request costs time and memory
+/// in proportion to both counts.
 fn limit_of(cart: &Record) -> Option<Closing> {
     let siblings = (cart.siblings.len() > CART_SIBLINGS_MAX).then_some(Closing::Siblings);
     siblings.or((cart.clock.entries().len() > CART_CLOCK_MAX).then_some(Closing::Clock))

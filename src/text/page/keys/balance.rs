@@ -69,14 +69,14 @@ pub(crate) const TYPICAL: [&str; 2] =
 /// The busiest node's load, averaged over many rings with random tokens.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Typical {
-    /// Per node.
+    /// The number of tokens for each node.
     pub tokens: u16,
     pub busiest: usize,
     pub with_one: usize,
 }
 
 impl Typical {
-    /// Returns the averages in several lengths, the longest first.
+    /// Compares the busiest node's average load with one token and with `tokens`, in several wordings, longest first.
     pub(crate) fn counts(self) -> Vec<String> {
         let (tokens, busiest, with_one) =
             (self.tokens, number(self.busiest), number(self.with_one));

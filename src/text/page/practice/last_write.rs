@@ -8,7 +8,7 @@ pub(crate) const NO_SIBLINGS: &str = "Last write wins keeps one value, never sib
 
 pub(crate) struct Write {
     pub value: &'static str,
-    /// In seconds.
+    /// The write's timestamp, in seconds.
     pub stamp: usize,
     pub reached: Vec<&'static str>,
 }

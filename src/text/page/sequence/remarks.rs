@@ -17,7 +17,7 @@ pub(crate) const HOLDS_ALL: &str = "messages held";
 pub(crate) const RELEASES_ALL: &str = "messages released";
 pub(crate) const NETWORK: &str = "network changed";
 pub(crate) const TIME_OUT: &str = "forced time-out";
-/// More names, or more rules, are only counted.
+/// The most names or rules that a remark lists. If there are more, it counts them.
 const NAMED_MAX: usize = 3;
 
 pub(crate) fn later(passed: SimDuration) -> String {
@@ -46,7 +46,7 @@ pub(crate) fn one_way(from: &[Rc<str>], to: &[Rc<str>]) -> String {
     format!("one way: {} can't reach {}", some(from), some(to))
 }
 
-/// Names a partition that runs between no two lanes.
+/// Describes a partition that can't be drawn between two lanes, by naming the side that is cut off.
 pub(crate) fn partition_of(side: &[Rc<str>]) -> String {
     format!("{PARTITION}: {} cut off", some(side))
 }
@@ -77,12 +77,14 @@ pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect)
     }
 }
 
-/// Ends a remark on links whose rules leave out some kinds of message. `None` stands for several kinds.
+/// Returns the suffix for a link rule that applies only to some messages: those of `kind`, or of several kinds if it's
+/// `None`.
 pub(crate) fn only_for(kind: Option<MessageKind>) -> String {
     kind.map_or_else(|| " (some messages)".to_owned(), |it| format!(" ({} only)", log::message(it)))
 }
 
-/// Names the changed settings. A quorum keeps its old value, since the caption has only the last one.
+/// Names the changed settings, or returns `None` if there are none. A quorum count also shows its old value, since the
+/// caption has only the latest.
 pub(crate) fn settings(before: &Policy, after: &Policy) -> Option<String> {
     let counts = |quorum: Quorum| {
         let others = [("PR", quorum.pr), ("PW", quorum.pw), ("DW", quorum.dw)];

@@ -122,7 +122,7 @@ impl App {
         }
     }
 
-    /// A view's own controls stand above the steps.
+    /// Renders the list of steps, with the view's own controls above it.
     fn steps(&self, scene: &Scene) -> Html {
         let places = &scene.stage.drawing.place_buttons;
         let offers_own_history = scene.stage.view == StageView::History && !self.presents;

@@ -66,7 +66,8 @@ impl App {
         }
     }
 
-    /// A client's card floats in the client's corner. Any other panel takes a column, so that it covers nothing.
+    /// Renders the open panel. A client's card floats in the client's corner. Any other panel takes a column, so that
+    /// it covers nothing.
     fn presenter_panel(&self, scene: &Scene, panel: Column) -> Html {
         let hidden =
             matches!(panel, Column::Steps | Column::Text) && !self.unfolded.has(Fold::Details);

@@ -15,7 +15,7 @@ use yew::prelude::*;
 const TOGGLE: &str = "sheet-toggle";
 
 impl App {
-    /// Returns false where the sheet has a scene's cue or the view's own controls.
+    /// Returns true if a phone's sheet can be folded. It can't while it holds a scene's cue or the view's own controls.
     fn can_fold(&self, scene: &Scene) -> bool {
         let has_own_controls = self.model.is_in_demo()
             || Self::shows_keys(scene)

@@ -22,7 +22,8 @@ pub(super) struct AskButtonProps {
     pub title: AttrValue,
     pub tip: AttrValue,
     pub class: &'static str,
-    /// The move that a lesson has to offer, if the message doesn't tell.
+    /// The move that a lesson must allow for this button to show. It's needed only if the button's message doesn't
+    /// imply one.
     #[prop_or_default]
     pub word: Option<MoveWord>,
 }

@@ -11,7 +11,7 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The padding of an item's chip, and the width of Merge, in average characters.
+/// The padding of an item's chip, in average characters. The next constant is the width of the Merge button.
 const CHIP: usize = 5;
 const MERGE: usize = 9;
 
@@ -29,7 +29,7 @@ pub(crate) struct BarClientProps {
     pub has_conflict: bool,
     pub is_open: bool,
     pub on_panel: Callback<Panel>,
-    /// Goes after the name.
+    /// Content shown after the client's name.
     #[prop_or_default]
     pub children: Html,
 }

@@ -112,7 +112,8 @@ fn hand_in(list: &Checklist<'_>, link: &AppLink) -> Html {
     }
 }
 
-/// Merges what other tabs store, so that this one never hands in less. A frozen tab misses `storage` events.
+/// Merges in the answers that other tabs store, so that this tab never hands in fewer. It also checks on focus, because
+/// a frozen tab misses `storage` events.
 #[component]
 fn OtherTabs() -> Html {
     let link = use_link();

@@ -24,7 +24,7 @@ pub(super) fn entry() -> Html {
     }
 }
 
-/// Renders the switch between the kinds, and the tally.
+/// Renders the switch between the kinds of practice question, and the learner's score.
 pub(super) fn head(card: PracticeCard, title: &Rc<str>, link: &AppLink) -> Html {
     let switch = |kind: PracticeKind| {
         html! {

@@ -96,7 +96,7 @@ fn switch(at: usize, step: &RecordedStep, link: &AppLink) -> Html {
     }
 }
 
-/// Renders one wrong answer. Its menu leaves out those that the others offer.
+/// Renders one wrong answer of a question. Its menu leaves out the values that the other wrong answers use.
 fn option(at: usize, place: usize, step: &RecordedStep, link: &AppLink) -> Html {
     let (chosen, because) = step.options[place].clone();
     let free = step

@@ -15,7 +15,7 @@ use strum::VariantArray;
 use yew::prelude::*;
 
 pub(crate) const OPEN_RISKS: &str = "open-risks";
-/// A longer name, such as `LOCAL_QUORUM`, doesn't fit a phone's bar in a field's type.
+/// The longest level name that fits a phone's bar at a field's font size. `LOCAL_QUORUM`, for example, doesn't.
 const LEVEL_LETTERS_MAX: usize = 6;
 const MENU: &str = "quorum-menu";
 
@@ -24,7 +24,7 @@ pub(crate) struct QuorumBarProps {
     pub panel: Rc<QuorumPanel>,
     /// Whether W and R are chosen by name, as in Cassandra.
     pub has_levels: bool,
-    /// Whether last write wins, although the system has vector clocks.
+    /// Whether the run uses last write wins, although its preset uses vector clocks.
     pub has_other_rule: bool,
     /// Why the sloppy switch has no effect.
     pub idle_sloppy: Option<&'static str>,
@@ -80,7 +80,8 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     }
 }
 
-/// Names the rules in force where the bar has room, and where nothing else does.
+/// Renders the button that opens the menu of further settings. In the presenter view, its label names the rules in
+/// force, because the bar has room and nothing else shows them.
 fn menu_button(props: &QuorumBarProps) -> Html {
     let panel = &props.panel;
     let rules = match props.form {
@@ -127,7 +128,7 @@ pub(crate) struct ClassicsProps {
     pub panel: Rc<QuorumPanel>,
 }
 
-/// Offers the classic settings on a desk, whose bar has no menu.
+/// Renders buttons for the classic quorum settings on a desktop, whose bar has no menu for them.
 #[component]
 pub(crate) fn Classics(ClassicsProps { panel }: &ClassicsProps) -> Html {
     let link = use_link();

@@ -21,7 +21,7 @@ pub(super) struct RecorderProps {
     pub is_recording: UseStateSetter<bool>,
 }
 
-/// Starts on mount, and cancels on unmount.
+/// Records the series, shows the progress, and saves the file. It starts on mount, and cancels on unmount.
 #[component]
 pub(super) fn Recorder(props: &RecorderProps) -> Html {
     let percent = use_state(|| 0);

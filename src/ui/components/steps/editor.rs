@@ -13,7 +13,8 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Shorter than any request on the usual network, which takes at least four trips of 5 ms.
+/// The default delay for a step that starts during the previous one. It's shorter than any request on the usual
+/// network, which takes at least four trips of 5 ms.
 const FIRST_DELAY: SimDuration = SimDuration::from_ms(5);
 
 #[derive(Properties, PartialEq)]

@@ -19,7 +19,7 @@ pub(super) struct RowProps {
     /// Whether it begins after the playhead.
     pub is_ahead: bool,
     pub is_current: bool,
-    /// A scene's step can't be opened before it has played.
+    /// Whether the step belongs to a lecture's scene. If so, its row can't be opened before it has played.
     pub is_scripted: bool,
     pub can_edit: bool,
     pub open: Option<Rc<OpenStep>>,

@@ -15,9 +15,10 @@ use yew::prelude::*;
 pub(super) const TEXT_AREA: &str = "story-text";
 pub(super) const TEXT_BUTTON: &str = "open-text";
 const NOTES: &str = "story-notes";
-/// Longer than the gap between two keys of a slow typist's word.
+/// How long typing must stop to count as a pause. It's longer than a slow typist's gap between two keys of a word.
 const PAUSE_MS: u32 = 400;
-/// A longer result gets two lines, and a longer one still is repeated below the text.
+/// The longest result that fits on one line. A longer one gets two lines, and beyond `TWO_LINES_LETTERS` it's shown
+/// below the text.
 const ONE_LINE_LETTERS: usize = 14;
 const TWO_LINES_LETTERS: usize = 26;
 

@@ -16,11 +16,11 @@ const SLIDER_STEPS: u64 = 200;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ComparisonViewProps {
-    /// `None` while a replay is being built.
+    /// The two runs to show, or `None` while a replay is being built.
     pub comparison: Option<Rc<Comparison>>,
-    /// `None` if the second run is a fork.
+    /// The replay on another system, or `None` if the second run is a fork.
     pub replay: Option<SystemReplay>,
-    /// Whether the runs are those before and after an edit.
+    /// The titles of the two runs, if they're those before and after an edit.
     pub editions: Option<[Rc<str>; 2]>,
     pub presents: bool,
 }

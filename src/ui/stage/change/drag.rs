@@ -15,20 +15,20 @@ use web_sys::Element;
 use yew::prelude::*;
 
 // Lengths are in tenths of a pixel.
-/// A shorter move is a tap.
+/// The shortest move that counts as a drag rather than a tap, in tenths of a pixel.
 const LEAST: i32 = 80;
-/// This close to a head, its arrow wins over those that start there.
+/// A press this close to an arrow's head picks that arrow, rather than one that starts there.
 const GRIP: i32 = 120;
-/// The head snaps to this far right of its place's event.
+/// How far to the right of an event a dragged head snaps.
 const AFTER: i32 = 140;
-/// This close to the window's edge, a drag scrolls.
+/// A drag scrolls the window once the pointer is this close to its edge.
 const EDGE: i32 = 240;
 const SCROLL_STEP: i32 = 120;
 const SCROLL_MS: u32 = 25;
 
 #[derive(Clone, PartialEq)]
 struct Drag {
-    /// The arrow, the window's offset and the pointer's x at the press.
+    /// The arrow being dragged. `offset` and `from` are the window's offset and the pointer's x at the press.
     arrow: SequenceArrow,
     offset: i32,
     from: i32,
@@ -53,7 +53,7 @@ impl DragProps {
         })
     }
 
-    /// Lists the visible places: each one's x, event and name.
+    /// Lists the visible places that the head can snap to: each one's x, event and name.
     fn places(&self) -> impl Iterator<Item = (i32, u32, &Rc<str>)> {
         let window = self.sequence.window;
         self.picked.iter().flat_map(|it| &it.places).filter_map(move |(event, name)| {
