@@ -104,7 +104,7 @@ impl Homework {
     }
 
     /// Returns true if the open step's question or puzzle already has its first attempt.
-    fn hinto_attempt(&self, task: Task, open: &OpenLesson) -> bool {
+    fn has_attempt(&self, task: Task, open: &OpenLesson) -> bool {
         self.work().is_some_and(|work| match task {
             Task::Practice(kind, number) => work.has_answered(kind, number),
             Task::Lesson(at) => {
@@ -164,7 +164,7 @@ impl Model {
     pub(crate) fn task_status(&self) -> Option<TaskStatus> {
         let (task, open) = self.task()?;
         let homework = &self.homework;
-        let hint = match (open.part(), homework.hinto_attempt(task, open)) {
+        let hint = match (open.part(), homework.has_attempt(task, open)) {
             (Part::Puzzle(_), false) => words::PUZZLE_COUNTS,
             (Part::Puzzle(_), true) => words::PUZZLE_KEPT,
             (Part::Step(step), false) if is_question(step) => words::ANSWER_COUNTS,
@@ -178,7 +178,7 @@ impl Model {
             }
         };
         let warning = match open.part() {
-            _ if homework.hinto_attempt(task, open) => None,
+            _ if homework.has_attempt(task, open) => None,
             Part::Puzzle(_) => Some(words::SHOW_ME_COSTS),
             Part::Step(step) if is_question(step) => Some(words::NO_ANSWER_COSTS),
             _ => None,
@@ -190,7 +190,7 @@ impl Model {
     pub(in crate::app) fn awaits_first_answer(&self) -> bool {
         self.task().is_some_and(|(task, open)| {
             matches!((open.part(), &open.script_state), (Part::Step(step), ScriptState::Ready) if is_question(step))
-                && !self.homework.hinto_attempt(task, open)
+                && !self.homework.has_attempt(task, open)
         })
     }
 

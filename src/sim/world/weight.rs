@@ -11,10 +11,12 @@ use std::rc::Rc;
 /// the trace.
 const ENTRY_BYTES: u64 = 64;
 
-/// Estimated size of a message or a queued hint, without its copy. The next two constants are for a copy without its
-/// versions, and a version with its cart. Only traffic needs them, because the trace omits its events.
+/// Estimated size of a message or a queued hint, without its copy. Only traffic needs these estimates, because the
+/// trace omits its events.
 const MESSAGE_BYTES: usize = 192;
+/// Estimated size of a copy, without its versions.
 const COPY_BYTES: usize = 128;
+/// Estimated size of a version with its cart.
 const VERSION_BYTES: usize = 192;
 /// Estimated size of a version's cells under last-write-wins: one node of a B-tree.
 const ROW_BYTES: usize = 1_024;

@@ -78,8 +78,9 @@ pub(crate) enum Length {
     Brief,
 }
 
-/// The most ranges that a headline lists. The next constant is the limit for a line of the log.
+/// The most ranges that a headline lists.
 const HEADLINE_MAX: usize = 3;
+/// The most ranges that a line of the log lists.
 const LOG_MAX: usize = 32;
 
 /// Says who hands over which range. `all` must not be empty.

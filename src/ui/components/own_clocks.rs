@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 const TITLE_ID: &str = "own-clocks-title";
 const RESULT_ID: &str = "own-clocks-result";
-/// The height of a row, in sixteenths of a rem. The next constant is the width of a lane.
+/// The height of a row, in sixteenths of a rem.
 const ROW: usize = 28;
+/// The width of a lane, in sixteenths of a rem.
 const LANE: usize = 16;
 
 /// Renders the button that opens the card.

@@ -8,8 +8,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-/// The most that one wheel event counts, in pixels. The next constant is the delta that zooms by a factor of e.
+/// The most that one wheel event counts, in pixels.
 const TURN_MAX: f64 = 50.0;
+/// The wheel's delta that zooms by a factor of e, in pixels.
 const ZOOM_SCALE: f64 = 130.0;
 /// Pixels per line, for browsers that report deltas in lines.
 const LINE: f64 = 16.0;

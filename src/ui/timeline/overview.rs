@@ -17,8 +17,9 @@ use yew::prelude::*;
 
 /// The height of the view box, which is stretched to fit.
 const HEIGHT: i32 = 1_000;
-/// The hit radius of the handle's ends, in tenths of a pixel. The next constant is that of landmarks.
+/// The hit radius of the handle's ends, in tenths of a pixel.
 const GRIP: i32 = 90;
+/// The hit radius of a landmark, in tenths of a pixel.
 const LANDMARK: i32 = 80;
 
 #[derive(Properties, PartialEq)]

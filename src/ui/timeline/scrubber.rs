@@ -13,8 +13,9 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A message's hit radius for a mouse, in tenths of a pixel. The next constant is for touch.
+/// A message's hit radius for a mouse, in tenths of a pixel.
 const REACH: i32 = 60;
+/// A message's hit radius for a finger, in tenths of a pixel.
 const REACH_OF_FINGER: i32 = 140;
 /// Shorter drags count as clicks.
 const SPAN_LEAST: i32 = 120;

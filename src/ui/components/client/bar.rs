@@ -11,8 +11,9 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The padding of an item's chip, in average characters. The next constant is the width of the Merge button.
+/// The padding of an item's chip, in average characters.
 const CHIP: usize = 5;
+/// The width of the Merge button, in average characters.
 const MERGE: usize = 9;
 
 #[derive(Properties, PartialEq)]
