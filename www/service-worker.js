@@ -30,14 +30,23 @@ async function findStored(path, names) {
 }
 
 /**
+ * Returns the host's response. The browser requests a page itself while it starts this worker.
+ * @param {FetchEvent} event
+ * @returns {Promise<Response>}
+ */
+async function askHost({ preloadResponse, request }) {
+  return (await preloadResponse) ?? fetch(request);
+}
+
+/**
  * Returns the host's current file, or `stored` if the host fails or hangs.
- * @param {Request} request
+ * @param {FetchEvent} event
  * @param {Response} stored
  * @returns {Promise<Response>}
  */
-async function fetchOr(request, stored) {
+async function fetchOr({ preloadResponse, request }, stored) {
   const download = async () => {
-    const response = await fetch(request.url, { cache: 'no-cache', redirect: request.redirect });
+    const response = (await preloadResponse) ?? (await fetch(request.url, { cache: 'no-cache', redirect: request.redirect }));
     // A network can also hang after the headers.
     await response.clone().arrayBuffer();
     return response.status < 500 ? response : stored;
@@ -69,21 +78,25 @@ async function askForCache(clientId) {
  * @param {string} path relative to the scope
  * @returns {Promise<Response>}
  */
-async function answer({ request, clientId }, path) {
+async function answer(event, path) {
+  const { request, clientId } = event;
   const newestFirst = (await caches.keys()).filter((name) => name.startsWith(PREFIX)).reverse();
   if (HASHED.test(path)) return (await findStored(path, newestFirst)) ?? fetch(request);
   const own = request.mode === 'navigate' ? undefined : await askForCache(clientId);
   if (own) return (await findStored(path, [own])) ?? fetch(request);
   const stored = await findStored(path, newestFirst);
-  return stored ? fetchOr(request, stored) : fetch(request);
+  return stored ? fetchOr(event, stored) : askHost(event);
 }
 
 worker.addEventListener('install', () => worker.skipWaiting());
-worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
+worker.addEventListener('activate', (event) => event.waitUntil(Promise.all([worker.registration.navigationPreload?.enable(), worker.clients.claim()])));
 worker.addEventListener('fetch', (event) => {
   const { method, url, cache, mode } = event.request;
   const path = pathOf(url);
   // offline.js asks with "no-cache", and must hear from the host.
   const wantsHost = cache === 'no-cache' && mode === 'same-origin';
-  if (method === 'GET' && url.startsWith(scope) && OWN_PATH.test(path) && !wantsHost) event.respondWith(answer(event, path));
+  if (method !== 'GET' || wantsHost) return;
+  if (url.startsWith(scope) && OWN_PATH.test(path)) event.respondWith(answer(event, path));
+  // Otherwise the browser would request another site's page twice.
+  else if (mode === 'navigate') event.respondWith(askHost(event));
 });

@@ -79,6 +79,16 @@ test('a host that hangs, before or after its headers, gives way to the stored re
   host.stop();
 });
 
+test("a page is requested while the worker starts, and only once, even another site's @split", async ({ page }) => {
+  const host = await visitOnce(page);
+  host.sent = [];
+  host.hasSecondRelease = true;
+  await page.goto(`${host.address}guide.html`);
+  expect(host.preloaded).toEqual([expect.stringMatching(/guide\.html$/)]);
+  await page.goto(`${host.address}course/`);
+  expect(host.sent.filter((path) => /(guide\.html|course\/)$/.test(path))).toHaveLength(2);
+});
+
 test('an open tab keeps its release, a new tab gets the next, and only unused caches go @split', async ({ page, context }) => {
   const host = await visitOnce(page);
   await page.getByTestId('put-0').click();

@@ -22,6 +22,8 @@ function asSecondRelease(path, body) {
 export class Host {
   /** The path of each body that it has sent. */
   sent = [];
+  /** The paths that the browser requested for the service worker, as navigation preloads. */
+  preloaded = [];
   /** Matches the paths that it doesn't have. */
   missing = /^$/;
   hangs = false;
@@ -46,7 +48,10 @@ export class Host {
     if (this.hangs) return;
     const { hasSecondRelease } = this;
     const path = url.split('?')[0];
-    const [answer] = await once(get(subPathAddress(), { path: hasSecondRelease ? mirror(path) : path }), 'response');
+    if (headers['service-worker-navigation-preload']) this.preloaded.push(path);
+    // Another site lives in the folder course/.
+    const file = path.replace(/course\/$/, 'licenses.txt');
+    const [answer] = await once(get(subPathAddress(), { path: hasSecondRelease ? mirror(file) : file }), 'response');
     const built = await buffer(answer);
     const body = Buffer.from(hasSecondRelease ? asSecondRelease(path, built) : built);
     const etag = `W/"${hasSecondRelease}"`;
