@@ -45,7 +45,7 @@ pub(crate) struct Picked {
     pub message: u64,
     pub name: Rc<str>,
     pub can_drop: bool,
-    /// The trace events that it can be delivered after, with their names.
+    /// The trace events after which the message can be delivered instead, each as its number and its name.
     pub places: Vec<(u32, Rc<str>)>,
     /// The text that explains why the message can't be delayed, if `places` is empty.
     pub note: Option<&'static str>,

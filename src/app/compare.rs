@@ -26,7 +26,7 @@ pub(super) struct Compare {
     preset: &'static str,
     table: Rc<SettingsTable>,
     is_canceled: bool,
-    /// The run's [`essentials`] when the replays began.
+    /// The run's [`essentials`] when the replays began: its commands, except those that change only R and W.
     #[cfg(any(target_arch = "wasm32", test))]
     essentials: Vec<Logged>,
 }

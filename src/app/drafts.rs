@@ -23,7 +23,7 @@ pub struct Draft {
     /// Whether puts and deletes carry no context.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_blind: bool,
-    /// The type that the first write gives the key.
+    /// The data type that the user chose. The key gets this type if the client is the first to write it.
     #[serde(skip)]
     pub(crate) wanted: DataType,
     /// The item that the next add sends, or the text that the next put sends instead of a number.

@@ -40,7 +40,7 @@ pub(super) static QUORUM_LIMITS: [Example; 3] = [
     },
 ];
 
-/// Returns a link to the moment at which a quorum of this kind gives a surprising answer.
+/// Returns a link to an example in which a quorum with this `verdict` gives a surprising answer.
 pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
         QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {

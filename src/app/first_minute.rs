@@ -139,7 +139,7 @@ impl Model {
         }
     }
 
-    /// Advances one beat and performs its actions.
+    /// Moves the intro to its next `Beat`, and performs that beat's actions, such as killing a node.
     fn next_beat(&mut self) {
         let Some(mut story) = self.first_minute.take() else { return };
         let victim = Vec::from_iter(story.pressed);

@@ -55,7 +55,7 @@ pub(crate) enum HomeworkView<'a> {
 const FILES_AT_ONCE: usize = 3;
 
 impl Homework {
-    /// Returns the built-in lessons that the page needs.
+    /// Returns the names of the built-in lessons that the open homework page needs.
     fn needs<'a>(&'a self, listed: &'a [Listed]) -> Vec<&'a str> {
         let all = listed.iter().map(|one| &*one.name);
         match self.page {

@@ -143,7 +143,8 @@ impl Model {
         self.requests.push(Request::ShowAddress(String::new()));
     }
 
-    /// Returns from the workbench to the open lesson, or from there to its homework. Otherwise shows the list.
+    /// Goes back one level: from the workbench to the open lesson, or from a lesson to its homework. Otherwise shows
+    /// the lesson list.
     pub(super) fn show_lessons(&mut self) {
         if self.has_inactive_lesson() {
             self.return_to_lesson();
@@ -240,7 +241,8 @@ impl Model {
         }
     }
 
-    /// Handles a lesson that failed to load and isn't listed: opens the one that was meant, or shows the list.
+    /// Handles a lesson name that failed to load and isn't in the catalog. Opens the lesson that the link's author
+    /// meant, or else shows the list.
     fn correct_name(&mut self) {
         let Some(Awaited { name, step, receipt: None, failure: Some(_) }) =
             &self.lessons.current.awaited

@@ -324,7 +324,8 @@ impl Model {
         self.clear_trace_caches();
     }
 
-    /// Clears what was built from the trace, after it gained or lost a visit's events.
+    /// Clears everything that was built from the trace. It's needed after the events of a shop visit are added or
+    /// removed.
     pub(super) fn clear_trace_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
         *self.findings.get_mut() = Findings::default();

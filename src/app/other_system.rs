@@ -16,7 +16,7 @@ use crate::text::page::other_system as words;
 use std::rc::Rc;
 
 impl Model {
-    /// Returns what the side-by-side view adds for a replay on another system.
+    /// Returns the titles, totals and notes that the side-by-side view shows for a replay on another system.
     pub(crate) fn system_replay(&self) -> Option<SystemReplay> {
         let it = self.other_system.as_deref()?;
         let worlds = it.sides.runs.each_ref().map(|run| &**run.history.world());

@@ -43,12 +43,12 @@ pub struct OwnRingCard {
     pub text: String,
     /// Why the last attempt failed.
     pub problem: Option<String>,
-    /// The current ring's range and N. `None` unless its tokens were given.
+    /// The current ring's range and N, as text. `None` unless the setup specifies the ring's tokens.
     pub summary: Option<String>,
-    /// Each given key's name, and a line with its position and replicas.
+    /// Each key whose position the setup specifies: its name, and a line with its position and replicas.
     pub keys: Vec<(Rc<str>, String)>,
     pub selected_key: Rc<str>,
-    /// The label of the button that adds the next node with given tokens.
+    /// The label of the button that adds the next node whose tokens the setup specifies.
     pub join: Option<String>,
 }
 
@@ -134,7 +134,7 @@ impl Model {
     }
 }
 
-/// Returns the first node that has given tokens and hasn't joined yet.
+/// Returns the first node whose tokens the setup specifies, and that hasn't joined yet.
 fn next_given_node(names: &Names) -> Option<&Rc<str>> {
     let mut given = names.numbered_ring()?.tokens.iter().map(|(name, _)| name);
     given.find(|name| !names.nodes.contains(name))

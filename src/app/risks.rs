@@ -29,7 +29,7 @@ impl From<ShowRisk> for Msg {
     }
 }
 
-/// The six answers for one cluster, as far as they are known.
+/// The answers to the six "What can go wrong?" questions for one cluster, as far as they have been found.
 #[derive(Debug)]
 pub(crate) struct RiskReport {
     /// The empty run that the examples start from.
@@ -54,7 +54,7 @@ pub(crate) struct RiskPanel {
 }
 
 impl RiskReport {
-    /// Starts on the members and settings of `world`, which belongs to a run of `scenario`.
+    /// Starts a report for the members and settings of `world`, which belongs to a run of `scenario`.
     ///
     /// # Errors
     /// If no run can start with them.
@@ -99,7 +99,7 @@ impl RiskReport {
     }
 }
 
-/// The report that the panel shows, and what it was made for.
+/// The cached report and its panel, with the header and the cluster that they were made for.
 #[derive(Debug)]
 struct Known {
     header: Rc<Header>,
@@ -203,7 +203,7 @@ impl Model {
             && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
     }
 
-    /// Returns true if an example has taken the place of a run in which the user had done something.
+    /// Returns true if a risk's example is on the stage, and the run that it replaced has commands.
     pub(crate) fn has_run_behind_example(&self) -> bool {
         self.is_on_risk_example() && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
     }

@@ -110,7 +110,7 @@ pub struct KeyChoice {
     pub dots_step: bool,
 }
 
-/// The stored names of the two flags.
+/// The name under which the `all_off` flag is stored.
 const ALL_OFF: &str = "all-off";
 const DOTS_STEP: &str = "dots-step";
 

@@ -48,7 +48,7 @@ pub(crate) enum StoryMsg {
     FromStart(Box<Msg>),
     /// Undoes the last change to the setup, and adds it as a step at the run's end instead.
     OnlyFromNow,
-    /// Makes this client's clock run fast from the start, and the others' correct.
+    /// Makes this client's clock run ahead from the start, and sets the other clients' clocks right.
     FastClock(Option<u16>),
     SideBySide,
     /// Leaves a risk's example for the run that it replaced.
@@ -63,7 +63,7 @@ pub(crate) enum RowEdit {
     Remove,
     Move(Direction),
     Retime(Timing),
-    /// The delay of a step that starts during the previous one.
+    /// Sets, from typed text, the delay of a step that starts during the previous one.
     TypeStart(String),
     TypeValue(String),
     ChooseNode(Rc<str>),

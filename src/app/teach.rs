@@ -236,7 +236,7 @@ impl Model {
         }
     }
 
-    /// Takes the result of a fetch, if the teacher asked to edit that lesson.
+    /// Opens a fetched lesson in the form, if the teacher asked to edit it. Shows an error if the fetch failed.
     pub(super) fn edit_fetched(&mut self, name: &str, text: Option<&str>) {
         match (self.desk.awaited.take_if(|it| it == name), text) {
             (Some(_), Some(text)) if scenario::fields_of(text).is_none() => {

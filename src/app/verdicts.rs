@@ -41,7 +41,7 @@ impl VerdictLine {
     }
 }
 
-/// A request from start to reply. Positions are percentages that show order, not duration.
+/// A request drawn as a bar from its start to its reply. Positions are percentages that show order, not duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interval {
     pub op: u32,

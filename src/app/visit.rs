@@ -52,7 +52,7 @@ impl Model {
         Some(WatchedVisit { second: Second::number_at(clip.sample.began), title })
     }
 
-    /// Returns the position to which the end of a visit leads back.
+    /// Returns the playhead's position from before the user began to watch a visit, if they are watching one.
     pub(super) fn place_before_visit(&self) -> Option<Stop> {
         self.visit.as_ref().map(|it| Stop { at: it.before.time, cursor: it.before.cursor })
     }
@@ -220,7 +220,7 @@ impl Model {
     }
 }
 
-/// Returns true if the event is a command, or part of the watched cart's story.
+/// Returns true if the event is a command, or concerns the cart of the visit being watched.
 fn is_step(history: &History, event: &TraceEvent) -> bool {
     history.watched().is_some_and(|watch| watch.is_step(event))
 }

@@ -21,14 +21,14 @@ type Content = Option<ValueId>;
 enum Needs {
     Anything,
     Exactly(Content),
-    /// A read of several values, which no register returns.
+    /// The operation read several values. A register holds only one, so this need is never met.
     Siblings,
 }
 
 struct Access {
     id: OperationId,
     invoked: u64,
-    /// `None` for a write that may take effect at any later time, or never.
+    /// When the operation completed. `None` for a write that may take effect at any later time, or never.
     completed: Option<u64>,
     needs: Needs,
     writes: Option<Content>,
@@ -84,7 +84,8 @@ struct Search<'a> {
     /// The orders found so far, as linked lists that share their beginnings. Each link has the previous link's index
     /// and the operation placed after it.
     links: Vec<(Option<usize>, usize)>,
-    /// Each state that the replies so far allow, with the last link of an order that leads to it.
+    /// Each state that the replies so far allow. Its value is an index into `links`: the end of one order that leads to
+    /// that state.
     states: BTreeMap<State, Option<usize>>,
 }
 
@@ -127,7 +128,8 @@ pub(super) fn search_among(
 }
 
 impl Search<'_> {
-    /// Returns the states in which `replied` has taken effect, or `None` if the steps run out.
+    /// Returns the states in which the operation `replied` has taken effect, or `None` if the search reaches its step
+    /// limit.
     fn place(&mut self, replied: usize, limit: u32) -> Option<BTreeMap<State, Option<usize>>> {
         let (mut next, mut seen) = (BTreeMap::new(), BTreeSet::new());
         let mut open: Vec<_> = self.states.clone().into_iter().collect();
@@ -239,7 +241,7 @@ mod tests {
         KeyHistory::new(None, operations).expect("a valid history").with_conditions(conditions)
     }
 
-    /// Tries every order.
+    /// Returns true if the operations in `left` have a valid order, starting from `content`. It tries every order.
     fn has_order(
         left: &[&Access],
         content: Content,

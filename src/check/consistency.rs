@@ -97,7 +97,7 @@ impl Judged {
         Self { rungs: judge(requests, steps), choices: choices(requests, steps), history }
     }
 
-    /// Groups the choices by their read.
+    /// Groups `choices` by read: one slice for each read whose value was left open.
     pub fn open_reads(&self) -> impl Iterator<Item = &[Choice]> {
         self.choices.chunk_by(|one, other| one.read == other.read)
     }
@@ -125,7 +125,7 @@ pub(crate) fn judge(requests: &[Request], steps: usize) -> [Rung; 4] {
     rungs
 }
 
-/// A value that an open read might return, and whether each model would then hold.
+/// A value that a read without a given result might return, and whether each model would then hold.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Choice {
     pub read: usize,

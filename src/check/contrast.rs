@@ -32,7 +32,7 @@ pub(crate) enum Contrast {
         op: OpId,
         is_lost: bool,
     },
-    /// Every request ended the same, and this one's duration changed most.
+    /// Every request had the same result in both runs. `op` is the one whose duration changed most.
     Duration {
         op: OpId,
         took: [SimDuration; 2],

@@ -59,7 +59,7 @@ struct PossibleWrite<'a> {
     op: &'a OpRecord,
     /// The trace event at which the client sent it.
     began: u32,
-    /// Its position in creation order.
+    /// The write's position in the order in which the writes were created.
     place: u32,
     /// The trace event of its acknowledgment.
     acknowledged: Option<u32>,

@@ -40,7 +40,7 @@ pub enum Finding {
     StaleRead {
         missed: OpId,
     },
-    /// Holds the requests that contradict each other, in the order they began.
+    /// No order explains these requests together. They are listed in the order in which they began.
     ImpossibleOrder(Vec<OpId>),
     ReturnedItems(Vec<Rc<str>>),
     LostWrite,
@@ -66,7 +66,7 @@ impl Finding {
 pub struct Findings {
     /// The branch, key and trace length at the last call.
     position: Option<(BranchId, KeyId, u32)>,
-    /// Keyed by the reply's trace event and its request.
+    /// What was found for each reply checked so far, keyed by the reply's trace event and its request.
     checked: BTreeMap<(u32, OpId), Option<Finding>>,
 }
 

@@ -47,7 +47,7 @@ impl Moment {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OperationKind {
     Write {
-        /// `None` for a delete.
+        /// The value written. `None` for a delete.
         value: Option<ValueId>,
     },
     Read {
@@ -150,7 +150,7 @@ impl Error for HistoryError {}
 pub struct KeyHistory {
     initial: Option<ValueId>,
     operations: Vec<Operation>,
-    /// What the reads of a store with siblings returned. `None` if only their values are known.
+    /// The writes that each read returned, in a store that keeps siblings. `None` if only the reads' values are known.
     returned: Option<BTreeMap<OperationId, Returned<OperationId>>>,
     /// The value that each conditional write requires. `None` requires that there is none.
     conditions: BTreeMap<OperationId, Option<ValueId>>,

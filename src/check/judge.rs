@@ -121,8 +121,8 @@ pub(super) fn order_under(policy: &Policy) -> VersionOrder {
     if policy.has_clocks() { VersionOrder::Causal } else { VersionOrder::LastWriteWins }
 }
 
-/// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored
-/// copies. A fill counts as a seed, and reads before it don't count.
+/// Returns a key's initial value: the newest one that a `Seed` command stored before the key's first request. Later
+/// seeds count as restored copies. A fill counts as a seed, and reads before the fill are ignored.
 pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     let is_of_key = |command: &Command| match command {
         Command::Invoke(invocation) => invocation.key.as_ref() == key,
@@ -142,7 +142,7 @@ pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     newest.map(|seed| seed.value.clone())
 }
 
-/// Returns the index of the fill that stored a key, and what it stored.
+/// Returns the index of the fill command that stored `key`, and the data that it stored there.
 fn fill_of(commands: &[Logged], key: &str) -> Option<(usize, Seed)> {
     let (cart, mut filled) = (fill::number(key)?, Filled::default());
     let stores = |logged: &Logged| {
@@ -260,7 +260,7 @@ fn moment((at, event): (SimTime, u32)) -> Moment {
 
 /// The writes that survive in a copy or hint, on nodes that are up or may restart.
 pub(super) struct Held {
-    /// Seeded versions appear as [`OperationId::INITIAL`].
+    /// The IDs of the surviving writes. Seeded versions appear as [`OperationId::INITIAL`].
     pub writes: BTreeSet<OperationId>,
     /// The dots of the surviving seeded versions.
     pub seeds: Vec<Dot>,

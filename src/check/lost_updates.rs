@@ -23,7 +23,7 @@ const RECENT_WRITES: usize = 64;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LostUpdate {
     pub put: OpId,
-    /// The acknowledged write that lost items first.
+    /// The first acknowledged write whose items were dropped.
     pub write: OpId,
     /// The items that `write` lost.
     pub items: Vec<Rc<str>>,
@@ -69,7 +69,7 @@ pub(crate) fn recent_lost_updates(
     within.filter_map(|it| unseen(ledger, it))
 }
 
-/// Lists what each of a key's last `count` writes dropped, in the store's order.
+/// Lists a key's last `count` writes in the store's order, each with the items that it dropped.
 fn drops(
     ledger: &Ledger,
     key: KeyId,

@@ -29,9 +29,10 @@ use std::rc::Rc;
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Fault {
     MissingAdd,
-    /// The update is a remove whose item is back.
+    /// The update removed an item, but the item is in the set again.
     ItemBack,
-    /// An increment is gone, although other attempts keep the total within its bounds.
+    /// The update is an increment that is gone, although other attempts keep the counter's total within the allowed
+    /// bounds.
     MissingIncrement,
     OutOfBounds {
         total: i64,

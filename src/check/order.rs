@@ -103,7 +103,7 @@ impl ByTime {
         Self { acknowledged: by_completion(writes), reaches: vec![vec![0; words]] }
     }
 
-    /// Returns the writes acknowledged before `position`, plus everything they replace.
+    /// Returns a bit set of the writes acknowledged before `position`, and of every write that they replace.
     fn before(&mut self, position: u64, relation: &Supersession) -> &[u64] {
         let count = self.acknowledged.partition_point(|&(completed, _)| completed < position);
         while self.reaches.len() <= count {

@@ -65,7 +65,7 @@ pub(crate) enum Fault {
     LostDisks,
 }
 
-/// Why the settings let an example happen. Its numbers are those that the example was built from.
+/// Why the settings allow a risk's example. The numbers in a variant are those that the example was built from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
     /// The request fails even while all nodes are up.

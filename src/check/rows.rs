@@ -37,7 +37,7 @@ pub(super) fn cell_names<'a>(
     (!names.is_empty()).then_some(names)
 }
 
-/// The cells behind a history's values.
+/// The cell names of a key that holds rows, and the row that each value in its history stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rows {
     pub names: BTreeSet<Rc<str>>,
@@ -160,7 +160,7 @@ impl Rows {
 /// A bit that marks a value ID as an expiry. The other bits are the index of the cells that it removes.
 const EXPIRY_BIT: u32 = 1 << 31;
 
-/// Keeps the first finding about each operation, in the order of their IDs.
+/// Adds `found` to `all`, which is sorted by operation ID. Skips a finding if `all` has one about the same operation.
 fn add<T>(all: &mut Vec<T>, found: Vec<T>, about: fn(&T) -> super::OperationId) {
     for finding in found {
         if let Err(at) = all.binary_search_by_key(&about(&finding), about) {

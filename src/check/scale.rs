@@ -25,7 +25,7 @@ pub(crate) const CARTS: u16 = 1_000;
 /// The search ends once the highest rate that passed is within a 25th of the lowest that failed.
 const PRECISION: u16 = 25;
 
-/// One point of the plot.
+/// A cluster and workload to measure. It gives one point of the scaling plot.
 #[derive(Clone, Debug)]
 pub(crate) struct Candidate {
     pub setup: Setup,
@@ -61,7 +61,8 @@ impl Trial {
         Self { world, rate }
     }
 
-    /// Takes steps from `budget`, and returns whether the rate passes as soon as that is certain.
+    /// Simulates at most `budget` steps, and subtracts them from it. Returns whether the rate passes, or `None` while
+    /// that is uncertain.
     fn advance(&mut self, budget: &mut u32) -> Option<bool> {
         let (visits, mut trace) = (u32::from(self.rate) * TRIAL_SECONDS, Trace::muted());
         let needed = (visits * SAVED_PERCENT).div_ceil(100);

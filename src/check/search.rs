@@ -51,7 +51,7 @@ impl PlacedOperations {
     }
 }
 
-/// The register's content number, or `None` if no later read returns that content.
+/// What the register holds, as that content's number. `None` if no later read returns that content.
 type Holding = Option<u32>;
 
 /// A state consistent with the history so far, plus the tail of the linked list of operations that led to it.
@@ -81,7 +81,7 @@ pub(super) struct Search<'table> {
     step_limit: u32,
     /// Assigns a number to each distinct content.
     numbers: BTreeMap<RegisterContent, u32>,
-    /// For each content, the number of replies up to and including its last read.
+    /// For each content of the register, how many replies there are up to and including the last read that returns it.
     shown_until: Vec<usize>,
     /// Operations that haven't started, in reverse invocation order.
     to_begin: Vec<(u64, Access)>,
@@ -240,7 +240,7 @@ impl<'table> Search<'table> {
         Ok(())
     }
 
-    /// Places running writes in every configuration until the target is placed.
+    /// Extends each configuration's order with running writes until it includes `target`, and returns the results.
     fn place(
         &mut self,
         target: Running,

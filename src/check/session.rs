@@ -48,7 +48,7 @@ pub struct BackwardRead {
 /// A read that shows a write but misses something the writer had already written or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DetachedWrite {
-    /// The earlier write, or the read that showed it.
+    /// The earlier write that the read misses, or the read through which the writer had seen it.
     pub before: OperationId,
     /// The later write of the same session.
     pub write: OperationId,

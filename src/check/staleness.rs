@@ -163,7 +163,7 @@ fn text_of<'a>(value: Option<&'a Value>, cell: &str) -> Option<&'a Rc<str>> {
     row(value?)?.get(cell)
 }
 
-/// Judges the whole value that a read returned, or one cell of it.
+/// Returns the acknowledged write that a read missed, if any. If `cell` is given, only that cell is checked.
 fn missed_in_register(
     ledger: &Ledger,
     (read, cell): (&OpRecord, Option<&str>),

@@ -74,7 +74,7 @@ pub(crate) struct Sweep {
 }
 
 impl Sweep {
-    /// Returns `None` under manual delivery, where the shop can't open.
+    /// Plans the replays of a run. Returns `None` under manual delivery, where the shop can't open.
     pub fn new(history: &History) -> Option<Self> {
         let plan = (!history.edge_world().is_manual()).then(|| Plan::new(history))?;
         Some(Self { plan, tallies: Vec::new(), outages: Vec::new(), replay: None })

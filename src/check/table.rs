@@ -32,7 +32,7 @@ pub(super) struct TableWrite {
     pub invoked: u64,
     /// When the version was created. A write can only replace writes created earlier.
     pub made: u64,
-    /// [`NEVER`] unless acknowledged.
+    /// The position at which the write was acknowledged, or [`NEVER`] if it wasn't.
     pub completed: u64,
 }
 
@@ -83,12 +83,13 @@ struct ReadSource {
 
 #[derive(Debug)]
 pub(super) struct Table<'history> {
-    /// In invocation order, the initial value first.
+    /// The writes in invocation order, with the initial value first.
     pub writes: Vec<TableWrite>,
-    /// In invocation order.
+    /// The reads in invocation order.
     pub reads: Vec<Read<'history>>,
     by_content: BTreeMap<RegisterContent, Vec<ReadSource>>,
-    /// Acknowledged writes in completion order, as (completion, latest-invoked write so far).
+    /// One entry for each acknowledged write, in completion order: its completion position, and the index of the
+    /// latest-invoked write completed by then.
     newest_by_completion: Vec<(u64, usize)>,
 }
 

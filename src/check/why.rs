@@ -86,7 +86,7 @@ pub struct Inquiry {
     /// A slow request whose delay this explanation leaves out. `second_question` asks about it.
     untold_delay: Option<OpId>,
     suspects: Suspects,
-    /// `None` until every suspect has been tested.
+    /// The explanation's steps. `None` until every suspected cause has been tested.
     steps: Option<Vec<Step>>,
     suggestions: Vec<Suggestion>,
     trials: Vec<Trial>,
@@ -236,7 +236,7 @@ impl Inquiry {
         None
     }
 
-    /// Returns the question about a delay that this explanation leaves out.
+    /// Returns a follow-up question about a slow request, if this explanation doesn't cover its delay.
     pub(crate) fn second_question(&self) -> Option<Question> {
         self.untold_delay.map(Question::Delay)
     }
@@ -267,7 +267,7 @@ impl Inquiry {
         self.evidence.is_about_delay
     }
 
-    /// Returns how long the request in question took, if the explanation is about that too.
+    /// Returns how long the request being explained took, if the explanation also covers its delay.
     pub(crate) fn long_duration(&self) -> Option<SimDuration> {
         self.suspects.duration
     }

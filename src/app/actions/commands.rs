@@ -263,7 +263,7 @@ impl Model {
         }
     }
 
-    /// Applies `command` to a node if its current health satisfies the `applies` predicate.
+    /// Builds `command` for the node and applies it, if `applies` accepts the node's current health.
     pub(in crate::app) fn set_health(
         &mut self,
         node: u16,
@@ -353,7 +353,7 @@ impl Model {
         self.remove_nodes(vec![id])
     }
 
-    /// Makes members leave, unless their data center needs them.
+    /// Removes the nodes from the cluster. Warns and returns false if a data center would become too small.
     pub(in crate::app) fn remove_nodes(&mut self, nodes: Vec<NodeId>) -> bool {
         if let Some(all) = self.history.world().names().data_centers.clone() {
             let before = all.staying();

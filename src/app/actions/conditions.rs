@@ -41,7 +41,8 @@ impl Model {
         done
     }
 
-    /// Adds and removes the same items as the failed put, starting from the current value, and puts that.
+    /// Retries a put whose condition failed. For a cart, it adds and removes the same items, starting from the value
+    /// that the reply showed.
     pub(in crate::app) fn put_again(&mut self, client: u16) -> bool {
         let Some(value) = self.redone(client) else { return false };
         let bytes: usize = value.items().iter().map(|item| item.len()).sum();

@@ -14,7 +14,7 @@ use crate::text::log;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Parses a typed clock offset. A bare number means seconds, which the field's buttons count in.
+/// Parses a typed clock offset into microseconds. A bare number means seconds, the unit that the field's buttons use.
 pub(in crate::app) fn read_offset_us(text: &str) -> Option<i64> {
     scenario::read_signed_us(text).or_else(|| {
         let is_bare =
@@ -104,7 +104,8 @@ impl Model {
             && self.act(Command::Drift(endpoint(of), rate))
     }
 
-    /// Returns a typed rate in microseconds a day, or else says what to write. An empty field means no drift.
+    /// Parses a typed clock drift into microseconds a day. An empty field means no drift. If `text` is invalid, shows a
+    /// notice that says what to write.
     pub(in crate::app) fn read_rate(&mut self, text: &str) -> Option<i64> {
         let rate = DriftRate::read(if text.trim().is_empty() { "0" } else { text });
         if rate.is_none() {

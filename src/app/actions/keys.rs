@@ -26,7 +26,7 @@ pub(crate) struct KeysPanel {
     pub nodes: u16,
     pub nodes_range: RangeInclusive<u16>,
     pub slider: TokenSlider,
-    /// How many carts the run was filled with.
+    /// How many carts the fill command has stored in the run.
     pub filled: u16,
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct KeysPanel {
 pub(crate) struct TokenSlider {
     /// The tokens per node that each of the slider's stops previews. `None` stands for the run's own ring.
     pub stops: Vec<Option<u16>>,
-    /// An index into `stops`.
+    /// The slider's position, as an index into `stops`.
     pub at: usize,
     pub label: String,
 }

@@ -33,7 +33,7 @@ impl HeldSibling {
         }
     }
 
-    /// Returns what is lost if `cart` replaces this version.
+    /// Returns what a put of `cart` would drop from this sibling: its delete, or the items that `cart` lacks.
     fn dropped_by(&self, cart: &[Rc<str>]) -> Option<Dropped> {
         let author = Rc::clone(&self.author);
         let items: Vec<Rc<str>> = match &self.value {

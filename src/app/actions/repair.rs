@@ -8,7 +8,7 @@ use crate::scene::{RepairChoice, ShownTrees, StageView, TreePlace};
 use crate::sim::command::{ClientOp, Command, WriteContext};
 use std::rc::Rc;
 
-/// The item that a change adds to a cart, or takes out of it.
+/// The item that the Repair view's put adds to a cart, or removes if the cart already has it.
 const ITEM: &str = "eggs";
 
 impl Model {

@@ -32,7 +32,8 @@ fn between_data_centers(world: &World) -> Option<[Vec<Endpoint>; 2]> {
     (!far.is_empty()).then_some([near, far])
 }
 
-/// Cuts the ring into two arcs. Each client stays with its coordinator, unless that leaves a side without any.
+/// Returns the two sides of a split: two arcs of the ring, each with its clients. A client stays with its coordinator,
+/// unless that would leave a side without a client.
 fn halves(world: &World, key: &str, coordinators: &[Option<NodeId>]) -> Option<[Vec<Endpoint>; 2]> {
     let cluster = world.cluster();
     let mut nodes = cluster.view.nodes_from(world.names().key_or_unused(key));

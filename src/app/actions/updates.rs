@@ -29,7 +29,7 @@ impl From<UpdateMsg> for ClientMsg {
 }
 
 impl Draft {
-    /// Returns what the client writes if it chooses a plain key.
+    /// Returns the kind of value that the client writes to a plain key, one that is neither a set nor a counter.
     pub(crate) fn plain_values(&self) -> ValueKind {
         self.values_before.unwrap_or(self.values)
     }
@@ -125,7 +125,7 @@ impl Model {
         Some(())
     }
 
-    /// Returns the type that each client's controls are for.
+    /// Returns the data type that each client's controls show: a plain value, a set or a counter.
     pub(crate) fn data_types(&self) -> Rc<[DataType]> {
         let form = |client, key| self.cache.borrow_mut().key_form(&self.history, client, key);
         let drafts = (0..).zip(self.editor.drafts());

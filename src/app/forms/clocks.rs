@@ -20,7 +20,7 @@ pub(in crate::app) struct TypedClocks {
     pub versions: Vec<(String, VectorClock)>,
 }
 
-/// A counter, with its node unless the clock is a plain list.
+/// One entry of a typed clock: the node's name and its counter. A plain list such as `(2,1,0)` has no names.
 type Counter<'a> = (Option<&'a str>, u64);
 
 /// Returns a line without its comment.
@@ -29,7 +29,7 @@ pub(in crate::app) fn uncommented(line: &str) -> &str {
 }
 
 impl TypedClocks {
-    /// Fails with the first mistake and its line, counted from 1.
+    /// Parses the typed clocks. Fails with the first mistake and its line, counted from 1.
     pub fn parse(text: &str) -> Result<Self, (usize, Mistake)> {
         let mut typed = Self::default();
         for (line, number) in text.lines().zip(1..) {

@@ -21,7 +21,7 @@ pub(crate) struct Sides {
 impl PartitionDraft {
     pub const GROUPS: [u8; 3] = [1, 2, 3];
 
-    /// Fills the form from the first three groups.
+    /// Creates a form with a partition's groups filled in. Groups after the third are ignored.
     pub fn of(groups: &[Vec<End>], is_one_way: bool) -> Self {
         let numbered = Self::GROUPS.into_iter().zip(groups);
         let chosen = numbered.flat_map(|(group, ends)| ends.iter().map(move |end| (*end, group)));
@@ -109,7 +109,7 @@ impl PartitionDraft {
         self.problem(panel).filter(|it| *it != PartitionProblem::ApartAlready || is_standing())
     }
 
-    /// Returns the message that replaces the partitions with the form's.
+    /// Returns the message that replaces all current partitions with the one in the form.
     pub(crate) fn sides(&self, panel: &PartitionPanel) -> ClusterMsg {
         ClusterMsg::Sides(Sides { groups: self.groups(panel), is_one_way: self.is_one_way })
     }

@@ -28,7 +28,7 @@ pub(in crate::app) struct TypedRing {
     pub w: Option<u8>,
 }
 
-/// A mistake and its line, counted from 1.
+/// A mistake and its line number, if it has one. Lines count from 1.
 pub(in crate::app) type Located = (Option<usize>, Mistake);
 
 impl TypedRing {
@@ -109,7 +109,7 @@ fn single(all: &[Entry], kind: Kind) -> Result<Option<&Entry>, Located> {
     }
 }
 
-/// Returns N, R or W, if it was typed.
+/// Returns the typed N, R or W, depending on `kind`. Fails unless it's between 1 and `most`.
 fn count(all: &[Entry], kind: Kind, most: usize) -> Result<Option<u8>, Located> {
     let Some(entry) = single(all, kind)? else { return Ok(None) };
     let count = entry.only_number().map_err(|mistake| (Some(entry.line), mistake))?;

@@ -18,7 +18,7 @@ use crate::text::page::homework as words;
 pub(crate) struct TaskStatus {
     /// The text that says whether an answer to this step still counts for the marks.
     pub hint: &'static str,
-    /// Says what pressing the main button again would cost.
+    /// A warning about the marks that the student would lose by pressing the main button again.
     pub warning: Option<&'static str>,
     /// Whether the main button leads back to the checklist.
     pub is_last: bool,
@@ -26,7 +26,7 @@ pub(crate) struct TaskStatus {
 
 pub(crate) struct Checklist<'a> {
     pub assignment: &'a Assignment,
-    /// Empty until the student has typed a name.
+    /// The student's name. Empty until they have typed it.
     pub student: &'a str,
     pub items: Vec<ChecklistItem>,
     /// The link to hand in.
@@ -36,7 +36,7 @@ pub(crate) struct Checklist<'a> {
 pub(crate) struct ChecklistItem {
     pub title: String,
     pub about: String,
-    /// The questions and puzzles that are answered, solved or looked up.
+    /// How many of the questions and puzzles the student has answered, solved or looked up.
     pub done: usize,
     pub of: usize,
     pub task: Task,
@@ -118,7 +118,7 @@ impl Homework {
         })
     }
 
-    /// Returns the next question of the same kind, if there is one.
+    /// Returns the assignment's practice question of this `kind` that follows `number`, if there is one.
     fn after(&self, kind: PracticeKind, number: u8) -> Option<Task> {
         if number < self.assignment.count(kind) {
             Some(Task::Practice(kind, number + 1))
@@ -186,7 +186,8 @@ impl Model {
         Some(TaskStatus { hint, warning, is_last })
     }
 
-    /// Returns true while a question waits for the answer that counts. Acting could change or reveal it.
+    /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. An
+    /// action in the run could change or reveal the right answer.
     pub(in crate::app) fn awaits_first_answer(&self) -> bool {
         self.task().is_some_and(|(task, open)| {
             matches!((open.part(), &open.script_state), (Part::Step(step), ScriptState::Ready) if is_question(step))

@@ -92,7 +92,7 @@ impl Model {
         self.open_demo.is_some()
     }
 
-    /// Returns the demo's question until its first cue plays.
+    /// Returns the demo's opening question, or `None` once its first cue has played.
     pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
         let demo = self.asking_demo()?;
         Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
@@ -150,7 +150,7 @@ impl Model {
         })
     }
 
-    /// Returns the panel of the open demo, or of one whose run a what-if has replaced.
+    /// Returns the open demo's panel. If a what-if has replaced the demo's run, the panel offers the way back to it.
     pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
         let way_back = self.way_back();
         let question = self.demo_question();
@@ -241,7 +241,7 @@ impl Model {
         }
     }
 
-    /// Returns the demo's own headline, at the end of a cue that played as written.
+    /// Returns the headline that the demo's author wrote for the cue that has just ended, if it played as written.
     pub(in crate::app) fn demo_headline_after_cue(&self) -> Option<&'static str> {
         // Other views may have a headline of their own.
         let is_own = self.is_in_own_view() && !self.has_chosen_history();
@@ -253,7 +253,7 @@ impl Model {
         *demo.slot.built_in()?.points.get(finished_cue)?
     }
 
-    /// Returns the demo's steady headline between two of its stops, if it has one.
+    /// Returns the fixed headline that the demo shows while the current cue plays, if it has one.
     pub(in crate::app) fn demo_headline_in_cue(&self) -> Option<&'static str> {
         if self.visit.is_some() || !self.is_in_own_view() {
             return None;
@@ -266,7 +266,7 @@ impl Model {
         demo.slot.built_in()?.meanwhile.get(cue).copied()
     }
 
-    /// Returns where the demo was, if a what-if has changed or replaced its run.
+    /// Returns a bookmark that leads back to the demo as written, if a what-if has changed or replaced its run.
     pub(crate) fn way_back(&self) -> Option<Bookmark> {
         let Some(demo) = &self.open_demo else { return self.bookmark.clone() };
         if demo.is_as_written(&self.history) {

@@ -58,7 +58,7 @@ struct Cues {
     labels: Vec<Rc<str>>,
     /// The first cue that follows a write.
     first_with_data: Option<usize>,
-    /// Whether a cue has several requests, which leaves no place between them.
+    /// Whether a cue has several requests. The question can't go between those requests.
     has_overlap: bool,
 }
 
@@ -207,7 +207,7 @@ impl PlanPart {
         matches!(self.plays, Source::Run(_))
     }
 
-    /// Returns the question and the note that apply while the teacher's own are empty.
+    /// Returns the part's default question and speaker note, which apply while the teacher leaves those fields empty.
     pub fn defaults(&self) -> (String, &'static str) {
         match (self.demo().map(|at| &LECTURE[at]), &self.plays) {
             (Some(demo), _) => (

@@ -69,7 +69,8 @@ impl Poster {
 }
 
 impl PosterPicture {
-    /// Draws what the model's stage shows, without room for controls.
+    /// Draws the model's stage at the size `stage`, without room for controls. `least_letters` is the minimum font
+    /// size.
     fn of(model: &Model, (stage, least_letters): (Size, i32)) -> Self {
         let selection = Selection {
             stage,

@@ -49,7 +49,7 @@ impl Slot {
         })
     }
 
-    /// Returns the link that opens the previous demo at its end. A lesson ignores the time.
+    /// Returns a link that opens the previous part at its end. If that part is a lesson, the link's time is ignored.
     pub(crate) fn end_of_previous(&self) -> Option<String> {
         Some(format!("{}&at={}", self.previous.as_ref()?, u64::MAX))
     }
@@ -72,7 +72,7 @@ pub(in crate::app) struct OpenDemo {
     /// The demo's header as written, without the lecturer's changes.
     pub written: Rc<Header>,
     pub written_stops: Vec<Stop>,
-    /// The story that `script` is from, once the lecturer has changed it.
+    /// The demo's story with the lecturer's changes, which `script` then comes from. `None` until they change it.
     pub varied: Option<PlayedStory>,
     /// Whether the script has played to its end, so that its result is no longer a surprise.
     pub has_ended: bool,
@@ -83,7 +83,7 @@ pub(in crate::app) struct OpenDemo {
     pub until: Option<Stop>,
 }
 
-/// What a demo says while the lecturer's rules replace its own.
+/// The texts that a demo shows after the lecturer has changed its rules.
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,
@@ -127,7 +127,7 @@ pub(crate) struct Bookmark {
 }
 
 impl Bookmark {
-    /// Returns the link that reopens the demo there. It works even if the demo's branch or run is gone.
+    /// Returns a link that reopens the demo at the bookmarked time. It works even if the demo's branch or run is gone.
     pub(crate) fn link(&self) -> String {
         format!("{}&at={}", self.slot.link, self.at.as_us())
     }

@@ -16,7 +16,8 @@ use crate::text::page::{contrast, lecture as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Returns the moment before the first write that one of these clocks may have stamped.
+/// Returns the moment before the first write whose client or coordinator is in `clocks`, and so may have given it a
+/// timestamp.
 fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
     let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
         clocks.contains(&Endpoint::Client(write.client))

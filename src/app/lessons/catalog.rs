@@ -26,7 +26,7 @@ pub struct Listed {
     /// The title of the chapter that begins with this lesson. It lasts until another begins.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chapter: Option<Rc<str>>,
-    /// The name of the lesson that solves this one's problem.
+    /// The name of the lesson that solves the problem that this lesson shows.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     cure: Option<Rc<str>>,
     /// The text on the lesson's last screen that introduces the next lesson's problem.
@@ -142,7 +142,7 @@ impl Catalog {
         listed.get(place + 1)
     }
 
-    /// Returns the name and title of the lesson that solves this one's problem.
+    /// Returns the name and title of the lesson that solves the problem shown in the lesson `name`.
     pub(super) fn cure_for(&self, name: &str) -> Option<(Rc<str>, Rc<str>)> {
         let Self::There(listed) = self else { return None };
         let cure = listed.iter().find(|one| *one.name == *name)?.cure.as_ref()?;

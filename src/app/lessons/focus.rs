@@ -108,7 +108,7 @@ impl OpenLesson {
         omitted
     }
 
-    /// Decides what the stage leaves out from the start of this part to its end.
+    /// Decides what the stage leaves out for the whole of the current lesson part.
     pub(super) fn choose_omissions(&mut self) {
         let mut omitted = Omissions::default();
         for (part, word) in [

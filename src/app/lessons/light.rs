@@ -75,8 +75,8 @@ impl OpenLesson {
     }
 }
 
-/// Returns true if the answer is about the node or client called `name`. `asker` is the kind and the client of
-/// the operation in question.
+/// Returns true if the answer is about the node or client called `name`. `asker` gives the kind of request that the
+/// question is about, and its client's name.
 fn involves(answer: &Answer, asker: Option<(OpKind, &str)>, name: &str) -> bool {
     match answer {
         Answer::Nodes(nodes) => nodes.contains(name),
@@ -90,9 +90,9 @@ fn involves(answer: &Answer, asker: Option<(OpKind, &str)>, name: &str) -> bool 
     }
 }
 
-/// Returns true if `text` contains `name` as a whole word. The lesson format promises this for `after`; the
-/// page's own wording is never searched. An "A" at the start of a sentence could be the article, so it
-/// matches only in a list or if the step already refers to that node.
+/// Returns true if `text` contains `name` as a whole word, as the lesson format promises for a step's `after` text. The
+/// page's own wording is never searched. An "A" that starts a sentence could be the article, so it matches only in a
+/// list or if the step already refers to that node (`is_expected`).
 fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
     text.match_indices(name).any(|(at, _)| {
         let before = &text[..at];

@@ -42,7 +42,8 @@ impl Stretch {
 }
 
 impl Pace {
-    /// Returns the speed multiplier, if the playhead is still in the known stretch.
+    /// Returns the speed multiplier that was computed for the current stretch, or `None` if the playhead has left that
+    /// stretch.
     pub(super) fn known(&self, history: &History, time: SimTime) -> Option<u64> {
         let stretch = self.stretch?;
         let is_here = (stretch.branch, stretch.done) == (history.current(), history.done().len())

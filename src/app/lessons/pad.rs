@@ -117,7 +117,7 @@ impl Lessons {
         self.shown()?.pad.as_deref()
     }
 
-    /// Points each client at a node that it can reach, if the pad shows that choice.
+    /// Gives each client a coordinator that it can reach, if the puzzle's or task's buttons let the learner choose one.
     pub(super) fn prepare_coordinators(&self, editor: &mut Editor, world: &World, view: StageView) {
         if !self.pad().is_some_and(|pad| pad.has_via) {
             return;

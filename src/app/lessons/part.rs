@@ -83,7 +83,7 @@ impl OpenLesson {
         }
     }
 
-    /// Computes the question's answers from the moment at which its script would start.
+    /// Computes the answers to the step's question, from the moment at which the step's script would start.
     pub(super) fn predict(&mut self, history: &History, time: SimTime) {
         let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else { return };
         let mut prediction = self.lesson.predict(question, &self.described_moment(history, time));

@@ -322,7 +322,7 @@ impl Model {
         is_due
     }
 
-    /// Plays the remaining cases at once.
+    /// Plays the remaining cases of the puzzle's test at once.
     pub(super) fn skip_test(&mut self) {
         for _ in 0..self.lessons.puzzle_test().map_or(0, |test| test.cases.len()) {
             self.rest_between_cases(REST_US);

@@ -73,7 +73,7 @@ impl OpenLesson {
         true
     }
 
-    /// Ends the test of the learner's own moves, and returns them.
+    /// Ends the puzzle's test, and returns the run with the learner's own moves.
     pub(super) fn leave_test(&mut self) -> Option<LessonRun> {
         let Phase::Puzzle { board, is_shown: false, .. } = &mut self.phase else { return None };
         let test = board.test.take()?;

@@ -27,7 +27,8 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Advances the script to `until`, or to its end if `None`. Returns whether it's over, if one is playing.
+    /// Advances the script to `until`, or to its end if `None`. Returns whether the script is over, or `None` if no
+    /// script is playing.
     pub(super) fn advance(
         &mut self,
         until: Option<SimTime>,

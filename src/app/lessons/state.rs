@@ -104,7 +104,7 @@ pub(in crate::app) struct Awaited {
 /// A period with no visible events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Stretch {
-    /// Together with `done`, identifies the history this stretch was computed for.
+    /// The branch that this stretch was computed for. Together with `done`, it shows whether the run has changed since.
     pub(super) branch: BranchId,
     pub(super) done: usize,
     pub(super) from: SimTime,

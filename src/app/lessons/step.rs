@@ -385,7 +385,7 @@ impl Model {
         true
     }
 
-    /// Shows the result at once, without the wait for the messages, and counts it.
+    /// Shows a practice question's result without waiting for the messages to arrive, and adds the answer to the tally.
     fn check_answer(&mut self, exercise: Exercise) {
         self.notices.withdraw(Topic::AnswerFirst);
         self.onward();

@@ -43,7 +43,7 @@ pub(crate) enum IntentMsg {
     SetConditional(bool),
     /// Makes the client write without a context, until it's switched off.
     SetBlind(bool),
-    /// Works like `PutOrAsk`, but first adds the item that the bar proposes.
+    /// Works like `PutOrAsk`, but first adds the item that the bar's Put button proposes for the cart, if any.
     PutProposed,
     /// Retries a put whose condition failed, applying the same change to the value that the reply showed.
     TryAgain,

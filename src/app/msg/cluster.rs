@@ -31,7 +31,7 @@ pub enum ClusterMsg {
     AddNode,
     /// Applies the Keys view's preview to the cluster.
     UsePreview,
-    /// Changes the Repair view's key with a put.
+    /// Puts a changed value for the key that the Repair view shows.
     ChangeShownKey,
     /// Wipes the Repair view's key from the replica shown on the right.
     WipeShownKey,
@@ -76,7 +76,7 @@ pub enum ClusterMsg {
     /// Sets one latency parameter from user input.
     TypeLatency {
         route: Route,
-        /// The index into the distribution's bounds.
+        /// Which parameter to set, as an index into the distribution's bounds.
         place: usize,
         /// A duration with its unit.
         text: String,

@@ -9,7 +9,7 @@ pub enum CompareMsg {
     /// Runs the next slice of the replays.
     Work,
     Cancel,
-    /// Sets the R and W of the cell with this index, counted row by row.
+    /// Sets R and W to those of the table cell with this index. Cells are counted row by row.
     Use(usize),
 }
 

@@ -32,7 +32,7 @@ pub(crate) enum HomeworkMsg {
     /// Shows the work of the student in this row, or the whole table if `None`.
     OpenRow(Option<usize>),
     ShowSheet(Sheet),
-    /// Marks a few files, or draws a part of the worksheet.
+    /// Does one slice of background work: marks a few files, or draws a part of the worksheet.
     Work,
     TryAgain,
     /// The browser didn't copy a link.

@@ -30,7 +30,7 @@ pub(crate) enum LoadMsg {
     /// Starts measuring how far the system scales.
     Measure,
     ClosePlot,
-    /// Starts a new run at the plot's point with this index.
+    /// Starts a new run with the cluster and the traffic of one point in the scaling plot, given by its index.
     RunPoint(usize),
 }
 

@@ -12,7 +12,7 @@ pub(crate) enum TeachMsg {
     EditShown,
     Remove(u32),
     RemovePart(usize),
-    /// Brings back what was last removed.
+    /// Brings back the draft or lecture part that was removed last.
     Restore,
     TypeTitle(String),
     EditPart(usize, PartEdit),
@@ -30,7 +30,7 @@ pub(crate) enum TeachMsg {
     EditStep(usize, StepEdit),
     /// Appends what was done in the workbench since the lesson was recorded.
     AppendSteps,
-    /// Adds the lesson in the form to the latest lecture, or to the homework that is being set.
+    /// Adds the lesson in the form to the latest lecture.
     UseInLecture,
     UseInHomework,
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ViewMsg {
     ShowView(StageView),
-    /// Adds a version to the compared pair.
+    /// Selects the version with this ID as one of the two that are compared.
     CompareVersion(u32),
     ChooseKeys(KeysChoice),
     /// Shows these two replicas in the Repair view.

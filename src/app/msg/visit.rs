@@ -6,7 +6,7 @@ use super::Msg;
 pub enum VisitMsg {
     /// Replays one of the visits that began in this second of the run, choosing one with the worst outcome.
     Watch(u64),
-    /// Returns to where the user was before watching.
+    /// Stops watching the visit, and returns to where the user was before.
     Leave,
 }
 

@@ -10,7 +10,7 @@ pub enum WhyMsg {
     /// Asks about the request with this number. For a lost write it asks why it was lost, and otherwise why it got its
     /// reply.
     AskAbout(u32),
-    /// Asks about the subject of the headline.
+    /// Asks for an explanation of what the headline is about.
     AskAboutStage,
     /// Runs the next slice of the forks.
     Work,

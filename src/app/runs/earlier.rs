@@ -71,9 +71,9 @@ impl EarlierRuns {
         self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
-    /// Adds `stored` and this tab's previous run to the earlier runs, before `text` overwrites them. Skips this tab's
-    /// run if it's a demo or an older state of `run`. `run` is `None` if `text` is being opened. Returns true if a run
-    /// was displaced and the user may not expect that.
+    /// Saves the runs that `text` is about to overwrite as earlier runs: `stored`, and this tab's previous run unless
+    /// it's a demo or an older state of `run`. `run` is `None` if `text` is being opened. Returns true if a run was
+    /// displaced and the user may not expect that.
     pub(crate) fn make_room(
         &mut self,
         run: Option<&Snapshot>,

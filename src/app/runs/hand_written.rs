@@ -15,7 +15,8 @@ pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
     pub values: Option<ValueKind>,
-    /// Set if the link's run is a story's, up to its first bad line.
+    /// The story's text and the remarks on it, if the link holds a typed story. The run then stops at the first bad
+    /// line.
     pub story: Option<(String, Remarks)>,
 }
 
@@ -33,7 +34,7 @@ fn split_story(text: &str) -> Option<(&str, &str)> {
     is_named(part, "story=").then(|| (options, &part["story=".len()..]))
 }
 
-/// Returns a link that opens a story's text at its end. `options` is empty, or ends in `&`.
+/// Returns a link that plays the story in `text` and opens at its end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
     let (file, end) = reading.file();
@@ -172,7 +173,7 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
     ReadLink { link, advice, values, story: None }
 }
 
-/// Joins the first few different sentences.
+/// Joins the first four sentences, skipping duplicates.
 fn sentences(all: Vec<String>) -> String {
     let different = all.iter().enumerate().filter(|(at, one)| !all[..*at].contains(one));
     different.map(|(_, one)| one.as_str()).take(4).collect::<Vec<_>>().join(" ")

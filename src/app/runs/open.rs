@@ -191,7 +191,7 @@ impl Model {
         }
     }
 
-    /// Returns false if no run was loading.
+    /// Cancels the run that is loading. Returns false if there was none.
     pub(in crate::app) fn stop_opening(&mut self) -> bool {
         self.notices.withdraw(Topic::Loading);
         self.opening.take().is_some()

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// Where Undo or Redo leads.
+/// The position, time and drafts that Undo or Redo restores.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Return {
     pub position: TakenBack,

@@ -86,7 +86,7 @@ impl Editor {
         self.fill_in_names(world);
     }
 
-    /// Makes every client book a seat in its own name.
+    /// Puts each client's own name in its draft, if the draft's key is a seat to book.
     pub fn fill_in_names(&mut self, world: &World) {
         for (draft, name) in self.drafts.iter_mut().zip(&world.names().clients) {
             if seat_number(&draft.key).is_some() && draft.items != std::slice::from_ref(name) {

@@ -153,7 +153,7 @@ impl Header {
         self.source = scenario.into();
     }
 
-    /// Returns the file of a run that began with this header.
+    /// Returns the scenario file for a run that began with this header and has the commands in `log`.
     pub(in crate::app) fn file(
         &self,
         log: &CommandLog,

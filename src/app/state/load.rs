@@ -21,7 +21,7 @@ pub(in crate::app) struct LoadTools {
 }
 
 impl LoadTools {
-    /// Returns the load of `run` at time `at`, had it run with one leader.
+    /// Returns the load that `run` would have at time `at` if it had a single leader.
     pub fn leader_replay(&self, run: &History, at: SimTime, focus: &Focus) -> Load {
         let mut leader_replay = self.leader_replay.borrow_mut();
         scored(

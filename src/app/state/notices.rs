@@ -18,7 +18,7 @@ pub(in crate::app) enum Topic {
     Time,
     /// The notice that Undo brings the replaced run back. That's true only until the next action.
     NewRun,
-    /// A classic setting has turned Sloppy off.
+    /// Choosing one of the classic quorum settings has turned sloppy quorums off.
     Sloppy,
     /// A long run is loading.
     Loading,

@@ -15,12 +15,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 const SLICE_STEPS: u32 = 500;
-/// Translating a command can replay the original run from a checkpoint, so it counts as this many steps.
+/// How many simulation steps it counts as to translate one command for the other system. Translating can replay the
+/// original run from a checkpoint.
 const COMMAND_STEPS: u32 = 20;
 
 #[derive(Debug)]
 pub(in crate::app) struct OtherSystem {
-    /// The run's preset, then the other one.
+    /// The preset of the current run, then the preset that it's replayed on.
     pub presets: [&'static str; 2],
     /// The other system's empty run.
     pub scenario: Scenario,
@@ -84,7 +85,7 @@ impl OtherSystem {
         }
     }
 
-    /// Returns true if the other system has reached the end.
+    /// Plays one slice of the replay on the other system. Returns true if that replay has reached its end.
     fn build_other(&mut self, run: &History) -> bool {
         let other = &mut self.sides.runs[1];
         let mut steps = other.slice(SLICE_STEPS);

@@ -87,7 +87,7 @@ pub(in crate::app) struct Opening {
     pub link: PageLink,
     /// Set if the run is a demo.
     pub slot: Option<Rc<Slot>>,
-    /// Where the user was in it before a reload.
+    /// The playhead, drafts and view from before a reload, as `Model::place` saved them.
     pub place: Option<String>,
     /// Set if the run is a lecture's part that the user wants to edit.
     pub part: Option<Rc<LecturePart>>,

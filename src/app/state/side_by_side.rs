@@ -33,7 +33,7 @@ pub(in crate::app) struct SideBySide {
     pub scene: Option<Rc<scene::Comparison>>,
 }
 
-/// What the view says about the whole of both runs.
+/// How the two runs compare overall: what was changed, where they differ, and their outcomes.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Summary {
     pub change: Rc<str>,
@@ -148,7 +148,7 @@ impl SideBySide {
         }
     }
 
-    /// Moves the clock by a frame's length: `slow` in slow motion, or `real` under traffic. Skips ahead while
+    /// Advances the shared playhead by one frame: by `real` under traffic, and otherwise by `slow`. Skips ahead while
     /// no message is on its way in either run.
     pub fn pass(&mut self, slow: SimDuration, real: SimDuration) {
         let mut flights = self.runs.iter().flat_map(|run| run.history.world().flights());

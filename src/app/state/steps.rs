@@ -41,7 +41,7 @@ pub(crate) struct StepRow {
     /// The step's number, as `export --steps` counts it.
     pub number: Option<usize>,
     pub phrase: Phrase,
-    /// The whole cart of a put whose phrase names only a change.
+    /// The whole cart that a put writes, if the row's phrase names only a change such as "adds eggs".
     pub cart: Option<String>,
     pub result: Option<(Rc<str>, CardTone)>,
     /// The step's result before the last edit, if it was different.
@@ -103,7 +103,7 @@ pub(crate) struct SetupPanel {
     pub system: Rc<SystemPanel>,
     pub quorum: Rc<QuorumPanel>,
     pub network: Rc<NetworkPanel>,
-    /// Each rule, whether it's on, and the value that a press gives it.
+    /// Each on/off rule, whether it's on, and the value that pressing its switch sets.
     pub switches: Vec<(Knob, bool, KnobValue)>,
     /// The cluster with one node fewer, and with one more.
     pub nodes: [Option<ClusterDraft>; 2],

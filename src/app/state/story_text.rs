@@ -26,7 +26,8 @@ impl Stamp {
         Self { header: Rc::clone(header), root: run.root(), commands }
     }
 
-    /// Counts the commands that `run` has gained, unless it has changed in another way.
+    /// Returns how many commands `run` has gained since this stamp was taken, or `None` if it has changed in any other
+    /// way.
     pub fn added(&self, header: &Rc<Header>, run: &History) -> Option<usize> {
         let is_kept =
             self.commands.iter().zip(run.commands()).all(|(own, it)| Rc::ptr_eq(own, &it.command));

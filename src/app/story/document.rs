@@ -63,14 +63,14 @@ impl Model {
         header.scenario().story_of(run).until_end_of(run, &header.setup)
     }
 
-    /// Notes that the run's commands so far aren't the user's.
+    /// Records that the run's commands so far come from a script, not from the user.
     pub(in crate::app) fn note_script(&mut self) {
         let commands = self.history.commands();
         self.editions.opened =
             (!commands.is_empty()).then(|| KeptStory::new(self.empty_story(), commands));
     }
 
-    /// Takes over the story that the opened file holds, or says that it doesn't fit the file anymore.
+    /// Restores the story that is saved in the opened file. Warns if that story no longer matches the file.
     pub(in crate::app) fn read_saved_story(&mut self) {
         if self.header.scenario().has_story() && self.restore_story().is_none() {
             self.notify(Tone::Warning, words::STORY_IS_OUTDATED);

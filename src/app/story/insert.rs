@@ -19,7 +19,7 @@ pub(super) enum Place {
     AfterHeal,
 }
 
-/// Returns true if two policies differ only in what the bar sets.
+/// Returns true if two policies are equal except for their quorum and quorum mode, which the bar sets.
 fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
     *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
 }

@@ -208,7 +208,7 @@ fn result(ending: &Ending<'_>, op: OpId, lost: &BTreeSet<OpId>) -> String {
     steps::result(words, op, ending.world, lost.contains(&op)).0
 }
 
-/// One of the two runs of an edit.
+/// The run before an edit or the run after it, with its story and its lost writes.
 struct Side<'a> {
     played: &'a PlayedStory,
     ending: &'a Ending<'a>,
@@ -227,7 +227,7 @@ impl Side<'_> {
     }
 }
 
-/// Names the first request whose row reads differently in `run`.
+/// Describes the first request whose result differs between the `old` and the `new` run. `run` is the new one.
 fn first_change([old, new]: [Side<'_>; 2], run: &History) -> Option<String> {
     let mut requests = new.played.iter().filter(|it| it.0.command.request().is_some());
     requests.find_map(|(step, played)| {

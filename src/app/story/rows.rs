@@ -24,7 +24,7 @@ use std::rc::Rc;
 /// A long run lists two pages of this many steps around the playhead.
 const PAGE: usize = 20;
 
-/// A run, as far as its results may be shown.
+/// A run and its story, with the state that the rows' results are read from.
 struct Known<'a> {
     run: &'a History,
     story: &'a PlayedStory,

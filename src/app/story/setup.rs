@@ -79,7 +79,7 @@ impl Msg {
     }
 }
 
-/// Returns the command that makes the same change at the end of `run`, if one can.
+/// Returns a command that makes the change from the `old` setup to the `new` one at the end of `run`, if a command can.
 fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
     let only_rules = Setup { policy: new.policy.clone(), ..old.clone() };
     let only_network = Setup { network: new.network.clone(), ..old.clone() };
@@ -170,7 +170,7 @@ impl Model {
         !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
     }
 
-    /// Returns true if a setting in the bar changes the setup, because no step has happened yet.
+    /// Returns true if no step has happened yet, so that changing a setting edits the setup instead of adding a step.
     pub(in crate::app) fn is_before_first_step(&self) -> bool {
         self.history.last_done().is_none() && self.adds_steps()
     }

@@ -10,7 +10,7 @@ use crate::text::page::{setup as words, steps};
 use std::rc::Rc;
 
 impl Model {
-    /// Returns a partition's sides with one node or client on the next side.
+    /// Returns an edit of the partition step `id` that moves the node or client `name` to the next side.
     pub(super) fn moved_across(
         &mut self,
         original: &Original,

@@ -144,7 +144,8 @@ impl Model {
         }
     }
 
-    /// Brings the open text up to date after anything but typing has changed the run. What was typed stays if it can.
+    /// Updates the text in the open panel after something other than typing has changed the run. Keeps the user's own
+    /// wording where possible.
     pub(in crate::app) fn follow_text(&mut self) {
         let (header, run) = (&self.header, &self.history);
         let Some(own) = self.steps.text.as_mut().filter(|it| it.is_open) else { return };

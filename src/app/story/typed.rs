@@ -77,7 +77,7 @@ impl Model {
         Some(())
     }
 
-    /// Does the step at once, where the run has no list to add it to.
+    /// Applies a typed step as an ordinary command. It's for runs that have no list of steps to add it to.
     fn act_typed(&mut self, step: &Step) -> Option<()> {
         let mut command = Command::clone(&step.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {

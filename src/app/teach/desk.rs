@@ -57,13 +57,14 @@ pub(crate) struct Desk {
     pub drafts: Vec<StoredDraft>,
     /// The open draft's number and form.
     pub(in crate::app) open: Option<(u32, Form)>,
-    /// A draft as it was before it, or one of its parts, was removed.
+    /// A draft's state from before the last removal, so that it can be restored. Either the draft or one of its parts
+    /// was removed.
     pub removed: Option<StoredDraft>,
     /// The index of the part that was removed last.
     removed_at: usize,
     /// The built-in lesson that is being fetched for editing.
     pub(super) awaited: Option<String>,
-    /// What the browser held when it was last read.
+    /// The drafts as last read from the browser's storage, still serialized.
     recalled: String,
 }
 

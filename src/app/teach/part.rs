@@ -11,7 +11,7 @@ use serde_json::value::RawValue;
 use std::rc::Rc;
 
 impl LecturePlan {
-    /// Describes a part of the draft with this number, unless it isn't a run.
+    /// Returns what identifies part `at` of the lecture draft numbered `draft`, or `None` if that part isn't a run.
     fn describe_part(&self, draft: u32, at: usize) -> Option<LecturePart> {
         let digest = |at: usize| match &self.parts.get(at)?.plays {
             Source::Run(file) => Some(format!("{:016x}", hash_of(file.get()))),

@@ -34,7 +34,7 @@ pub(crate) enum StepEdit {
 /// A lesson being edited.
 #[derive(Debug)]
 pub(in crate::app) struct Recording {
-    /// The file without its lesson.
+    /// The scenario file that is being edited, with its `lesson` field taken out.
     file: File,
     lesson: Lesson,
     /// The steps whose questions are switched off. They keep what was typed.
@@ -45,7 +45,8 @@ pub(in crate::app) struct Recording {
 }
 
 impl Recording {
-    /// Splits a saved run into steps, and counts those that don't fit. Returns `None` if it has no commands.
+    /// Creates a lesson from a saved run, and returns it with the number of steps left out beyond `STEPS_MAX`. Returns
+    /// `None` if the run has no commands.
     pub fn of(mut file: File, history: &History) -> Option<(Box<Self>, usize)> {
         let mut steps = steps::split(file.script.replace(Vec::new())?, history);
         let left_out = steps.split_off(steps.len().min(STEPS_MAX)).len();

@@ -11,7 +11,7 @@ use crate::text::log;
 const SLOPPY: &str = "preset=dynamo";
 const STRICT: &str = "preset=dynamo&sloppy=off";
 
-/// Puts, and then kills B and its successors, with a put before each kill.
+/// Opens `link` and kills `count` nodes, starting at B. Alice puts before each kill.
 fn with_dead(link: &str, count: u16) -> Model {
     let mut model = workbench(link);
     for node in 1..=count {
@@ -91,7 +91,8 @@ fn a_cart_keeps_its_order_beside_a_stale_copy() {
     assert_eq!(model.scene().stage.nodes[2].holds[0].items.join(", "), "milk, eggs");
 }
 
-/// Starts Alice's request at the default speed, with only A up and holding a hint if the quorum is sloppy.
+/// Kills every node but A, and then starts Alice's request at the default speed. If the quorum is sloppy, A holds a
+/// hint.
 fn searching(link: &str, msg: ClientMsg) -> Model {
     let mut model = workbench(link);
     for node in 2..=5 {

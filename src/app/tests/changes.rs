@@ -56,7 +56,8 @@ pub(super) fn opened(text: String) -> Model {
     model
 }
 
-/// Returns strict clusters with a network, with hold-all and with manual delivery.
+/// Returns three clusters with strict quorums: one with a normal network, one with hold-all and one with manual
+/// delivery.
 fn deliveries() -> [Model; 3] {
     let manual = r#"{"version": 1, "cluster": {"nodes": ["A", "B", "C"]}, "network": "manual", "clients": ["Alice", "Bob"]}"#;
     let mut all = [Model::new(), Model::new(), opened(manual.to_owned())];

@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 const SAMPLE: Range<u64> = 0..40;
-/// Seeds beyond the sample that have found a false claim.
+/// Seeds outside `SAMPLE` that once exposed a false claim.
 const FOUND: [u64; 4] = [494, 875, 1130, 1272];
 const FOUND_UNDER_LOAD: [u64; 4] = [360, 400, 1372, 1908];
 const ACTIONS: u32 = 9;

@@ -65,7 +65,7 @@ fn via(client: u16, node: u16, msg: ClientMsg) -> Msg {
     Msg::Client(client, ClientMsg::AskOnce(node, Box::new(msg)))
 }
 
-/// Calls `look` after every press, up to the puzzle's board.
+/// Presses the lesson's main button until its puzzle or ending appears, and calls `look` before and after each press.
 fn walk(mut model: Model, mut look: impl FnMut(&Model)) {
     loop {
         look(&model);

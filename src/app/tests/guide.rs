@@ -33,7 +33,7 @@ struct GuideFigure {
     /// How many requests only prepare the run, and are left out of the Sequence view.
     #[serde(default)]
     skips: u32,
-    /// The two puts whose clocks are lined up. Requests count from 0.
+    /// The numbers of the two puts whose clocks the figure compares. Requests count from 0.
     compared: Option<[u32; 2]>,
 }
 

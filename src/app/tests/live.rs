@@ -15,7 +15,7 @@ pub(super) fn workbench(link: &str) -> Model {
     model
 }
 
-/// Sends a message, and leaves playback to rest.
+/// Sends a message, and plays until playback stops by itself.
 pub(super) fn click(model: &mut Model, msg: impl Into<Msg>) {
     update(model, msg);
     for _ in 0..10_000 {

@@ -56,7 +56,7 @@ fn verdict(card: &PuzzleCard) -> Verdict {
     }
 }
 
-/// Returns the control that makes a `set` step's change.
+/// Returns the message that makes the same change as a script's `set` step.
 fn setting(set: &Value) -> ClusterMsg {
     if set["quorum_mode"] == "sloppy" {
         return ClusterMsg::SetSloppy(true);
@@ -296,7 +296,7 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
     assert!(puzzles > 0);
 }
 
-/// Covers alternative solutions. The test above plays the one in each lesson file.
+/// Checks puzzle solutions other than the one in each lesson's file, which another test plays.
 #[test]
 fn puzzles_have_more_than_one_solution() {
     let put =

@@ -8,7 +8,8 @@ use crate::scene::{Mark, Size, StageView, Subject};
 use crate::text::log;
 use crate::text::page::{pieces, ring::Errand};
 
-/// Lets Bob ask a replica that was down for Alice's eggs, and returns that replica.
+/// Crashes a replica while Alice puts eggs, restarts it, and has Bob get through it. Returns the model and that
+/// replica.
 fn read_after_outage(r: u8) -> (Model, usize) {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));

@@ -35,7 +35,7 @@ enum Exception {
 }
 
 impl Exception {
-    /// Returns the part of a headline that gives this reason.
+    /// Returns the words with which a headline names this exception.
     const fn reason(self) -> &'static str {
         match self {
             Self::FindsTheDead => log::SEARCH_TOOK_TOO_LONG,

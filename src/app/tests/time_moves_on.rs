@@ -102,7 +102,7 @@ fn traffic_and_held_messages_keep_their_own_pace() {
     }
 }
 
-/// Returns a cluster in which this replica has missed a put.
+/// Returns a cluster in which a replica is down and has missed a put, and that replica's number.
 fn with_stale_replica(link: &str) -> (Model, u16) {
     let mut model = workbench(link);
     let victim = replicas(&model)[2];

@@ -22,7 +22,8 @@ pub(super) struct Bulk {
 }
 
 impl Bulk {
-    /// Returns the work on many keys that is under way, unless a client's request is there to be watched.
+    /// Measures the transfer or repair of many keys that is under way. Returns `None` if there is none, or if a
+    /// client's request is in flight.
     pub(super) fn of(world: &World) -> Option<Self> {
         if !world.names().has_many_keys() {
             return None;
@@ -68,8 +69,8 @@ impl Bulk {
     }
 }
 
-/// Returns the most hops that an exchange needs for this many differing keys: the hashes on their paths, the
-/// key lists of their leaves, and then all copies at once.
+/// Returns the most hops that a Merkle tree exchange needs if this many keys differ. It compares the hashes on their
+/// paths, then the key lists of their leaves, and then sends all copies at once.
 fn exchange_hops(shape: Shape, keys: usize) -> usize {
     let differing = |level: u8| keys.min(shape.nodes_on(level) as usize);
     let opened: usize = (0..shape.levels() - 1).map(differing).sum();

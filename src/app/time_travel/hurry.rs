@@ -31,7 +31,7 @@ impl Model {
             && self.history.world().may_wait_for_recovery()
     }
 
-    /// Returns when the last outage ended, unless that is too long before `time` to wait for.
+    /// Returns when the last outage ended, unless that was `RECOVERY_MAX` or more before `time`.
     pub(in crate::app) fn outage_ended(&self, time: SimTime) -> Option<SimTime> {
         let mut recent =
             self.history.done().iter().rev().take_while(|it| time < it.at + RECOVERY_MAX);
@@ -67,7 +67,8 @@ impl Model {
         }
     }
 
-    /// Skips what is left of a recovery, so that the next command doesn't depend on how soon it comes.
+    /// Skips the rest of the cluster's recovery from an outage, so that the next command's result doesn't depend on how
+    /// soon the user gives it.
     pub(in crate::app) fn finish_recovery(&mut self) {
         self.await_recovery();
         self.hurry_on(RECOVERY_MAX, JUMP_MAX);
@@ -142,7 +143,7 @@ impl Model {
             || world.flights().any(|flight| !is_routine(flight))
     }
 
-    /// Ends the hurry at its goal or its limit, and says how much time has passed.
+    /// Ends the fast-forward once it reaches its goal or its time limit, and says how much time has passed.
     pub(super) fn follow_hurry(&mut self) {
         let Some(Hurry { goal, since, limit }) = self.playback.hurry else {
             return self.await_trust();

@@ -7,7 +7,8 @@ use crate::scene::TimelineOverlay;
 use std::rc::Rc;
 
 impl Model {
-    /// Returns what goes on top of the lanes. The main view also gets labels and counters.
+    /// Returns the overlay that is drawn over the timeline's lanes. If the timeline is the main view, it includes
+    /// labels and counters.
     pub fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {
         let picture = Rc::clone(&self.scene().timeline);
         let state = &self.timeline;
@@ -38,7 +39,7 @@ impl Model {
         Rc::clone(&drawn.overlay)
     }
 
-    /// Fits the window to a new explanation, and restores it when the explanation closes.
+    /// Zooms the timeline to a new explanation's steps, and restores the earlier zoom when the explanation closes.
     pub(in crate::app) fn follow_steps(&mut self) {
         let steps = self.why.as_ref().map_or(&[][..], |why| &why.panel.light.causes);
         let state = &mut self.timeline;

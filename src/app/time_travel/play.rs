@@ -23,7 +23,8 @@ const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 const BEAT_US: u64 = 1_000_000;
 /// The maximum number of steps per frame.
 const STEPS_MAX: u32 = 2_000;
-/// Steps to simulate while loading a run: per frame, and per reduced-motion tick.
+/// How many steps to simulate per frame while a run loads. `OPENED_IN_A_BEAT` is the number per tick under reduced
+/// motion.
 const OPENED_IN_A_FRAME: u64 = 10_000;
 const OPENED_IN_A_BEAT: u64 = 100_000;
 /// The maximum number of steps per jump to the end.

@@ -12,7 +12,7 @@ use crate::time::SimDuration;
 /// otherwise.
 const SPREADING_MS: u64 = 2_500;
 const WAITING_MS: u64 = 500;
-/// What counts as a round while nodes wait for a lost connection.
+/// The length of a round in the Gossip view while nodes that use net ticks have yet to notice a lost connection.
 const NET_TICK_ROUND: SimDuration = SimDuration::from_ms(2_500);
 
 impl Model {

@@ -26,7 +26,8 @@ pub(in crate::app) enum Destination<'a> {
 }
 
 impl Model {
-    /// Pauses at the destination, and returns the way back. Returns `None` if there's no such place, or no room.
+    /// Moves the stage to `to`, pauses, and returns what is needed to go back. Returns `None` if the destination
+    /// doesn't exist, or there's no room for it.
     pub(in crate::app) fn travel(&mut self, to: Destination<'_>) -> Option<Return> {
         let (position, time, root) = (self.history.position(), self.time, self.history.root());
         let drafts = self.editor.drafts().to_vec();

@@ -12,7 +12,7 @@ use std::iter::successors;
 
 /// Playback skips the wait between a put and its reload or loss if it's longer than this.
 const GAP_MIN: SimDuration = SimDuration::from_ms(100);
-/// Playback shows this much of what leads up to a loss.
+/// The most simulated time that playback shows of the events that lead up to a lost write.
 const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
 /// The most real time that waiting takes at the default speed.
 const WAIT_SECONDS_MAX: u64 = 3;
@@ -94,7 +94,8 @@ impl Clip {
     }
 }
 
-/// Returns when the chain of events began that ends at `end`.
+/// Returns when the chain of causes began that leads to the last event at or before `end`. It follows causes back for
+/// at most `LEAD_MAX`.
 fn lead_up(events: &[TraceEvent], end: SimTime) -> SimTime {
     let last = events.iter().rfind(|event| event.at <= end);
     let chain = successors(last, |event| find(events, event.cause?));

@@ -49,7 +49,7 @@ fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
     fitting.map(|second| (second.number, second.sample(fate).unwrap())).collect()
 }
 
-/// Plays a second's visit to its end, and calls `look` after each beat.
+/// Watches a visit that began in this `second` to its end, and calls `look` before and after each tick.
 fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
     update(model, VisitMsg::Watch(second));
     while !model.playback.is_paused() {

@@ -14,7 +14,7 @@ struct Attribution {
     before: Precedence,
 }
 
-/// A read, and the writes that it could have seen. `None` is the initial value.
+/// A read's index, and the indexes of the writes that it could have seen. `None` stands for the initial value.
 type Sources = (usize, Vec<Option<usize>>);
 
 pub(super) fn find(

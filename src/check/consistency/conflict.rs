@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Link {
     OwnOrder,
-    /// A read returned the write's value.
+    /// The later request read the value that the earlier one wrote.
     Source,
     RealTime,
     /// A read returned the value from before the write, so it must come first.
@@ -35,7 +35,8 @@ pub(crate) enum Conflict {
         write: usize,
         link: Link,
     },
-    /// Two clients each read the same two values, in opposite orders.
+    /// Two clients each read the same two values, in opposite orders. Each pair is one client's two reads, in its
+    /// order.
     Opposite([[usize; 2]; 2]),
     /// Two clients each wrote, and then missed the other's write. Each pair is a read and the write that it missed.
     Crossed([[usize; 2]; 2]),
@@ -93,7 +94,8 @@ impl Clash<'_> {
         }
     }
 
-    /// Returns the fewest links that put one request before another.
+    /// Returns the shortest chain of links that puts `from` before `to`. Each link comes with the request that it
+    /// reaches.
     fn path(&self, from: usize, to: usize) -> Option<Vec<(Link, usize)>> {
         let (mut open, mut reached) = (VecDeque::from([(from, Vec::new())]), vec![from]);
         while let Some((at, links)) = open.pop_front() {

@@ -24,7 +24,7 @@ pub(crate) use start::Start;
 /// The key of a history that names none.
 const REGISTER: &str = "x";
 
-/// Requests, and the names behind their numbers.
+/// A parsed history: its requests, and the names of the clients, keys and values that they refer to by number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TypedHistory {
     pub requests: Vec<Request>,

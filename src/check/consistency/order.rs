@@ -10,7 +10,7 @@ pub(super) type Searched<T> = Result<Option<T>, OutOfSteps>;
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct OutOfSteps;
 
-/// The steps that are left. Each takes about one pass over the requests.
+/// How many search steps are left. Each step takes about one pass over the requests.
 #[derive(Clone, Copy)]
 pub(super) struct Budget(pub usize);
 
@@ -57,7 +57,7 @@ impl Precedence {
     }
 }
 
-/// Finds an order of all writes and its own reads, for each client that reads.
+/// Finds, for each client that reads, a legal order of all writes and that client's reads.
 pub(super) fn find_for_each_client(
     requests: &[Request],
     among: RequestSet,

@@ -31,13 +31,13 @@ pub(crate) enum Unfit {
 pub(crate) struct RunHistory {
     /// The requests' records, in the order in which they began. If there are too many, only the last ones are kept.
     pub ops: Vec<OpRecord>,
-    /// One for each of `ops`. A request without an effect or a result is an unanswered read.
+    /// The checkers' form of each record in `ops`. A request that had no effect or result becomes an unanswered read.
     pub requests: Vec<Request>,
     pub rungs: Result<[Rung; 4], Unfit>,
     /// The first violation of read your writes, and then of monotonic reads, if any. Each is a pair of the earlier
     /// request and the read. `None` if the guarantees don't apply.
     pub sessions: Option<[Option<[usize; 2]>; 2]>,
-    /// Whether other keys were left out.
+    /// Whether only one key's requests were judged, because the models don't apply to the whole run.
     pub is_narrowed: bool,
 }
 

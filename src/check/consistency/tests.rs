@@ -11,7 +11,8 @@ use crate::effort;
 use crate::sim::random::{Stream, StreamPurpose};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One way to read a history under a model.
+/// One interpretation of a history under a consistency model: which requests must come first, and which write each read
+/// saw.
 #[derive(Clone)]
 struct Definition<'a> {
     all: &'a [Request],

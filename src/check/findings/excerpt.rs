@@ -40,7 +40,8 @@ pub(crate) fn check_read(
     excerpt.regression(order_under(policy)).or_else(stale).or_else(|| excerpt.impossible_order())
 }
 
-/// Picks the requests in the order they began, or returns `None` if there are too many.
+/// Picks `read` and the earlier requests needed to check it, in the order they began. Returns `None` if that takes more
+/// than `WRITES_MAX` writes.
 fn select<'a>(ledger: &'a Ledger, read: &'a OpRecord) -> Option<Vec<&'a OpRecord>> {
     let end = read.completed_event?;
     let all = || ledger.iter().rev().filter(|op| op.key == read.key && !op.is_partial);
@@ -88,7 +89,7 @@ impl Excerpt<'_> {
         key_history(self.ledger, &self.ops, &self.seeds, self.initial).ok()
     }
 
-    /// Checks whether the read undoes a delete, or something its client had already read.
+    /// Returns a finding if the read brings back a deleted value, or is older than an earlier read by its client.
     fn regression(&self, order: VersionOrder) -> Option<Finding> {
         let history = self.history()?;
         let deletes = resurrected_deletes(&history, order);
@@ -142,7 +143,7 @@ impl Excerpt<'_> {
         (ops.len() > 1).then_some(Finding::ImpossibleOrder(ops))
     }
 
-    /// Removes each optional request that the contradiction doesn't need.
+    /// Removes each request that `is_optional` accepts, as long as the read still can't be linearized without it.
     fn shrink(&mut self, is_optional: impl Fn(&OpRecord) -> bool) {
         for index in (0..self.ops.len()).rev() {
             let op = self.ops.remove(index);

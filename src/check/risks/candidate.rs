@@ -29,7 +29,7 @@ pub(super) struct Candidate {
     /// The only nodes that should know the first put, until the first `secret_for` requests have ended.
     insiders: Vec<NodeId>,
     secret_for: usize,
-    /// If set, answers and repairs stay fast, so that the requests still succeed.
+    /// Whether only writes are slowed. Answers and repairs then stay fast, so that the requests still succeed.
     slows_only_writes: bool,
     slow_links: Vec<SlowLink>,
     /// The delay of the slow links. `None` means eight request time-outs, which outlasts the candidate.
@@ -83,7 +83,8 @@ impl Candidate {
         if nodes.is_empty() { self } else { self.then(Command::Kill(by_number(nodes.to_vec()))) }
     }
 
-    /// Keeps the first put among these nodes, until the requests so far have ended.
+    /// Says that only the nodes in `insiders` may learn of the first put, until all the requests added so far have
+    /// ended.
     pub fn kept_among(self, insiders: &[NodeId]) -> Self {
         let secret_for = self.steps.iter().filter(|it| it.0.request().is_some()).count();
         Self { insiders: insiders.to_vec(), secret_for, ..self }

@@ -18,7 +18,7 @@ pub(crate) struct Margins {
     pub disks: usize,
     /// How many racks and data centers can fail, as `[for puts, for gets]`.
     pub outages: [Outages; 2],
-    /// The rules that `puts` and `gets` come from.
+    /// The rules that limit how many nodes can be down, as `[for puts, for gets]`.
     pub causes: [Cause; 2],
 }
 
@@ -55,7 +55,7 @@ impl Margins {
     }
 }
 
-/// Returns the rule that fails a request sooner, or the first of two equal ones.
+/// Returns the limit that tolerates fewer nodes down, or `first` if they are equal.
 fn tighter(first: Spare, second: Option<Spare>) -> Spare {
     second.filter(|it| it.0 < first.0).unwrap_or(first)
 }

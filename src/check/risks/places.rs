@@ -20,7 +20,8 @@ pub struct Outages {
     pub lacks_nodes: bool,
 }
 
-/// Returns how many of these places can fail, the largest first, without losing more than `spare` replicas.
+/// Returns how many racks or data centers can fail, the largest first, without losing more than `spare` replicas.
+/// `places` has the number of replicas in each.
 fn affordable(mut places: Vec<usize>, mut spare: usize) -> usize {
     let mut count = 0;
     while let Some(largest) = take_largest(&mut places).filter(|it| *it <= spare) {

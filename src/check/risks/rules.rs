@@ -40,7 +40,7 @@ impl Conflicts {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Rules {
     pub conflicts: Conflicts,
-    /// Whether each put makes one version, with a clock that tells its whole history.
+    /// Whether each put makes exactly one version, whose clock records its whole history.
     pub has_exact_versions: bool,
     /// Whether every get that succeeds has heard from R nodes.
     pub waits_for_r: bool,

@@ -93,7 +93,7 @@ fn shown(candidate: &Candidate, roles: &Roles) -> Story {
     if candidate.ends_with_request() { story.until_last_reply() } else { story }
 }
 
-/// Returns true if the risk has come true for the run's last request or its key.
+/// Returns true if the run's last request, or its key, shows that `risk` has happened.
 fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
     let (world, Some(last)) = (run.edge_world(), ledger.iter().next_back()) else { return false };
     let key = world.names().key(last.key);

@@ -64,8 +64,8 @@ pub(super) fn shows_frontier(ledger: &Ledger, read: &OpRecord) -> bool {
         && ledger.frontier(read.key).filter(|op| op.is_write()).all(is_accounted_for)
 }
 
-/// Returns the newest write that was acknowledged before `read` began and that its reply doesn't account for.
-/// It walks backward and collects the contexts of what is shown, as `durability` does.
+/// Returns the newest write that was acknowledged before `read` began, and that the reply neither shows nor replaces.
+/// Like `durability`, it walks backward and collects the contexts of the writes that are shown.
 pub(super) fn missed_write(
     ledger: &Ledger,
     read: &OpRecord,

@@ -25,9 +25,9 @@ pub(crate) struct Plan {
     pub settings: Vec<Setting>,
     /// Visits count from this second on. The replays begin there.
     pub first_second: u64,
-    /// The run's visits that count.
+    /// How many of the run's visits count: those from `first_second` on.
     pub own_visits: u32,
-    /// The run's visits before `first_second`.
+    /// How many of the run's visits came before `first_second`.
     pub earlier_visits: u32,
     /// The run just before `first_second`.
     pub(super) start: Rc<World>,

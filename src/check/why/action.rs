@@ -14,10 +14,10 @@ use std::rc::Rc;
 /// A command, or the value of one setting.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Action {
-    /// 0 for a setting that the run started with.
+    /// The action's trace event, or 0 for a setting that the run started with.
     pub event: u32,
     pub at: SimTime,
-    /// Never empty.
+    /// The nodes or clients at which the explanation shows the action. Never empty.
     pub places: Vec<Endpoint>,
     pub kind: ActionKind,
     /// The silent nodes that this action's request met, each as (coordinator, silent node). Empty unless the request in
@@ -58,7 +58,7 @@ impl Undo {
         self.actions.iter().filter_map(|action| action.adjustment())
     }
 
-    /// Returns true if this puts back the one rule, and nothing else.
+    /// Returns true if this change only takes back the setting of `knob`.
     pub fn is_only(&self, knob: Knob) -> bool {
         self.actions.len() == 1
             && self.adjustments().any(|it| it.parameter == Parameter::Knob(knob))
@@ -163,7 +163,8 @@ impl Action {
         self.places.iter().any(|place| step.places.contains(place))
     }
 
-    /// Returns true if a step's sentence already names this action. `tests` take that step away.
+    /// Returns true if the explanation step for `fact` already names this action. `tests` are the changes that would
+    /// remove that step.
     pub(super) fn is_told_by(&self, fact: &Fact, event: u32, tests: &[Change]) -> bool {
         let scripted = match &self.kind {
             ActionKind::Command(scripted, _) => scripted,

@@ -27,7 +27,7 @@ pub(super) struct Suggestion {
     pub change: Change,
     pub listing: Listing,
     pub needs_luck: bool,
-    /// Whether it changes the rule that prevented what the user expected.
+    /// Whether `change` alters the rule that prevented what the user expected.
     is_cure: bool,
 }
 
@@ -36,7 +36,7 @@ impl Suggestion {
         Self { change, listing, needs_luck: false, is_cure: false }
     }
 
-    /// Returns the what-ifs for a step that names the user's actions.
+    /// Returns the what-ifs that undo the user's actions named in an explanation's `step`.
     pub fn to_undo(step: &Step, is_slow: bool) -> Vec<Self> {
         let actions = match &step.fact {
             Fact::Internal(Finding::Action(action, _)) => std::slice::from_ref(action),
@@ -60,7 +60,7 @@ pub(super) enum Listing {
     IfItDiffers,
     /// Show the change if it gives another answer, or if it costs or saves time, as another quorum may.
     IfItDiffersOrDelays,
-    /// A program asked for it.
+    /// Always show the change, because a caller asked for it.
     Always,
 }
 
@@ -114,7 +114,8 @@ fn is_prevention(fact: &Fact) -> bool {
 }
 
 impl Candidates<'_> {
-    /// Returns the anti-entropy to try. After a long outage, it's frequent enough to run in the time since.
+    /// Returns the anti-entropy rule to try in a fork. After a long outage, its interval is short enough for it to run
+    /// in the time since the outage.
     pub fn anti_entropy(&self) -> Rule {
         let ms = |length: SimDuration| length.as_us() / 1_000;
         let whole = self.run.now.as_us() / 1_000;
@@ -170,7 +171,7 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns true if a stale read and the write that it missed needn't overlap after a change of R or W.
+    /// Returns true if `change` sets R or W, but the stale read's quorum and the missed write's still needn't overlap.
     fn leaves_gap(&self, change: &Change) -> bool {
         let (Change::Quorum(op, count), Some(write), Some(read)) =
             (change, self.missed, self.request())
@@ -341,7 +342,7 @@ impl Candidates<'_> {
         counts.map(|count| Change::Quorum(request.op, count)).collect()
     }
 
-    /// Returns true if another read came between the missed write and this read.
+    /// Returns true if another read of the key came between the write being explained and `read`.
     fn was_read_before(&self, read: &OpRecord) -> bool {
         let between =
             self.ledger.before(read.op).filter(|op| self.write.is_none_or(|write| op.op > write));

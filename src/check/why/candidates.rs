@@ -190,7 +190,7 @@ impl<'a> Candidates<'a> {
         self.add(scripted.event, place, fact, [Change::Skip(vec![scripted.event])])
     }
 
-    /// Adds the absence of a rule, to be told only if the rule changes the answer.
+    /// Adds the fact that `rule` is off. The explanation shows it only if turning the rule on changes the answer.
     pub fn add_missing_rule(&mut self, rule: Rule, event: u32, node: NodeId) {
         let mut later = self.run.commands_until(self.end).take_while(|one| one.event > event);
         if self.could_switch_on(rule) && !later.any(|one| matches!(*one.command, Command::Set(_))) {
@@ -312,7 +312,7 @@ impl<'a> Candidates<'a> {
             && self.run.commands_until(event).any(|one| one.command.changes_members())
     }
 
-    /// Returns the setting that a write's confirmations were counted against.
+    /// Returns which requirement a write's acknowledgments were counted against, such as W or DW.
     fn counted(&self, op: OpId) -> Option<Counted> {
         let write = self.ledger.get(op).filter(|it| it.is_write())?;
         let mut notes = self.notes(write.invoked_event..self.decided_at(write) + 1).rev();
@@ -331,7 +331,7 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Returns the event at which a coordinator decided a request, or else the answer's last event.
+    /// Returns the event at which `request` met or missed its quorum, or else the event of the result being explained.
     pub fn decided_at(&self, request: &OpRecord) -> u32 {
         let decides =
             |note: &Note| match (note, request.is_acknowledged() || request.has_failed_condition())

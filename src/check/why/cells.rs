@@ -43,7 +43,7 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Adds the answers whose living cells lost to expired ones.
+    /// Adds a fact for each replica that answered `read` with a live cell that lost to an expired one.
     pub fn add_hidden_cells(&mut self, read: &OpRecord, result: &Record) {
         let row = result.to_row();
         for (event, _, note) in self.notes(read.invoked_event..self.decided_at(read)) {

@@ -86,7 +86,8 @@ impl Rule {
 }
 
 impl Change {
-    /// Adds another change of the same kind, for a step that happened at several places.
+    /// Merges `other` into this change if they are of the same kind. It's for an explanation's step that happened at
+    /// several places.
     pub(super) fn merge(&mut self, other: Self) {
         fn add<T: PartialEq>(all: &mut Vec<T>, mut more: Vec<T>) {
             more.retain(|one| !all.contains(one));

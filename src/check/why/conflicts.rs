@@ -36,7 +36,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds the conflict that a write resolved, and the removals that it undid.
+    /// Adds facts about the siblings that the write `merge` resolved, and about removed items that it brought back.
     pub fn add_merge(&mut self, merge: &OpRecord, copy: &Record) {
         let Some(version) = merge.written.as_ref() else { return };
         if !copy.siblings.iter().all(|sibling| version.has_seen(sibling)) {

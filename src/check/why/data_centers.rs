@@ -75,7 +75,7 @@ impl Candidates<'_> {
         Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
     }
 
-    /// Adds that a message was the one copy for several replicas of a data center, if it didn't arrive.
+    /// Adds a fact if `flight` didn't arrive and was the only copy sent for several replicas of a data center.
     pub fn add_failed_relay(&mut self, flight: &Rc<Flight>, until: u32) {
         if matches!(&flight.envelope.message, Message::Relay(relayed) if !relayed.others.is_empty())
             && self.undelivered(flight, Cargo::Copy, until).is_some()

@@ -23,7 +23,8 @@ impl Deciding {
 }
 
 impl<'a> Candidates<'a> {
-    /// Returns true if no R or W can change a request: only a commit counts W.
+    /// Returns true if no R or W could change the result of a conditional put or serial read, because only its commit
+    /// counts toward W.
     pub(super) fn ignores_quorum(&self, request: &OpRecord) -> bool {
         let lacks_commit = |note: &Note| matches!(note, Note::QuorumFailed { op, shortfall: Shortfall::Commit, .. } if *op == request.op);
         request.intent.is_some()

@@ -41,15 +41,15 @@ pub(crate) struct Scripted {
     pub event: u32,
     pub at: SimTime,
     pub command: Rc<Command>,
-    /// The request or the initial value that it created.
+    /// The ID of the request or the initial value that the command created.
     pub op: Option<OpId>,
-    /// The message that it delivered, dropped or held.
+    /// The message that the command delivered, dropped or held.
     pub flight: Option<Rc<Flight>>,
-    /// The request whose reply it came right after.
+    /// The request whose reply came right before the command.
     pub after: Option<OpId>,
-    /// The request that it named as its context.
+    /// The earlier request that the command named as the source of its context.
     pub context_source: Option<OpId>,
-    /// What it added to its client's cart and removed, unless it puts its whole value.
+    /// The items that a put added to its client's cart and removed from it. `None` if it puts a whole value.
     pub cart_change: Option<CartChange>,
 }
 
@@ -128,7 +128,7 @@ impl Evidence {
         }
     }
 
-    /// Returns the event that gave the answer.
+    /// Returns the trace event of the reply being explained. For other questions, returns the trace's length.
     pub fn last_event(&self) -> u32 {
         let request = self.question.op().filter(|op| self.question == Question::Reply(*op));
         request

@@ -79,7 +79,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds that a writer's last read had missed an earlier write, and why. Returns `None` if it hadn't.
+    /// Adds facts that say that a writer's last read had missed the earlier write `unseen`, and why. Returns `None` if
+    /// it hadn't.
     pub fn add_stale_basis(&mut self, request: &OpRecord, unseen: &OpRecord) -> Option<()> {
         let read = last_read(self.ledger, request)
             .filter(|read| unseen.made_event() < read.invoked_event && !read.is_partial)?;
@@ -115,7 +116,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds the nodes that a change of members hadn't yet made replicas at `event`.
+    /// Adds a fact for each node that will become a replica of the key, but at `event` is still waiting for a change of
+    /// members to finish.
     pub fn add_future_replicas(&mut self, event: u32) -> Option<()> {
         let (world, key) = (self.history.world_with_events(event + 1), self.run.key?);
         let view = &world.cluster().view;

@@ -111,7 +111,7 @@ impl Candidates<'_> {
             && self.notes(request.invoked_event..self.end).any(|(.., note)| is_silent(note))
     }
 
-    /// Adds that a change of members made a write need more than W.
+    /// Adds the fact that a change of members made `write` need more than W acknowledgments.
     fn add_pending_replica(&mut self, write: &OpRecord, until: u32) -> Option<()> {
         let mut notes = self.notes(write.invoked_event..until + 1).rev();
         let (event, node, needed, asked) = notes.find_map(|(event, node, note)| {
@@ -160,7 +160,7 @@ impl Candidates<'_> {
         })
     }
 
-    /// Adds that the single leader was down or paused when a write needed it, and returns that leader.
+    /// Adds the fact that the single leader was down or paused when a write needed it, and returns that leader.
     fn add_lost_leader(&mut self, request: &OpRecord, event: u32) -> Option<NodeId> {
         if self.policy.topology != Topology::SingleLeader || !request.is_write() {
             return None;
@@ -216,7 +216,7 @@ impl Candidates<'_> {
         contacted
     }
 
-    /// Adds why the coordinator, `node`, asked no one else.
+    /// Adds facts that explain why the coordinator, `node`, asked no nodes besides those in `contacted`.
     fn add_uncontacted(
         &mut self,
         request: &OpRecord,

@@ -19,7 +19,7 @@ pub(crate) enum Finding {
     /// The run ends differently without any one of these actions. They share a step for lack of room, the most
     /// important first.
     Actions(Vec<Rc<Action>>),
-    /// The run ends differently only without all of these.
+    /// The run ends differently only if all of these actions are left out together.
     OverlappingFaults(Vec<Rc<Action>>),
     /// The longest wait on the way to the reply.
     Waited { wait: Wait, length: SimDuration },
@@ -108,7 +108,7 @@ pub(crate) enum Deciding {
     OvertakenBy(OpId),
     /// The deadline passed while the transaction waited to start over.
     BackedOff,
-    /// The transaction first committed this put's proposal.
+    /// Before its own work, the transaction committed a proposal left by this other put.
     Finished(OpId),
     /// The transaction ended in this phase, without enough answers.
     Stopped {
@@ -145,7 +145,7 @@ pub(crate) enum ForkResult {
     Answer(Question, Answer),
     /// The action only supplied the value that was read, so the fork's result needs no mention.
     Obvious,
-    /// This request had the same result, after this time.
+    /// This request had the same result in the fork, but took only this long.
     Sooner(OpId, SimDuration),
 }
 

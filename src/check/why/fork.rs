@@ -101,7 +101,7 @@ pub(super) struct Fork {
     trace: Trace,
     /// Whether the fork gives up at once.
     is_hopeless: bool,
-    /// The shared events that the ledger still has to read.
+    /// The events shared with the original run that the fork's ledger hasn't read yet.
     unread: std::ops::Range<u32>,
     /// The place of the next command in the run's script.
     next: usize,
@@ -162,7 +162,8 @@ impl Fork {
         fork
     }
 
-    /// Returns the command that the fork begins with, if no command of the run can carry the change.
+    /// Returns the command that applies the change at the fork's start, for changes that can't be made by editing one
+    /// of the run's commands.
     fn opening(&self) -> Option<Command> {
         let mut policy = self.world.cluster().policy.clone();
         match &self.change {
@@ -347,7 +348,7 @@ impl Fork {
         Some(command)
     }
 
-    /// Finds one of the change's messages that is on its way.
+    /// Returns a move that delivers or drops the first `awaited` message that the fork has already sent.
     fn awaited_move(&self) -> Option<Move<'static>> {
         self.awaited.iter().enumerate().find_map(|(place, flight)| {
             let is_sent =
@@ -373,7 +374,7 @@ impl Fork {
         self.awaited.extend(self.world.held().filter(is_answer).cloned());
     }
 
-    /// Finds the fork's message for one of the run's. Their numbers drift apart after the change.
+    /// Finds the fork's message that corresponds to `original` in the run. Message IDs drift apart after the change.
     fn counterpart(&self, original: &Flight) -> Option<Rc<Flight>> {
         let route = |flight: &Flight| {
             (flight.envelope.from, flight.envelope.to, flight.envelope.message.kind())
@@ -392,7 +393,7 @@ impl Fork {
         self.reading.outcome(*self.ops.get(&op)?, &self.ledger)
     }
 
-    /// Returns a step if an event is due by `limit`.
+    /// Returns `Move::Step` if the simulator has an event due by `limit`.
     fn step_by(&self, limit: SimTime) -> Option<Move<'static>> {
         self.world.next_event_at().filter(|next| *next <= limit).map(|_| Move::Step)
     }

@@ -39,7 +39,7 @@ impl Absentees {
         Self(absent)
     }
 
-    /// Gives a node its number in the fork. Returns false if it has none.
+    /// Changes `node` to its number in the fork. Returns false if the node doesn't exist there.
     fn keeps(&self, node: &mut NodeId) -> bool {
         let is_absent = self.0.contains(&node.0);
         node.0 -= narrow::<u16>(self.0.range(..node.0).count());

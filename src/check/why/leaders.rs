@@ -119,14 +119,14 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds that the leader had stopped waiting for followers when it acknowledged a write.
+    /// Adds the fact that the leader had stopped waiting for followers when it acknowledged `write`.
     pub fn add_semi_sync(&mut self, write: &OpRecord) {
         if let Some((event, node)) = self.fallback(write) {
             self.add(event, node, Fact::StoppedWaiting, []);
         }
     }
 
-    /// Adds that a node which is up couldn't follow the leader at an event.
+    /// Adds the fact that `node` was up at event `at`, but couldn't follow `leader`.
     pub fn add_detachment(&mut self, node: NodeId, leader: NodeId, at: u32) -> Option<()> {
         let (event, ..) = self.notes(0..at).rfind(|(_, by, note)| {
             *by == node && matches!(note, Note::Detaches { leader: of, .. } if *of == leader)
@@ -159,7 +159,7 @@ impl Candidates<'_> {
         .then_some((event, node))
     }
 
-    /// Adds that a leader kept a newer write from a read.
+    /// Adds a fact for each leader that withheld a newer write from `read`.
     pub fn add_withholding(&mut self, read: &OpRecord) {
         for (event, node, note) in self.notes(read.invoked_event..self.end) {
             if matches!(note, Note::Withholds { op, .. } if *op == read.op) {

@@ -124,7 +124,8 @@ pub(super) fn of_line(tokens: &[Token], line: usize) -> Result<Vec<Entry>, Mista
     Ok(entries)
 }
 
-/// Returns the kind and the name that the words before an entry's numbers give.
+/// Returns an entry's kind and name, read from `head`, the words before its numbers. Without a keyword, `heading` gives
+/// the kind.
 fn subject(head: &[Token], heading: Option<Kind>) -> Result<(Kind, String), Mistake> {
     let has = |kind: &Kind| head.iter().any(|token| kind_of(token) == Some(*kind));
     let kinds = [Kind::Ring, Kind::Copies, Kind::Join, Kind::Key, Kind::Node];

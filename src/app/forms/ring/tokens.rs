@@ -18,7 +18,8 @@ pub(super) enum Token {
     Semicolon,
 }
 
-/// Replaces the look-alikes that word processors, PDFs and other keyboards produce.
+/// Returns the plain form of a look-alike character from a word processor, a PDF or another keyboard. Returns `None`
+/// for a character to skip.
 pub(in crate::app::forms) fn plain(letter: char) -> Option<char> {
     Some(match letter {
         '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' | '\u{b0}' => return None,

@@ -7,7 +7,7 @@ use crate::sim::history::BranchId;
 pub(in crate::app) struct Board {
     /// The number of commands before the first move.
     pub before: usize,
-    /// `None` before the first move.
+    /// The verdict on the learner's moves. `None` before the first move.
     pub verdict: Option<PuzzleStatus>,
     /// The predicted result if no more moves are made, cached by branch and command count.
     pub foreseen: Option<((BranchId, usize), Judgment)>,

@@ -6,7 +6,7 @@ use crate::homework::revisions::is_reworded;
 use crate::sim::names::without_overrides;
 use serde::{Deserialize, Serialize};
 
-/// How many lessons are kept.
+/// The most lessons whose answers are stored.
 const LESSONS_MAX: usize = 32;
 
 /// The stored answers for each lesson, with the most recently answered lesson first.

@@ -68,14 +68,15 @@ pub(in crate::app) struct OpenLesson {
     /// Whether the timeline is expanded.
     pub has_diagram: bool,
     pub prompts: Prompts,
-    /// The run's position at the last evaluation, and whether it was idle.
+    /// The run's branch and cursor when the question, task or puzzle was last evaluated, and whether the run was idle
+    /// then.
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
 
 /// The hints and prompts that the card shows in one part, besides the lesson's own text. Each part begins without any.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Prompts {
-    /// Whether the learner was asked to try first.
+    /// Whether the card has prompted the learner to make an attempt before moving on.
     pub is_nudged: bool,
     /// The number of hints requested.
     pub hints: usize,

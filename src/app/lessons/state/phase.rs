@@ -19,7 +19,7 @@ pub(in crate::app) enum Phase {
     Puzzle {
         board: Box<Board>,
         is_shown: bool,
-        /// A receipt's summary, while its solution replays on the board.
+        /// The summary of the receipt under review, shown while its puzzle solution replays.
         review: Option<LessonReview>,
     },
     /// A receipt's summary, in a lesson without a puzzle.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// The practice since the page was loaded. It's never stored.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Sitting {
-    /// The page's latest random number.
+    /// The latest random number from the page. It picks the question if a link has no seed.
     pub shuffled: u32,
     /// Whether the first answer to each question was right, by kind and seed. `None` if the learner looked the answer
     /// up.

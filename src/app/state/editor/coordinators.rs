@@ -80,7 +80,7 @@ impl Editor {
         world.cluster().view.members.binary_search(&node).is_ok().then_some(node)
     }
 
-    /// Makes the client stay with the node that takes this request.
+    /// Remembers the request `op`, so that the node that accepts it becomes the client's coordinator.
     pub fn await_connection(&mut self, client: u16, op: OpId) {
         self.connecting[usize::from(client)] = Some(op);
     }

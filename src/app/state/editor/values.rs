@@ -28,7 +28,7 @@ impl Editor {
         selection.key = key;
     }
 
-    /// Takes back what the clients have typed or read. Their keys and coordinators stay.
+    /// Resets each client's cart and item field to their starting values. Its key and coordinator stay.
     pub fn reset_values(&mut self, world: &World) {
         for (client, draft) in self.drafts.iter_mut().map(Rc::make_mut).enumerate() {
             (draft.items, draft.item) = (first_cart(client), Rc::default());
@@ -40,7 +40,7 @@ impl Editor {
         if self.sees_later_steps { history.commands() } else { history.done() }
     }
 
-    /// Fits each draft to what the run has written to its key.
+    /// Updates each draft with the kind of value that its key holds, and the highest number put to that key.
     pub fn follow_values(&mut self, history: &History) {
         let commands = self.known(history);
         // Clients mostly share a key, and this runs in every frame.

@@ -23,7 +23,7 @@ const OUTCOMES: [OutcomeWord; 4] =
 #[derive(Debug, Default)]
 pub(super) struct Menu {
     pub action: String,
-    /// `None` unless the question is about a request's result.
+    /// The question to ask about the step. `None` unless it's about a request's result.
     pub asks: Option<RecordedQuestion>,
     /// The suggested question text.
     pub ask: String,

@@ -27,7 +27,7 @@ enum Rule {
     FastAlice,
 }
 
-/// Changes the setup, in one edit for each of its rows.
+/// Switches the setup to `rule`. Each setting that this changes is a separate edit.
 fn choose(model: &mut Model, rule: Rule) {
     let usual = Knob::Versioning.value(&Policy::default());
     let value = if rule == Rule::Clocks { usual } else { KnobValue::Word("last-write-wins") };

@@ -20,7 +20,7 @@ pub(super) fn pick<'a, T>(dice: &mut Stream, all: &'a [T]) -> Option<&'a T> {
     all.get(narrow::<usize>(dice.below(all.len().max(1) as u64)))
 }
 
-/// Returns the messages of one action. The first picks a system and gives it data.
+/// Returns the messages of one random action. The action at step 0 picks a system and gives it data.
 pub(super) fn next(step: u32, dice: &mut Stream) -> Vec<Msg> {
     if step == 0 {
         return start(dice);

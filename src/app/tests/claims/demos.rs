@@ -14,7 +14,7 @@ use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::Blocker;
 
-/// Makes changes after some cues, and clicks to the demo's end.
+/// Plays the first `cues` cues of a demo, applies `changes`, and clicks on to the demo's end.
 fn varied(
     number: usize,
     cues: usize,

@@ -21,7 +21,8 @@ const ACTIONS: u32 = 3;
 /// The least percentage of the time that a node must have been busy, if the page calls it full.
 const FULL_PERCENT: u64 = 79;
 
-/// Replays a run with edited commands. Returns each node's percentage of these seconds with a job.
+/// Replays a run with each command changed by `edit`. Returns, for each node, the percentage of `seconds` that it spent
+/// serving a job.
 fn busy(
     run: &History,
     seconds: &Range<u64>,

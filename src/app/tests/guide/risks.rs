@@ -40,7 +40,7 @@ fn cell(assessment: &Assessment) -> String {
     }
 }
 
-/// Returns the table, and adds a line to `links` for each cell.
+/// Returns a Markdown table of risks, and adds a line to `links` with the link to each cell's run.
 fn table(corner: &str, columns: Vec<Column>, links: &mut String) -> String {
     let mut lines = vec![format!("| {corner} |"), "|---|".to_owned()];
     lines.extend(Risk::VARIANTS.iter().map(|it| format!("| {} |", question(*it))));

@@ -29,7 +29,7 @@ fn shows(model: &Model, text: &str) -> bool {
     says(model.scene().stage.drawing.marks(), text)
 }
 
-/// Returns the table's counters, row by row.
+/// Returns the numbers among the stage's labels, which are the counters of the clock table, row by row.
 fn counters(model: &Model) -> Vec<u8> {
     labels(model).iter().filter_map(|it| it.text.parse().ok()).collect()
 }

@@ -63,7 +63,8 @@ pub fn file(dice: &mut Dice) -> Value {
     json!({"version": 1, "seed": dice.below(1_000), "cluster": cluster, "clients": clients, "script": script})
 }
 
-/// Returns two halves or two scattered sides. A client may be in neither.
+/// Returns a random partition step. Its two sides are either halves of `nodes` or scattered. A client may be on neither
+/// side.
 fn partition(dice: &mut Dice, nodes: &[String], clients: &[&str]) -> Value {
     let is_scattered = dice.below(3) == 0;
     let mut sides = [vec![&*nodes[0]], vec![&*nodes[1]], Vec::new()];
@@ -77,7 +78,7 @@ fn partition(dice: &mut Dice, nodes: &[String], clients: &[&str]) -> Value {
     json!({"partition": sides[..2]})
 }
 
-/// Sometimes returns the same nodes with a single leader, or in two data centers.
+/// Picks at random between `None` and a cluster with the same nodes that has a single leader or two data centers.
 pub fn without_ring(dice: &mut Dice, cluster: &Value) -> Option<Value> {
     let nodes = cluster["nodes"].as_array().filter(|it| (4..=13).contains(&it.len()))?;
     let (east, west) = nodes.split_at(nodes.len() / 2);

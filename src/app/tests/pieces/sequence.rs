@@ -136,7 +136,7 @@ fn faults(history: &History, sequence: &Sequence, key: &str) -> Vec<&'static str
     checks.into_iter().filter(|(holds, _)| !holds).map(|(_, fault)| fault).collect()
 }
 
-/// Returns true if the short values of each band are written on its lane, where it starts.
+/// Returns true if each band's values are written on its lane, where the band starts. Long values are exempt.
 fn bands_are_labelled(stage: &Stage, sequence: &Sequence) -> bool {
     let labels = stage
         .drawing

@@ -47,7 +47,7 @@ fn get(via: &str) -> Value {
     json!({"get": {"client": "Alice", "key": KEY, "via": via}})
 }
 
-/// Returns the way of the arrow that ends at Alice.
+/// Returns the points along the arrow that ends at Alice.
 fn reply(stage: &Stage) -> Option<&[Point]> {
     stage.pieces.arrows.iter().find_map(|it| match &it.subject {
         Subject::Arrow { to: End::Client(0), points, .. } => Some(&points[..]),

@@ -18,7 +18,7 @@ fn distance(from: Point, to: Point) -> f64 {
     f64::from(from.x - to.x).hypot(f64::from(from.y - to.y))
 }
 
-/// A round mark on the circle. A dot has no letter.
+/// A token's round mark on the ring. `letter` is `None` if it's drawn as a plain dot.
 #[derive(Debug)]
 struct Token {
     area: Area,

@@ -16,7 +16,8 @@ impl Learner {
         Self::at(name, card(&Self::at(name, 1).model).steps as usize)
     }
 
-    /// Marks the solution that the page has kept, as a teacher's program does.
+    /// Returns true if the solution that the page has stored is marked as correct, as a teacher's program would mark
+    /// it.
     fn gets_the_mark(&self) -> bool {
         let solution = self.model.lessons.open().and_then(|open| open.solution.clone());
         let key = AnswerKey::of(Rc::new(lesson::parse(&read(&self.place)).expect("a lesson")));

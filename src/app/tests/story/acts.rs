@@ -141,7 +141,7 @@ fn press(model: &mut Model, act: Act) -> bool {
     model.history.commands().len() > before
 }
 
-/// Presses, and lets the result play. Returns true if the act was possible.
+/// Performs `act` through the page's controls, and plays to the end. Returns true if the act was possible.
 pub(super) fn enter(model: &mut Model, act: Act) -> bool {
     let was_possible = press(model, act);
     if was_possible {

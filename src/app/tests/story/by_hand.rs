@@ -156,7 +156,8 @@ fn random_story(preset: &str, dice: &mut Dice) -> (Model, Acts) {
     (model, acts)
 }
 
-/// Returns the kinds of the edits that changed the run.
+/// Makes random edits to a random story, and checks the run after each. Returns the kinds of the edits that changed the
+/// run.
 fn check(preset: &str, seed: u64) -> Vec<Kind> {
     let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 0)));
     let (mut model, mut acts) = random_story(preset, &mut dice);

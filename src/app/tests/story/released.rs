@@ -20,7 +20,7 @@ fn files_in(folder: &Path) -> Vec<PathBuf> {
     paths.filter(|it| it.extension().is_some_and(|it| it == "json")).collect()
 }
 
-/// Opens a sample of the released and the built-in scenarios, and of the tests'.
+/// Opens a sample of the released, built-in and test scenarios.
 fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let releases = std::fs::read_dir(root.join("tests/released")).expect("the folder").flatten();

@@ -12,7 +12,7 @@ use crate::time::SimDuration;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// Returns all that Steps shows of each row, and when the row starts.
+/// Returns one line for each row of Steps, with everything that the row shows and its timing.
 pub(super) fn listed(model: &Model) -> Vec<String> {
     let story = model.story();
     let row = |row: &Rc<StepRow>| {

@@ -25,7 +25,7 @@ fn answers(model: &Model) -> Vec<Answer> {
     ledger.iter().map(|it| Question::Reply(it.op).answer(&ledger, world, world.now())).collect()
 }
 
-/// Returns the results of a scene's file after one change in Setup.
+/// Opens a demo's file in the workbench, makes `change` in Setup, and returns the results.
 fn through_setup(number: usize, change: &ClusterMsg) -> Vec<Answer> {
     let mut model = workbench(LECTURE[number].example.text);
     update(&mut model, TimeMsg::JumpToEnd);

@@ -287,7 +287,7 @@ impl<'a> Cursor<'a> {
         self.rest.trim_start().starts_with(|it: char| it.is_ascii_digit() || it == '?')
     }
 
-    /// Returns true at "W(" and "W1(".
+    /// Returns true if the text continues with a verb and a bracket, such as "W(" or "W1(".
     pub fn is_at_brackets(mut self) -> bool {
         if self.verb().is_none() {
             return false;
@@ -296,14 +296,14 @@ impl<'a> Cursor<'a> {
         self.rest.starts_with(['(', '['])
     }
 
-    /// Returns true at "Wx1", "Wx(" and "Rx?".
+    /// Returns true if the text continues with a short request such as "Wx1", "Wx(" or "Rx?".
     pub fn is_at_short_form(self) -> bool {
         let key = self.rest.strip_prefix(['W', 'w', 'R', 'r']);
         let value = key.and_then(|it| it.strip_prefix(char::is_alphabetic));
         value.is_some_and(|it| it.starts_with(begins_value))
     }
 
-    /// Returns true at a request that follows this value without a space.
+    /// Returns true if the text continues with a request that follows `value` without a space.
     pub fn is_at_joined_request(self, value: &str) -> bool {
         let is_capital = self.rest.starts_with(['W', 'R']);
         if self.is_at_brackets() {
@@ -318,14 +318,15 @@ impl<'a> Cursor<'a> {
         is_number(number) && self.is_at_long_key()
     }
 
-    /// Returns true at "Wcart1", "Wcart(" and "Rcart?".
+    /// Returns true if the text continues with a request whose key is a longer word, such as "Wcart1", "Wcart(" or
+    /// "Rcart?".
     fn is_at_long_key(mut self) -> bool {
         self.verb().is_some()
             && !self.take_while(char::is_alphabetic).is_empty()
             && self.rest.starts_with(begins_value)
     }
 
-    /// Returns true at a request that can't be mistaken for a word.
+    /// Returns true if the text continues with a request that can't be mistaken for an ordinary word.
     pub fn is_at_request(mut self) -> bool {
         self.skip_spaces();
         self.is_at_brackets() || self.is_at_short_form() || self.object().is_some()

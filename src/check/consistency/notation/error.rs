@@ -58,7 +58,7 @@ pub(crate) enum Mistake {
     TooManyClients,
 }
 
-/// Where an error would point.
+/// A position to report an error at: the line's number, and the text found there.
 #[derive(Clone, Copy)]
 pub(super) struct Place<'a> {
     pub line: usize,

@@ -20,7 +20,7 @@ pub(super) struct Entry<'a> {
 pub(super) struct Draft<'a> {
     pub entries: Vec<Entry<'a>>,
     pub starts: StatedStarts<'a>,
-    /// The names that no request follows on their line.
+    /// The client names that have no request after them on their line.
     pub lone_names: Vec<&'a str>,
     /// The names typed without a colon. Each may really be a request, which can only be decided once the keys are
     /// known.

@@ -24,7 +24,7 @@ pub(super) fn is_title(name: &str) -> bool {
     has_title_word(name) || name.split_whitespace().count() > 2
 }
 
-/// Returns true for a word like "Wxa": a W or an R, and then a key that is usual or in use.
+/// Returns true for a word like "Wxa": a W or an R, followed by one of `USUAL_KEYS` or `keys`.
 pub(super) fn resembles_request(word: &str, keys: &[String]) -> bool {
     let Some(rest) = word.strip_prefix(['W', 'w', 'R', 'r']) else { return false };
     let rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || it == '_');

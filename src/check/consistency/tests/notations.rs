@@ -6,7 +6,8 @@ use crate::check::consistency::{Judged, STEPS_MAX};
 use crate::checked::narrow;
 use crate::sim::random::{Stream, StreamPurpose};
 
-/// A write and a read. K is the key, V the value, and N the client's number.
+/// Each notation's template for a write and for a read. K stands for the key, V for the value, and N for the client's
+/// number.
 const FORMS: [[&str; 2]; 15] = [
     ["W(K)V", "R(K)V"],
     ["W(K) V", "R(K):V"],

@@ -129,7 +129,8 @@ fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option
     })
 }
 
-/// Takes all but the first `count` replicas down, and then their stand-ins too.
+/// Returns candidates that save a put while all but the first `count` replicas in `order` are down. Some take the
+/// stand-ins down too.
 fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Roles) -> Vec<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, policy) = (holders[0], roles.policy());

@@ -13,7 +13,7 @@ use crate::time::SimDuration;
 /// How far a wrong clock is ahead. It must outlast the time-outs of a candidate.
 const LEAD_US: i64 = 60_000_000;
 
-/// The nodes that get a put, and who writes and reads through which node.
+/// The nodes that receive a put (the insiders), the clients that write and read, and the node that each client asks.
 struct Sides {
     insiders: Vec<NodeId>,
     writer: ClientId,
@@ -24,7 +24,7 @@ struct Sides {
 }
 
 impl Sides {
-    /// Makes the first `count` nodes of `order` insiders.
+    /// Creates sides in which only the first `count` nodes of `order` receive the put.
     fn new(order: &[NodeId], count: usize, roles: &Roles) -> Self {
         let insiders = order[..count.clamp(1, order.len())].to_vec();
         let is_free = |it: &&NodeId| !insiders.contains(it) && roles.replicas().contains(it);

@@ -152,7 +152,7 @@ impl<'a> Attack<'a> {
         }));
     }
 
-    /// Does anything but lose a disk or change the members.
+    /// Applies a random fault or recovery. It never loses a disk or changes the members.
     fn fault(&mut self) {
         let (one, other, size) = (self.node(), self.node(), self.dice.below(self.nodes + 1));
         let mut sides =
@@ -185,7 +185,8 @@ impl<'a> Attack<'a> {
         self.act(command);
     }
 
-    /// Each put adds a new item to all that its client has seen, so no item is ever removed on purpose.
+    /// Plays random gets, puts and faults. Each put adds a new item to all the items that its client has seen, so no
+    /// item is ever removed on purpose.
     fn shop(mut self) -> History {
         for turn in 0..40 {
             let (client, via) = (self.dice.below(CLIENTS), self.node());

@@ -10,7 +10,7 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 #[derive(Debug)]
 pub(super) enum Reading {
     Everything,
-    /// Only what the clients sent and received, from event `since` on.
+    /// The ledger reads only what the clients sent and received, from event `since` on.
     Replies {
         since: u32,
         /// The requests that began before `since`, in order, with their outcomes. Each had ended when the fork left the

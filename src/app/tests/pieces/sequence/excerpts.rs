@@ -8,7 +8,7 @@ use crate::text::page::sequence::{self as words, Incident};
 
 const STAGES: [(i32, i32); 3] = [(3_900, 3_040), (3_600, 2_400), (9_300, 5_200)];
 
-/// Lists the texts that are nearest to a lane.
+/// Lists the texts whose nearest lane in the Sequence view is that of `owner`.
 fn written(model: &Model, owner: End) -> Vec<String> {
     let sequence = model.scene().stage.sequence.clone().unwrap();
     let lane = |y: i32| sequence.lanes.iter().min_by_key(|it| (it.1 - y).abs()).unwrap().0;
