@@ -147,8 +147,8 @@ pub(crate) fn media_type(name: &str) -> &'static str {
     }
 }
 
-/// Replaces characters that XML forbids, or that would break a line or control a terminal, with spaces.
-/// Keeps direction controls from reaching past the text.
+/// Replaces characters that XML forbids, or that would break a line or control a terminal, with spaces. Also keeps
+/// Unicode's text-direction controls from affecting what follows the text.
 fn printable(text: &str) -> String {
     let is_unprintable = |letter: char| {
         letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}')

@@ -41,7 +41,8 @@ impl ZoneCluster {
     }
 }
 
-/// Returns an order for the longest linearizable prefix, and the number of replies in it.
+/// Returns a valid order of the requests in the history's longest linearizable prefix, and how many replies that prefix
+/// has.
 pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access>, usize) {
     let clusters_until = |answered: usize| clusters(table, replies, answered);
     let mut answered = replies.possible;
@@ -63,7 +64,8 @@ pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access
     (ordered.iter().flat_map(events).collect(), answered)
 }
 
-/// Builds the clusters for the first `answered` replies, sorted by the lower ends of their zones.
+/// Groups each write with the reads that returned it, using only the first `answered` replies. Sorts the groups by the
+/// lower ends of their zones.
 fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCluster> {
     let mut of_write: Vec<ZoneCluster> = table
         .writes

@@ -9,7 +9,7 @@ use tempfile::{Builder, NamedTempFile};
 /// As many symbolic links as Linux follows.
 const LINKS_MAX: usize = 40;
 
-/// A path that could be written when the command began.
+/// The file that `--output` names, checked to be writable when the command began.
 pub(super) struct OutputFile<'a> {
     pub path: &'a Path,
     /// The regular file at the end of any symbolic links, which may be new. `None` for a pipe or a device.
@@ -80,8 +80,8 @@ pub(super) fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// Follows symbolic links, even to a missing file. Returns `None` for a descriptor such as `/dev/stdout`, because its
-/// owner would never see a file that took its place.
+/// Returns the path at the end of any symbolic links, even if no file is there. Returns `None` for an open descriptor
+/// such as `/dev/stdout`, because the process that holds it would never see a replacement file.
 fn behind_links(path: &Path) -> Option<PathBuf> {
     let mut path = path.to_owned();
     for _ in 0..=LINKS_MAX {
@@ -101,7 +101,8 @@ fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
     Builder::new().prefix(".quorumscope-").make_in(folder_of(path), |it| File::create_new(it))
 }
 
-/// Renames a new file over the old one. A read-only folder or a mounted file doesn't allow that.
+/// Writes `bytes` to a temporary file and renames it over `path`. Overwrites in place if that fails, as in a read-only
+/// folder or for a mounted file, or if it would change the file's owner, access or links.
 fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let old = fs::metadata(path).ok();
     let or_overwrite = |error| if old.is_some() { overwrite(path, bytes) } else { Err(error) };
@@ -119,7 +120,8 @@ fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     new.persist(path).map(drop).or_else(|failed| or_overwrite(failed.error))
 }
 
-/// Returns true if the mode says everything about who may use the file. A new file may inherit a list from its folder.
+/// Returns true if the file has no access control list, so that its mode alone says who may use it. Even a new file may
+/// inherit a list from its folder.
 #[cfg(target_os = "linux")]
 fn lacks_access_list(path: &Path) -> bool {
     // Linux allows 64 KiB of names.
@@ -137,7 +139,8 @@ const fn lacks_access_list(_: &Path) -> bool {
     false
 }
 
-/// Copies the owner and the permissions. Returns false if that fails, or if the old file has other hard links.
+/// Gives `new` the owner and permissions of the old file. Returns false if that fails, or if the old file has other
+/// hard links.
 fn take_over(new: &File, old: &Metadata) -> bool {
     #[cfg(unix)]
     {

@@ -22,7 +22,8 @@ const HINTS_IN_A_QUEUE: usize = 6;
 pub(crate) enum JobKind {
     Read,
     Write,
-    /// A write that its sender will send again. It enters only a queue that is less than half full.
+    /// A write that can be dropped safely, because its sender will resend it. It enters a queue only if that is less
+    /// than half full.
     Handoff,
 }
 

@@ -69,7 +69,7 @@ impl fmt::Display for Update {
     }
 }
 
-/// What a key holds. Its first write decides that for good.
+/// The type of a key's value. The key's first write fixes it for good.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum DataType {
@@ -96,13 +96,13 @@ pub struct Applied {
     pub(crate) op: OpId,
     pub(crate) attempt: u8,
     pub(crate) effect: Effect,
-    /// The coordinator's whole copy afterward.
+    /// The coordinator's whole copy after the update.
     pub(crate) after: Rc<Record>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// An add got this tag, or an increment made this version of its column.
+    /// The dot that the update created: an add's tag, or the new version of an incremented column.
     Made(Dot),
     /// A remove drops the item's tags that this clock covers.
     Removed(Rc<str>, VectorClock),
@@ -170,7 +170,7 @@ impl Crdt {
         Some(Self(State::Counter(self.counter()?.only(actor))))
     }
 
-    /// Returns a leader's counter without the increments after `write`, if there are any.
+    /// Returns a leader's counter with the increments after `write` undone, or `None` if there are none.
     pub(crate) fn rewound_to(&self, write: OpId) -> Option<Self> {
         Some(Self(State::Counter(self.counter()?.rewound_to(write)?)))
     }

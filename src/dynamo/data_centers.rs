@@ -23,7 +23,7 @@ pub(crate) struct DataCenter {
 pub(crate) struct Rack {
     pub name: Rc<str>,
     pub center: CenterId,
-    /// The names of the nodes that start here or join here later.
+    /// The names of the nodes that start in this rack or join it later.
     pub listed: Vec<Rc<str>>,
 }
 

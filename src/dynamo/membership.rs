@@ -100,7 +100,7 @@ impl ChangeRequest {
     }
 }
 
-/// A function that selects nodes from a key's primaries on two rings.
+/// A function that picks nodes, given a key's primaries on the ring that reads use and on the change's other ring.
 type Found<'a> = dyn Fn(&[NodeId], &[NodeId]) -> Vec<NodeId> + 'a;
 
 impl MembershipView {
@@ -134,8 +134,8 @@ impl MembershipView {
         view.advanced(n)
     }
 
-    /// Returns the view after a change that moves no ranges. Every member holds every key, and new nodes
-    /// fetch their data from the leader.
+    /// Returns the view after a change that takes effect at once. It's for clusters in which every member holds every
+    /// key: no ranges move, and new nodes fetch their data from the leader.
     #[must_use]
     pub fn changed(&self, ring: Ring, wanted: &ChangeRequest) -> Self {
         let members = [&self.members, wanted.joins.as_slice()].concat();
@@ -315,8 +315,8 @@ impl MembershipView {
         })
     }
 
-    /// Applies `of` to the primaries on both rings, at every token and for every pinned preference list.
-    /// Returns the distinct results, sorted by id.
+    /// Calls `of` with a key's primaries on the old and the new ring, for every token and every pinned preference list.
+    /// Returns the distinct nodes that it picks, sorted by id.
     fn everywhere(&self, n: u8, of: &Found<'_>) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let (read, other) = (&self.ring, &change.other);

@@ -94,7 +94,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Returns true if the cluster did what the request asked, which may be to write nothing.
+    /// Returns true if the request was carried out: it succeeded, or its condition was checked and didn't hold.
     pub(crate) const fn is_answer(self) -> bool {
         matches!(self, Self::Ok | Self::Refused)
     }
@@ -110,7 +110,7 @@ pub struct ClientReply {
     pub record: Option<Rc<Record>>,
     /// With [`Outcome::NotLeader`], the leader as far as the sender knows.
     pub leader: Option<NodeId>,
-    /// The attempt that this reply belongs to.
+    /// The number of the client's attempt that this reply answers.
     pub attempt: u8,
 }
 
@@ -153,7 +153,7 @@ pub enum Message {
         version: RingVersion,
         /// The term in which the sender became leader, in a single-leader cluster.
         leader_term: u32,
-        /// The key and operation of the write that a single leader's follower must apply first.
+        /// The key and id of the previous write in a single leader's log, which the follower must apply first.
         after: Option<(KeyId, OpId)>,
     },
     /// Acknowledges a `ReplicaPut`.
@@ -166,7 +166,7 @@ pub enum Message {
         /// The copy that was sent, echoed for a hint, a transfer or a catch-up. The original sender may hold a newer
         /// one by now.
         home: Option<Rc<Record>>,
-        /// The latest promised term. A leader with an older term can't count this acknowledgement.
+        /// The latest term that the replica has promised. A leader with an older term can't count this acknowledgement.
         term: Term,
         /// Which of the client's attempts the copy includes. 0 unless the key's leader tells attempts apart.
         attempt: u8,
@@ -264,7 +264,7 @@ pub enum Message {
     },
     LeaderAnnounceAck {
         term: u32,
-        /// If false, the sender keeps its data until an operator tells it to follow.
+        /// Whether the sender is now a follower. If not, it keeps its data until an operator tells it to follow.
         follows: bool,
         /// The sender's count of follow requests, used to detect stale acknowledgements.
         asked: u32,

@@ -81,7 +81,7 @@ pub struct Cluster {
     /// would otherwise resend everything that a dead node has missed.
     pub paces_hints: bool,
     pub(crate) data_centers: Option<Rc<DataCenters>>,
-    /// The jobs a second of the nodes that don't have the policy's capacity.
+    /// The capacity, in jobs a second, of each node that overrides the policy's capacity.
     pub(crate) capacities: BTreeMap<NodeId, u32>,
 }
 
@@ -423,8 +423,8 @@ impl Node {
         }
     }
 
-    /// Treats a message as proof that the sender is up, and hands off its hints. The accrual detector only
-    /// accepts heartbeats as proof, and a lost connection must work in both directions again.
+    /// Treats a message from `peer` as proof that it's up, and hands off the hints kept for it. Does nothing under the
+    /// accrual detector, which only trusts heartbeats, or until a lost connection works both ways again.
     fn hear_from(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
         if env.judges_by_replies() && peer != self.id && !self.is_disconnected_from(peer) {
             self.sign_of_life(env, peer, effects);

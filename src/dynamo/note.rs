@@ -70,12 +70,13 @@ pub enum Note {
         op: OpId,
         to: NodeId,
     },
-    /// A write takes one message into a remote data center. Both the coordinator and the relay report it.
+    /// A write goes to a remote data center as one message, which a replica there passes on. Both the coordinator and
+    /// that relay report this note.
     Relays {
         op: OpId,
         /// The replica that passes the write on.
         relay: NodeId,
-        /// The other replicas in its data center.
+        /// The other replicas in the relay's data center.
         others: Rc<[NodeId]>,
     },
     /// A forwarded request wasn't acknowledged in time.
@@ -167,7 +168,8 @@ pub enum Note {
         op: OpId,
         /// The stale replicas.
         replicas: Vec<Replica>,
-        /// For a blocking repair, the number of up-to-date replicas. Only they count from now on.
+        /// For a blocking repair, how many replicas are already up to date. From now on, only up-to-date replicas count
+        /// toward the quorum.
         current: Option<u8>,
         /// Whether these are additional replicas, contacted because a repair is overdue.
         is_extra: bool,
@@ -291,12 +293,12 @@ pub enum Note {
         op: OpId,
         key: KeyId,
     },
-    /// A follower received a write before an earlier one, and waits with applying it.
+    /// A follower received a write out of order, and won't apply it until the earlier write arrives.
     Defers {
         /// The write, unless the leader resent it from its log.
         op: Option<OpId>,
         key: KeyId,
-        /// The key of the earlier write.
+        /// The key of the earlier write that the follower is waiting for.
         missing: KeyId,
     },
     /// The node ignored a copy from a node that it doesn't follow.

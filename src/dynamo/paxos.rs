@@ -9,7 +9,7 @@ use super::version::Record;
 use std::fmt;
 use std::rc::Rc;
 
-/// Orders the attempts to change a key. The node breaks ties.
+/// A Paxos ballot, which orders the attempts to change a key: by timestamp, then by node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ballot {
     /// From the coordinator's wall clock, in microseconds. It becomes the write's timestamp.
@@ -60,14 +60,14 @@ pub(crate) struct Past {
     pub committed: Option<Proposal>,
 }
 
-/// The request that holds a replica's promise.
+/// A ballot that a replica promises, and the request that it belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Claim {
     pub ballot: Ballot,
     pub op: OpId,
 }
 
-/// A message of the first three phases. A commit is a replica's write with a ballot.
+/// A message of the prepare, read or propose phase. A commit is sent as an ordinary write with a ballot instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PaxosMessage {
     pub(crate) op: OpId,
@@ -79,9 +79,10 @@ pub struct PaxosMessage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     Prepare,
-    /// A promise, or the higher claim that prevents it.
+    /// The answer to a prepare: a promise with the replica's past proposals, or the higher ballot that it has already
+    /// promised.
     Prepared(Result<Past, Claim>),
-    /// `clock_us` is the coordinator's wall clock, which decides what has expired.
+    /// Asks a replica for its copy. `clock_us` is the coordinator's wall clock, which decides what has expired.
     Read {
         cells: Option<CellNames>,
         clock_us: i64,

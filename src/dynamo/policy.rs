@@ -66,8 +66,8 @@ impl Quorum {
         self.count(self.w).max(self.dw.map_or(0, |level| level.of(self.n)))
     }
 
-    /// Returns the minimum overlap between a read quorum and a write quorum. Hints don't count, because reads
-    /// can't see them. With data centers, it holds wherever the two coordinators are.
+    /// Returns the fewest replicas that any read quorum shares with any write quorum. Hints don't count, because reads
+    /// can't see them. With data centers, it takes the worst placement of the two coordinators.
     pub fn overlap(self) -> u8 {
         let centers = self.centers;
         let pairs =

@@ -156,7 +156,8 @@ impl Store {
         expired
     }
 
-    /// Forgets what expired values held, so that no read can find them again.
+    /// Discards the contents that expired values had, so that even a coordinator with a slower clock can't read them
+    /// anymore.
     pub(super) fn seal_expired(&mut self) {
         for kept in self.own.values_mut() {
             kept.record = kept.record.without_lapsed();

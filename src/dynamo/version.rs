@@ -102,8 +102,8 @@ impl Version {
         }
     }
 
-    /// Returns true if this version's writer had seen `other` but not vice versa. Reused dots can make both
-    /// true. With dots, no copy or reply contains a version along with one that supersedes it.
+    /// Returns true if this version's writer had seen `other` but not vice versa. With reused dots, each may seem to
+    /// have seen the other. With dots, no copy or reply contains both a version and one that supersedes it.
     pub fn supersedes(&self, other: &Self) -> bool {
         self.has_seen(other) && !other.has_seen(self)
     }
@@ -192,7 +192,8 @@ pub struct Record {
     /// The last [`TAKEN_MAX`] writes that leaders applied. Used to ignore duplicate requests, even across
     /// leaders (Ongaro 2014, section 6.3).
     pub taken: Option<Rc<Vec<OpId>>>,
-    /// The position of the newest write in a single leader's log, counted from 1. Otherwise 0.
+    /// The position of the copy's newest write in a single leader's log, counted from 1. It's 0 without a single
+    /// leader.
     pub log_position: u64,
     /// The state of a set or a counter. The only sibling then shows its value.
     pub crdt: Option<Rc<Crdt>>,
@@ -292,8 +293,8 @@ impl Record {
         self.clock = joined_clock(&self.siblings);
     }
 
-    /// Merges the applied writes of two copies from the same term. The later copy's list already includes the
-    /// earlier one's, apart from entries that aged out.
+    /// Merges the lists of recently applied writes (`taken`) of two copies from the same term. The later copy's list
+    /// already includes the earlier one's, apart from entries that aged out.
     pub fn taken_with(&self, other: &Self) -> Option<Rc<Vec<OpId>>> {
         let (Some(mine), Some(theirs)) = (&self.taken, &other.taken) else {
             return self.taken.clone().or_else(|| other.taken.clone());

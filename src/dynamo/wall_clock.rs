@@ -8,7 +8,7 @@ use crate::time::SimTime;
 pub(crate) const DAY_US: i64 = 86_400_000_000;
 /// One part per million, in microseconds a day.
 pub(crate) const PPM: i64 = DAY_US / 1_000_000;
-/// The greatest rate, in microseconds a day. It keeps a slow clock moving forward.
+/// The largest drift, in microseconds a day. The limit ensures that even the slowest clock still moves forward.
 pub(crate) const RATE_MAX: i64 = DAY_US / 2;
 
 /// Converts a drift rate to parts per million, without its sign. Returns `None` if that isn't a whole number, or if the

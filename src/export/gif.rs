@@ -9,7 +9,7 @@ use gif::{DisposalMethod, Encoder, Frame, Repeat};
 const WIDTHS: (u16, u16) = (1_280, 1_920);
 /// The palette index of a pixel that didn't change. It's transparent, and comes after the colors.
 const UNCHANGED: u8 = u8::MAX;
-/// This many of the commonest colors stay exact, so that flat areas never show patches.
+/// How many of a frame's commonest colors get an exact palette entry, so that flat areas never show patches.
 const EXACT: usize = 48;
 
 type Rgba = [u8; 4];

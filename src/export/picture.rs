@@ -6,7 +6,8 @@ use crate::checked::truncate;
 use crate::scene::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
 use crate::text::width::{Weight, width};
 
-/// Just under the largest canvas that iOS paints. It also bounds the program's memory.
+/// The most pixels that a PNG may have: just under the largest canvas that iOS paints. It also bounds the native
+/// program's memory.
 const PIXELS_MAX: f64 = 16_700_000.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -79,7 +79,7 @@ pub(crate) struct Series {
     first_event: u32,
 }
 
-/// Runs are too large to compare, so a series equals only itself.
+/// Compares by address, so a series equals only itself. Its run is too large to compare.
 impl PartialEq for Series {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -174,7 +174,7 @@ impl Series {
     }
 }
 
-/// Copies the run up to its cursor, with the visit that is being watched.
+/// Copies the run up to its cursor. If a shopper's visit is being watched, the copy watches it too.
 fn copy(history: &History) -> History {
     let mut run = history.aside();
     if let Some((_, sample)) = history.watched_visit() {

@@ -37,12 +37,12 @@ impl From<Look> for SlideStyle {
     }
 }
 
-/// The steps that a picture shows, by their commands' trace events. The default is the whole run.
+/// The range of steps that a picture shows, given by the trace events of their commands. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Part {
     /// The trace event at which a sequence diagram begins.
     pub first: u32,
-    /// The step that the caption names.
+    /// The trace event of the step that the caption names.
     pub last: Option<u32>,
 }
 
@@ -72,7 +72,7 @@ fn needs_key(view: &View<'_>) -> bool {
 pub(super) struct Slide {
     cache: SceneCache,
     style: SlideStyle,
-    /// A ninth of the height that the stage is laid out for.
+    /// The slide's unit of length: a ninth of the height that the stage is laid out for.
     unit: i32,
     /// The extra room below the stage for tall carts, which hang over its edge whatever its height.
     spare: i32,

@@ -16,7 +16,7 @@ use crate::text::terms::Terms;
 use crate::text::width::width;
 use crate::time::SimTime;
 
-/// The picture's width and the margins around the lanes, in tenths of a pixel.
+/// The picture's width, in tenths of a pixel, as are the margins around the lanes.
 const WIDTH: i32 = 9_600;
 const LEFT_MIN: i32 = 900;
 const RIGHT: i32 = 300;

@@ -114,8 +114,8 @@ impl SavedBoard {
         }
     }
 
-    /// Plays a solution's moves on this board. The solution's own cluster, network, seed and board are ignored,
-    /// since a learner can edit them.
+    /// Plays the moves from `solution`, a saved file, on this puzzle's starting run. Ignores the solution's own
+    /// cluster, network, seed and starting steps, since a learner can edit them.
     pub fn replay(&self, solution: &str) -> Option<Played> {
         let (mut file, mut script) = split(&self.file)?;
         script.truncate(self.commands);

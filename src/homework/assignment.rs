@@ -74,7 +74,7 @@ impl Assignment {
             && self.practice.values().all(|count| *count <= PRACTICE_QUESTIONS_MAX)
     }
 
-    /// Returns the code for a link, which is empty until something is set.
+    /// Returns the assignment packed for a link, or an empty string if nothing is set yet.
     pub(crate) fn code(&self) -> String {
         match *self == Self::default() {
             true => String::new(),

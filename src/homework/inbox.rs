@@ -38,7 +38,7 @@ const PATH_LETTERS_MAX: usize = 1_000;
 /// One piece of handed-in input (a file, a part of an email, a row or a link) and what was found in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Submission {
-    /// Its path, starting with the file, folder or zip that the teacher gave.
+    /// The submission's path, starting with the file, folder or zip that the teacher gave.
     pub(super) file: String,
     /// The line in the file, if the file has a row for each student.
     pub(super) line: Option<usize>,
@@ -84,7 +84,7 @@ impl Content {
 }
 
 impl Submission {
-    /// Returns everything in a file, which is at least one submission.
+    /// Returns every submission in a file. There is always at least one, even if the file is unreadable.
     pub(crate) fn read(file: &str, bytes: &[u8]) -> Vec<Self> {
         Inbox::default().read(file, bytes, Depth::default()).into_vec()
     }

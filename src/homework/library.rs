@@ -72,7 +72,8 @@ impl Library {
         }
     }
 
-    /// Returns the copy of an assignment's lesson, after [`Self::add_own`].
+    /// Returns the library's copy of an assignment's lesson. A teacher's own lesson is there only after
+    /// [`Self::add_own`].
     pub(crate) fn copy(&self, lesson: &super::assignment::SetLesson) -> Option<&LessonCopy> {
         match lesson.own {
             Some(_) => self.get(&format!("{OWN}{}", lesson.key)),
@@ -80,7 +81,8 @@ impl Library {
         }
     }
 
-    /// Returns true if the caller should fetch the lesson.
+    /// Marks a lesson as being fetched. Returns true if the caller should fetch it, because it's neither here nor on
+    /// its way.
     pub(crate) fn ask_for(&mut self, name: &str) -> bool {
         !self.lessons.contains_key(name) && self.awaited.insert(name.to_owned())
     }

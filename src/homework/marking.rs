@@ -28,7 +28,7 @@ pub(crate) enum Origin {
     Given,
     /// The assignment is the one that most hand-ins name.
     HandIns,
-    /// There are only receipts, and each counts for its own lesson.
+    /// No assignment is known: students handed in only lesson receipts, and each is marked against its own lesson.
     #[default]
     Receipts,
 }
@@ -77,7 +77,7 @@ impl Marking {
         }
     }
 
-    /// Adds the files that weren't dropped before, and starts again.
+    /// Adds those of `files` that the teacher hasn't given before, and restarts the marking.
     pub(crate) fn add_new(&mut self, files: Vec<Submission>) {
         let files = std::mem::take(&mut self.pile).with(files);
         *self = Self::new(files, self.given().cloned());
@@ -207,7 +207,8 @@ impl Marking {
         }
     }
 
-    /// Adds a lesson's part to the row. Without a receipt, the student hasn't started it.
+    /// Marks the assignment's lesson number `at` and adds the result to the student's `row`. Without a receipt, the
+    /// lesson counts as not started.
     fn mark_lesson(&self, at: usize, receipt: Option<&Receipt>, row: &mut MarkedRow) {
         let lesson = &self.assignment.lessons[at];
         let Some((title, key)) = &self.keys[at] else {

@@ -20,7 +20,7 @@ pub(crate) enum MergingFact {
         add: OpId,
         tag: Dot,
     },
-    /// The remove had seen these tags of its item, but not `unseen`.
+    /// The request `remove` had seen the tags `seen` of its item, but not the tag `unseen`.
     RemoveMissedTag {
         remove: OpId,
         seen: Vec<Dot>,
@@ -118,7 +118,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds the increments in a counter, unless they don't add up to it. A restored node can cause that.
+    /// Adds a step that lists a counter's increments. Adds none if they don't sum to its total, as can happen after a
+    /// node is restored.
     pub fn add_amounts(&mut self, state: &Crdt) -> Option<()> {
         let (total, end) = (state.counter()?.total(), self.end);
         let mut runs = Vec::new();
@@ -169,7 +170,7 @@ impl<'a> Candidates<'a> {
         self.add(run.event, run.node, MergingFact::Tagged { add: add.op, tag }.into(), test);
     }
 
-    /// Returns the last tags of its item that a remove had seen.
+    /// Returns the tags of the removed item that `remove` had seen, at most the last `WRITERS_MAX`.
     fn seen_by(&self, remove: &OpRecord) -> Option<Vec<Dot>> {
         let (item, run) = (remove.update()?.item()?, remove.runs(self.end).next_back()?);
         let seen = self.updates()?.adds(item).filter(|(_, add)| saw(run, add));
@@ -177,7 +178,7 @@ impl<'a> Candidates<'a> {
         Some(tags.split_off(tags.len().saturating_sub(WRITERS_MAX)))
     }
 
-    /// Adds the tags that a remove dropped, and the one that it didn't.
+    /// Adds a step with the tags that a set's remove dropped. `unseen` is a tag of the same item that it missed.
     fn add_remove(&mut self, request: &OpRecord, unseen: Option<Dot>) -> Option<()> {
         let (remove, seen, run) =
             (request.op, self.seen_by(request)?, request.runs(self.end).next_back()?);
@@ -205,7 +206,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds the add that won over a remove, and what kept the two apart.
+    /// Explains why an item survived `remove`: adds steps for the add with the tag `unseen`, and for why the remove
+    /// didn't see it.
     fn add_survivor(&mut self, remove: &OpRecord, unseen: Dot) -> Option<()> {
         let (add, run) = self.updates()?.add_of(remove.update()?.item()?, unseen)?;
         self.add_tag(add, run);

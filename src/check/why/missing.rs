@@ -92,7 +92,8 @@ impl<'a> Candidates<'a> {
         !self.depends_on_luck() && end.since(write.invoked_at) >= REPAIR_TIME
     }
 
-    /// Adds that a write which expired on a node at event `since` no longer hid the older value that a read got.
+    /// Adds a step saying that `write`, which expired on `node` at event `since`, was past its grace period. It no
+    /// longer hid the older value that the read returned.
     fn add_end_of_grace(&mut self, node: NodeId, write: &OpRecord, since: u32, until: u32) {
         let result = self.request().filter(|it| !it.is_write()).and_then(|it| it.record.as_ref());
         if result.is_none_or(|copy| copy.is_deleted())
@@ -130,7 +131,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns the event that took a write from a node that had it at `since`.
+    /// Returns the first event between `since` and `until` at which `node` lost `write`, such as a purge or an
+    /// overwrite.
     pub fn removal(
         &self,
         node: NodeId,
@@ -188,7 +190,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds how a purged key came back to a node, and the old hint that was the source, if there is one.
+    /// Explains how a purged key came back to `node` during the events `span`. If an old hint brought it back, adds
+    /// that too.
     fn add_return(&mut self, node: NodeId, span: Range<u32>) {
         let of = self.run.key.map(|key| key.id);
         let first = self.notes(span.clone()).find_map(|(event, by, note)| match note {
@@ -224,7 +227,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds why the coordinator's own copy of a write wasn't stored at a node.
+    /// Explains why `node` didn't store the copy of `write` that the coordinator should have sent it, before event
+    /// `until`.
     pub fn explain_first_copy(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         self.followed = Some(write.op);
         let cargo = if write.is_delete() { Cargo::Tombstone } else { Cargo::Copy };

@@ -48,7 +48,7 @@ impl<'a> Candidates<'a> {
         self.fault(peer, place, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
     }
 
-    /// Adds the fault between two ends, unless another step tells it already.
+    /// Adds the fault that kept `peer` from reaching `node` at `event`, unless another step already mentions it.
     pub fn add_untold_fault(
         &mut self,
         peer: impl Into<Endpoint>,
@@ -136,8 +136,9 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds that a coordinator left a node out of a request before `until`, because it believed it down. If
-    /// it was right, the fault is told instead. Returns `None` if no such belief is recorded.
+    /// Adds a step saying that the coordinator left `node` out of `request` before `until`, because it suspected the
+    /// node. If a real fault was behind that, adds the fault instead. Returns `None` if the trace has no such
+    /// suspicion.
     pub fn add_skipped(
         &mut self,
         request: &OpRecord,

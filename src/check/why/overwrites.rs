@@ -36,8 +36,8 @@ impl Candidates<'_> {
         self.add_separation(put, write);
     }
 
-    /// Adds the write that `winner` replaced, if people may wonder why it did. `standing` lists the writes
-    /// that are still in the row.
+    /// Adds the write that `winner` replaced, unless `winner` is just a later put by the same client. `standing` lists
+    /// the writes that are still in the row.
     pub fn add_overwrite(&mut self, winner: &OpRecord, standing: Option<&[OpId]>) {
         if let Some(update) =
             lost_updates_of(self.ledger, winner, self.end).find(|it| it.put == winner.op)
@@ -121,7 +121,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds that a node gave a write a count which the clock of an earlier write already had.
+    /// Adds a step if a node gave `write` a dot that the clock of the write `earlier` already contained.
     fn add_reused_count(&mut self, write: OpId, earlier: OpId) -> Option<()> {
         let (write, earlier) = (self.ledger.get(write)?, self.ledger.get(earlier)?);
         let dot @ Dot { actor: Actor::Node(node, _), .. } = write.dot? else { return None };

@@ -44,7 +44,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds what the change that began at `since` has done to the key so far.
+    /// Adds what a change of members, begun at event `since`, has done to the key so far.
     fn add_progress(&mut self, since: u32) {
         let (world, last) = (&self.run.world, self.end - 1);
         for (event, from, note) in self.notes(since..self.end) {

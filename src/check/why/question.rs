@@ -45,18 +45,21 @@ pub enum Question {
     CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
     Replica { node: NodeId, key: Key },
-    /// Why did this request take so long? [`Self::Reply`] answers that too, unless it has more to explain.
+    /// Why did this request take so long? [`Self::Reply`] also explains a wait, but only if it has few other causes to
+    /// list.
     Delay(OpId),
 }
 
 /// The result in a run that a [`Question`] asks about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// What a read returned or a node holds, sorted. A tombstone counts only next to a value.
+    /// The values that a read returned or a node holds, sorted. A tombstone is listed only if it has a value as a
+    /// sibling.
     Values(Vec<Value>),
     /// How a request ended, or `None` while it's waiting.
     Outcome(Option<Outcome>),
-    /// Whether the write is lost, missing or late, the hint is kept, or the peer is suspected.
+    /// The answer to a yes-or-no question: whether the write is lost, missing or late, the hint is kept, or the peer is
+    /// suspected.
     Holds(bool),
     Clock(Vec<(Rc<str>, u64)>),
     Nodes(Vec<NodeId>),
@@ -142,7 +145,8 @@ impl Question {
         }
     }
 
-    /// Returns the same question in a fork, which may number its requests and keys differently.
+    /// Translates the question for a fork, which may number requests and keys differently. `op` is the request's id in
+    /// the fork.
     pub(super) fn in_fork(mut self, world: &World, op: Option<OpId>) -> Option<Self> {
         match &mut self {
             Self::Reply(own)

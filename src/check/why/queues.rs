@@ -27,7 +27,7 @@ fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
 }
 
 impl Candidates<'_> {
-    /// Returns the last event about a matching job, from event `since` to `until`.
+    /// Returns the last job that `fits` between the events `since` and `until`, and what last happened to it.
     fn last_job(
         &self,
         since: u32,
@@ -58,8 +58,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns the queue behind a wait of `length` that ended in `event`, if it caused most of that wait.
-    /// A job that found no others waiting counts only if it `was_slow`.
+    /// Returns the delay in a node's queue, if it made up at least half of a wait of `length` that ended in `event`. A
+    /// job that found the queue empty counts only if `was_slow` is true.
     pub fn queue_behind(
         &self,
         event: &TraceEvent,

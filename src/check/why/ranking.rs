@@ -31,7 +31,7 @@ pub(super) struct Suspects {
     pub can_refute: bool,
 }
 
-/// The order in which steps get room in an explanation.
+/// A step's priority when an explanation has too many steps. Earlier variants are kept first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     /// The step about the request's wait. It comes first, because other steps may only explain that wait, and make no
@@ -43,16 +43,17 @@ enum Rank {
     Background,
 }
 
-/// An action that a fork has confirmed.
+/// A user's action that a fork has confirmed as a cause.
 struct Culprit {
     action: Rc<Action>,
-    /// `None` if the action only made the request slow.
+    /// The change that gave another answer in a fork. `None` if the action only made the request slow.
     proof: Option<Change>,
     fork_result: ForkResult,
 }
 
 impl Suspects {
-    /// Returns the explanation in the order of time, or else the next change to try.
+    /// Returns the explanation's steps in time order. If a fork is still missing from `trials`, returns its change as
+    /// the error.
     pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
         let facts = self.facts.iter().map(|fact| self.test(fact.clone(), trials));
         let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
@@ -96,7 +97,8 @@ impl Suspects {
         Ok(most_telling(facts, culprits, self.question))
     }
 
-    /// Confirms or refutes a fact, or returns the change to try next.
+    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a fork is still missing, returns its change as
+    /// the error.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
         let mut is_refuted = self.can_refute
             && fact.step.fact.contribution() != Contribution::Decision
@@ -200,7 +202,8 @@ impl Candidate {
     }
 }
 
-/// Picks the facts that fit, and adds steps for the actions that those don't name.
+/// Picks the best facts that an explanation has room for, and adds steps for the `culprits` that no chosen fact
+/// mentions.
 fn most_telling(
     mut facts: Vec<Candidate>,
     mut culprits: Vec<Culprit>,
@@ -292,7 +295,7 @@ fn remove_superseded(culprits: &mut Vec<Culprit>) {
     });
 }
 
-/// Gives each action a step while there's room. The rest share the last one.
+/// Returns at most `room` steps for the `culprits`, one each. If there are too many, the remaining ones share one step.
 fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.order_by_key(|it| it.action.role());
     let mut steps = Vec::new();

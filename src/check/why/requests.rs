@@ -67,7 +67,7 @@ impl<'a> Candidates<'a> {
         self.add_semi_sync(write);
     }
 
-    /// Adds a write that never promised anything, and why it didn't.
+    /// Adds a write that wasn't acknowledged, and explains why it failed.
     pub fn add_unacknowledged(&mut self, write: &OpRecord) {
         let (client, end) = (Endpoint::Client(write.client), self.end);
         let Some(reply) =
@@ -205,7 +205,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds that a read ended short of R, because "not found" didn't count. Returns whether it did.
+    /// Adds that a read ended with fewer than R answers, because "not found" didn't count toward R. Returns true if it
+    /// added a step.
     fn add_uncounted(&mut self, read: &OpRecord, needed: u8) -> bool {
         let event = self.decided_at(read);
         let is_short =
@@ -335,7 +336,8 @@ impl<'a> Candidates<'a> {
         by_number(behind.collect())
     }
 
-    /// Adds the nodes that answered a read with a copy from before they lost the key's range and missed a write.
+    /// Adds the nodes that answered `read` from a leftover copy: they no longer owned the key's range, so they lacked
+    /// the write `missed`.
     fn add_leftovers(&mut self, read: &OpRecord, missed: &OpRecord) {
         for (event, node, note) in self.notes(missed.invoked_event..self.decided_at(read)) {
             if *note == (Note::ServesLeftover { key: read.key })

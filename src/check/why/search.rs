@@ -29,14 +29,15 @@ const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
 /// The most faults that are undone together.
 const GROUP_MAX: usize = 6;
-/// A fork waits this many times longer, to see whether a time-out decided the answer.
+/// The factor by which a fork lengthens a time-out, to see whether that time-out decided the answer.
 const PATIENCE: u64 = 20;
 
 /// A default setting that decided something: the rule, another value to try, the event to try it from, and the nodes
 /// concerned.
 type DecidingDefault = (Knob, KnobValue, u32, Vec<NodeId>);
 
-/// Returns the finished fork of a change, or else the change to try.
+/// Returns the fork in `trials` that made `change`. If there is none yet, returns `change` as the error, so that it's
+/// tried next.
 pub(super) fn tried(trials: &[Trial], change: Change) -> Result<&Trial, Change> {
     trials.iter().find(|trial| trial.change == change).ok_or(change)
 }
@@ -69,8 +70,8 @@ impl Action {
 }
 
 impl Candidates<'_> {
-    /// Lists the actions to undo, the most promising first. A shopper's request has none, because any change
-    /// shifts the other shoppers.
+    /// Lists the actions that forks should undo, the most promising first. Returns none for a shopper's request,
+    /// because any change would also affect the other shoppers.
     pub fn actions(&self) -> Vec<Rc<Action>> {
         if self.run.visit().is_some() {
             return Vec::new();

@@ -22,7 +22,7 @@ pub(crate) enum Origin {
     /// It was set before the first request, and differs from the preset's value.
     Setup,
     Command,
-    /// Nobody changed it, but it decided something in the request.
+    /// The setting still has the preset's value, and that value decided something in the request being explained.
     Preset,
 }
 
@@ -84,8 +84,8 @@ impl Adjustment {
         }
     }
 
-    /// Returns true if a fact's sentence already gives the value. A change during the run is an event,
-    /// and gets its own step.
+    /// Returns true if `fact`'s sentence already gives this setting's value. A count that was changed during the run
+    /// still gets its own step.
     pub(super) fn is_told_by(&self, fact: &Fact) -> bool {
         use QuorumCount::{R, W};
         match (self.parameter, fact) {
@@ -116,8 +116,8 @@ impl Adjustment {
     }
 }
 
-/// Returns the preset that a run started from, fitted to its cluster. A run doesn't record that, so this
-/// takes the nearest one, as a file has it or as the page creates it.
+/// Returns the preset nearest to the policy `start`, fitted to the cluster, because a run doesn't record its preset.
+/// Each preset is tried both as files define it and as the page creates it.
 pub(crate) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy) {
     let both = |name| [Policy::named(name).unwrap_or_default(), Policy::of_new_cluster(name)];
     let all = PRESETS.iter().flat_map(|it| both(it.name).map(|policy| (it.name, policy)));

@@ -39,7 +39,8 @@ impl Evidence {
         Some(visit_of(self.question.op()?)?.0)
     }
 
-    /// Returns when a fork makes its change, if that is just before a shopper's request.
+    /// Returns the time just before the shopper's request that `change` affects, when a fork must apply it. Returns
+    /// `None` if it affects no shopper's request.
     pub fn prelude_time(&self, change: &Change) -> Option<SimTime> {
         let op = match *change {
             Change::Quorum(op, _)
@@ -91,7 +92,8 @@ fn ending(ledger: &Ledger, op: OpId) -> (bool, bool) {
 }
 
 impl Candidates<'_> {
-    /// Returns true if other shoppers' draws could change the answer in a fork.
+    /// Returns true if a fork's answer could differ by chance, because the other shoppers' traffic draws random numbers
+    /// too.
     pub fn depends_on_luck(&self) -> bool {
         self.run.visit().is_some()
             || self.run.world.shop().is_some()
@@ -112,8 +114,8 @@ impl Candidates<'_> {
         });
     }
 
-    /// Returns the least R or W above `needed` with which a shopper's put and reload must overlap. With
-    /// stand-ins, none makes sure of that.
+    /// Returns a change that raises `request`'s R or W just enough for a shopper's put and reload to overlap. Returns
+    /// `None` if that isn't above `needed`, or if stand-ins answered, since no quorum then guarantees an overlap.
     pub fn overlapping(&self, request: &OpRecord, needed: u8) -> Option<Change> {
         let quorum = self.policy.quorum;
         let other = quorum.count(if request.is_write() { quorum.r } else { quorum.w });

@@ -28,9 +28,9 @@ pub struct Step {
     pub(crate) counted: Counted,
     /// The actions that the step mentions in passing, such as the restart after its crash.
     pub(crate) asides: Vec<Rc<Action>>,
-    /// The level of the request that the fact is about, if there are several data centers.
+    /// The consistency level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
-    /// The record of `event`, unless it was thinned out.
+    /// The trace's entry for `event`, unless it was dropped to save memory.
     pub(crate) source: Option<TraceEvent>,
     /// Each of the step's nodes or clients, with the event at which the fact held for it.
     pub(crate) moments: Vec<(Endpoint, u32)>,
@@ -40,7 +40,7 @@ pub struct Step {
     pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
     pub(crate) write: Option<OpId>,
-    /// The hint window, and every replica that got no hint because of it.
+    /// The length of the hint window, and every replica that got no hint because it was down for longer.
     pub(crate) unhinted: Option<(SimDuration, Vec<NodeId>)>,
 }
 
@@ -61,11 +61,11 @@ pub(crate) enum Counted {
 /// What the forks say about a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
-    /// A fork without it gives another answer, or a much faster one.
+    /// A fork without the step's cause gives another answer, or a much faster one.
     Confirmed,
     /// No fork can prevent it, so it's neither confirmed nor refuted.
     Open,
-    /// The answer is the same without it.
+    /// A fork without the step's cause gives the same answer.
     Refuted,
 }
 
@@ -101,8 +101,8 @@ impl Step {
         self.source.as_ref()?.reason.as_deref()
     }
 
-    /// Returns true if the step only gives context: forks refuted it, or none confirmed it and it isn't the
-    /// rule or the decision that produced the answer.
+    /// Returns true if the step only gives context. Either forks refuted it, or it's unconfirmed and isn't the rule or
+    /// decision behind the answer.
     pub fn is_background(&self) -> bool {
         match self.standing {
             _ if self.proof.is_some() => false,
@@ -155,7 +155,8 @@ impl Fact {
         }
     }
 
-    /// Returns true if the fact covers a whole request, and its step has the time at which that began.
+    /// Returns true if the fact describes a whole request, not one moment. Its step carries the time when the request
+    /// began.
     pub(crate) const fn is_lasting(&self) -> bool {
         matches!(self, Self::Acknowledged { .. } | Self::Unacknowledged(_))
     }
@@ -289,7 +290,7 @@ pub enum Fact {
         write: OpId,
         other: OpId,
     },
-    /// The writer had seen `other`, but the clocks no longer show it.
+    /// Two versions only look concurrent: one writer had seen the other's write, but the clocks no longer show it.
     FalseConflict,
     OlderTimestamp {
         write: OpId,
@@ -335,7 +336,7 @@ pub enum Fact {
     },
     /// The step's node couldn't confirm its term for a strongly consistent read.
     Unconfirmed,
-    /// The leader had a newer write, but too few replicas had confirmed it.
+    /// The leader had a newer write but didn't return it, because too few replicas had confirmed it.
     Withheld,
     /// The step's node was promoted, and `old` kept taking writes.
     Unfenced {
@@ -398,7 +399,7 @@ pub enum Fact {
     },
     /// The client chose this write's timestamp.
     OwnTimestamp(OpId),
-    /// These cells expired, or the whole value if there are none.
+    /// The TTL of `write` ran out for these `cells`, or for the whole value if the list is empty.
     TtlRanOut {
         write: OpId,
         cells: Vec<Rc<str>>,
@@ -423,7 +424,7 @@ pub enum Fact {
     /// One copy of a write left for the data center of the step's node, and didn't get there.
     Relayed {
         relay: Endpoint,
-        /// `None` if the copy is lost or held.
+        /// The copy's travel time between the data centers, or `None` if it's lost or held.
         one_way: Option<SimDuration>,
     },
     /// The step's nodes are all of the key's replicas, because there are too few nodes for this N.

@@ -52,7 +52,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Explains an empty answer that missed no client's write.
+    /// Explains why a read or a node has no value, when no client's write was missed: for example, the key was never
+    /// written.
     pub fn explain_emptiness(&mut self, place: Endpoint, event: u32) {
         let names = self.run.world.names();
         let seed = self.run.commands_until(event).find(|one| {

@@ -13,7 +13,7 @@ use crate::time::SimDuration;
 
 /// A message is slow if it takes more than this many times its link's mean latency.
 const SLOW: u64 = 3;
-/// With more causes than this, an explanation has no room for a wait and its reasons.
+/// An explanation of a reply also explains the request's wait only if it has at most this many other causes.
 const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
@@ -95,7 +95,8 @@ impl<'a> Candidates<'a> {
         usual.is_some_and(|usual| took.as_us() > usual.as_us().saturating_mul(SLOW))
     }
 
-    /// Returns the events that led to a reply, the last first, each with the request's wait for it.
+    /// Returns the chain of events that caused `request`'s reply, the last first. Each comes with the time that the
+    /// request waited for it.
     fn critical_path(&self, request: &OpRecord) -> Vec<(&'a TraceEvent, SimDuration)> {
         let trace = self.history.trace();
         let cause = |event: &&'a TraceEvent| find(trace, event.cause?);
@@ -119,7 +120,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Adds the last answer on the path that came from another data center.
+    /// Adds a step for the last answer from another data center in `path`, the chain of events that led to `request`'s
+    /// reply.
     fn add_distance(
         &mut self,
         request: &OpRecord,

@@ -28,7 +28,8 @@ pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<Stri
     warnings
 }
 
-/// Reports the chosen requests that a diagram lacks: those that it has no room for, and those for other keys.
+/// Returns warnings about chosen requests that a sequence diagram leaves out, because it has no room or they're for
+/// other keys.
 pub(super) fn left_out(
     options: &Options,
     format: &Format,

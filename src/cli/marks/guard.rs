@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Fails unless `sheet` may replace the output file. `inputs` are the files that were marked. Returns a warning if the
-/// output is a sheet among them.
+/// output file is one of them and is itself a sheet.
 pub(super) fn check(
     output: &OutputFile<'_>,
     sheet: &[u8],

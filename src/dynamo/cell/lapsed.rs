@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Row {
-    /// Merges a cell by what it held before it expired, so that no node's clock changes the winner.
+    /// Merges `cell` into the row, comparing expired cells by their content before expiry (`lapsed`). That way, no
+    /// node's clock changes the winner.
     pub(super) fn write_as_on_disk(
         &mut self,
         name: &Rc<str>,

@@ -29,8 +29,8 @@ pub(crate) enum CounterRule {
 /// What one actor has counted. In the derived order, the newer copy is greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Column {
-    /// Cassandra's real version: the node's clock at its last increment, or one more than before if that's
-    /// higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
+    /// The column's version in Cassandra: the node's clock at its last increment, or the previous version plus one if
+    /// that's higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
     pub clock_us: i64,
     /// The number of increments, which pictures show. It orders copies as `clock_us` does, until a restore.
     pub version: u64,
@@ -57,8 +57,8 @@ struct Increment {
 pub(crate) struct Counter {
     rule: CounterRule,
     columns: BTreeMap<Actor, Column>,
-    /// Each column's last increments, oldest first. They stand for a leader's log, and let verdicts tell two
-    /// increments with one version apart. Riak has none, because its merge can mix two histories of a column.
+    /// Each column's last increments, oldest first. They serve as a leader's log, and let the checkers tell apart two
+    /// increments with the same version. Empty under Riak's rule, whose merge can mix two histories of a column.
     recent: BTreeMap<Actor, Rc<[Increment]>>,
 }
 

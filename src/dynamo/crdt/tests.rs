@@ -51,7 +51,8 @@ struct Sets {
     theirs: Orswot<&'static str, usize>,
 }
 
-/// Returns every state of a history. Merges and contexts come from any earlier state, as late messages do.
+/// Plays random adds, removes and merges on three copies of a set, and returns every state reached. Merges and contexts
+/// may use any earlier state, as late messages would.
 fn set_history(dice: &mut Pcg32) -> Vec<Sets> {
     let (mut copies, mut past) = (vec![Sets::default(); 3], vec![Sets::default()]);
     for step in 0..STEPS {
@@ -87,7 +88,7 @@ fn set_history(dice: &mut Pcg32) -> Vec<Sets> {
 #[derive(Clone)]
 struct Counters {
     ours: Counter,
-    /// Every increment that has reached the copy.
+    /// The amount of every increment that has reached the copy, by step number.
     model: BTreeMap<u32, i64>,
     theirs: PNCounter<usize>,
 }
@@ -121,7 +122,7 @@ fn counter_history(dice: &mut Pcg32) -> Vec<Counters> {
     past
 }
 
-/// Returns the states of one history of each type.
+/// Returns the states of a random history of a set, then those of a counter.
 fn states(dice: &mut Pcg32) -> [Vec<Crdt>; 2] {
     let sets = set_history(dice).into_iter().map(|it| Crdt(State::Set(it.ours))).collect();
     [sets, counter_history(dice).into_iter().map(|it| Crdt(State::Counter(it.ours))).collect()]

@@ -29,8 +29,7 @@ pub const WINDOW: u16 = 1000;
 pub const LONGEST_INTERVAL: SimDuration = SimDuration::from_ms(2000);
 /// `phi_convict_threshold` in `cassandra.yaml`.
 pub const THRESHOLD: u16 = 8;
-/// A node that pauses for longer than this can't convict peers until it has been running for the same
-/// duration.
+/// If a node itself pauses for longer than this, it convicts no peers until it has run this long again.
 pub const LONGEST_LOCAL_PAUSE: SimDuration = SimDuration::from_s(5);
 
 /// The number of intervals per shared chunk.

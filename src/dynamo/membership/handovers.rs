@@ -5,7 +5,8 @@ use super::{Change, MembershipView};
 use crate::dynamo::ids::NodeId;
 
 impl Change {
-    /// Returns true if the old replica can't stream the key, because it's dead or there isn't one.
+    /// Returns true if `loser`, the replica that gives up a key, can't stream it because it's dead or there is no such
+    /// replica.
     pub(super) fn has_no_sender(&self, loser: Option<NodeId>) -> bool {
         loser.is_none_or(|node| self.dead.contains(&node))
     }

@@ -37,7 +37,8 @@ impl ClientRequest {
         self.intent.as_ref()?.update()
     }
 
-    /// Returns true if the write's coordinator must be a replica, and store it first.
+    /// Returns true if this write's coordinator must be one of the key's replicas, and must store the write before
+    /// sending it on.
     pub(crate) fn stores_first(&self, policy: &Policy) -> bool {
         policy.stores_first() || self.update().is_some()
     }

@@ -37,7 +37,7 @@ impl Node {
         self.store.unacknowledged_mut().begin(key, before, write);
     }
 
-    /// Records a replica's acknowledgement of an open write.
+    /// Records a replica's acknowledgement of a leader's write that hasn't reached its quorum yet.
     pub(super) fn record_write_ack(
         &mut self,
         key: KeyId,
@@ -51,7 +51,8 @@ impl Node {
         }
     }
 
-    /// Records that a peer holds this copy, which may acknowledge an open write.
+    /// Records that `node` holds `copy`. If a write that still lacks its quorum produced that copy, this counts as an
+    /// acknowledgement of it.
     pub(super) fn record_copy_ack(
         &mut self,
         key: KeyId,
@@ -63,7 +64,8 @@ impl Node {
         self.note_visible(key, shown, effects);
     }
 
-    /// Logs that a write became visible. Skips writes still in flight, which log their quorum instead.
+    /// Logs that the write `shown` became visible to reads. Skips a write whose client is still waiting, because that
+    /// one logs its quorum instead.
     pub(super) fn note_visible(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
         let Some(op) = shown else { return };
         let waits = self.volatile.work.get(&op).is_some_and(|work| {

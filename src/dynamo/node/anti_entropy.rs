@@ -46,7 +46,7 @@ pub struct Comparison {
     pub begun_at: SimTime,
     pub exchange: Exchange,
     pub progress: Progress,
-    /// The keys that the initiator has sent a copy of, or has received because it had none.
+    /// How many keys the initiator has sent a copy of, or has received because it had none.
     pub(crate) keys_sent: u32,
     /// The keys that still need repair, and whether the initiator sent a copy of each.
     open: Vec<(KeyId, bool)>,
@@ -66,7 +66,7 @@ pub struct AntiEntropy {
     /// The sequence number of the latest exchange. It survives a crash, so that stale replies aren't mistaken
     /// for new ones.
     begun: u32,
-    /// The previous peer, for round-robin selection.
+    /// The peer of the previous round, so that rounds go through the peers in turn.
     turn: Option<NodeId>,
     last: Option<Comparison>,
     /// The exchange number and tree snapshot used to answer each initiator.

@@ -20,7 +20,8 @@ impl Node {
         self.store.handed_over_key(key).is_some_and(|key| !self.is_replica(key, n))
     }
 
-    /// Takes back the leftovers whose range has returned. A node that has left drops them all.
+    /// Serves handed-over keys again if this node has become their replica again. A node that has left the cluster
+    /// drops them all.
     pub(super) fn review_leftovers(&mut self, env: Env<'_>, effects: &mut Effects) {
         for key in self.store.handed_over().collect::<Vec<Key>>() {
             if self.has_left() {
@@ -32,8 +33,8 @@ impl Node {
         }
     }
 
-    /// Deletes the copies that the node doesn't own, also those from a larger N. It spares what a change of
-    /// members may still need.
+    /// Deletes the copies that the node doesn't own, including those left from when N was larger. Keeps any that a
+    /// change of members may still need.
     pub(super) fn clean_up(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let is_spare = |key: &Key| match self.store.is_handed_over(key.id) {

@@ -48,7 +48,8 @@ impl Node {
         holds
     }
 
-    /// Answers with the current value. That makes it a read, so a leader with a term must confirm it first.
+    /// Tells the client that its put's condition failed, and returns the current value. That is a read, so a leader
+    /// with a term must first confirm that it still leads.
     fn report_failed_condition(
         &mut self,
         env: Env<'_>,

@@ -21,8 +21,8 @@ use crate::dynamo::version::Record;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Orders a leader's write after everything it holds, regardless of the client's context and the wall clock.
-/// This gives writes a total order.
+/// Raises a write's `context` and timestamp above everything in the leader's copy, whatever the client sent or the wall
+/// clock says. This gives writes a total order.
 fn supersede(local: &Record, context: &mut VectorClock, timestamp_us: &mut i64) {
     context.merge(&local.clock);
     for version in &local.siblings {
@@ -69,7 +69,8 @@ impl Node {
         self.replicate(env, (request, &record), plan, own, effects);
     }
 
-    /// Returns the acknowledgements that a write needs, and why this plan can't supply them, if it can't.
+    /// Returns how many acknowledgements a write needs, and the reason to refuse it if the replicas in `plan` can't
+    /// supply them.
     #[inline]
     pub(super) fn refusal_of_write(
         &self,
@@ -151,8 +152,8 @@ impl Node {
         self.settle(env, request.op, effects);
     }
 
-    /// Checks the limit on siblings. Only the coordinator does, so merging copies can exceed it
-    /// (`riak_kv_vnode:encode_and_put`).
+    /// Returns the reason to refuse a put that would exceed the limit on siblings. Only the coordinator checks this, so
+    /// merging copies can still exceed it (`riak_kv_vnode:encode_and_put`).
     fn too_many_siblings(
         &self,
         env: Env<'_>,

@@ -35,7 +35,8 @@ pub(super) struct Volatile {
     pub(super) passed_on_under: BTreeMap<OpId, RingVersion>,
     /// The writes that this node has accepted as leader.
     pub(super) applied_requests: OpSet,
-    /// The put that has just left the node's queue. Set only during that step.
+    /// The put that the node has just taken from its queue, so that it isn't queued again. Set only while the node
+    /// handles it.
     pub(super) storing: Option<OpId>,
     /// Per-key leadership state, if each partition has a leader.
     pub(super) tenures: Seats,

@@ -101,7 +101,8 @@ impl Node {
         }
     }
 
-    /// Starts the read-back after a successful delete. Returns false if no read-back is needed.
+    /// Starts the read that checks whether all replicas have a successful delete's tombstone. Returns false if no such
+    /// read is needed.
     pub(super) fn read_back(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) -> bool {
         let policy = &env.cluster.policy;
         let Some(work) = self.volatile.work.get(&op) else { return false };
@@ -121,8 +122,8 @@ impl Node {
         true
     }
 
-    /// Tells the primaries to remove a tombstone if it's all they hold. Does nothing during a membership
-    /// change, when an older copy may be in flight, or if N has grown and a replica wasn't asked.
+    /// Tells the primaries to remove a tombstone if it's all they hold. Does nothing during a membership change,
+    /// because an older copy may be in flight. Also does nothing if N has grown since the read began.
     pub(super) fn reap(&self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let policy = &env.cluster.policy;
         let forgets = policy.forgets_tombstones() && self.view.is_settled();

@@ -130,8 +130,8 @@ impl Node {
         );
     }
 
-    /// Handles a leader announcement. An unfenced leader ignores it. An existing follower ignores the copies,
-    /// which may be older than its own by now.
+    /// Handles a leader announcement. A node that still acts as leader ignores it. A node that already follows that
+    /// leader ignores its copies, which may be older than its own by now.
     fn on_leader_announce(
         &mut self,
         env: Env<'_>,

@@ -35,10 +35,10 @@ pub struct Gossip {
     own: Heartbeat,
     heard: BTreeMap<NodeId, Heard>,
     pause: LocalPause,
-    /// Each member list with the time it was first seen. A peer that never sent a heartbeat counts as silent
-    /// from its first appearance.
+    /// Each list of members that this node has seen, and when it first saw it. A peer that never sent a heartbeat
+    /// counts as silent since the first list that has it.
     awaited: Vec<(SimTime, Rc<[NodeId]>)>,
-    /// The interval to assume until one is measured.
+    /// The time between a peer's heartbeats to assume until one is measured.
     longest: SimDuration,
 }
 
@@ -348,8 +348,8 @@ impl Node {
         }
     }
 
-    /// Returns true if the peer counts as up only after it has answered this node (`Gossiper.markAlive`). A
-    /// relayed heartbeat shows that it runs, not that it can be reached. A digest serves as the echo request.
+    /// Returns true if a suspected peer must answer this node directly before it counts as up (`Gossiper.markAlive`). A
+    /// relayed heartbeat only shows that it runs, not that it's reachable. A digest serves as Cassandra's echo request.
     fn awaits_echo(&self, env: Env<'_>, peer: NodeId) -> bool {
         uses_phi(env) && !self.volatile.failure_detector.trusts(peer, env.now)
     }

@@ -59,7 +59,8 @@ impl Node {
         true
     }
 
-    /// Stores hints for the suspected primaries that the write skips. These satisfy W = `any` at once.
+    /// Stores hints for the suspected primaries that the write skips. If W is `any`, such a hint meets the quorum at
+    /// once.
     pub(super) fn keep_hints_for_absent(
         &mut self,
         env: Env<'_>,
@@ -99,7 +100,8 @@ impl Node {
         }
     }
 
-    /// Stops waiting for outstanding replicas and stores hints for them. All hints now satisfy W = `any`.
+    /// Stops waiting for the replicas that haven't answered, and stores hints for them. If W is `any`, every hint now
+    /// counts toward the quorum.
     pub(super) fn keep_hints_for_silent(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(put) = self.put_mut(op) else { return };
         let waiting = put.give_up_on_waiting(env.now);

@@ -53,13 +53,13 @@ pub enum Coordination {
 pub struct Repairing {
     /// The result of the read.
     pub record: Rc<Record>,
-    /// The number of contacted replicas that hold the result.
+    /// The number of contacted replicas that hold the read's result.
     pub current: u8,
     /// Unacknowledged repairs.
     pub open: Vec<Repair>,
     /// When the latest repair was sent.
     pub sent_at: SimTime,
-    /// The replicas that hold the result. Only tracked in a cluster with data centers.
+    /// The replicas that hold the read's result. Only tracked in a cluster with data centers.
     pub(crate) holders: Vec<NodeId>,
 }
 

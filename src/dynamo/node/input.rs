@@ -34,7 +34,8 @@ pub enum Timer {
     Expiry,
     /// The single leader's time-out for acknowledgements.
     SemiSync,
-    /// The time-out for the peers that became unreachable in this outage.
+    /// The time-out after which unreachable peers count as down. Peers that became unreachable together share the
+    /// timer's number.
     NetTick(u32),
     /// The end of a transaction's wait after a rejection.
     BackOff(OpId),
@@ -104,7 +105,7 @@ pub enum Input<'a> {
     StepDown(NodeId),
     /// Makes the node follow this peer and replace its data with the peer's.
     Follow(NodeId),
-    /// The node's queue has reached a write from [`Effect::Queue`].
+    /// It's now the turn of a write that the node queued with [`Effect::Queue`].
     Served(&'a OwnWrite),
     /// The cluster's policy may have changed since the node last ran.
     Reconfigured,
@@ -158,7 +159,8 @@ impl Effects {
 }
 
 impl Timer {
-    /// Returns the time between a background timer's rounds, while they achieve nothing.
+    /// Returns the steady time between a background timer's rounds when they make no progress, after all back-off.
+    /// Returns `None` for other timers.
     pub(crate) fn period(self, policy: &Policy) -> Option<SimDuration> {
         let doubled = |times: u8| SimDuration::from_us(policy.handoff_every.as_us() << times);
         match self {

@@ -214,7 +214,8 @@ impl Node {
         }
     }
 
-    /// Keeps unconfirmed writes in the leader's log, so that they survive a crash.
+    /// Stores a hint for each follower that hasn't confirmed a write in flight. Hints model the leader's log, so the
+    /// writes survive a crash.
     pub(super) fn keep_log_of_open_writes(&mut self, now: SimTime) {
         let open: Vec<OpId> = self.volatile.work.keys().copied().collect();
         for op in open {

@@ -34,12 +34,13 @@ pub(super) struct EarlyWrite {
     after: Option<WriteId>,
 }
 
-/// Early writes by log position. The original message and a resent one get separate acknowledgements.
+/// The writes that reached a follower out of order, by log position and purpose. The purpose keeps an original and a
+/// resent message apart, since each gets its own acknowledgement.
 pub(super) type EarlyWrites = BTreeMap<(u64, Purpose), EarlyWrite>;
 
 impl Node {
-    /// Returns the write that `follower` must apply before this copy of `key`: the last earlier write to
-    /// another key that is in flight to it or kept for it. Only a single leader has any.
+    /// Returns the write that `follower` must apply before this copy of `key`: the last earlier write to another key
+    /// that is in flight to it or kept as a hint. Always `None` unless there is a single leader.
     pub(super) fn write_before(
         &self,
         env: Env<'_>,
@@ -95,7 +96,8 @@ impl Node {
         }
     }
 
-    /// Removes the first early write, if it can be applied now that the log is applied up to `applied`.
+    /// Removes and returns the first write that arrived out of order, if its turn has come. `applied` is the log
+    /// position that the follower has reached.
     fn take_next_write(
         &mut self,
         leader: NodeId,

@@ -20,7 +20,7 @@ pub(crate) const NET_TICK_TIMEOUT: SimDuration = SimDuration::from_s(45);
 enum Outage {
     /// No timer runs, because the peer isn't a member.
     Unwatched,
-    /// The timer with this number runs.
+    /// The time-out is running, on the timer with this number.
     Timed(u32),
     /// The peer counts as down.
     Noticed,

@@ -7,7 +7,7 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::ClientRequest;
 use std::rc::Rc;
 
-/// A put that waits for its coordinator's store.
+/// A put that waits in its coordinator's queue, before the coordinator stores its own copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnWrite {
     pub(crate) request: Rc<ClientRequest>,
@@ -36,7 +36,8 @@ impl Node {
         true
     }
 
-    /// Coordinates a put whose turn has come. It starts over, because the ring or the leader may have changed.
+    /// Coordinates a put that has reached the front of the node's queue. Routing starts over, because the ring or the
+    /// leader may have changed.
     pub(super) fn store_own_write(
         &mut self,
         env: Env<'_>,

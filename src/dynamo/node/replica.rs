@@ -55,7 +55,7 @@ pub(super) struct Stored<'a> {
 }
 
 impl Node {
-    /// Builds a copy for a replica, with this node's ring version and leader's term.
+    /// Builds the `ReplicaPut` that sends `record` to a replica, with this node's ring version and its leader's term.
     pub(super) fn replica_put(
         &self,
         op: Option<OpId>,

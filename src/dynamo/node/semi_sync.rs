@@ -172,8 +172,8 @@ impl Node {
         }
     }
 
-    /// Applies the cluster's W to the writes that already wait. It's a setting of the server
-    /// (`rpl_semi_sync_source_wait_for_replica_count`), not of a request.
+    /// Applies the cluster's current W to the writes that are already waiting. In MySQL, W is a server setting
+    /// (`rpl_semi_sync_source_wait_for_replica_count`), so it isn't fixed when a request begins.
     pub(super) fn adopt_w(&mut self, env: Env<'_>, effects: &mut Effects) {
         let (quorum, mut changed) = (env.cluster.policy.quorum, Vec::new());
         let needed = quorum.writes();

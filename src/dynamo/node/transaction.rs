@@ -26,16 +26,16 @@ use crate::time::SimTime;
 use std::rc::Rc;
 use voters::Voters;
 
-/// A coordinator's state for one request, until it commits its own update.
+/// A coordinator's Paxos state for one request. It lasts until the request's own update is ready to commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Transaction {
     request: Rc<ClientRequest>,
     pub deadline: SimTime,
     voters: Voters,
     ballot: Ballot,
-    /// The highest timestamp in any ballot that it has used or heard of, in microseconds.
+    /// The highest timestamp in any ballot that the transaction has used or heard of, in microseconds.
     highest_us: i64,
-    /// `None` while it waits to start over.
+    /// The current phase, or `None` while the transaction waits to start over.
     phase: Option<Phase>,
     asked: Rc<[NodeId]>,
     asked_at: SimTime,
@@ -67,7 +67,7 @@ impl Transaction {
         saturate(self.agreed.len())
     }
 
-    /// Starts a round trip, and leaves the sending to the caller.
+    /// Enters `phase`: resets the answers and logs the new round trip. The caller sends the messages.
     fn begin(&mut self, env: Env<'_>, phase: Phase, effects: &mut Effects) {
         (self.asked, self.needed) = self.voters.of_phase(phase);
         (self.phase, self.asked_at) = (Some(phase), env.now);
@@ -91,8 +91,8 @@ impl Node {
         self.volatile.transactions.get(&op)
     }
 
-    /// Returns the answers needed and counted in the current phase of each transaction that this node runs.
-    /// They aren't in [`Self::work`] until their commit.
+    /// Returns the answers needed and the answers counted so far, for the current phase of each transaction that this
+    /// node runs. A transaction appears in [`Self::work`] only once it commits.
     pub fn paxos_progress(&self) -> impl Iterator<Item = (u8, u8)> {
         self.volatile.transactions.values().map(|it| (it.needed, it.filled()))
     }
@@ -175,8 +175,8 @@ impl Node {
         self.ask(env, it, (Phase::Prepare, Step::Prepare), effects)
     }
 
-    /// Starts over. After a rejection it first waits a random time, so that two rivals don't overtake each
-    /// other forever. No timer fires with manual delivery.
+    /// Restarts a transaction from its first phase. After a rejection it first waits a random time, so that two rivals
+    /// don't overtake each other forever. It skips that wait under manual delivery, where no timer fires.
     fn start_over(
         &mut self,
         env: Env<'_>,
@@ -232,7 +232,7 @@ impl Node {
         self.keep_transaction(next);
     }
 
-    /// Removes the transaction if it's waiting for this answer.
+    /// Removes and returns the transaction for `op`, if it's waiting for `from` to answer this phase and ballot.
     fn take_awaiting(&mut self, op: OpId, (phase, ballot): (Phase, Ballot), from: NodeId) -> Next {
         let it =
             self.transaction(op).filter(|it| (it.phase, it.ballot) == (Some(phase), ballot))?;
@@ -277,8 +277,8 @@ impl Node {
         self.unless_outvoted(env, it, effects)
     }
 
-    /// Starts over or gives up if rejections have ended the phase. If anyone accepted this request's own
-    /// proposal, a rival may finish it, so neither "not saved" nor another try would be safe.
+    /// Restarts the transaction if rejections have defeated its current phase. Gives up instead if a replica accepted
+    /// the request's own proposal: a rival may finish that, so neither "not saved" nor a retry would be safe.
     fn unless_outvoted(&mut self, env: Env<'_>, it: Transaction, effects: &mut Effects) -> Next {
         let Some(&(_, rival)) = it.rejected.last() else { return Some(it) };
         let awaited = it.awaited().count();

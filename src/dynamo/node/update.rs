@@ -13,8 +13,8 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
 
-/// Returns a leader's copy as it was right after this increment. After a change of leader, `copy` may include
-/// later ones, and two clients must not get the same total.
+/// Returns a leader's counter as it was right after `increment`. After a change of leader, `copy` may include later
+/// increments, and two clients must not get the same total.
 pub(super) fn total_after(increment: &ClientRequest, copy: Rc<Record>) -> Rc<Record> {
     let earlier = copy.crdt.as_ref().and_then(|state| state.rewound_to(increment.write_id()));
     let Some((state, newest)) = earlier.zip(copy.siblings.first()) else { return copy };
@@ -22,7 +22,8 @@ pub(super) fn total_after(increment: &ClientRequest, copy: Rc<Record>) -> Rc<Rec
 }
 
 impl Node {
-    /// Applies the request's update to this node's copy in the role `own`, and replicates the result.
+    /// Applies the request's update to this node's copy and replicates the result. `own` says whether the node holds
+    /// that copy as a primary or a stand-in.
     pub(super) fn coordinate_update(
         &mut self,
         env: Env<'_>,

@@ -34,10 +34,10 @@ pub(crate) enum DecisionStep {
         asked: Rc<[NodeId]>,
         /// How many replicas must answer. Zero for a commit that nobody waits for.
         needed: u8,
-        /// The only data center that votes, at LOCAL_SERIAL.
+        /// At `LOCAL_SERIAL`, the one data center whose replicas vote. Otherwise `None`.
         center: Option<CenterId>,
         update: Option<Rc<Record>>,
-        /// Whether the update is an unfinished one that a promise reported.
+        /// Whether `update` is an earlier, unfinished proposal that a replica reported with its promise.
         is_inherited: bool,
     },
     /// A replica's answer counts toward the current phase: it promised, sent its copy, accepted, or stored the commit
@@ -61,7 +61,7 @@ pub(crate) enum DecisionStep {
 /// Why a transaction goes back to its first phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Restart {
-    /// This request had a higher ballot.
+    /// A rival had a higher ballot. Holds the rival's request.
     Overtaken(OpId),
     /// The transaction has committed this put's unfinished proposal.
     Finished(OpId),

@@ -14,7 +14,8 @@ pub(crate) enum Reason {
     Down(NodeId),
 }
 
-/// The nodes that a decision could count on, and those that it couldn't. Both lists are sorted.
+/// The nodes that a request could count on for a `goal` (`present`), and those that it couldn't (`absent`). Both lists
+/// are sorted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RollCall {
     pub op: OpId,
@@ -31,11 +32,11 @@ pub(crate) enum Goal {
     Write,
     /// A blocking read repair.
     Repair,
-    /// Another node was to coordinate.
+    /// Forwarding the request to another coordinator.
     Forward,
     /// Electing a partition's leader, or confirming that it still leads.
     Leadership,
     Paxos(Phase),
-    /// An overtaken transaction was waiting to start over.
+    /// A transaction was waiting to start over, after a rival's higher ballot beat it.
     BackOff,
 }

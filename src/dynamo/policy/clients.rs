@@ -7,14 +7,14 @@ impl Policy {
         self.topology == Topology::ClientCoordinated
     }
 
-    /// Returns true if a client coordinates such a request. A write that a replica must count or order first goes to
-    /// that replica instead.
+    /// Returns true if clients coordinate their own reads (`is_read`) or writes. They don't coordinate a write that a
+    /// replica must count or order first.
     pub(crate) fn client_coordinates(&self, is_read: bool) -> bool {
         self.clients_ask_replicas() && (is_read || !self.stores_first())
     }
 
-    /// Switches off what clients can't do, if they ask the replicas: they keep no hints, hear no heartbeats, and have
-    /// no other coordinator to try.
+    /// Switches off the rules that can't work if clients coordinate their own requests. Clients keep no hints, hear no
+    /// heartbeats, and have no other coordinator to try.
     pub(crate) fn fit_to_clients(&mut self) {
         if self.clients_ask_replicas() {
             self.quorum_mode = QuorumMode::Strict;

@@ -52,7 +52,7 @@ pub struct GetQuorum {
     wants_digests: bool,
     digests: Vec<(Replica, Option<u64>)>,
     by_center: Option<Box<CenterQuorum>>,
-    /// Whether this round of reads has asked a replica beyond its plan.
+    /// Whether this round of reads has asked an extra replica that wasn't in its plan (a speculative retry).
     has_speculated: bool,
 }
 

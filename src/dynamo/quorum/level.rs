@@ -91,7 +91,7 @@ pub struct Needed {
     pub answers: Option<Level>,
     /// PR or PW.
     pub primaries: Option<Level>,
-    /// DW, for writes only.
+    /// The write's own DW: how many replicas must store it durably.
     pub stored: Option<Level>,
 }
 
@@ -185,7 +185,7 @@ pub enum Shortfall {
     /// Too few primaries.
     Primaries {
         filled: u8,
-        /// PR or PW.
+        /// How many primaries had to answer: PR or PW.
         needed: u8,
     },
     /// The request needs more answers than there are replicas.

@@ -143,7 +143,8 @@ impl GivenRing {
     }
 }
 
-/// Returns the exact middle of the largest arc, for a ring whose numbers are all taken.
+/// Returns the exact middle of the largest arc. It places a new token when every whole number on the ring already has
+/// one.
 fn between_numbers(tokens: &[Token]) -> Position {
     let ends = tokens.iter().cycle().skip(1);
     let arcs = tokens.iter().zip(ends).map(|(token, next)| {

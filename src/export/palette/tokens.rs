@@ -2,7 +2,7 @@
 
 const STYLES: &[u8] = include_bytes!("../../../www/tokens.css");
 
-/// The style sheet from the start of one theme's block.
+/// One color theme: the style sheet's bytes, from the start of that theme's block.
 #[derive(Clone, Copy)]
 pub(super) struct Theme(&'static [u8]);
 

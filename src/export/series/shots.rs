@@ -47,7 +47,7 @@ impl Step {
         steps
     }
 
-    /// Finds the last request for the key on the stage, or else for any key.
+    /// Returns the index in `steps` of the last request for the selected key, or else of the last request for any key.
     pub fn last_request(view: &View<'_>, steps: &[Self]) -> Option<usize> {
         let shown = view.history.edge_world().names().key_or_unused(&view.selection.key).id;
         let own = steps.iter().rposition(|it| it.key == Some(shown));
@@ -98,7 +98,7 @@ impl Shot {
         Self { place, time, delay, step: None, key: None }
     }
 
-    /// Returns the moment at which an event and its effects are over.
+    /// Returns a shot of the moment just after `event` and its effects, with `key` selected.
     pub fn after(event: &TraceEvent, key: KeyId) -> Self {
         Self { key: Some(key), ..Self::new(Position::Event(event.number), event.at, REST) }
     }
@@ -175,7 +175,8 @@ impl Film {
         Some(())
     }
 
-    /// Adds the frames strictly between two times.
+    /// Adds an animation's frames strictly between `from` and `to`. A long gap gets a limited number of frames, unless
+    /// `is_busy` is true.
     fn pass(&mut self, from: SimTime, to: SimTime, is_busy: bool) -> Option<()> {
         let gap = to.since(from).as_us();
         let least = if is_busy { gap / BUSY_FRAME_US } else { 0 };

@@ -17,7 +17,7 @@ pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
 }
 
-/// Returns the height of a band that only names the key.
+/// Returns the height of the band below the stage when it shows only the key's name.
 pub(super) const fn height_of_key(unit: i32) -> i32 {
     unit / 2
 }

@@ -39,7 +39,7 @@ enum Clue {
 }
 
 impl Clue {
-    /// Returns the form in which two texts are compared.
+    /// Normalizes a name or an id for comparison, as this kind of clue requires.
     fn key(self, text: &str) -> String {
         match self {
             Self::Issued(_) | Self::Id => {
@@ -60,7 +60,7 @@ pub(super) struct Index<'a> {
     book: &'a Gradebook,
     /// The sheet's rows for each kind of clue and its text, in ascending order.
     rows: BTreeMap<(Clue, String), Vec<usize>>,
-    /// The systems whose ids the sheet has.
+    /// The learning systems, such as Moodle, whose student ids the sheet contains.
     issuers: Vec<Issuer>,
     group_column: Option<usize>,
 }
@@ -130,7 +130,7 @@ impl<'a> Index<'a> {
         clues.map(|clue| self.get(clue, name)).find(|rows| !rows.is_empty()).unwrap_or_default()
     }
 
-    /// Returns the rows with the id in a learning system's path.
+    /// Returns the sheet's rows that have the student id which a learning system put in the hand-in's `path`.
     fn issued(&self, sender: &Sender, path: &str) -> &[usize] {
         let clue = Clue::Issued(sender.issuer);
         if sender.issuer != Issuer::Blackboard || !sender.name.is_empty() {

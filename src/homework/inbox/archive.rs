@@ -66,7 +66,7 @@ impl Budget {
         Ok(())
     }
 
-    /// Fails if this many copies of a cell wouldn't fit.
+    /// Fails if `copies` cells with this `text` would exceed the limit on the total size of cells.
     pub fn check_copies(&self, text: &str, copies: usize) -> Result<(), Cause> {
         let fits = cell_bytes(text).saturating_mul(copies) <= CELL_BYTES_MAX - self.cell_bytes;
         if fits { Ok(()) } else { Err(Cause::TooManyCells) }
@@ -123,7 +123,7 @@ pub(super) fn entries(zip: &[u8]) -> Result<Vec<Entry<'_>>, Cause> {
 }
 
 impl Entry<'_> {
-    /// Returns how many bytes unpacking goes through.
+    /// Returns the work of unpacking the file, in bytes: the larger of its packed and its stated unpacked size.
     pub fn cost(&self) -> u64 {
         self.size.max(self.packed.unwrap_or_default().len() as u64)
     }

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 const DOCUMENTS: [&str; 5] = ["docx", "odt", "xlsx", "ods", "pptx"];
 const HTML_SIGNS: [&str; 7] = ["<html", "</a>", "</p>", "</div>", "</td>", "</li>", "<br"];
 
-/// The targets of a part's hyperlinks by their ids. Office keeps them in another part.
+/// The URL of each hyperlink in one XML file of a document, by the link's id. Office stores them in a separate file.
 pub(super) type Targets = BTreeMap<String, String>;
 
 /// Returns true if a zip is one document, not a folder.
@@ -35,7 +35,7 @@ pub(super) fn html_text(html: &str) -> Result<String, Cause> {
     Ok(prose.text)
 }
 
-/// Returns true for a link into this product, even a wrong one.
+/// Returns true if `target` is a Quorumscope link, even the wrong kind for a hand-in.
 pub(super) fn is_ours(target: &str) -> bool {
     links::has_link(target) || Cause::without_link(target).is_wrong_link()
 }
@@ -114,7 +114,7 @@ impl Prose {
     }
 }
 
-/// What a document's parts have held so far.
+/// The shared strings, cells and prose read so far from a document's XML parts.
 #[derive(Default)]
 struct Contents {
     strings: Vec<String>,

@@ -3,7 +3,8 @@
 use super::{Cause, Content, Submission};
 use std::ops::{Deref, DerefMut};
 
-/// At least one submission. Readers can add and relabel submissions, but can't remove any.
+/// The submissions found in one input, always at least one. Readers can add and relabel submissions, but can't remove
+/// any.
 #[must_use]
 pub(super) struct Found(Vec<Submission>);
 
@@ -12,7 +13,8 @@ impl Found {
         Submission::new(file, Content::Unread(cause)).into()
     }
 
-    /// Reads every part of a file. A file without parts gets a note.
+    /// Calls `read` on every part of a file and collects the submissions. A file without parts gives one submission
+    /// that says it's empty.
     pub fn each<Part>(
         file: &str,
         parts: impl IntoIterator<Item = Part>,

@@ -153,7 +153,7 @@ fn fuzz_mail_accounts_for_every_message() {
     });
 }
 
-/// Fills in `row` for each student.
+/// Builds a test sheet: `header`, then the template `row` once per student, with its placeholders filled in.
 fn table(header: &str, row: &str) -> Vec<u8> {
     let mut text = header.to_owned();
     for (at, link) in LINKS.iter().enumerate() {

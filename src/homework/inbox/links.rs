@@ -72,7 +72,8 @@ impl Mention<'_> {
     }
 }
 
-/// Returns how many bytes `word` takes at the start of `text`, in any case and across breaks.
+/// Returns the length in bytes of `word` at the start of `text`, or `None` if it isn't there. Ignores case and line
+/// breaks.
 fn length_of(word: &str, text: &[u8]) -> Option<usize> {
     let mut at = 0;
     for letter in word.bytes() {
@@ -111,12 +112,13 @@ fn mentions<'a>(text: &'a str, names: &'a [&'a str]) -> impl Iterator<Item = Men
     })
 }
 
-/// Returns true if the text has a link to work, even a damaged one.
+/// Returns true if the text has a link with a student's work, even a damaged one.
 pub(super) fn has_link(text: &str) -> bool {
     next_mention(text, &WORK, 0).is_some()
 }
 
-/// Returns the texts that the links called `name` hold. `None` stands for a damaged link.
+/// Finds the links of the kind `name` in `text`, and returns each one's unpacked contents. `None` stands for a damaged
+/// link.
 pub(in crate::homework) fn unpacked(text: &str, name: &str) -> Vec<Option<String>> {
     let mut reader = LinkReader::default();
     mentions(text, &[name]).map(|it| reader.unpack(&it).ok()).collect()
@@ -185,8 +187,8 @@ impl LinkReader {
     }
 }
 
-/// Returns the code at the start of `text`, across line breaks, quoting and tags. It may run on into the words
-/// after the link. That does no harm, because deflated data marks its own end.
+/// Returns a link's base64 code at the start of `text`, skipping line breaks, quoting and tags. It may run on into the
+/// words after the link. That does no harm, because deflated data marks its own end.
 fn code(mut text: &str) -> String {
     let mut code = String::new();
     while let Some(letter) = text.chars().next().filter(|_| code.len() < LINK_PACKED_MAX - 4) {

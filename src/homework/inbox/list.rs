@@ -94,7 +94,8 @@ fn lines(text: &str, links: Vec<Link>) -> Vec<Line> {
     lines
 }
 
-/// Finds lines such as "Bo Li: to follow", in a text that is mostly a list of links.
+/// Finds the lines that name a student but have no link, such as "Bo Li: to follow". Finds none unless most of the
+/// text's lines have links.
 fn missing(text: &str, listed: &[Line]) -> Vec<Line> {
     if text.lines().filter(|it| !it.trim().is_empty()).count() >= 2 * listed.len() {
         return Vec::new();

@@ -80,7 +80,7 @@ fn append(cell: &mut String, text: &str) -> Result<(), Cause> {
     if cell.len() as u64 > HAND_IN_BYTES_MAX { Err(Cause::TextTooLarge) } else { Ok(()) }
 }
 
-/// The inside of one of Excel's cells or shared strings.
+/// The value and formula read so far from one of Excel's cells or shared strings.
 #[derive(Default)]
 struct CellText {
     value: String,

@@ -15,7 +15,7 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(crate) struct MarkedPart {
     pub title: String,
-    /// The questions that count.
+    /// The questions that count toward the mark, each with the student's answer.
     pub questions: Vec<ReviewRow>,
     /// Whether the student solved the puzzle. `None` if no puzzle counts toward the marks.
     pub is_solved: Option<bool>,

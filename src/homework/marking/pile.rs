@@ -60,8 +60,8 @@ impl Pile {
         more
     }
 
-    /// Names a student after the sender, or else the file. Where every folder has a file of that name, the folder
-    /// tells them apart.
+    /// Returns a name for a submission's student: the sender's name or id, or else its line or file name. If files in
+    /// different folders share that name, the folder is added.
     pub fn student(&self, submission: &Submission) -> String {
         let Submission { sender, line, .. } = submission;
         let known = [&sender.name, sender.id()].into_iter().find(|it| !it.is_empty());
@@ -126,7 +126,8 @@ fn forget_false_ids(all: &mut [Submission]) {
     }
 }
 
-/// Says of each submission whether it's a side file. A student with nothing else keeps a row.
+/// Returns, for each submission, whether it only accompanies a student's work and so gets no row. A student who sent
+/// nothing else keeps a row.
 fn side_files(all: &[Submission]) -> Vec<bool> {
     let is_record = |it: &Submission| it.content.is_blank() && Sender::is_record(&it.file);
     let is_picture = |it: &Submission| it.content == Content::Unread(Cause::Picture);

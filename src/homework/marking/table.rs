@@ -25,7 +25,7 @@ pub(crate) struct Missed {
     /// How many students gave no answer or, for a puzzle, didn't solve it.
     pub unanswered: usize,
     pub of: usize,
-    /// How often each wrong answer was given. Empty for practice.
+    /// How often each wrong answer was given. Empty for practice questions.
     said: BTreeMap<String, usize>,
 }
 
@@ -36,7 +36,7 @@ impl Missed {
 }
 
 impl MarkedRow {
-    /// Returns the marks and the most that were possible, or `None` if nothing was marked.
+    /// Returns the student's total marks and the highest possible total, or `None` if nothing was marked.
     pub(crate) fn total(&self) -> Option<(usize, usize)> {
         let scores = self.parts.iter().flatten().map(|part| (part.marks(), part.out_of()));
         scores.reduce(|sum, part| (sum.0 + part.0, sum.1 + part.1))
@@ -65,7 +65,7 @@ impl Marking {
         words::summary(marked, self.pile.skipped.len(), self.rows.len() - marked, noted)
     }
 
-    /// Returns the names of the parts. No two columns share one.
+    /// Returns a unique column title for each lesson and each kind of practice question.
     pub(crate) fn columns(&self) -> Vec<String> {
         let lessons =
             self.assignment.lessons.iter().map(|it| it.own.as_ref().unwrap_or(&it.key).clone());

@@ -22,9 +22,9 @@ struct Turn {
     /// Which of the history's two writes this request makes or reads. `None` for a read of the initial value.
     write: Option<usize>,
     is_write: bool,
-    /// The key of a write, or of a read of the initial value.
+    /// The key that the request uses. A read of a write ignores this, and uses that write's key.
     key: usize,
-    /// Whether it overlaps the next request, if that's another client's.
+    /// Whether this request overlaps the next one. It has no effect if both are the same client's.
     is_slow: bool,
 }
 
@@ -123,7 +123,8 @@ fn changed(draw: &mut Draw, mut turns: [Turn; 6]) -> [Turn; 6] {
     turns
 }
 
-/// Returns `None` if a client has no request, or if a read would begin before its write.
+/// Turns `turns` into timed requests. Returns `None` if a client has no request, or if a read would begin before its
+/// write.
 fn requests(turns: &[Turn]) -> Option<Vec<Request>> {
     let request = |(at, turn): (usize, &Turn)| {
         let is_source = |it: &&Turn| it.is_write && it.write == turn.write;

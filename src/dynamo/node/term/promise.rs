@@ -287,8 +287,8 @@ impl Node {
         }
     }
 
-    /// Stores and replicates the new term's copy. Replicas with the same data from an older term get it too,
-    /// or a late write from that term could change it.
+    /// Stores the new term's merged copy and sends it to the replicas. Even a replica with the same data gets it, so
+    /// that a late write from an older term can't change that data.
     fn spread_copy(&mut self, env: Env<'_>, key: Key, whole: &Record, effects: &mut Effects) {
         let whole = match whole.siblings.len() {
             0 | 1 => whole.clone(),
@@ -381,7 +381,8 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Stores hints for the replicas that lack the copy, unless a newer write already carries its contents.
+    /// Stores hints with the new term's copy `record` for the replicas that aren't among `holders`. Does nothing if a
+    /// newer write already carries its contents.
     fn keep_copy_for_lacking(
         &mut self,
         env: Env<'_>,

@@ -93,7 +93,7 @@ impl Node {
         }
     }
 
-    /// Returns why a request's record is sent to its replicas.
+    /// Returns the purpose with which a put's record goes to the replicas: a Paxos commit or a plain write.
     pub(in crate::dynamo::node) fn purpose_of(
         &self,
         env: Env<'_>,

@@ -50,7 +50,8 @@ impl Node {
         self.on_read(env, it, effects)
     }
 
-    /// Lets a further replica take the place of one that hasn't acknowledged its repair yet.
+    /// Handles a copy that arrives while the read waits for repairs. Its replica can count instead of one that hasn't
+    /// acknowledged its repair, and is repaired first if it's stale.
     pub(super) fn on_late_copy(
         &mut self,
         env: Env<'_>,

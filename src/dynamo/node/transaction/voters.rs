@@ -14,9 +14,9 @@ use std::rc::Rc;
 /// The participants of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Voters {
-    /// The only data center that votes, at LOCAL_SERIAL.
+    /// At `LOCAL_SERIAL`, the one data center whose replicas vote. Otherwise `None`.
     pub center: Option<CenterId>,
-    /// N, or that data center's N.
+    /// The number of replicas that vote: N, or the N of `center` if that is set.
     n: u8,
     /// How many nodes gain or lose the key. They vote, but aren't read.
     pending: u8,

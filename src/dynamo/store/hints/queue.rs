@@ -30,7 +30,7 @@ impl Page {
         self.hints.last().is_some_and(|(last, _)| *last >= number)
     }
 
-    /// Returns true if the page may have the write at this place in a single leader's log.
+    /// Returns true if this page of hints may contain the write at `position` in a single leader's log.
     pub fn spans(&self, position: u64) -> bool {
         position > 0 && (self.lowest..=self.highest).contains(&position)
     }

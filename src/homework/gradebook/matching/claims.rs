@@ -18,7 +18,7 @@ fn is_full_name(text: &str) -> bool {
     is_name(text) && text.contains(' ')
 }
 
-/// Prefers the sender's name to the one `typed` in the hand-in.
+/// Returns the sender's name, or the name `typed` in the hand-in if the sender has none.
 fn given_name<'a>(sender: &'a Sender, typed: &'a str) -> &'a str {
     if sender.name.is_empty() { typed } else { &sender.name }
 }
@@ -174,7 +174,7 @@ impl Index<'_> {
         fitting.next().filter(|_| fitting.next().is_none())
     }
 
-    /// Returns true for this row's name or id, another spelling of the name, or one word of it.
+    /// Returns true if `name` is the name or id in row `at`, another spelling of that name, or one word of it.
     fn fits(&self, name: &str, at: usize) -> bool {
         self.is_called(name, at)
             || self.get(Clue::Word, name).binary_search(&at).is_ok()
