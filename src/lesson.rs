@@ -75,7 +75,7 @@ pub struct Lesson {
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
     pub(crate) recap: Option<Recap>,
-    /// Whether the Load view shows the run's replay on one leader.
+    /// Whether the Load view also shows how the same run goes on a cluster with one leader.
     has_leader_replay: bool,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
@@ -130,7 +130,7 @@ pub struct Question {
     pub script: Script,
     measure: Measure,
     others: Vec<Other>,
-    /// The index of the lesson step.
+    /// The index of the lesson step that asks this question.
     number: u16,
 }
 
@@ -248,7 +248,7 @@ impl Lesson {
         self.puzzle.as_ref()
     }
 
-    /// Returns what to remember, for the last screen.
+    /// Returns the lesson's main point, which its last screen shows.
     pub(crate) fn point(&self) -> Option<&Text> {
         self.point.as_ref()
     }

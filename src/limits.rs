@@ -9,7 +9,7 @@ pub const NODES_MAX: u16 = 1_024;
 pub const CLIENTS_MAX: u16 = 64;
 /// Tokens per node.
 pub const VIRTUAL_NODES_MAX: u16 = 512;
-/// Partitions per ring: the sizes that Riak accepts (riak_core `priv/riak_core.schema`).
+/// The fewest partitions per ring. The range is the one that Riak accepts (riak_core `priv/riak_core.schema`).
 pub(crate) const PARTITIONS_MIN: u16 = 8;
 pub(crate) const PARTITIONS_MAX: u16 = 1_024;
 /// Replicas per key.
@@ -70,7 +70,7 @@ pub const PERIOD_US_MIN: u64 = 1_000;
 pub const RUN_EVENTS_MAX: u32 = 4_000_000_000;
 /// Steps (events plus commands) per run: about ten idle days for 25 nodes that gossip every second.
 pub const RUN_STEPS_MAX: u64 = 100_000_000;
-/// Steps per lesson. A lesson's run is replayed whenever a learner starts one of its parts.
+/// Simulator steps per lesson. A lesson's run is replayed whenever a learner starts one of its parts.
 pub const LESSON_STEPS_MAX: u64 = 200_000;
 /// The duration that a lesson may state.
 pub(crate) const LESSON_MINUTES_MAX: u8 = 60;
@@ -96,7 +96,7 @@ pub(crate) const PRACTICE_QUESTIONS_MAX: u8 = 20;
 pub(crate) const STUDENT_LETTERS_MAX: usize = 100;
 /// The size of one file that a student hands in. It may be a document with pictures.
 pub(crate) const HAND_IN_BYTES_MAX: u64 = 10_000_000;
-/// The links in one file that the teacher gives, which may hold a whole class.
+/// Links per file that a teacher opens. One file may hold a whole class's links.
 pub(crate) const LINKS_PER_FILE_MAX: usize = 50_000;
 /// The total size of the spreadsheet cells in one file that the teacher gives, without empty rows. A text that many
 /// cells share counts once for each.

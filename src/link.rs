@@ -41,7 +41,7 @@ const READABLE_MAX: usize = 1_500;
 const EFFORT: u8 = 9;
 /// A deflate block without data (RFC 1951, section 3.2.4).
 const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xFF, 0xFF];
-/// How many ignored parts are reported, and how many characters of each.
+/// The most ignored parts of a link that are reported. `LETTERS_MAX` limits the characters shown of each.
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
@@ -61,7 +61,7 @@ pub struct PageLink {
     pub step: Option<u32>,
     /// The time at which to open the run.
     pub at: Option<SimTime>,
-    /// Overrides the run's own view.
+    /// The view to open the run in, instead of the run's own.
     pub view: Option<StageView>,
     /// The settings for the Keys view, as the link's unparsed text.
     pub preview: Option<String>,
@@ -72,7 +72,7 @@ pub struct PageLink {
     pub embeds: bool,
     /// The run's fingerprint when the link was created.
     pub fingerprint: Option<u64>,
-    /// The parts ignored as unknown, invalid or repeated.
+    /// The parts of the link that were ignored as unknown, invalid or repeated.
     pub left_out: Vec<String>,
 }
 
@@ -88,7 +88,7 @@ pub enum Opens {
     /// A lesson at one of its steps.
     Lesson {
         name: String,
-        /// 1-based.
+        /// The step's number, counted from 1.
         step: u32,
     },
     /// A practice question.
@@ -242,7 +242,7 @@ pub(crate) fn with_view(link: &str, view: Option<StageView>) -> String {
     view.map_or_else(|| link.to_owned(), |view| format!("view={}&{link}", view.name()))
 }
 
-/// Makes a link open with a choice for the Keys view, unless that's empty.
+/// Adds `preview`, a choice in the Keys view, to a link. An empty `preview` leaves the link as it is.
 pub(crate) fn with_preview(link: String, preview: &str) -> String {
     if preview.is_empty() { link } else { format!("preview={preview}&{link}") }
 }
@@ -484,7 +484,8 @@ pub(crate) fn shortened(part: &str) -> String {
     shown
 }
 
-/// Stores `value` if it's present, unless the slot holds another. Returns true if it was stored.
+/// Stores `value` in `into`, unless `value` is `None` or `into` already holds a different one. Returns true if it was
+/// stored.
 fn set<T: PartialEq>(into: &mut Option<T>, value: Option<T>) -> bool {
     let is_taken = value.is_some() && (into.is_none() || *into == value);
     if is_taken {

@@ -61,15 +61,15 @@ impl Remarks {
     }
 }
 
-/// What a text says, up to its first bad line.
+/// The result of parsing a story's text: its setup, its steps up to the first bad line, and its errors and warnings.
 #[derive(Clone, Debug)]
 pub(crate) struct Reading {
     /// The story's setup, as a scenario without a script.
     pub scenario: Scenario,
     pub story: Story,
-    /// The line of each step, from 1.
+    /// The line number of each step, counted from 1.
     pub lines: Vec<usize>,
-    /// The key of the steps that name none.
+    /// The default key, for steps that don't name one.
     pub key: Rc<str>,
     pub values: ValueKind,
     pub remarks: Remarks,
@@ -139,7 +139,7 @@ pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
     Composer::new(scenario, Some(sequel), key, values).compose(&parsed, remarks)
 }
 
-/// Returns true if the text begins with what only a setup can say, such as a system or a title.
+/// Returns true if the text begins with a setup line, such as a system's name or a title.
 pub(crate) fn has_setup(text: &str) -> bool {
     let remarks = &mut Remarks::default();
     Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
@@ -166,7 +166,7 @@ pub(crate) fn is_meant(text: &str) -> bool {
     all.iter().any(|it| it.title.is_some() || is_setting(it) || parse::is_worded(it))
 }
 
-/// Returns true if a line has a step's form, whatever its names.
+/// Returns true if some line of the text is worded like a step. The names in it needn't be valid.
 pub(crate) fn has_step(text: &str) -> bool {
     tokens::statements(text, STEPS_MAX, &mut Remarks::default()).iter().any(parse::is_worded)
 }
@@ -211,7 +211,8 @@ impl Reading {
         self.story.play(2 * EVENTS_MAX)
     }
 
-    /// Plays the story, and returns it as a scenario file, with its end. Steps that don't apply get a warning.
+    /// Plays the story, and returns it as a scenario file, together with the time at which it ends. Each skipped step
+    /// gets a warning.
     pub fn file(&mut self) -> (String, SimTime) {
         let (run, played) = self.play();
         for (line, result) in self.lines.iter().zip(results(&run, &played)) {

@@ -14,13 +14,13 @@ pub(crate) struct Receipt {
     pub lesson: String,
     /// The edition of the lesson that the step numbers refer to.
     pub edition: usize,
-    /// The edition that the learner saw.
+    /// The edition of the lesson that the learner saw. `edition` may have been migrated to a newer one since.
     #[serde(skip)]
     pub written_edition: usize,
     /// The source of a custom lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// Keyed by step number, starting at 1.
+    /// The learner's answers, keyed by step number, starting at 1.
     pub answers: BTreeMap<usize, Answer>,
     /// The run in which the puzzle was solved, as a scenario.
     #[serde(skip_serializing_if = "Option::is_none")]

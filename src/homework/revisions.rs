@@ -12,7 +12,7 @@ struct Revision {
     keeps_puzzle: bool,
 }
 
-/// Oldest first. Rows are only ever appended.
+/// Every revision of a built-in lesson, oldest first. Rows are only ever appended.
 const REVISIONS: &[Revision] = &[
     Revision { lesson: "tour", kept: &[(2, 2)], keeps_puzzle: true },
     Revision { lesson: "one-leader", kept: &[(2, 2), (3, 3), (5, 5), (6, 6)], keeps_puzzle: false },
@@ -79,7 +79,8 @@ const REWORDED: &[(&str, &str)] = &[
     ("vector-clocks", "04682fa42a99b03a9ce7292258ee3fc3"),
 ];
 
-/// Returns true if answers that a browser stored for the file with this digest still fit a built-in lesson.
+/// Returns true if `digest` names an earlier file of a built-in lesson that was only reworded, so answers stored for it
+/// still fit.
 pub(crate) fn is_reworded(lesson: &str, digest: &str) -> bool {
     REWORDED.contains(&(lesson, digest))
 }

@@ -32,7 +32,7 @@ const LABELS: [&str; 12] = [
     "points",
     "points possible",
 ];
-/// A Canvas quiz's export has these titles, and its column `id` is the student's.
+/// Column titles that mark a sheet as a Canvas quiz's export. In such a sheet, the column `id` holds the student's id.
 const QUIZ_TITLES: [&str; 2] = ["sis_id", "section_id"];
 
 pub(super) fn is_number(text: &str) -> bool {
@@ -71,7 +71,7 @@ fn columns(titles: &[String], count: usize) -> Vec<Column> {
 /// A sheet's header, and the columns that name students.
 #[derive(Debug)]
 pub(super) struct Roster {
-    /// The index of the header's row. Titles may stand above it.
+    /// The index of the header's row. Rows with the sheet's title may come before it.
     pub header: Option<usize>,
     pub has_known_title: bool,
     pub headings: Vec<Option<Heading>>,
@@ -162,7 +162,8 @@ impl Roster {
         }
     }
 
-    /// Returns the ids that a student would know, the best first.
+    /// Returns the row's ids that its student would recognize, best first: student number, username, email, then any
+    /// others.
     pub fn ids<'a>(&self, row: &'a Row) -> Vec<&'a str> {
         let mut ids = Vec::from_iter(self.cells(row, Heading::StudentNumber));
         ids.extend(self.cells(row, Heading::Username));
@@ -176,7 +177,7 @@ impl Roster {
         ids.into_iter().map(bare_id).collect()
     }
 
-    /// Returns the student in a row of a form.
+    /// Returns the name and ids of the student who submitted this row of a form's responses.
     pub fn sender(&self, row: &Row) -> Sender {
         let mut ids = self.ids(row);
         let own = || self.clues(row).filter(|it| it.1.whose == Whose::Own);

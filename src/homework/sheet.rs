@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// The possible cell separators. If several fit a file equally well, the last one wins.
 const SEPARATORS: [u8; 4] = *b"|\t;,";
-/// How many rows decide the separator.
+/// How many rows are sampled to detect the separator.
 const SAMPLE: usize = 40;
 /// About what a cell takes in memory besides its text.
 const CELL_OVERHEAD_BYTES: usize = 48;
@@ -97,7 +97,7 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    /// Returns `None` if the cells would take too much memory.
+    /// Parses a CSV file, detecting its encoding and separator. Returns `None` if the cells would take too much memory.
     pub fn read(bytes: &[u8]) -> Option<Self> {
         let (text, encoding) = Encoding::decode(bytes);
         let has_text = |line: &&str| line.bytes().any(|it| !SEPARATORS.contains(&it) && it > b' ');

@@ -41,7 +41,7 @@ pub(crate) struct LessonWork {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Attempt {
-    /// The saved run.
+    /// The student's moves, as a saved run.
     Moves(String),
     /// The student asked for the solution.
     Shown,
@@ -85,7 +85,7 @@ pub(crate) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
     u32::from_be_bytes([a, b, c, d])
 }
 
-/// Reads JSON by way of a `Value`, like a receipt's answers.
+/// Parses JSON into a `Value` first, and then into `T`, as is done for a receipt's answers.
 fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_value(serde_json::from_str(text).ok()?).ok()
 }
@@ -178,7 +178,8 @@ impl Binder {
         }
     }
 
-    /// Starts a student's work, or resumes it, even if its name was stored with direction controls.
+    /// Starts a student's work on an assignment, or resumes it. Stored work is found even if its name contains Unicode
+    /// text-direction controls.
     pub fn set_student(&mut self, assignment: &Assignment, name: &str) {
         let key = format!("{} {}", assignment.id(), seed_name(name));
         let stored = self.works.iter().find(|(stored, _)| same_name(stored) == key);

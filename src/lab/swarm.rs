@@ -67,7 +67,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How often to check that every message is accounted for.
+/// How many simulator steps pass between checks that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
 /// Seeds that repeat the runs of seed 0 onward, with each crash turned into a kill. Choosing that at random would
@@ -82,7 +82,7 @@ pub(super) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
 /// few seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 
-/// What a range of seeds changes about the commands that are drawn.
+/// A change to a run's randomly drawn commands. The range that the seed is in decides which one applies.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Variation {
     None,

@@ -100,7 +100,7 @@ pub(super) enum Measure {
     Consistency(HistoryMeasure),
 }
 
-/// The point where a question's steps started.
+/// The trace event and the time at which a question's steps started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Beginning {
     pub event: u32,
@@ -276,7 +276,7 @@ fn verdict(run: Observed<'_>, key: &str, fact: FactWord) -> Answer {
     }
 }
 
-/// Returns how many replicas per key to count.
+/// Returns how many replicas of each key to count: N if `copies` is set, or else 1.
 fn replicas(run: Observed<'_>, copies: bool) -> u8 {
     if copies { run.world().cluster().policy.quorum.n } else { 1 }
 }

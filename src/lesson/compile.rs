@@ -120,7 +120,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
     })
 }
 
-/// Reports any errors in the step, and returns `None` if its action can't be compiled.
+/// Compiles one step of a lesson and reports its errors. Returns `None` if its action can't be compiled.
 fn step(
     scope: &mut Scope<'_>,
     given: &LessonStep,

@@ -20,7 +20,7 @@ pub enum Estimate {
 }
 
 impl Estimate {
-    /// Rounds `count` of `all` keys to whole parts, with one part for each of the `nodes`.
+    /// Rounds the fraction `count / all` to a multiple of `1 / nodes`, such as 2 parts in 5.
     pub(super) fn share(count: usize, all: usize, nodes: usize) -> Self {
         match count {
             0 => Self::None,

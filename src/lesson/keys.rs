@@ -190,7 +190,7 @@ impl KeysFact {
     }
 }
 
-/// Returns the members and their loads, the busiest last.
+/// Returns each member's load with its id, the busiest last.
 fn loads(placed: &Placed<'_>) -> BTreeSet<(usize, NodeId)> {
     let loads = placed.loads();
     placed.members.nodes.iter().map(|node| (loads[usize::from(node.0)], *node)).collect()

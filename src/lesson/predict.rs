@@ -24,7 +24,7 @@ pub struct Prediction {
     pub(super) left_out: Vec<LeftOut>,
     pub(super) right: usize,
     pub(super) began: Beginning,
-    /// The kind and client of the operation in question.
+    /// The kind and client of the operation that the question asks about.
     pub about: Option<(OpKind, ClientId)>,
 }
 
@@ -42,7 +42,8 @@ pub(super) struct LeftOut {
     /// The wrong answer's index in the question's `others`.
     pub other: usize,
     pub answer: Answer,
-    /// The option with the same text, or `None` if the list was full.
+    /// The offered option that has the same text, or `None` if this answer was left out because the list of options was
+    /// full.
     pub reads_like: Option<Answer>,
 }
 

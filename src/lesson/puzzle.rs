@@ -75,7 +75,7 @@ impl Rule {
     }
 }
 
-/// Steps that a solution must survive.
+/// One test of a puzzle: steps that are played after the learner's moves, and that a solution must survive.
 #[derive(Debug)]
 pub(crate) struct TestCase {
     /// The test's index among the puzzle's expectations.
@@ -170,7 +170,7 @@ impl Lesson {
         run
     }
 
-    /// Plays `script` on the board and checks whether the puzzle is solved at any idle moment.
+    /// Plays `script` from the puzzle's starting position, and checks whether the puzzle is solved at any idle moment.
     pub(super) fn solves(&self, puzzle: &Puzzle, script: &Script) -> Judgment {
         let LessonRun { mut history, at, operations } = self.board(puzzle);
         let mut performance = self.perform(script, &mut history, at, &operations);

@@ -67,7 +67,7 @@ impl Lesson {
                 .any(|it| matches!(it, Command::Set(policy) if lacks_any(&policy)))
     }
 
-    /// Returns true if a step up to index `part` uses `word`.
+    /// Returns true if the text of any step up to and including index `part` contains `word`.
     pub(crate) fn has_said(&self, word: &str, part: usize) -> bool {
         self.steps.iter().take(part + 1).any(|step| {
             let asks = match &step.act {

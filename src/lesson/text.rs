@@ -250,7 +250,7 @@ fn sentences(text: &str) -> usize {
     ends.count()
 }
 
-/// Returns true if the punctuation between the two strings ends a sentence.
+/// Returns true if a punctuation mark ends a sentence, given the text `before` it and the text `behind` it.
 fn is_end(before: &str, behind: &str) -> bool {
     let word = before.rsplit([' ', '(']).next().expect_or_default();
     // A placeholder can start a sentence.

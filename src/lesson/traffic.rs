@@ -9,7 +9,7 @@ use crate::sim::traffic::{Percentiles, Totals};
 use crate::time::SimDuration;
 use serde_json::Value;
 
-/// Shares are rounded to tenths. A few hundred visits can't support a finer guess.
+/// Shares of visits are rounded to multiples of `1 / PARTS`. A few hundred visits can't support a finer guess.
 const PARTS: usize = 10;
 
 pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
@@ -33,7 +33,7 @@ pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
     })
 }
 
-/// Returns what the run lacks for this question to have an answer.
+/// Returns an error message if the run lacks the visits needed to answer a question about `word`.
 pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str> {
     let both = |of: fn(&Totals) -> Option<Percentiles>| {
         of(&run.history().visits_of_opening(0))
@@ -81,7 +81,7 @@ pub(super) enum TrafficFact {
     Put,
     Get,
     PutP99,
-    /// The visits that the same run saves on a cluster with one leader.
+    /// How many visits are saved when the same run plays on a cluster with one leader.
     LeaderSaved,
 }
 

@@ -67,12 +67,13 @@ impl Lesson {
         }
     }
 
-    /// Returns the history that the step at index `part` asks about, if it brings its own.
+    /// Returns the history of reads and writes that the step at index `part` asks about, if the lesson's file spells
+    /// one out.
     pub(crate) fn typed_history(&self, part: usize) -> Option<Rc<Judged>> {
         self.history_measure(part)?.typed.clone()
     }
 
-    /// Returns the model that the step at index `part` asks about.
+    /// Returns the consistency model that the step at index `part` asks about.
     pub(crate) fn asked_model(&self, part: usize) -> Option<Consistency> {
         LADDER.get(self.history_measure(part)?.model? as usize).copied()
     }
@@ -100,13 +101,15 @@ impl Lesson {
             .filter(|_| self.view(part) == StageView::Load)
     }
 
-    /// Returns true if the step at index `part` asks for the 99th percentile of puts that are already drawn.
+    /// Returns true if the step at index `part` asks how the puts' 99th-percentile latency changed, and plays no script
+    /// of its own.
     pub(crate) fn asks_tail(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
         if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
     }
 
-    /// Returns true if the step at index `part` is about its requests, so that their key belongs on the stage.
+    /// Returns true if the step at index `part` plays a script or asks about a request, so the requests' key belongs on
+    /// the stage. Questions answered by picking nodes don't count.
     pub(crate) fn is_about_requests(&self, part: usize) -> bool {
         self.steps.get(part).is_some_and(|step| match &step.act {
             Act::Ask(question) => {
@@ -118,12 +121,13 @@ impl Lesson {
         })
     }
 
-    /// Returns true if the part at this index shows the run's replay on one leader.
+    /// Returns true if the lesson's part at index `part` shows how the same run goes on a cluster with one leader.
     pub(crate) fn shows_leader_replay(&self, part: usize) -> bool {
         self.has_leader_replay && part < self.steps.len() && self.view(part) == StageView::Load
     }
 
-    /// Returns true if the step at index `part` asks for the order of two versions that are already drawn.
+    /// Returns true if the step at index `part` asks for the causal order of two existing versions, without playing
+    /// anything first.
     pub(crate) fn asks_order(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), setup: None, .. })
             if matches!(question.measure, Measure::Relation(..)) && question.script.is_empty())

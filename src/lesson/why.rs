@@ -23,7 +23,8 @@ impl Question {
         }
     }
 
-    /// Returns what "Why?" asks after this question. Counts and verdicts ask about the last request.
+    /// Returns the question that **Why?** explains after this lesson question. If the lesson asks for a count or a
+    /// verdict, the last request is explained.
     pub fn why(&self, moment: &Moment<'_>) -> Option<why::Question> {
         let history = moment.observed().history();
         let (world, ledger) = (history.world(), Ledger::of(history.trace()));
@@ -83,7 +84,7 @@ impl Question {
         })
     }
 
-    /// Returns the trace events of the explanation, in order.
+    /// Returns the trace event of each step in the explanation of this question's answer, in order.
     pub fn story(&self, _: &Prediction, moment: &Moment<'_>) -> Vec<u32> {
         let history = moment.observed().history();
         let inquiry =

@@ -13,7 +13,7 @@ pub(crate) struct TeachingLink {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum TeachingPage {
-    /// The form that sets an assignment.
+    /// The form in which a teacher creates an assignment.
     Homework,
     /// A student's checklist.
     Assignment,
@@ -24,7 +24,7 @@ pub(crate) enum TeachingPage {
     Revision,
     /// All of the teacher's tools.
     Teach,
-    /// Plays a lecture. Without a code, it's the ready-made one.
+    /// Plays the lecture encoded in the link, or the ready-made lecture if the link has none.
     Lecture,
     /// The form for editing a lecture or lesson. The link's code is the number under which this browser stores the
     /// draft.

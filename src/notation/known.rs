@@ -16,7 +16,7 @@ pub(super) enum Role {
 pub(super) struct Known {
     nodes: Vec<String>,
     clients: Vec<String>,
-    /// How many of the clients the setup lists.
+    /// How many of `clients` the story's setup lists.
     listed: usize,
     /// Each name's role and its index in `nodes` or `clients`. It's stored under both its own spelling and its lower
     /// case.
@@ -80,7 +80,8 @@ impl Known {
             || self.nodes.iter().any(|it| start(it) == start(name))
     }
 
-    /// Writes a new node's name in the letter case of the others.
+    /// Returns a new node's name. A name with a single letter is capitalized if the existing nodes' names are all in
+    /// capitals.
     pub fn like_nodes(&self, name: &str) -> String {
         let is_short = name.chars().filter(|it| it.is_alphabetic()).count() == 1;
         let are_capitals = self.nodes.iter().all(|it| !it.contains(char::is_lowercase));

@@ -19,7 +19,7 @@ use crate::text::forms::{Form, Part, Slot};
 use crate::text::notation as words;
 use crate::time::SimDuration;
 
-/// Only the first few bad lines get a suggestion, because finding one takes many tries.
+/// How many bad lines get a suggested correction. Finding one takes many tries, so later lines get none.
 const SUGGESTIONS_MAX: usize = 20;
 
 /// A parsed step: the sentence patterns (forms) that it matched, and the values in their slots.
@@ -28,21 +28,21 @@ pub(super) struct Parsed {
     pub line: usize,
     pub start: Option<Form>,
     pub later: SimDuration,
-    /// `None` for a step in JSON.
+    /// The sentence pattern that the line matched, or `None` for a step written in JSON.
     pub form: Option<Form>,
     pub json: Option<Box<scenario::format::Step>>,
     pub details: Vec<Form>,
     pub client: Option<String>,
     pub key: Option<String>,
     pub items: Vec<String>,
-    /// Whether the items stand in brackets.
+    /// Whether the step's items were written in brackets.
     pub is_list: bool,
     pub removed: Vec<String>,
     pub expected: Vec<String>,
     pub via: Option<Who>,
     /// The nodes and clients that the step names, with one list for each slot of its form or side of a partition.
     pub names: Vec<Vec<Who>>,
-    /// A count, or a length in microseconds.
+    /// The step's number: a count, or a duration in microseconds.
     pub number: Option<i64>,
     /// A request's own quorum settings, each as a letter such as W and a level. A level without a letter is the
     /// request's R or W.
@@ -64,7 +64,7 @@ impl Parsed {
         self.is_request() || self.is_seed() || self.key.is_some()
     }
 
-    /// Returns the kind of value that the step's words speak of.
+    /// Returns the kind of value that the step's wording implies, carts or numbers, if it implies one.
     pub fn values(&self) -> Option<ValueKind> {
         use Form as F;
         match self.form? {
@@ -241,7 +241,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Returns `None` if no form fits, and an error if one fits with a bad name or value.
+/// Parses one step. Returns `None` if no form fits, and an error if one fits with a bad name or value.
 pub(super) fn step(tokens: &[Token], known: &Known) -> Option<Result<Parsed, String>> {
     let done = start(tokens, known).line()?;
     Some(done.problem.map_or(Ok(done.parsed), Err))
@@ -251,7 +251,7 @@ fn start<'a>(tokens: &'a [Token], known: &'a Known) -> Parser<'a> {
     Parser { rest: tokens, known, parsed: Parsed::default(), problem: None }
 }
 
-/// Returns true for a step in words, whatever its names.
+/// Returns true if the statement is worded like a step. The names in it needn't be valid.
 pub(super) fn is_worded(statement: &Statement) -> bool {
     let (tokens, known) = (&statement.tokens, Known::default());
     let is_step = |it: Parser<'_>| it.parsed.form.is_some_and(|it| it != Form::ShortSeed);

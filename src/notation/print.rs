@@ -23,18 +23,18 @@ const REPLAYS_MAX: usize = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ending {
-    /// The text plays until all is quiet, and has no comments.
+    /// The printed story plays until the cluster is idle, and has no comments.
     ForEditing,
-    /// The text ends when the run does, and has each result as a comment.
+    /// The printed story ends when the run does, and has each step's result as a comment.
     AsPlayed,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Printed {
     pub text: String,
-    /// The rows of the steps that the text can't hold.
+    /// The steps that can't be written as text, each as its row in the Steps panel.
     pub omitted: Vec<String>,
-    /// Whether the text gives the same commands at the same times.
+    /// Whether playing the printed text gives the run's commands at the run's times.
     pub is_faithful: bool,
 }
 
@@ -42,7 +42,7 @@ struct Entry<'a> {
     step: &'a Step,
     /// The index of the step's last command in the run, or `None` if the step was skipped.
     command: Option<usize>,
-    /// Whether a put lists its whole cart, and not the change.
+    /// Whether a put is printed with its whole cart, rather than with what it adds or removes.
     is_whole: bool,
     is_json: bool,
     has_exact_start: bool,
@@ -81,7 +81,7 @@ fn started(start: &Start, line: &str) -> String {
     }
 }
 
-/// Writes a typed step as it was understood.
+/// Formats a typed step as one line, to show how it was understood.
 pub(crate) fn line_of(step: &Step, names_keys: bool) -> String {
     let line = Context { names_keys, ..Context::of_origin(step) }.line(&step.command);
     started(&step.start, &line.text()).trim_start().to_owned()
@@ -189,7 +189,7 @@ impl<'a> Printer<'a> {
         entry.command.map(|it| &self.run.commands()[it])
     }
 
-    /// Returns when the last step before this entry began, not counting those about messages.
+    /// Returns when the last printed step before entry `at` began. Steps that act on a single message don't count.
     fn previous_start(&self, at: usize) -> SimTime {
         let earlier = self.entries[..at]
             .iter()

@@ -13,7 +13,7 @@ use crate::text::why::Wording;
 pub(crate) struct StepResult {
     pub text: String,
     pub tone: CardTone,
-    /// Why the step doesn't apply.
+    /// Why the step was skipped, if it was.
     pub skipped: Option<String>,
 }
 

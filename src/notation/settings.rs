@@ -37,7 +37,7 @@ impl Given {
     }
 }
 
-/// Words that hold a list together, and set nothing.
+/// Filler words and signs that are skipped in a list of settings, separated by slashes.
 const GLUE: &str = ",/:/(/)/-/and/with/on/using/cluster/setup/settings/steps/story";
 /// Phrases that set a rule without a value, each with the setting's name and the value that it implies.
 const PHRASES: [(&str, &str, &str); 15] = [
@@ -114,7 +114,7 @@ pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
     (!all.is_empty() || tokens.first()?.is("setup/settings/steps/story")).then_some(Ok(all))
 }
 
-/// Counts the words of `phrase` if the tokens begin with it.
+/// Returns the number of words in `phrase`, if the tokens begin with it.
 fn begins_with(tokens: &[Token], phrase: &str) -> Option<usize> {
     let fits = |(at, word)| tokens.get(at).is_some_and(|it: &Token| it.is(word));
     phrase.split(' ').enumerate().all(fits).then(|| phrase.split(' ').count())
@@ -145,7 +145,7 @@ fn begins_setting(tokens: &[Token]) -> bool {
     one(&tokens[..tokens.len().min(5)]).is_some()
 }
 
-/// Reads the first setting, and counts its tokens.
+/// Parses the setting that `tokens` begin with. Returns what it sets, and how many tokens it used.
 fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let phrase = || {
         PHRASES.iter().find_map(|(phrase, name, value)| {

@@ -179,7 +179,8 @@ impl Preamble {
             .any(|it| names.iter().any(|name| it.contains_key(*name)))
     }
 
-    /// Returns the cluster, without its clients and its keys' places. A bad setting is left out.
+    /// Builds a scenario with the cluster's settings, but no clients or key placements yet. A bad setting is reported
+    /// and left out.
     pub fn cluster(&self, remarks: &mut Remarks) -> Scenario {
         let Ok(mut scenario) = scenario::parse(WORKBENCH) else {
             unreachable!("a test reads the default cluster")
@@ -260,7 +261,7 @@ impl Preamble {
         }
     }
 
-    /// Adds the title, the clients and the keys' places.
+    /// Completes the scenario with its title, its clients and the placement of its keys.
     pub fn finish(
         &self,
         cluster: &Scenario,

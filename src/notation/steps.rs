@@ -263,7 +263,7 @@ impl<'a> Composer<'a> {
         Ok(warnings)
     }
 
-    /// Warns of the nodes that a split leaves out.
+    /// Returns a warning if a partition command puts some nodes on neither side.
     fn bridges(&self, command: &Command) -> Option<String> {
         let Command::Partition(sides) = command else { return None };
         let nodes = self.compiler.names().nodes.iter().zip((0..).map(NodeId));
@@ -277,7 +277,7 @@ impl<'a> Composer<'a> {
         (!unlisted.is_empty()).then(|| words::on_no_side(&unlisted))
     }
 
-    /// Finds the lines whose key is probably not what was meant.
+    /// Warns about each line whose key is probably not the one that the author meant.
     fn check_keys(&self, all: &[Parsed], remarks: &mut Remarks) {
         let key = |it: &Parsed| it.key.clone().unwrap_or_else(|| self.key.to_string());
         let requests = || self.all_steps().filter_map(|it| it.command.request());

@@ -62,7 +62,7 @@ impl Token {
     }
 }
 
-/// Writes tokens as a person would.
+/// Joins tokens into text, with the usual spacing around punctuation.
 pub(super) fn joined(tokens: &[Token]) -> String {
     let mut text = String::new();
     for token in tokens {

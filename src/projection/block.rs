@@ -9,7 +9,7 @@ use taffy::{
     AlignItems, FlexDirection, JustifyContent, NodeId, Size, Style, TaffyResult, TaffyTree,
 };
 
-/// The preferred length of a part that takes all the room it gets.
+/// A preferred length so large that a block takes all the room available.
 pub(crate) const ALL: i32 = 100_000;
 /// Parts share spare room in proportion to how far each is below its preferred length. This caps that difference.
 const WANT_MAX: i32 = 2_000;
@@ -20,7 +20,7 @@ enum Axis {
     Down,
 }
 
-/// A leaf, a row or a column. Children are centered in the room that they leave.
+/// A box in the layout: a leaf, or a row or column of child blocks. If the children leave spare room, they're centered.
 pub(crate) struct Block<'a> {
     /// The block's least width and height, indexed by [`Axis`].
     least: [i32; 2],
@@ -104,7 +104,7 @@ impl<'a> Block<'a> {
         (self.least[Axis::Down as usize] - room.height).max(0)
     }
 
-    /// Places every block, and returns the [`Self::overflow`], by which they reach below `room`.
+    /// Places every block in `room`, and returns how far they reach below it (the [`Self::overflow`]).
     pub(crate) fn arrange(self, room: Area) -> i32 {
         let overflow = self.overflow(room);
         let size = [room.width, room.height + overflow];

@@ -51,7 +51,7 @@ pub struct SceneCache {
     extras: Extras,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
-    /// The last whole scene. Its panels are current if `step` says so.
+    /// The last complete scene. `step` records whether its panels are still current.
     scene: Option<Scene>,
     /// The previous scene's messages, reused while only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
@@ -316,7 +316,7 @@ impl SceneCache {
             .with_stamps(Source { index, world, key: key.id }, wants_stamps)
     }
 
-    /// Takes the index out of the cache and brings it up to date.
+    /// Takes the trace index out of the cache, or starts a new one for another branch, and brings it up to date.
     fn take_index(&mut self, history: &History) -> TraceIndex {
         let mut index = match self.index.take() {
             Some(index) if !index.is_for_other_branch(history) => index,

@@ -69,7 +69,7 @@ pub(super) struct CardText {
     /// The values written or read. A failure shows `why` instead.
     pub carts: Vec<HeldValue>,
     pub tone: CardTone,
-    /// Whether `result` says nothing without its value, like "reads" but unlike "saved".
+    /// Whether `result` is incomplete without the value after it: true for "reads", false for "saved".
     needs_value: bool,
 }
 
@@ -349,7 +349,7 @@ impl CardText {
         Self { result, why: Vec::new(), carts: Vec::new(), tone, needs_value: false }
     }
 
-    /// Puts a single value into the result, for a card with no line for it.
+    /// Returns a one-line form of the card's text. If there is a single value, it's moved into the result's wording.
     pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
         if let [only] = &self.carts[..]

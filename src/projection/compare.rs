@@ -13,7 +13,7 @@ use crate::sim::command::Command;
 use crate::text::page::compare::{self as words, Staleness};
 use crate::text::page::{risks, shop};
 
-/// A cell's tint deepens at each of these shares of bad visits, in thousandths.
+/// The shares of bad visits, in thousandths, at which a table cell's tint gets one shade deeper.
 const TINTS: [u32; 4] = [0, 10, 100, 300];
 
 pub(crate) fn table(sweep: &Sweep, preset: &str) -> SettingsTable {

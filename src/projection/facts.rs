@@ -42,13 +42,14 @@ pub(super) struct Facts {
     pub replicas: Vec<NodeId>,
     /// The pairs of a partition's sides where the first can't reach the second.
     pub blocked: Vec<(u16, u16)>,
-    /// The request that the stage is about, from its start until the next action after its end.
+    /// The quorum progress of the request that the stage shows. It's set from the request's start until the user's
+    /// first action after it has ended.
     pub request: Option<QuorumProgress>,
     /// Whether another client's request ran at the same time as `request`.
     pub has_rival: bool,
     /// The messages whose arrows stay in the picture after they've arrived or been lost.
     pub hops: Vec<Hop>,
-    /// Whether the reader has yet to learn the field's terms.
+    /// Whether the texts avoid technical terms, because the learner hasn't met them yet.
     pub avoids_terms: bool,
 }
 
@@ -60,9 +61,9 @@ pub(super) struct NodeRow {
     pub carts: Vec<StoredCart>,
     /// The node's answer to the shown get, if that answer counted and the node's copy has changed since.
     pub answered: Option<HeldValue>,
-    /// The replicas whose copy of the key it keeps as a stand-in.
+    /// The replicas for which this node keeps a copy of the key, as their stand-in.
     pub keeps_for: Vec<NodeId>,
-    /// The replicas for which it has a coordinator's hint of the key.
+    /// The replicas for which this node, as a coordinator, holds a hint for the key.
     pub hints_for: Vec<NodeId>,
     /// The length of the hint window, if the node missed a write of the key because it was away for longer than that.
     pub missed_window: Option<SimDuration>,

@@ -27,7 +27,8 @@ use std::rc::Rc;
 
 /// How long the cross for a lost message stays visible.
 pub const CROSS: SimDuration = SimDuration::from_ms(15);
-/// A pill's font size, height and horizontal padding, in unscaled CSS pixels.
+/// The font size of a message's pill. Like `PILL_HEIGHT` and the horizontal `PILL_PADDING`, it's in unscaled CSS
+/// pixels.
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 23.0;
 const PILL_PADDING: f64 = 6.0;
@@ -40,9 +41,9 @@ const READABLE_SHARE: f64 = 0.5;
 const PILLS_MAX: usize = 80;
 /// Spacing between held messages on a link, in thousandths of the route.
 const QUEUE: u16 = 130;
-/// Messages beyond this queue position are stacked.
+/// The last position in a link's queue of held messages. Any further messages are drawn on top of each other there.
 const QUEUE_MAX: u16 = 3;
-/// A pill leaves its route in steps of this length, in unscaled CSS pixels.
+/// The grid step used to search for free room for a pill beside its route, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
 /// The presenter view moves pills aside instead of shrinking them, but only up to this many messages.
@@ -60,7 +61,7 @@ pub struct Prepared {
     cargo: Option<Rc<str>>,
     role: FlightRole,
     course: Curve,
-    /// The longest part of the route where the pill overlaps nothing.
+    /// The start and end of the longest part of the route where the message's pill overlaps nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,

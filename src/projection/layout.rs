@@ -51,7 +51,7 @@ pub struct Layout {
     /// The area reserved around each disc, by node ID. In views other than the ring, a node without one is drawn as
     /// only a disc.
     pub stalls: Vec<Option<Stall>>,
-    /// The height for messages above a row of discs. With 0, they go straight from disc to disc.
+    /// The height reserved for messages to arc above a row of discs. With 0, they go straight from disc to disc.
     pub headroom: i32,
     /// Whether the discs stand around `center`, with arrows between them.
     pub is_circle: bool,
@@ -62,7 +62,7 @@ pub struct Layout {
     pub region: Area,
     /// Center of the ring.
     pub center: PointF,
-    /// Radius of the middle of the band.
+    /// The radius of the ring, measured to the middle of its band.
     pub radius: f64,
     pub thickness: f64,
     /// The short forms of the nodes' names. They're chosen for the whole branch, so they don't change between steps.
@@ -120,7 +120,8 @@ impl Layout {
         self.node_names.within(text)
     }
 
-    /// Works like [`Font::fitted`], but shortens names before it cuts, since a cut can make two alike.
+    /// Picks a text that fits `room`, like [`Font::fitted`]. It shortens node names before it truncates, since
+    /// truncating can make two names look alike.
     pub(crate) fn fitted<T: AsRef<str>>(&self, font: Font, texts: &[T], room: i32) -> String {
         let texts = || texts.iter().map(AsRef::as_ref);
         if let Some(text) = texts().find(|text| font.width(text) <= room) {

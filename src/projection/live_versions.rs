@@ -44,9 +44,9 @@ pub struct LiveVersions {
     shows_clocks: bool,
     /// Whether no version shows its clock, not even a sibling.
     hides_clocks: bool,
-    /// Whether timestamps decide a recent conflict, so that every version shows its own.
+    /// Whether timestamps decided a recent conflict, so that every version shows its timestamp.
     shows_stamps: bool,
-    /// Whether timestamps need their microseconds.
+    /// Whether timestamps are shown to the microsecond, because two of them would otherwise look equal.
     has_close_stamps: bool,
 }
 
@@ -159,7 +159,7 @@ impl LiveVersions {
         Self { shows_stamps, ..self }
     }
 
-    /// Returns a version's timestamp, if it decides a conflict.
+    /// Formats a version's timestamp, if timestamps are shown because they decided a recent conflict.
     pub(super) fn stamp(&self, version: &Version) -> Option<Rc<str>> {
         self.shows_stamps.then(|| self.timestamp(version).into())
     }

@@ -13,17 +13,18 @@ use crate::sim::usage::NodeUsage;
 use crate::sim::world::{Health, Host, World};
 use std::ops::Range;
 
-/// The bars average at most this many whole seconds.
+/// The load bars show an average over at most this many whole seconds.
 pub(super) const SECONDS: u64 = 3;
 /// A node counts as full once it's busy for this many thousandths of its time. The lower limit below applies if it
 /// drops jobs.
 const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;
-/// A shorter measurement would make a bar jump with every job.
+/// The shortest period that a load bar averages over. A shorter one would make the bar jump with every job.
 const MEASURED_MS_MIN: u64 = 200;
-/// The hot cart fills a node if it brings at least a quarter of its jobs.
+/// The hot cart is blamed for a full node if it causes at least `1 / HOT_PART` of the node's jobs.
 const HOT_PART: u32 = 4;
-/// Extra jobs are the cause only if the visits alone would leave a tenth of the capacity free.
+/// Extra jobs, such as retries, are blamed for an overload only if the visits alone would need at most this percentage
+/// of the capacity.
 const NEEDED_PERCENT_MAX: u64 = 90;
 
 pub(crate) fn load(history: &History) -> Load {
@@ -99,7 +100,7 @@ fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> 
     load
 }
 
-/// Returns the last whole seconds of traffic, and whether nothing was changed during or after them.
+/// Returns the range of the last whole seconds of traffic, and whether nothing was changed during or after them.
 fn period(history: &History) -> (Range<u64>, bool) {
     let world = history.world();
     let until = world.shop().and_then(Shop::closed).map_or(world.now(), |(at, _)| at);
@@ -158,7 +159,8 @@ fn only_hot_key_explains_load(history: &History) -> bool {
     world.cluster().capacities.is_empty() && before.iter().all(|it| it.dropped == 0)
 }
 
-/// Returns true if the nodes would have room for the visits' usual jobs, spread evenly.
+/// Returns true if the nodes would have capacity to spare if each visit took `usual` jobs and the jobs were spread
+/// evenly.
 fn has_room(load: &Load, usual: u32) -> bool {
     let slowest = load.nodes.iter().filter(|it| it.is_member).filter_map(|it| it.capacity).min();
     let seconds = load.seconds.end - load.seconds.start;
@@ -207,7 +209,8 @@ fn bottleneck(
     })
 }
 
-/// Returns what keeps the nodes full although each could serve its share of the visits.
+/// Returns the bottleneck if extra jobs, from retries or from handing off hints, keep the nodes full although they
+/// could serve the visits.
 fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
     let [visits, _, failed] = load.visits.map(u64::from);
     let mut members = load.nodes.iter().filter(|it| it.is_member);

@@ -15,7 +15,7 @@ pub(super) struct Side {
     pub state: Rc<Crdt>,
     /// The nodes that hold this copy. Empty if it's a merge of several copies that have no room to be shown separately.
     pub nodes: Vec<NodeId>,
-    /// The client of its last update.
+    /// The client that last updated this copy.
     pub client: Option<ClientId>,
 }
 
@@ -37,7 +37,7 @@ pub(super) struct Decision {
     pub tag: Dot,
 }
 
-/// Lists one decision for each item that only some sides have, the most telling first.
+/// Lists what a merge of sets decided about each item that only some of the copies have, the most instructive first.
 pub(super) fn decisions(updates: Updates<'_>, sides: &[Side], merged: &Crdt) -> Vec<Decision> {
     let sets: Vec<&AddWinsSet> = sides.iter().filter_map(|side| side.state.set()).collect();
     let survivors = updates.survivors(merged);

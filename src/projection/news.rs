@@ -22,7 +22,7 @@ pub(crate) enum Topic {
     Nothing,
     /// The latest change of members.
     Change,
-    /// What the others believe about this node.
+    /// What the other nodes believe about this node: whether it's up or down.
     Failure(NodeId),
 }
 

@@ -264,7 +264,8 @@ impl NodeReader<'_> {
         }
     }
 
-    /// Names the nodes for which a node has hints. While a visit is watched, only its cart counts.
+    /// Names the nodes for which `host` holds hints. While the page follows one visit, only hints for that visit's cart
+    /// count.
     fn kept_for(&self, host: &Host) -> Vec<Rc<str>> {
         let store = host.node.store();
         let Some(watch) = &self.index.watch else {

@@ -34,7 +34,8 @@ pub(crate) fn caveat(preset: &str, policy: &Policy) -> Option<&'static str> {
     }
 }
 
-/// Returns the weakest point of a policy with leaders.
+/// Returns the main risk of a policy with leaders: an outage, a failover or a semi-synchronous time-out. `None` without
+/// leaders.
 fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
     let (stored, n) = (policy.quorum.stored(), policy.quorum.n);
     match policy.topology {

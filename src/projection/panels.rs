@@ -119,7 +119,7 @@ pub fn replicas(
     ReplicasPanel { key: Rc::clone(name), agreement, behind, rows }
 }
 
-/// Returns the running replicas that are out of date. Versions held only by a stand-in count too.
+/// Names the running replicas that are out of date, even if the version that they lack is only on a stand-in.
 fn behind(world: &World, (key, live): (Key, &LiveVersions), primaries: &[NodeId]) -> Vec<Rc<str>> {
     let lacks = |node: &&NodeId| {
         world.hosts().get(usize::from(node.0)).is_some_and(|host| {
@@ -229,7 +229,7 @@ fn clients(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     clients.map(|client| (client.id.0, Rc::clone(world.names().client(client.id)))).collect()
 }
 
-/// Maximum numbers of clients and peers in a menu.
+/// The most clients that a menu lists. `PEERS_MAX` is the same limit for peers.
 const CLIENTS_MAX: usize = 4;
 const PEERS_MAX: usize = 12;
 

@@ -162,7 +162,7 @@ impl RequestPath {
         chains
     }
 
-    /// Returns true if `end` sent the request before step `at`.
+    /// Returns true if `end` sent or forwarded the request before index `at` of the path.
     fn passed_before(&self, at: usize, end: Endpoint) -> bool {
         let is_from =
             |step: &PathStep| matches!(step, PathStep::Passed(passed) if passed.from == end);

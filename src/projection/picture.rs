@@ -30,7 +30,7 @@ pub(super) struct Picture {
     pub split: Split,
     /// What a message's label may not cover.
     pub obstacles: Vec<Area>,
-    /// Replaces the run's headline.
+    /// A headline from the view, shown instead of the run's own.
     pub headline: Option<Headline>,
     pub sequence: Option<super::views::sequence::Diagram>,
 }

@@ -14,7 +14,7 @@ pub(super) mod slots;
 pub(super) const GAP_SMALL: f64 = 3.0;
 pub(super) const GAP: f64 = 6.0;
 
-/// The type sizes.
+/// The smallest of the pieces' font sizes. The larger ones follow.
 pub(super) const TEXT_SMALL: f64 = 11.0;
 pub(super) const TEXT: f64 = 12.0;
 pub(super) const TEXT_LARGE: f64 = 13.5;

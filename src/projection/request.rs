@@ -324,7 +324,8 @@ impl Coordinated {
         }
     }
 
-    /// Returns this phase's kind. The read phases of a delete count as gets.
+    /// Returns the kind of request that this phase acts as, given the kind of the `whole` request. The read phases of a
+    /// delete count as gets.
     fn kind(&self, whole: RequestKind) -> RequestKind {
         if self.part.is_read_of_delete() || self.only_reads { RequestKind::Get } else { whole }
     }

@@ -68,7 +68,7 @@ impl<'a> Side<'a> {
 }
 
 impl Both<'_> {
-    /// Lists the named clients' requests with both results.
+    /// Lists each request of a named client, with its result in the run and in the replay.
     pub fn outcomes(&self) -> Vec<OutcomeRow> {
         let [run, other] = self.sides;
         let row = |request: &OpRecord| {
@@ -200,7 +200,8 @@ pub(crate) fn titles(presets: [&str; 2], worlds: [&World; 2]) -> [Rc<str>; 2] {
     })
 }
 
-/// Lists what became of the visits so far.
+/// Returns the rows that compare the visits so far in both runs: saved, not saved, stale, lost, and the latency of
+/// puts.
 pub(crate) fn totals(worlds: [&World; 2]) -> Vec<OutcomeRow> {
     let totals = worlds.map(|world| world.shop().map(Shop::totals).unwrap_or_default());
     let row = |subject: &str, cell: fn(&Totals) -> String| OutcomeRow {

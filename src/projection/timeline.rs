@@ -33,7 +33,7 @@ use viewport::{BAR_WIDTH, Viewport, bars};
 const STROKE_ROOM: i32 = 10;
 /// The greatest distance between a lost message's cross and its receiver's lane.
 const CROSS_DISTANCE_MAX: i32 = 200;
-/// Spacing and minimum severity of landmarks in the overview.
+/// The least spacing between landmarks in the overview. `OVERVIEW_GRAVITY_MIN` is the least severity shown there.
 const OVERVIEW_LANDMARK_ROOM: i32 = 150;
 const OVERVIEW_GRAVITY_MIN: usize = 2;
 

@@ -78,7 +78,7 @@ pub struct Outage {
 pub struct TraceIndex {
     branch: BranchId,
     pub(super) watch: Option<Watch>,
-    /// The number of events indexed, and where the unpruned part of the trace began at that time.
+    /// The number of events indexed. `whole_from` says where the unpruned part of the trace began at that time.
     read: u32,
     whole_from: u32,
     policy: Policy,
@@ -86,7 +86,7 @@ pub struct TraceIndex {
     nodes: Vec<Rc<str>>,
     next_op: OpId,
     pub operations: BTreeMap<OpId, RequestRecord>,
-    /// The same operations, in the form the checkers use.
+    /// The entries of `operations`, in the form that the checkers use.
     pub ledger: Ledger,
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
@@ -116,7 +116,7 @@ pub struct TraceIndex {
     pub moments: Vec<LandmarkEvent>,
     /// Indexes into `moments`, grouped by severity.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
-    /// Message activity without and with background traffic.
+    /// Two indexes of message activity: the first without background traffic, the second with it.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
     /// For each key, the values of its newest merged copies: those that hold siblings, a set or a counter rather than
@@ -125,7 +125,7 @@ pub struct TraceIndex {
     letters: BTreeMap<KeyId, letters::Letters>,
     /// The merges of each set and counter.
     pub(super) merges: BTreeMap<KeyId, updates::Merges>,
-    /// Indexed by node. Only a node's last outage can be ongoing.
+    /// Each node's outages, indexed by node ID. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,
     /// The jobs that each node has queued.
     pub(crate) stays: BTreeMap<NodeId, Vec<queues::Stay>>,
@@ -145,7 +145,8 @@ pub struct TraceIndex {
     mergers: BTreeSet<OpId>,
     /// The leaders that have given up on semi-synchronous replication.
     unwaiting: BTreeSet<NodeId>,
-    /// The keys whose last exchange found too many differences to log each repair as a step.
+    /// The keys whose last anti-entropy exchange found so many differences that their repairs aren't logged as separate
+    /// steps.
     mended_in_bulk: BTreeSet<KeyId>,
 }
 

@@ -75,7 +75,8 @@ impl Font {
         lines
     }
 
-    /// Lists as many items as fit, and counts the others. A cart's only line names at least one.
+    /// Formats a cart's last line: as many items as fit, and a count of the others. If it's the only line, it names at
+    /// least one item.
     fn last_line<T: AsRef<str>>(self, items: &[T], room: i32, is_only: bool) -> String {
         // A cart can have far more items than any card has room for.
         let counts = (usize::from(is_only || items.len() == 1)..=items.len())
@@ -147,7 +148,7 @@ impl Font {
     }
 }
 
-/// Returns the x coordinate at which a text with this anchor goes.
+/// Picks the left, middle or right coordinate, whichever a text with this anchor is drawn at.
 pub(crate) fn anchored<T: Copy>(anchor: Anchor, [left, middle, right]: [T; 3]) -> T {
     match anchor {
         Anchor::Start => left,

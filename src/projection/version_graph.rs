@@ -93,7 +93,8 @@ impl<'a> Lineage<'a> {
         self.siblings().iter().find(is_it)
     }
 
-    /// Returns the live version if there is one, and otherwise the original.
+    /// Returns the version to draw for `written`: its live counterpart if there is one, or else the version as first
+    /// indexed.
     pub(super) fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
         self.live_version(written).unwrap_or(&written.version)
     }

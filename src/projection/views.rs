@@ -39,7 +39,7 @@ use std::rc::Rc;
 /// One step of a run, as a view sees it.
 #[derive(Clone, Copy)]
 pub(super) struct Moment<'a> {
-    /// Covers the whole branch, so a view can reserve space for what comes after the cursor.
+    /// The trace index of the whole branch, so a view can reserve space for what comes after the cursor.
     pub index: &'a TraceIndex,
     pub history: &'a History,
     pub selection: &'a Selection,

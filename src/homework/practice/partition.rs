@@ -54,7 +54,8 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     }
 }
 
-/// Returns the ids and the steps of both clients' requests.
+/// Builds the script in which both clients send their requests, each through its node in `vias`. Returns the requests'
+/// ids and the script's steps.
 fn script(requests: Requests, vias: [&str; 2]) -> (Vec<String>, Vec<Value>) {
     let kinds: &[&str] = match requests {
         Requests::Reads => &["get"],

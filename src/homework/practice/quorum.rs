@@ -18,7 +18,7 @@ const LIMITS: [Limit; 7] = [
     Limit::SpareForBoth,
 ];
 
-/// The parts of a question that depend on the limit.
+/// The texts, script and wrong answers of a question. They depend on which `Limit` it asks for.
 struct Asked {
     withheld: Withheld,
     say: String,

@@ -7,10 +7,11 @@ use serde_json::{Map, Value, json};
 
 /// Rings as exams write them: the lowest position and the number of positions.
 const RINGS: [(i64, usize); 5] = [(0, 100), (0, 100), (0, 64), (0, 360), (-16, 32)];
-/// Tokens per node. More than eight in all would crowd a phone.
+/// The rings to pick from, each as the number of tokens of every node. More than eight tokens in all would crowd a
+/// phone.
 const SHARES: [&[usize]; 6] = [&[1; 4], &[1; 5], &[1; 6], &[2; 3], &[2; 4], &[1, 2, 2, 3]];
 
-/// A position, counted from the lowest one, and the index of its node.
+/// A token's position, counted from the ring's lowest position, and the index of its node.
 type Token = (usize, usize);
 
 pub(super) fn question(draw: &mut Draw) -> Draft {
@@ -87,7 +88,7 @@ fn key(draw: &mut Draw, size: usize, tokens: &[Token]) -> (usize, Start) {
     }
 }
 
-/// Returns the tokens from the key on, until they have `n` different nodes.
+/// Walks clockwise from the key, and returns the tokens that it meets until they belong to `n` different nodes.
 fn walk(tokens: &[Token], key: usize, n: usize) -> Vec<Token> {
     let mut walk = tokens.to_vec();
     walk.rotate_left(tokens.partition_point(|(position, _)| *position < key));

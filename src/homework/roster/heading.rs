@@ -6,7 +6,7 @@ use crate::sort::Gather;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// How many rows decide what a column holds.
+/// How many rows are sampled to detect what a column holds.
 const SAMPLE: usize = 200;
 /// The fewest digits in a cell that looks like an id. A mark has fewer.
 const ID_DIGITS_MIN: usize = 4;
@@ -23,7 +23,7 @@ pub(in crate::homework) enum Heading {
     StudentNumber,
     Username,
     Email,
-    /// Cells that look like student numbers or usernames, under an unknown title.
+    /// A column with an unknown title, whose cells look like student numbers or usernames.
     OtherId,
     /// An id assigned by the system that wrote the sheet. In most forms, it's only the response's number.
     RecordId,
@@ -57,7 +57,7 @@ impl Heading {
     }
 }
 
-/// Gives headings to the columns that have none, by their cells.
+/// Guesses from their cells what the columns without a heading hold, and fills in `headings`.
 pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     let rows = &rows[..rows.len().min(SAMPLE)];
     // Most cells must fit, and differ. A column of tutors or sections repeats itself.

@@ -30,7 +30,7 @@ impl Issuer {
     }
 }
 
-/// An id in a form, under a title that doesn't say whose it is.
+/// An id from a form that may not be the student's own, because its column's title doesn't say whose it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::homework) struct Guess {
     pub title: Rc<str>,
@@ -81,7 +81,7 @@ impl Sender {
         is_number(id).then(|| Self::new(Issuer::Moodle, &name.replace('_', " "), &[id]))
     }
 
-    /// Reads `TITLE_USERNAME_attempt_DATE…`.
+    /// Finds the sender in a Blackboard file name: `TITLE_USERNAME_attempt_DATE…`.
     fn in_blackboard(file: &str) -> Option<Self> {
         let (start, date) = file.split_once("_attempt_")?;
         let (_, username) = start.rsplit_once('_')?;
@@ -89,7 +89,8 @@ impl Sender {
         is_dated.then(|| Self::new(Issuer::Blackboard, "", &[username]))
     }
 
-    /// Reads `USERID-FOLDERID - NAME - DATE…`. The date tells it from a folder like `2026-27 - Databases - Week 3`.
+    /// Finds the sender in a Brightspace name: `USERID-FOLDERID - NAME - DATE…`. Requiring the date rules out folders
+    /// like `2026-27 - Databases - Week 3`.
     fn in_brightspace(file: &str) -> Option<Self> {
         let mut parts = file.split(" - ");
         let (user, folder) = parts.next()?.split_once('-')?;
@@ -100,7 +101,7 @@ impl Sender {
             .then(|| Self::new(Issuer::Brightspace, name, &[user]))
     }
 
-    /// Returns the start of a path that all files of an attempt in Blackboard share.
+    /// Returns the path prefix that all files of one Blackboard attempt share.
     pub fn attempt(path: &str) -> Option<&str> {
         let (_, rest) = path.split_once("_attempt_")?;
         path.strip_suffix(rest.get(BLACKBOARD_DATE.len()..)?)
@@ -123,8 +124,8 @@ impl Sender {
         Some(Self::new(Issuer::Blackboard, name, &[id]))
     }
 
-    /// Reads `name_[LATE_]ID_FILEID_FILE`, or `…_ID_text.html` or `…_ID_link.html` (`lib/content_zipper.rb`). Canvas
-    /// names only files so, never folders.
+    /// Finds the sender in a Canvas file name: `name_[LATE_]ID_FILEID_FILE`, `…_ID_text.html` or `…_ID_link.html`
+    /// (Canvas's `lib/content_zipper.rb`). Canvas never names folders this way.
     pub fn in_canvas(file: &str) -> Option<Self> {
         let parts = Vec::from_iter(file.split('_').filter(|it| !it.eq_ignore_ascii_case("late")));
         let (name, id) = match parts[..] {

@@ -15,7 +15,7 @@ const FILLER: &str = "what is please enter type your my own s e address number n
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Whose {
     Own,
-    /// The title doesn't say, so the column may hold a partner's id or a phone number.
+    /// The title doesn't say whose data it is, so the column may hold a partner's id or a phone number.
     Guessed,
     Anothers,
 }

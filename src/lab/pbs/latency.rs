@@ -51,7 +51,7 @@ impl LatencyFit {
         pareto_shape_milli: 3_350,
         exponential_mean_ns: 357_142_857,
     };
-    /// Yammer: the other legs.
+    /// Yammer: every leg except the write request.
     pub const YAMMER_OTHER: Self = Self {
         pareto_ppm: 982_000,
         pareto_scale_ns: 1_500_000,

@@ -257,7 +257,7 @@ impl Written {
         }
     }
 
-    /// Updates the write's requirements from `quorum`.
+    /// Sets the write's N, R and W to `quorum`, and recomputes the answers that it needs.
     fn ask(&mut self, quorum: Quorum) {
         Rc::make_mut(&mut self.request).quorum = Some(quorum);
         self.required = Required::of_write(self.request.needed, quorum);

@@ -24,7 +24,7 @@ pub fn has_data_centers(seed: u64) -> bool {
     seed.is_multiple_of(5)
 }
 
-/// Gives a scenario a capacity. Its time-outs must outlast a job, or no read would ever repair anything.
+/// Gives a scenario's nodes a random capacity. Time-outs must outlast a job, or no read would ever repair anything.
 pub fn add_to(scenario: &mut Value, dice: &mut Dice) {
     let cluster = &mut scenario["cluster"];
     let capacity = *dice.pick(&[12, 30, 100, 100, 300, 3_000]);
@@ -53,12 +53,12 @@ pub fn healing(world: &World) -> Vec<Command> {
     world.cluster().capacities.keys().map(|node| Command::Capacity(*node, None)).collect()
 }
 
-/// One node's queue, as the trace tells it.
+/// One node's job queue, rebuilt from the trace.
 #[derive(Default)]
 struct Line {
     /// The queued jobs, each as the number of the trace event at which it arrived.
     jobs: VecDeque<u32>,
-    /// When the first job may end at the earliest.
+    /// The earliest time at which the first queued job may finish.
     due: SimTime,
 }
 

@@ -9,7 +9,7 @@ use crate::sim::letters::letter_name;
 use crate::sim::world::World;
 use serde_json::{Value, json};
 
-/// This seed and most larger ones have data centers.
+/// The first seed whose cluster has data centers. Most larger seeds have them too.
 pub const FIRST_SEED: u64 = 1_000_000_000;
 
 pub fn has_them(seed: u64) -> bool {

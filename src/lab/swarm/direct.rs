@@ -4,7 +4,7 @@ use super::cluster::{self, Drawn};
 use super::dice::Dice;
 use serde_json::json;
 
-/// Draws Dynamo with vector clocks or with timestamps.
+/// Generates a random Dynamo cluster whose clients coordinate their own requests, with vector clocks or timestamps.
 pub(super) fn draw(seed: u64, dice: &mut Dice) -> Drawn {
     let is_lossy = dice.percent(10);
     let mut cluster = loop {

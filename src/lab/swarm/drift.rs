@@ -5,7 +5,8 @@ use super::{DRIFT_SEEDS, play};
 use crate::effort;
 use crate::sim::command::Command;
 
-/// The default number of seeds for each theme. The environment variable `SWARM_SEEDS` overrides it.
+/// The default number of seeds to run from each of the swarm's seed ranges. The environment variable `SWARM_SEEDS`
+/// overrides it.
 const SEEDS: u64 = 60;
 const SEEDS_PER_THEME: usize = 1_000_000_000;
 

@@ -36,7 +36,7 @@ pub struct Further {
     /// Whether to configure stand-in hints on a cluster with leaders. Such a cluster has no stand-ins, so the
     /// leader must still keep its log.
     says_stand_in: bool,
-    /// Whether a silent joining node is dropped soon enough for a run to see it.
+    /// Whether the cluster gives up on a silent joining node quickly enough for that to happen within a run.
     drops_joiners: bool,
 }
 

@@ -9,7 +9,8 @@ use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use std::collections::BTreeSet;
 
-/// The default number of seeds for each theme. The environment variable `SWARM_SEEDS` overrides it.
+/// The default number of seeds to run from each of the swarm's seed ranges. The environment variable `SWARM_SEEDS`
+/// overrides it.
 const SEEDS: u64 = 60;
 const SEEDS_PER_THEME: usize = 1_000_000_000;
 

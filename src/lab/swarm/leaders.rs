@@ -51,7 +51,7 @@ impl Harness {
         Ok(())
     }
 
-    /// Returns true if the node wouldn't catch up automatically after a restore.
+    /// Returns true if the node wouldn't catch up automatically after its disk is restored.
     pub(super) fn stays_behind(&self, node: NodeId) -> bool {
         let policy = &self.world.cluster().policy;
         match policy.topology {

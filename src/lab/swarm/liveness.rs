@@ -23,8 +23,8 @@ const REST: SimDuration = SimDuration::from_s(30);
 const ROUNDS_MAX: u64 = 200;
 /// The number of steps allowed for a healed cluster to go idle.
 const REST_STEPS: u64 = 20_000;
-/// The further steps allowed for each request that may run Paxos. Rivals can overtake each other until they
-/// time out.
+/// The extra steps allowed for going idle, per request that may run Paxos. Competing proposers can overtake each other
+/// until they time out.
 const TRANSACTION_STEPS: u64 = 2_000;
 /// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);

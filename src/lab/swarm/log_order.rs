@@ -14,7 +14,7 @@ use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A leader's copy after one write, and its last write to each key at that time.
+/// A leader's copy of a key just after a write, and the leader's last write to every key at that time.
 type Written = (Rc<Record>, Vec<(KeyId, OpId)>);
 
 #[derive(Default)]
@@ -91,7 +91,8 @@ impl LogOrder {
     }
 }
 
-/// Returns a node's copy before these events. One step can free several row locks, and so make several writes.
+/// Returns the copy that a node held of a key before `events`, or `now` if they didn't change it. One step can release
+/// several row locks, and so make several writes.
 fn copy_before<'a>(
     events: &'a [TraceEvent],
     place: (NodeId, KeyId),

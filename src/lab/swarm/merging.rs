@@ -170,7 +170,7 @@ impl Harness {
         Ok(())
     }
 
-    /// Returns the sets and counters.
+    /// Returns the keys that hold a set or a counter.
     fn keys(&self) -> Vec<Key> {
         let ledger = Ledger::of(self.trace.events());
         self.world
@@ -253,7 +253,7 @@ fn check_total(ops: &[&OpRecord], total: i64) -> Result<(), String> {
     is_within.then_some(()).ok_or_else(|| format!("{total} is not in {least}..={most}"))
 }
 
-/// Returns true if a remove's client had been told of the item in a reply that came after the add began.
+/// Returns true if the client of `remove` saw `item` in a reply that arrived after `add` began and before `remove` did.
 fn was_told(ops: &[&OpRecord], remove: &OpRecord, add: &OpRecord, item: &Rc<str>) -> bool {
     let meanwhile = add.invoked_event..remove.invoked_event;
     let replies = ops.iter().filter(|op| {

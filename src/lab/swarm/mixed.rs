@@ -28,7 +28,7 @@ enum Use {
 
 pub(super) struct Mix {
     uses: [Use; KEYS.len()],
-    /// Whether an operator changes a single leader's W, or who votes in Paxos.
+    /// Whether the run may change settings midway: a single leader's W, or which nodes vote in Paxos.
     changes_settings: bool,
 }
 

@@ -57,7 +57,7 @@ struct Operation {
     primaries: u8,
     /// True if only primaries were asked.
     strict: bool,
-    /// The answers counted toward its quorum. For a duplicated request, the lowest count.
+    /// How many answers counted toward the operation's quorum. For a duplicated request, the lowest count.
     filled: u8,
 }
 
@@ -69,7 +69,7 @@ struct Acknowledged {
     completed: u32,
 }
 
-/// Identifies a copy as (holder, primary, key).
+/// Identifies a copy by the node that holds it, the primary that it's held for, and its key.
 type Place = (NodeId, NodeId, KeyId);
 
 /// Checks safety invariants incrementally as a run advances.
@@ -293,7 +293,7 @@ impl Observer {
         Ok(())
     }
 
-    /// Assigns numbers to a record's new versions.
+    /// Registers a record's new versions in the key's `Past`, which numbers them.
     fn number(&mut self, key: KeyId, record: &Record) -> CheckResult {
         if self.restored {
             return Ok(());

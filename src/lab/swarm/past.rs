@@ -37,7 +37,7 @@ impl Versions {
     }
 }
 
-/// One version.
+/// One version: its dot, the operation that created it, and the versions that it supersedes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Made {
     dot: Dot,

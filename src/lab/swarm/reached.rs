@@ -33,7 +33,7 @@ pub struct Reached {
     open: BTreeMap<OpId, Open>,
     refused: BTreeSet<OpId>,
     stored: BTreeSet<OpId>,
-    /// Whether the latest invocation named its coordinator.
+    /// Whether the latest request's command chose its coordinator explicitly.
     is_named: bool,
     /// Whether the membership or N has changed.
     changed: bool,
@@ -156,7 +156,8 @@ impl Reached {
         Ok(())
     }
 
-    /// Counts the time in a queue toward a message's latency.
+    /// Records a problem for a job's request if a node's queue dropped the job or made it late. Time in the queue
+    /// counts toward a message's latency.
     fn read_job(&mut self, job: &Job, is_dropped: bool, world: &World) {
         let sent_at = job.flight().map_or(job.arrived, |flight| flight.sent_at);
         if is_dropped || world.now().since(sent_at) > quick(&world.cluster().policy) {

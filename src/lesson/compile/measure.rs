@@ -14,7 +14,7 @@ use crate::sim::preview::KeysChoice;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Reports any errors in `given`, and returns `None` if it can't be compiled.
+/// Compiles a question's `measure` and reports its errors. Returns `None` if it can't be compiled.
 pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: &format::Prediction,

@@ -7,7 +7,7 @@ use crate::lesson::{Puzzle, Rule};
 use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, Step};
 use crate::scenario::{Place, Scope, Script};
 
-/// Reports any errors in `given`, and returns `None` if it can't be compiled.
+/// Compiles a puzzle and reports its errors. Returns `None` if it can't be compiled.
 pub(super) fn puzzle(
     scope: &mut Scope<'_>,
     given: &format::Puzzle,
@@ -131,7 +131,7 @@ fn tests(
         .collect()
 }
 
-/// Compiles the feedback messages and checks that there is one per finding.
+/// Compiles a puzzle's `not_yet` feedback. There must be one sentence per entry in `against`, or else in `expect`.
 fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Text> {
     let Some(sentences) = &given.not_yet else { return Vec::new() };
     let (list, findings) = match &given.against {
@@ -187,7 +187,7 @@ fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], pl
     }
 }
 
-/// Returns a short label for each finding.
+/// Returns a short label for each entry in the puzzle's `against`, or else in its `expect`.
 fn names(given: &format::Puzzle) -> Vec<String> {
     match &given.against {
         None => given.expect.iter().map(name_of).collect(),

@@ -7,7 +7,7 @@ use crate::notation::known::Role;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Noun {
     Kind(MessageKind),
-    /// A write or a read, or the answer to one, whichever the request has.
+    /// Either a write or a read, or the answer to one, depending on what the request sends.
     Any,
 }
 
@@ -18,7 +18,7 @@ pub(in crate::notation) struct Message {
     pub to: Vec<Who>,
     /// The client, if the text means a message of that client's latest request.
     pub client: Option<String>,
-    /// The number of its request, from 1.
+    /// The number of the request that the message belongs to, counted from 1.
     pub request: Option<usize>,
 }
 

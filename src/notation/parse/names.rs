@@ -46,7 +46,7 @@ fn is_keyword(token: &Token) -> bool {
 }
 
 impl Parser<'_> {
-    /// Takes the longest name that is known.
+    /// Consumes the longest known name that the remaining tokens begin with, and returns it with its role.
     pub(super) fn known_name(&mut self) -> Option<(Role, String)> {
         let words = self.rest.iter().take(WORDS_MAX).take_while(|it| it.kind == Kind::Word).count();
         let quoted =
@@ -59,7 +59,7 @@ impl Parser<'_> {
         Some((role, name.to_owned()))
     }
 
-    /// Takes the words before a request's verb.
+    /// Consumes the words before a request's verb as the client's name.
     pub(super) fn client(&mut self) -> Option<()> {
         self.take("the");
         let is_verb =

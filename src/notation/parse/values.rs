@@ -39,7 +39,7 @@ pub(in crate::notation) fn length_in(tokens: &[Token]) -> Option<(i64, usize)> {
     })
 }
 
-/// Reads tokens that are a rate and nothing else, in microseconds a day.
+/// Parses all of `tokens` as a clock's drift rate, in microseconds a day.
 fn rate_of(tokens: &[Token]) -> Option<i64> {
     let text = match length_in(tokens) {
         Some((us, count)) if us != 0 => format!("{us}us {}", joined(&tokens[count..])),

@@ -7,7 +7,7 @@ use crate::projection::picture::Picture;
 use crate::scene::{Band, Stage};
 use std::rc::Rc;
 
-/// Returns the stage without its messages and links.
+/// Builds the stage from a picture, leaving out the messages and the marks on links.
 #[expect(deprecated, reason = "fills in released fields")]
 pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
     let layout = picture.layout();

@@ -76,7 +76,7 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
     }
 }
 
-/// Says whose answers a write from the first data center waits for.
+/// Describes how many answers a write at `level` needs, and from which data centers, if it starts in the first one.
 fn needs(sweep: &Sweep, centers: &DataCenters, level: Level) -> String {
     let quorum = sweep.plan.end.cluster().policy.quorum;
     let Some(each) = quorum.centers.needed(level) else { return words::any(level, quorum.n) };

@@ -74,7 +74,7 @@ impl Facts {
     }
 }
 
-/// Returns the last full answer of each replica that counted.
+/// Returns the last full answer of each replica that counted toward the get's quorum.
 fn counted_answers<'a>(
     moment: Moment<'a>,
     get: &QuorumProgress,
@@ -100,7 +100,8 @@ fn has_same_writes(one: &Record, other: &Record) -> bool {
     one.eq(other)
 }
 
-/// Formats an answer so that it reads differently from the versions that its node holds `now`.
+/// Formats a replica's earlier answer to a get, so that it can be told apart from the versions that the node holds
+/// `now`.
 fn value_of(
     moment: Moment<'_>,
     source: Source<'_>,

@@ -17,15 +17,15 @@ use std::rc::Rc;
 pub(crate) struct StoredCart {
     pub value: HeldValue,
     pub write: OpId,
-    /// Whether some node, even a dead one, has a version that replaces it.
+    /// Whether some node, even a dead one, has a version that replaces this one.
     pub is_old: bool,
-    /// Whether it replaced siblings.
+    /// Whether this version replaced siblings.
     pub is_merge: bool,
     /// The replicas that the node keeps this version for. Empty if it's in the node's own copy.
     pub kept_for: Vec<NodeId>,
     /// The kind of repair that brought the version to this node, if one did since the last action.
     pub came_by: Option<Errand>,
-    /// Whether its items are a row's cells.
+    /// Whether this version's items are a row's cells.
     pub is_row: bool,
 }
 

@@ -13,7 +13,7 @@ use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
 use crate::text::page::ring::Errand;
 
-/// The most events that one step reads outside a lesson. Gossip can add any number after a request.
+/// The most trace events that are scanned for one picture, outside a lesson. Gossip can add any number after a request.
 const EVENTS_MAX: usize = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -154,7 +154,7 @@ impl KeptHops {
         }
     }
 
-    /// Notes a message about the key that was held or delayed beyond its time.
+    /// Adds a note to a node if `event` delivers a message about the key late, because it was held or delayed.
     fn read_delay(&mut self, moment: Moment<'_>, event: &TraceEvent) -> Option<()> {
         let TraceKind::Delivered(flight) = &event.kind else { return None };
         let op = flight.resumed.and(flight.envelope.message.op())?;

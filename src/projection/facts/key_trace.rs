@@ -32,7 +32,7 @@ pub(crate) struct KeyTrace {
     /// Each write's color. Unlike on the ring, a write gets another color than the one it replaces, because the diagram
     /// shows them side by side.
     pub colors: BTreeMap<OpId, VersionLetter>,
-    /// The column in which each node or client first takes part.
+    /// The diagram column in which each node or client first takes part.
     pub entrances: Vec<(End, usize)>,
     /// The first column in which a copy or a reply has siblings.
     pub first_siblings: Option<usize>,
@@ -47,7 +47,7 @@ pub(crate) struct KeyTrace {
     pub memberships: BTreeMap<NodeId, Span>,
 }
 
-/// An event with its immediate effects.
+/// One column of the diagram: an event with its immediate effects.
 #[derive(Debug, Default)]
 pub(crate) struct Column {
     pub events: Range<u32>,
@@ -68,11 +68,11 @@ pub(crate) enum Entry {
     Heals,
     Incident(Endpoint, Incident),
     Remark(usize),
-    /// This much time passes just before the column.
+    /// A break in the time axis: this much time passes just before the column.
     Gap(SimDuration),
 }
 
-/// The columns in which something begins and ends.
+/// A range of the diagram's columns. `end` is `None` while it's still open.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Span {
     pub start: usize,
@@ -104,7 +104,7 @@ pub(crate) struct Held {
     pub custody: Custody,
     /// The copy that the version is part of.
     pub copy: Rc<Record>,
-    /// Whether it's a tombstone that reads ignore by now.
+    /// Whether the version is an expired tombstone, which reads ignore.
     pub is_expired: bool,
 }
 

@@ -15,7 +15,7 @@ pub(crate) struct Reading {
     /// The newest versions that the client's context covers.
     pub versions: Vec<Rc<Version>>,
     pub knowledge: Knowledge,
-    /// Whether a put with this context is about to make a version.
+    /// Whether the client has a put under way that will make a new version from this context.
     pub is_writing: bool,
     /// The put that uses this context, once it has been sent.
     pub put: Option<OpId>,

@@ -44,9 +44,9 @@ pub(crate) struct RingFacts {
     pub key: Key,
     /// The selected key's name. Empty if no key is selected.
     pub key_name: Rc<str>,
-    /// The key's position, if the file gave the ring in numbers.
+    /// The key's position as a number, if the scenario file specified the ring by numbers.
     pub key_number: Option<i64>,
-    /// The given ring, if its numbers are shown.
+    /// The ring as the scenario file specified it, if its numbers are shown.
     pub numbered: Option<Rc<GivenRing>>,
     /// Whether the key's label says that its number is a hash.
     pub spells_hash: bool,

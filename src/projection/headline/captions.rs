@@ -9,9 +9,9 @@ use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::export as words;
 
-/// A line's request is looked for among this many of the latest.
+/// How many of the latest requests are searched for the one that a log line is about.
 const REQUESTS_MAX: usize = 64;
-/// A caption has room for this many dropped messages.
+/// The most dropped messages that a caption names.
 const DROPS_MAX: usize = 2;
 
 impl Headlines<'_> {

@@ -105,7 +105,7 @@ impl<'a> Headlines<'a> {
         Some(if is_get && asks_few { log::ASKS_ONE_MORE } else { log::SEARCH_TOOK_TOO_LONG })
     }
 
-    /// Says so if a get returns a put that had timed out.
+    /// Returns a headline saying that get `op` read the value of a put that had timed out, if it did.
     fn read_of_unconfirmed(self, op: OpId, pin: &Pin) -> Option<String> {
         let ledger = &self.index.ledger;
         let read =
@@ -195,7 +195,8 @@ impl<'a> Headlines<'a> {
         Some(log::leader_is_down(world.names().node(leader)))
     }
 
-    /// Returns a refusal's headline and its cause. The headline names the nodes that the coordinator suspected.
+    /// Returns a headline for a refused request, and a sentence with its cause. The headline names the nodes that the
+    /// coordinator suspected.
     fn refusal(self, operation: &RequestRecord, until: u32) -> (Option<String>, Option<String>) {
         let names = self.history.world().names();
         let cause = self.cause_of_refusal(operation);
@@ -289,8 +290,8 @@ impl<'a> Headlines<'a> {
         })
     }
 
-    /// Returns the clock that gave the winner a timestamp from the future, or the lost write one from the past,
-    /// with its offset in microseconds.
+    /// Finds the wrong clock that made `write` lose: one that ran ahead for the winning write, or behind for `write`.
+    /// Returns its owner's name and its offset in microseconds.
     pub(super) fn wrong_clock(self, write: OpId, lost: &LostWrite) -> Option<(&'a str, i64)> {
         let world = self.history.world();
         let stamp_us = lost.by.as_ref()?.stamp_us;

@@ -7,7 +7,7 @@ use crate::dynamo::ids::{KeyId, NodeId};
 use crate::projection::trace_index::Subject;
 use crate::sim::ledger::OpRecord;
 
-/// A node's loss is looked for among this many of its last writes.
+/// How many of the latest writes are searched for the one that a node lost or caught up on.
 const WRITES_MAX: usize = 64;
 
 impl<'a> Headlines<'a> {

@@ -11,7 +11,7 @@ use crate::scene::{Area, ClientForm};
 pub(crate) enum ClientStyle {
     /// Full cards in a column.
     Left,
-    /// Two lines each, at the top.
+    /// Cards of two lines each, at the top of the stage.
     Short,
     /// One line for each client. This style works for any number of clients.
     Line,
@@ -40,7 +40,7 @@ impl Layout {
         self.clients.len().saturating_sub(self.has_shoppers.into())
     }
 
-    /// Places the clients, and takes their room from the region.
+    /// Places the clients' cards, and shrinks `region` by the room that they take. Returns `None` if they don't fit.
     pub(crate) fn place_clients(&mut self, style: ClientStyle) -> Option<()> {
         let count = narrow::<i32>(self.clients.len());
         let holds = |width: f64, rows: i32| {

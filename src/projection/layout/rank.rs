@@ -18,12 +18,12 @@ const BUTTON: f64 = 24.0;
 /// The minimum width of a stall with a power button. A narrower stall keeps all its room for carts.
 pub(crate) const STALL_WITH_BUTTON: f64 = 146.0;
 
-/// The room around one disc.
+/// The room reserved around one node's disc, for its carts and its note.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Stall {
     /// The area that is tinted in the color of the node's side during a partition.
     pub ground: Area,
-    /// The room for its carts and its note.
+    /// The room for the node's carts and its note.
     pub cart_stack: Area,
     pub flank: Flank,
 }
@@ -31,7 +31,7 @@ pub(crate) struct Stall {
 pub(crate) struct Rank {
     holders: Vec<NodeId>,
     others: Vec<NodeId>,
-    /// The other nodes, if the row has no room for them.
+    /// The nodes that aren't holders, if they stand above the row because it has no room for them.
     pub above: Lineup,
     /// The column widths: first of a node that holds the key, then of one that doesn't.
     pub pitch: i32,
@@ -116,7 +116,7 @@ impl Layout {
         self.stalls[usize::from(node.0)] = Some(Stall { ground, cart_stack, flank });
     }
 
-    /// Makes every stall and the stage higher. No disc moves.
+    /// Makes every stall and the stage taller by `by`, extending them downward. No disc moves.
     pub(crate) fn deepen_stalls(&mut self, by: i32) {
         for stall in self.stalls.iter_mut().flatten() {
             stall.cart_stack.height += by;

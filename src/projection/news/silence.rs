@@ -22,17 +22,17 @@ pub(in crate::projection) struct Watcher {
     pub suspects: bool,
     /// Whether it suspects the subject because of a script's `suspect` step, rather than its own detector.
     pub is_told: bool,
-    /// Whether its suspicion has expired, and it hasn't heard from the subject since.
+    /// Whether this node's suspicion of the watched peer has expired, and it hasn't heard from that peer since.
     pub will_retry: bool,
     /// How long it has waited to hear from the subject, or had waited when it gave up. `None` if it isn't waiting.
     pub waited: Option<SimDuration>,
-    /// How near it is to giving up, in thousandths.
+    /// How close this node is to suspecting the watched peer, in thousandths.
     pub near: u64,
 }
 
 pub(in crate::projection) struct Silence {
     pub subject: NodeId,
-    /// The other members, sorted by ID.
+    /// The members other than the watched peer, sorted by ID.
     pub watchers: Vec<Watcher>,
 }
 

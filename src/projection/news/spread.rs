@@ -23,17 +23,18 @@ pub(in crate::projection) enum Way {
 pub(in crate::projection) struct Listener {
     pub node: NodeId,
     pub knows: bool,
-    /// The round in which it learned. The trace lacks it if a shopper's request brought the news.
+    /// The round in which the node learned of the change. The trace doesn't record it if a shopper's request brought
+    /// the news.
     pub round: Option<u64>,
     pub told_by: Option<NodeId>,
 }
 
 pub(in crate::projection) struct Spread<'a> {
     pub change: LastChange<'a>,
-    /// Sorted by ID.
+    /// The nodes that should learn of the change, sorted by ID.
     pub listeners: Vec<Listener>,
     pub way: Way,
-    /// The current round, or the one in which the last node learned.
+    /// The current gossip round. Once all nodes know of the change, the round in which the last one learned.
     pub round: u64,
 }
 

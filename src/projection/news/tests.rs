@@ -132,7 +132,7 @@ fn a_node_gives_up_when_its_bar_is_full_and_not_before() {
     }
 }
 
-/// `GOSSIP_NODES=8,64,512` and `--nocapture` print the rounds for larger clusters.
+/// To print the rounds for larger clusters, run this test with `GOSSIP_NODES=8,64,512` and `--nocapture`.
 #[test]
 fn the_rounds_until_everyone_knows_grow_like_log_n() {
     let sizes = std::env::var("GOSSIP_NODES").unwrap_or_else(|_| "8,32".to_owned());

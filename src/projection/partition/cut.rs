@@ -72,7 +72,7 @@ pub(crate) fn tag(layout: &Layout, area: Area) -> PartitionTag {
     }
 }
 
-/// Returns an arrow across the gap, in the middle of `line`.
+/// Returns the SVG path of an arrow that points along `line`, centered on its middle.
 pub(crate) fn arrow(line: Route) -> String {
     let length = (line.from.distance(line.to) / 2.0).clamp(5.0, REACH);
     let head = (length * 0.5).min(9.0);

@@ -95,7 +95,7 @@ impl Split {
     }
 }
 
-/// Returns the largest tag that has room at one of the places.
+/// Returns the largest partition tag that fits at one of `places` without covering `taken`.
 fn free_tag(layout: &Layout, places: &[Point], taken: &[Area]) -> Option<PartitionTag> {
     let mut areas = tag_sizes(layout)
         .into_iter()
@@ -164,7 +164,8 @@ fn rounded(layout: &Layout, area: Area) -> Vec<PointF> {
     corners
 }
 
-/// Returns a side's ground. `member` is the place of a node or client on it.
+/// Returns the tinted area of one side of a partition, outlined by `corners`. Its label goes on `member`, the area of a
+/// node or client on that side.
 #[expect(deprecated, reason = "fills in released fields")]
 pub(crate) fn ground(id: usize, number: u16, member: Area, corners: &[PointF]) -> GroupArea {
     let corners: Vec<String> = corners.iter().map(|corner| point_attr(corner.point())).collect();

@@ -23,7 +23,8 @@ pub(super) struct Sectors<'a> {
 }
 
 impl<'a> Sectors<'a> {
-    /// Returns `None` unless at least three discs stand on a circle. Fewer wouldn't get convex sectors.
+    /// Sets up the sectors, or returns `None` unless at least three discs stand on a circle. Fewer wouldn't get convex
+    /// sectors.
     pub fn of(layout: &'a Layout, facts: &'a Facts) -> Option<Self> {
         let first = layout.nodes.first().filter(|_| layout.is_circle && layout.nodes.len() > 2)?;
         let beyond = f64::from(first.width) / 20.0 + RIM * layout.scale;

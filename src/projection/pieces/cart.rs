@@ -26,9 +26,9 @@ pub(crate) enum Listing {
     /// Up to three lines. A sibling that needs more lists only how it differs, and the last line counts the items left
     /// out.
     Whole,
-    /// Up to two lines, and for a sibling only how it differs.
+    /// Up to two lines. A sibling lists only how it differs from the others.
     Difference,
-    /// Only its clock if it has one, and otherwise one line.
+    /// Only the version's clock if it has one, and otherwise one line of items.
     Least,
 }
 

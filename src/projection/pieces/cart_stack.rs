@@ -58,7 +58,7 @@ pub(crate) struct Block {
     pub size: Size,
     /// The distance from the block's top to the point that should be level with the disc's center.
     pub level: i32,
-    /// Whether its parts stand side by side, which suits the top and the bottom of the ring.
+    /// Whether the stack's carts and note stand side by side, which suits the top and the bottom of the ring.
     pub is_row: bool,
 }
 
@@ -75,7 +75,7 @@ pub(crate) struct Spot {
     pub area: Area,
     pub flank: Flank,
     pub is_row: bool,
-    /// Whether a reader could doubt which disc it belongs to.
+    /// Whether the cart stack needs a line to its disc, because a reader could doubt which disc it belongs to.
     pub needs_tether: bool,
 }
 
@@ -116,7 +116,8 @@ pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeR
     remarks
 }
 
-/// Picks at most `most` carts. The newest is among them, or its put would seem not to have arrived.
+/// Picks at most `most` carts to show. The newest is always included, because otherwise its put would seem not to have
+/// arrived.
 fn shown(carts: &[StoredCart], most: usize) -> Vec<&StoredCart> {
     let mut shown = Vec::from_iter(carts.iter().take(most));
     let newest = (0..carts.len()).max_by_key(|at| carts[*at].write).filter(|at| *at >= most);

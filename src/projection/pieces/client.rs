@@ -9,13 +9,13 @@ use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark
 use crate::text::page::{self, pieces as words};
 
 const LINE: f64 = 15.0;
-/// The heights of the wide cards, whose result stands beside the name. The second has a line for the carts.
+/// The height of a wide card, whose result stands beside the name. `TWO_LINES` adds a line for the carts.
 pub(crate) const ONE_LINE: f64 = 24.0;
 pub(crate) const TWO_LINES: f64 = 45.0;
 
 struct Card<'a> {
     layout: &'a Layout,
-    /// The space below what has been written.
+    /// The card's free area, below what has been written so far.
     rest: Area,
     marks: Vec<Mark>,
 }
@@ -211,7 +211,8 @@ impl Card<'_> {
         }
     }
 
-    /// Returns the carts' marks and their height, if they fit. Only the presenter view has several rows.
+    /// Lays out the carts' chips, and returns their marks and total height if they fit. Only in presentation mode may
+    /// they wrap onto several rows.
     fn chips(&self, carts: &[HeldValue], style: ChipStyle) -> Option<(Vec<Mark>, i32)> {
         let Self { layout, rest, .. } = *self;
         let gap = layout.units(GAP_SMALL);

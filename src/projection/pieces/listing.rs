@@ -8,7 +8,7 @@ use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page::{self, carts};
 use std::rc::Rc;
 
-/// A chip widens for one item up to this width, rather than cut it.
+/// The width up to which a chip grows to show one item in full, instead of truncating it.
 const ITEM_MAX: f64 = 110.0;
 
 pub(super) fn item_lines(

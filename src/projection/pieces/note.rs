@@ -107,7 +107,7 @@ pub(in crate::projection) fn states(
     states
 }
 
-/// Says what a node does for other replicas.
+/// Returns a remark on the hints or copies that a node keeps for other replicas, or on whom it stands in for.
 fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
     let has_own = row.carts.iter().any(|cart| cart.kept_for.is_empty());
     if !row.hints_for.is_empty() {

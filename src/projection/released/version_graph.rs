@@ -14,10 +14,10 @@ const BOX_MIN: i32 = 640;
 const GAP: i32 = 260;
 const GAP_BELOW: i32 = 120;
 const BORDER: i32 = 20;
-/// Width per character, and a box's total horizontal padding.
+/// The width of one character. `INSIDE` is a box's total horizontal padding.
 const LETTER: i32 = 66;
 const INSIDE: i32 = 120;
-/// Height of a one-line box, and of each extra line.
+/// The height of a one-line box. Each extra line adds `LINE_HEIGHT`.
 const TITLE_HEIGHT: i32 = 240;
 const LINE_HEIGHT: i32 = 140;
 /// Line lengths to try, in characters. The longest that fits is used.

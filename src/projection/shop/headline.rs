@@ -26,14 +26,14 @@ pub(super) struct HeadlineFacts<'a> {
     pub shop: &'a Shop,
     /// The last command that has a mark on the strip.
     pub change: Option<&'a Command>,
-    /// The nodes that the latest changes told to leave.
+    /// The nodes that were told to leave by the latest consecutive leave commands.
     pub leavers: Vec<NodeId>,
     /// The totals of the visits since the last change. `None` if it's too early to tell, or a lesson is asking a
     /// question.
     pub totals: Option<&'a Totals>,
     /// The range of seconds that `totals` covers, as (start, end). The end is exclusive.
     pub seconds: (u64, u64),
-    /// Whether the user may act on the nodes.
+    /// Whether the headline may invite the user to act, for example on a node.
     pub invites: bool,
     /// Whether the stage shows the Load view.
     pub shows_load: bool,
@@ -281,7 +281,8 @@ impl HeadlineFacts<'_> {
         (!self.has_other_losses()).then_some(reason)
     }
 
-    /// Returns true if a write could have vanished in some other way than by a later put.
+    /// Returns true if a write could have been lost other than by a later put: through a change of members, a wipe, a
+    /// restore, a promotion or a wrong clock.
     fn has_other_losses(&self) -> bool {
         self.history.done().iter().any(|logged| {
             logged.command.changes_members()

@@ -67,7 +67,7 @@ fn combined(first: &Command, second: &Command) -> Option<Command> {
     })
 }
 
-/// Returns the nodes that the latest changes told to leave, if nothing else came between.
+/// Returns the nodes named by the leave commands at the end of `changes`. Any other kind of change ends the search.
 pub(super) fn last_leavers(changes: &[Change<'_>]) -> Vec<NodeId> {
     let leaves = changes.iter().rev().map_while(|change| match &*change.command {
         Command::Leave(nodes) => Some(nodes),

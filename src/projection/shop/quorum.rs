@@ -17,7 +17,7 @@ pub(crate) struct Outage {
     policy: Policy,
     silent: Vec<NodeId>,
     centers: Option<Rc<DataCenters>>,
-    /// The keys that need no election, each with its leader.
+    /// The keys that already have a leader and so need no election, each with that leader.
     led: BTreeSet<(KeyId, NodeId)>,
 }
 

@@ -54,7 +54,7 @@ pub(in crate::projection) struct StripCache {
     summary: Option<(SummaryKey, Rc<Figures>, Option<Headline>)>,
 }
 
-/// Returns the latest second with the worst fate.
+/// Returns the worst fate of any visit in `bars`, with the latest second in which it occurred.
 fn worst_second(bars: &[Rc<SecondBar>]) -> Option<(u64, Fate)> {
     let worst = bars.iter().filter_map(|bar| Some((bar.worst?, bar.second))).max();
     worst.map(|(fate, second)| (second, fate))

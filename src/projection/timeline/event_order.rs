@@ -9,7 +9,7 @@ pub const COLUMN: u64 = 12_000;
 
 #[derive(Clone, Copy, Debug)]
 pub struct EventOrder<'a> {
-    /// Strictly ascending, starting at zero.
+    /// The times that get a column, strictly ascending and starting at zero.
     pub instants: &'a [SimTime],
     pub edge: SimTime,
 }

@@ -12,14 +12,15 @@ pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
 const STEP: u64 = 8_000;
 const MAGNIFICATION_MAX: u64 = 1_024;
 
-/// A compressed idle period, or a step.
+/// A part of the axis that isn't to scale: a compressed idle period, or a step (the room given to a delivery that takes
+/// no time).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fold {
     pub from: SimTime,
     pub to: SimTime,
     /// Start in folded time, in microseconds.
     pub place: u64,
-    /// The event that ends a step.
+    /// The trace event that ends the fold, if it's a step for an instant delivery. `None` for an idle period.
     pub(super) step: Option<u32>,
 }
 
@@ -74,7 +75,8 @@ fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
 /// The folds of a growing run.
 #[derive(Debug, Default)]
 pub(crate) struct Folds {
-    /// Every step and idle period. Which of them are folded depends on the magnification.
+    /// Every idle period, and every step for an instant delivery. Which of them become folds depends on the
+    /// magnification.
     candidates: Vec<Fold>,
     placed: Vec<Fold>,
     /// The longest latency so far, in microseconds.
@@ -125,14 +127,15 @@ impl Folds {
 #[derive(Clone, Copy, Debug)]
 pub struct FoldedTime<'a> {
     folds: &'a [Fold],
-    /// The open fold at the live edge, if the run is idle.
+    /// The fold for the idle period that's still going on at the run's end, if the run is idle.
     last: Option<Fold>,
     /// Where folded time stops advancing while the run is idle.
     stop: Option<u64>,
-    /// Replaces the folds when events are spaced evenly.
+    /// The axis with one column per instant. It's set, and used instead of the folds, when events are spaced evenly.
     pub(super) order: Option<EventOrder<'a>>,
     pub(super) magnification: u64,
-    /// The number of events before the playhead. It picks a place among the steps of one instant.
+    /// The number of events before the playhead. If several instant deliveries share a time, it says which of them the
+    /// playhead has passed.
     happened: u32,
 }
 
@@ -161,12 +164,12 @@ impl<'a> FoldedTime<'a> {
         Self { happened, ..self }
     }
 
-    /// Returns an instant's place before all its steps.
+    /// Converts `time` to folded time, before any instant deliveries at that time.
     pub(crate) fn start_of(&self, time: SimTime) -> u64 {
         self.after_events(0).place_of(time)
     }
 
-    /// Returns an instant's place after all its steps.
+    /// Converts `time` to folded time, after all instant deliveries at that time.
     pub(crate) fn end_of(&self, time: SimTime) -> u64 {
         self.after_events(u32::MAX).place_of(time)
     }

@@ -70,7 +70,8 @@ fn ending(trace: &[TraceEvent], start: &TraceEvent) -> Option<u32> {
     Some(end?.number)
 }
 
-/// Returns an explanation's events, the replies to their requests, and the triggers of both.
+/// Returns the events of an explanation's steps and the replies to their requests, along with the events that triggered
+/// them.
 pub fn of_steps<'a>(trace: &'a [TraceEvent], steps: &[Cause]) -> Vec<&'a TraceEvent> {
     let events = || steps.iter().flat_map(|step| triggers(trace, step.event));
     let endings = events().filter_map(|event| ending(trace, event));

@@ -25,7 +25,7 @@ const LABEL_STOPS: [i32; 9] = [50, 60, 40, 70, 30, 80, 20, 88, 12];
 const LABEL_HEIGHT: i32 = 200;
 const DISC: i32 = 200;
 const GAP: i32 = 40;
-/// The maximum number of lanes on which one step is marked.
+/// The maximum number of lanes on which one step of an explanation is marked.
 const PLACES_MAX: usize = 3;
 const LINES_MAX: usize = 300;
 

@@ -10,9 +10,9 @@ use crate::time::{SimDuration, SimTime};
 
 /// Maximum number of folds drawn. Above this, folds are hidden and the scale is sampled instead.
 const FOLDS_SEEN_MAX: usize = 40;
-/// The sampling interval, in tenths of a pixel.
+/// How far apart the time scale is sampled when there are too many folds to draw, in tenths of a pixel.
 const MEASURED_EVERY: usize = 40;
-/// Widths reserved for a tick label and an idle gap's label.
+/// The width reserved for a tick's label. `GAP_ROOM` is the same for an idle gap's label.
 const TICK_ROOM: i32 = 720;
 const GAP_ROOM: i32 = 860;
 /// Width of a histogram bar.
@@ -74,7 +74,8 @@ impl Viewport<'_> {
         (folds.len() <= FOLDS_SEEN_MAX).then(|| folds.iter().copied().chain(last).collect())
     }
 
-    /// Returns the places of visible event columns, at least `room` apart. Empty when ordered by time.
+    /// Returns the positions in folded time of the visible event columns, at least `room` apart on screen. Empty unless
+    /// events are spaced evenly.
     fn columns(&self, room: i32) -> Vec<u64> {
         let Some(order) = self.time.order else { return Vec::new() };
         let least = scaled(

@@ -6,7 +6,8 @@ use crate::time::SimTime;
 
 /// Minimum length of the whole-run view, in microseconds.
 const WHOLE_MIN: u64 = 100_000;
-/// Minimum length of a fitted range in microseconds, and its margin in percent.
+/// The minimum length of a range that is fitted around two times, in microseconds. `AROUND_MARGIN` is its margin, in
+/// percent.
 const AROUND_MIN: u64 = 10_000;
 const AROUND_MARGIN: u64 = 10;
 
@@ -17,7 +18,7 @@ pub struct Zoom(pub u64);
 impl Zoom {
     /// The default zoom. It fits several requests on a desktop screen, or two on a phone.
     pub const COMMON: Self = Self(250_000);
-    /// One microsecond per tenth of a pixel.
+    /// The closest zoom: one microsecond per tenth of a pixel.
     pub const CLOSEST: Self = Self(10_000);
 
     /// Returns the duration that fits in `width`, in microseconds.
@@ -36,7 +37,7 @@ pub enum TimeWindow {
     From(SimTime, Zoom),
     /// The range between two times, in either order, plus a margin. It's fitted to whatever width the timeline has.
     Around(SimTime, SimTime),
-    /// A range that starts among the steps of one instant.
+    /// A range that starts between two deliveries at the same instant, so that a time alone can't say where.
     #[expect(private_interfaces, reason = "new windows are no promise")]
     Steps(StepWindow),
 }

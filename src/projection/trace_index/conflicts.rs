@@ -29,7 +29,8 @@ impl TraceIndex {
         self.mergers.contains(&write)
     }
 
-    /// Compares a node's new copy with the one before.
+    /// Logs what a node's new copy reveals when compared with its previous one: a mixed row, lost updates, new siblings
+    /// or a merge.
     pub(super) fn compare(
         &mut self,
         context: &EventContext<'_>,

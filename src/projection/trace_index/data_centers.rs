@@ -49,7 +49,8 @@ impl<'a> EventContext<'a> {
 }
 
 impl TraceIndex {
-    /// Adds which data centers count to a coordinator's log line, if that matters.
+    /// Extends a coordinator's log line with the request's consistency level, if that level counts answers by data
+    /// center.
     pub(super) fn with_level(
         &self,
         context: &EventContext<'_>,

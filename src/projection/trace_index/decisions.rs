@@ -13,7 +13,7 @@ use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log::conditions::{self as words, Earlier};
 
 impl RequestRecord {
-    /// Returns the steps that nodes reported while they decided the request, as far as `trace` goes.
+    /// Returns the steps that nodes reported in `trace` while they decided this conditional or Paxos request.
     pub(crate) fn decisions<'a>(
         &self,
         trace: &'a [TraceEvent],

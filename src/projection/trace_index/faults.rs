@@ -253,7 +253,7 @@ impl TraceIndex {
         }
     }
 
-    /// Indexes the filled carts. They share one operation ID, and each is its key's first version.
+    /// Indexes the carts that a fill command created. They share one operation ID, and each is its key's first version.
     fn on_fill(&mut self, context: &EventContext<'_>, count: u16) {
         let (origin, carts) = (self.next_op, self.ledger.last_filled().to_vec());
         self.next_op = OpId(origin.0 + 1);

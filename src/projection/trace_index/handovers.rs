@@ -17,7 +17,7 @@ pub(super) struct Handovers {
 }
 
 impl TraceIndex {
-    /// Logs the changes that have begun by this event.
+    /// Logs the ranges handed over by each change of members that has begun by this event and isn't logged yet.
     pub(super) fn log_handovers(&mut self, context: &EventContext<'_>, all: &[BegunChange]) {
         while let Some(change) = all.get(self.handovers.logged)
             && change.event <= context.event

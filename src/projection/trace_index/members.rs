@@ -22,13 +22,13 @@ pub struct MemberChanges {
     dropped: Option<NodeId>,
     /// The log line for the last key moved in this change.
     last_move: Option<String>,
-    /// The event of each command, and the node that it adds or removes.
+    /// Each membership command's trace event, and the node that it adds or removes.
     commands: Vec<(u32, NodeId)>,
-    /// The event of each key's arrival at a new replica.
+    /// Each move of a key to a new replica: the trace event of its arrival, the key and the replica.
     moves: Vec<(u32, KeyId, NodeId)>,
     /// The newest ring version that any node has made or learned.
     version: RingVersion,
-    /// The keys that each node has handed to each other node, and that no line has summed up yet.
+    /// How many keys each node has handed to each other node since the last summary in the log.
     handed: BTreeMap<NodeId, BTreeMap<NodeId, usize>>,
 }
 
@@ -156,7 +156,8 @@ impl TraceIndex {
         self.set_subject(Subject::Members);
     }
 
-    /// Returns the line for one key's move. With many keys it's a detail, and counts toward a summary.
+    /// Records one key's move to another node, and returns its log line. In a run with many keys, the line is only a
+    /// detail, and the move counts toward a summary.
     fn on_moved(
         &mut self,
         context: &EventContext<'_>,

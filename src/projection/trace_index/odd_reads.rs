@@ -14,7 +14,7 @@ fn values(read: &OpRecord) -> impl Iterator<Item = &Value> {
 }
 
 impl TraceIndex {
-    /// Returns the verdict on a read that isn't stale, unless the stage withholds it.
+    /// Returns the anomaly found in a read that isn't stale, if any. Returns `None` while verdicts are withheld.
     pub(crate) fn odd_read(&self, read: OpId) -> Option<&Finding> {
         self.odd_reads.get(&read).filter(|_| !self.withholds_verdicts)
     }

@@ -18,7 +18,7 @@ pub enum Subject {
     Siblings(NodeId, KeyId),
     /// A node got a write that it had missed.
     CatchUp(NodeId, KeyId),
-    /// A node is back or has a new role, and may lack a write.
+    /// A node has come back or has a new role, and may lack a write.
     Standing(NodeId),
     /// A node gave up data.
     Loss(NodeId),
@@ -51,7 +51,7 @@ pub struct Pin {
 #[derive(Debug, Default)]
 pub struct Pins {
     all: Vec<Pin>,
-    /// Every request's result, also if it never took the headline.
+    /// The result line of every request, including those that never became the headline.
     results: Vec<Pin>,
     /// The subjects of all lines, by event. A pinned line needs its subject too, because the headline returns to it
     /// when background work interrupts a request.
@@ -69,7 +69,7 @@ pub(crate) struct Repair {
 }
 
 impl Pins {
-    /// Returns the pin that stands after the first `happened` events.
+    /// Returns the line that is pinned to the headline after the first `happened` events, if any.
     pub fn standing(&self, happened: u32) -> Option<&Pin> {
         self.before(happened).last().filter(|one| one.until.is_none_or(|until| until >= happened))
     }
@@ -130,7 +130,7 @@ impl Pins {
 }
 
 impl TraceIndex {
-    /// Pins the last line.
+    /// Pins the newest log line, so that it stays in the headline.
     pub(super) fn pin(&mut self, subject: Subject, tone: CardTone) {
         self.set_subject(subject);
         let Some(line) = self.lines.last() else { return };

@@ -142,7 +142,8 @@ impl TraceIndex {
         }
     }
 
-    /// Returns true if a read is short of R, and its tally leaves out the replicas that answered "not found".
+    /// Returns true if a read has fewer than R counted answers, under a policy that doesn't count "not found" as an
+    /// answer.
     pub(super) fn lacks_values(&self, named: &Named<'_>) -> bool {
         let log::Tally { filled, needed, mends, .. } = named.tally;
         !self.policy.notfound_ok && named.ask.kind == RequestKind::Get && !mends && filled < needed

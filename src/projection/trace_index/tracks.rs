@@ -30,7 +30,7 @@ pub struct Track {
     /// Actual or scheduled end time. `None` while held.
     pub ended: Option<SimTime>,
     pub end: End,
-    /// When it entered its receiver's queue. It ends when it leaves the queue.
+    /// When the message entered its receiver's queue. A queued message ends when it leaves the queue.
     pub queued: Option<SimTime>,
     pub end_event: Option<u32>,
     /// How far the message gets, in thousandths of its route.

@@ -84,7 +84,7 @@ impl TraceIndex {
         Some(())
     }
 
-    /// Logs a stored copy if it's the first to include several concurrent ones.
+    /// Logs a merge if the stored copy `merged` is the first to combine several concurrent copies.
     pub(super) fn on_merged(
         &mut self,
         context: &EventContext<'_>,

@@ -32,7 +32,7 @@ pub struct WrittenVersion {
     pub short: Rc<str>,
     /// True for a row merged from several writes.
     pub mixed: bool,
-    /// Its color, which never changes.
+    /// The version's color, which never changes.
     pub letter: VersionLetter,
 }
 

@@ -44,7 +44,7 @@ struct Subject {
     fresh: Vec<Guarantee>,
     /// What each replica held over time. It's drawn only in a lesson that shows none of the four consistency models.
     replicas: Option<Replicas>,
-    /// Whether a lesson's step shows all four models, and requests on different sides of a partition.
+    /// Whether a lesson's step shows all four consistency models, with requests on different sides of a partition.
     is_about_partition: bool,
 }
 

@@ -52,7 +52,7 @@ struct Wanted {
     has_score: bool,
     has_leader_replay: bool,
     has_plot: bool,
-    /// Whether other words already say how many shoppers come.
+    /// Whether text outside this view already says how many shoppers come.
     is_narrated: bool,
 }
 

@@ -26,7 +26,7 @@ use std::rc::Rc;
 const BUTTON: f64 = 24.0;
 const SPACE: f64 = 8.0;
 
-/// Returns the members of the cluster that are in a place.
+/// Returns the cluster's members in a rack or a data center.
 pub(crate) fn nodes_at<'a>(
     world: &'a World,
     all: &'a DataCenters,
@@ -252,7 +252,8 @@ impl Painter<'_> {
         self.add(hue, Mark::Text(label));
     }
 
-    /// Puts an action's button at the end of `room`, if it leaves enough for a title. It adds `name` if that fits.
+    /// Draws an action's button at the right end of `room`, if that leaves enough room for a title. The button's text
+    /// includes `name` if that fits.
     fn button(&mut self, room: &mut Area, action: PlaceAction, name: &str) {
         let layout = &self.arrangement.layout;
         let verb = words::verb(action, self.state.is_pair());

@@ -38,7 +38,7 @@ use track::{Form, Track};
 #[derive(Debug)]
 pub(in crate::projection) struct Backdrop {
     pub geometry: Geometry,
-    /// This and `key` are only for library users.
+    /// The ring's colored band. The page doesn't use this or `key`: they're only for library users.
     pub band: Option<Rc<Band>>,
     key: Option<KeyMark>,
     pub grounds: Vec<GroupArea>,
@@ -46,7 +46,7 @@ pub(in crate::projection) struct Backdrop {
     remarks: Vec<TokenRemark>,
     drawing: Drawing,
     power_buttons: Rc<[PowerButton]>,
-    /// What nothing may cover, apart from the discs.
+    /// The areas, besides the discs, that nothing may be drawn over.
     fixtures: Vec<Area>,
     /// The areas along the clients' paths to the ring. Only messages may be drawn there.
     corridors: Vec<Area>,

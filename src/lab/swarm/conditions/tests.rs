@@ -66,7 +66,8 @@ fn second_opinion(ledger: &Ledger) -> Option<bool> {
     (requests <= REQUESTS_MAX).then(|| tester.is_consistent())
 }
 
-/// Returns the swarm's verdict and stateright's.
+/// Plays a seed. Returns whether it passed the swarm's checks, and stateright's verdict on its history, if there is
+/// one.
 fn opinions(seed: u64) -> (bool, Option<bool>) {
     let (_, harness, outcome) = play(seed, crate::lab::swarm::Variation::None);
     (outcome.is_ok(), second_opinion(&Ledger::of(harness.trace.events())))

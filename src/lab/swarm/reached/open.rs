@@ -24,13 +24,13 @@ pub(super) struct Plan {
 pub(super) struct Open {
     pub request: Rc<ClientRequest>,
     pub asked: Vec<NodeId>,
-    /// Whether the command named the coordinator.
+    /// Whether the request's command chose its coordinator explicitly.
     pub is_named: bool,
     /// Whether a node refused the request because too many replicas were suspected.
     pub is_refused: bool,
     /// Whether a replica timed out during a read phase.
     pub has_read_slowly: bool,
-    /// Whether a coordinator's queue dropped or delayed its own write.
+    /// Whether a coordinator's job queue dropped or delayed the storing of its own copy.
     pub is_stored_late: bool,
     /// Each coordinator's plan.
     pub plans: BTreeMap<NodeId, Plan>,
@@ -46,12 +46,13 @@ pub(super) struct Open {
     pub cut: BTreeSet<(Endpoint, Endpoint)>,
     /// Endpoint pairs where one of the request's messages was lost, held or slow.
     pub troubled: BTreeSet<(Endpoint, Endpoint)>,
-    /// The number of terms started for its key during the request.
+    /// The number of leadership terms that began for the request's key while the request was open.
     pub terms: u32,
     pub is_deposed: bool,
     /// Each phase of Paxos, with its coordinator.
     pub phases: Vec<(NodeId, Plan)>,
-    /// Whether it waited for a lock, or Paxos met a rival or needed more than its four round trips.
+    /// Whether the request waited for a lock, or its Paxos met a competing proposer or needed more than the usual four
+    /// round trips.
     pub is_contended: bool,
 }
 

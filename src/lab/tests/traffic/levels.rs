@@ -5,7 +5,8 @@ use crate::dynamo::quorum::level::Level;
 use crate::scenario;
 use serde_json::{Value, json};
 
-/// Compares data centers of three nodes, 1 ms apart inside and 45 ms between them.
+/// Runs the trials of the consistency levels at indexes `rows`, on `centers` data centers of three nodes. Latency is 1
+/// ms inside a data center and 45 ms between them.
 fn compared(centers: usize, script: Value, rows: &[usize]) -> Sweep {
     let mut file = json!({
         "version": 1,

@@ -11,7 +11,7 @@ use crate::sim::random::{Stream, StreamPurpose};
 const MEAN_NS: u64 = 10_000_000;
 const RACES: u64 = 40_000;
 
-/// Returns the stale reloads and all reloads.
+/// Runs the shop for `seconds`, and returns the number of stale reloads and the number of all reloads.
 fn measured((r, w, pause_ms): (u16, u16, u64), seconds: u64) -> (u64, u64) {
     let cluster = format!(
         r#""nodes": 4, "quorum": {{"n": 3, "r": {r}, "w": {w}}}, "preference": {{"*": ["A", "B", "C"]}},

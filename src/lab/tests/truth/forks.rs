@@ -67,7 +67,8 @@ pub(super) fn faults(run: &Run<'_>, inquiry: &Inquiry) -> impl Iterator<Item = &
 }
 
 impl Witness<'_> {
-    /// Replays the fork that the step rests on.
+    /// Replays the fork that proves this step of the explanation. Returns the fork's answer, and how long its request
+    /// took.
     pub fn fork(self) -> Option<(Answer, Option<SimDuration>)> {
         let change = match &self.step.fact {
             Fact::Internal(Finding::Action(action, _)) => Undo::test(std::slice::from_ref(action)),

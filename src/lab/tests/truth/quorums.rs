@@ -21,7 +21,8 @@ impl Witness<'_> {
         Some(self.at(event).on(node))
     }
 
-    /// Returns true if a node's answer has reached this coordinator. A follower can also confirm from the log.
+    /// Returns true if the answer of `from` to `request` has reached this coordinator. A follower that has the write
+    /// from the log also counts.
     pub fn has_heard(self, request: OpId, from: Endpoint) -> bool {
         let has_taken = |copy: &Record| {
             copy.taken.iter().flat_map(|all| all.iter()).any(|it| it.split_attempt().0 == request)
@@ -39,7 +40,7 @@ impl Witness<'_> {
         Some(self.decider(self.asked()?)?.has_heard(self.asked()?, self.place))
     }
 
-    /// Returns the answers that a request needed when it succeeded.
+    /// Returns how many answers a request needed when it succeeded.
     pub fn quorum(self, request: OpId) -> Option<u8> {
         let decider = self.decider(request)?;
         let world = decider.world();
@@ -62,7 +63,8 @@ impl Witness<'_> {
         })
     }
 
-    /// Checks the reason that the step's sentence quotes.
+    /// Checks that the reason given by this step of the explanation is true: who was suspected, who answered, or which
+    /// node was down.
     pub fn reason_holds(self) -> bool {
         let seems_down =
             |node: &NodeId| self.node() != Some(*node) && self.suspects(*node) == Some(true);

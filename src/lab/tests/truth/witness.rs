@@ -20,7 +20,7 @@ pub(super) struct Run<'a> {
     pub history: &'a History,
     pub notes: Vec<(u32, NodeId, &'a Note)>,
     pub requests: BTreeMap<OpId, (u32, &'a ClientRequest)>,
-    /// When and how each request ended for its client.
+    /// How each request ended for its client: the trace event's number, the outcome, and the reply if there was one.
     pub endings: BTreeMap<OpId, (u32, Outcome, Option<&'a ClientReply>)>,
     /// The events of each request's messages.
     messages: BTreeMap<OpId, Vec<&'a TraceEvent>>,
@@ -155,7 +155,7 @@ impl<'a> Run<'a> {
         copies.flat_map(|copy| &copy.siblings).filter(move |it| it.origin == write)
     }
 
-    /// Lists where and how an update was applied.
+    /// Lists each node that applied `update`, with the note that says how.
     pub fn runs(&self, update: OpId) -> impl Iterator<Item = (NodeId, &'a Applied)> {
         self.notes.iter().filter_map(move |&(_, node, note)| match note {
             Note::Applied(applied) if applied.op == update => Some((node, &**applied)),
@@ -320,7 +320,7 @@ impl<'a> Witness<'a> {
         Some(self.place == Endpoint::Client(request.client) && Some(request.key.id) == self.key())
     }
 
-    /// Lists the copies that replies had shown to this client.
+    /// Lists the copies that this client had received in replies before this event, each with its request.
     pub fn seen(self) -> impl Iterator<Item = (OpId, &'a Record)> {
         let ended = self
             .run

@@ -16,10 +16,10 @@ use crate::text::page::sequence::{self as words, Incident, Intervention, remarks
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// If more nodes join at once, only those that get a copy have a lane.
+/// The most nodes that each get a lane when they join at once. If more join, only those that receive a copy get one.
 const JOINERS_MAX: usize = 2;
 
-/// The links that the latest commands gave the same effect.
+/// The network links to which consecutive commands have just given the same effect.
 #[derive(Debug)]
 pub(super) struct ChangedLinks {
     links: Vec<[Endpoint; 2]>,
@@ -149,7 +149,7 @@ impl Reader {
         }
     }
 
-    /// Begins the lanes of the new nodes, and returns the first.
+    /// Starts the lanes of the nodes that have joined since `before`, and returns the first of those nodes.
     fn read_joins(&mut self, moment: Moment<'_>, before: &World) -> Option<NodeId> {
         let added = self.world.hosts().iter().skip(before.hosts().len());
         let (joiners, now) = (Vec::from_iter(added.map(|it| it.node.id())), self.now());

@@ -10,7 +10,7 @@ const LONG: SimDuration = SimDuration::from_s(60);
 
 #[derive(Debug, Default)]
 pub(super) struct Gaps {
-    /// The columns and breaks so far account for the time up to here.
+    /// The time up to which the diagram's columns and breaks have been drawn.
     drawn_until: SimTime,
     wait: Option<Wait>,
 }

@@ -19,7 +19,8 @@ use std::rc::Rc;
 /// The colors to try for a write if its writer's own color is in use. The colors of the first two clients come last.
 const SPARE_COLORS: [u8; 4] = [3, 2, 1, 0];
 
-/// Returns true if the event can change a copy of the key, a node's health or a partition, without saying how.
+/// Returns true if the event can change a copy of the key, a node's health or a partition in a way that the trace
+/// doesn't record, so the world must be read.
 pub(super) fn needs_world(kind: &TraceKind, shown: KeyId, has_log: bool) -> bool {
     match kind {
         TraceKind::Commanded(command) => !matches!(
@@ -151,7 +152,8 @@ impl Reader {
         }
     }
 
-    /// Returns false if the shop's visits, which leave no trace, have changed a copy.
+    /// Returns true if the recorded holdings match the copies in `world`. The shop's visits can change a copy without
+    /// leaving a trace event.
     pub fn agrees_with(&self, world: &World) -> bool {
         let now =
             self.key_trace.columns.partition_point(|it| it.events.end <= world.trace_length());

@@ -34,14 +34,15 @@ pub(in crate::projection) struct Reader {
     pub(super) latest_write: Option<OpId>,
     flights: BTreeMap<FlightId, usize>,
     pending_calls: Vec<usize>,
-    /// The event that began the newest request that has ended.
+    /// The trace event that began the newest request, among the requests that have ended.
     latest_ended: Option<u32>,
-    /// Whether the column's message has counted for a quorum.
+    /// Whether the message in the column being read has counted toward a quorum.
     has_counted: bool,
     /// The node that timed out in this column, after its request was decided. It gets a note only if another node is
     /// asked in its place.
     silent: Option<NodeId>,
-    /// The world after the step being read, if its copies may differ from the trace's.
+    /// The world after the step being read. It's set only if the step may have changed copies in ways that the trace
+    /// doesn't record.
     outcome: Option<Rc<World>>,
     /// The world after the latest command, whose rules are in force.
     pub(super) world: Rc<World>,

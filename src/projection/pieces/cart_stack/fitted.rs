@@ -21,7 +21,7 @@ pub(in crate::projection) struct CartStacks<'a> {
     pub remarks: &'a [(NodeId, Remark)],
 }
 
-/// Lists the styles for a width in unscaled CSS pixels. The fullest comes first.
+/// Lists the styles to try for a cart stack that is `width` unscaled CSS pixels wide, the most detailed first.
 fn styles(row: &NodeRow, width: f64) -> [Style; 14] {
     let style = |letters, listing, carts| Style {
         chip: ChipStyle { listing, ..ChipStyle::within(width, letters) },

@@ -11,7 +11,8 @@ use crate::scene::{Anchor, Area, Hue, Role};
 use crate::text::page::gossip as words;
 
 const NEWS: Hue = Hue::Accent;
-/// The chart has room for this many rounds from the start, so its width doesn't tell how many there will be.
+/// The least number of columns, one per round, in the chart. They're there from the start, so its width doesn't give
+/// away how many rounds there will be.
 const COLUMNS_LEAST: usize = 6;
 /// Beyond this many columns, the last one shows the current round.
 const COLUMNS_MAX: u64 = 10;

@@ -103,7 +103,8 @@ impl<'a> Painter<'a> {
         self.description = format!("{} {}", self.description, rules[0]);
     }
 
-    /// Writes the picture's one count at the top of the panel, and returns the rest of the panel.
+    /// Writes the picture's main count at the top of the panel, and returns the rest of the panel. `texts` has a
+    /// wording and a fallback for when that doesn't fit.
     pub fn count(&mut self, texts: &[String; 2], hue: Hue) -> Area {
         let mut panel = self.places.panel;
         let row = take_top(&mut panel, self.layout.units(TITLE));

@@ -8,7 +8,8 @@ use crate::projection::typeset::Font;
 use crate::scene::{Area, Point};
 use crate::text::page::gossip as words;
 
-/// The view's smallest font size, and the height of a line in it. All sizes here are in unscaled CSS pixels.
+/// The view's smallest font size. `LINE` is the height of a line in that font. All sizes here are in unscaled CSS
+/// pixels.
 pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 16.0;
 pub(super) const TITLE: f64 = 25.0;
@@ -19,7 +20,7 @@ const DISC_MAX: f64 = 38.0;
 const CIRCLE_LEAST: f64 = 180.0;
 /// The circle's minimum height on a low stage, where the usual minimum doesn't fit.
 const CIRCLE_LOW: f64 = 150.0;
-/// The panel keeps a readable row for this many nodes.
+/// The most nodes for which the panel reserves a row of readable height.
 const ROWS_MAX: usize = 12;
 /// The width of a caption that also names a node.
 const CAPTION: f64 = 68.0;

@@ -55,7 +55,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, topic: Topic, is_touched: bool) {
     }
 }
 
-/// Takes a button's room from the bottom of the panel. One that toggles gets a check box.
+/// Draws a button at the bottom of the panel, and shrinks the panel by its height. If `is_pressed` is set, the button
+/// is a toggle with a check box.
 fn add(
     painter: &mut Painter<'_>,
     height: i32,

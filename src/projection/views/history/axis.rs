@@ -20,8 +20,8 @@ fn ticks(bar: &Bar) -> [Tick; 2] {
     [(bar.call, false), bar.end.map_or((u64::MAX, true), |end| (end, end == bar.call))]
 }
 
-/// Returns each track's client, and each bar's track. The tracks are in the clients' order, and the first `lanes`
-/// clients have one even without a bar.
+/// Assigns the bars to tracks, so that a client's overlapping requests get separate ones. Returns each track's client,
+/// in order, and each bar's track. The first `lanes` clients get a track even without a bar.
 pub(super) fn tracks(bars: &[&Bar], lanes: usize) -> (Vec<usize>, Vec<usize>) {
     let mut turns = Vec::from_iter(0..bars.len());
     turns.order_by_key(|at| ticks(bars[*at]));
@@ -42,7 +42,8 @@ pub(super) fn tracks(bars: &[&Bar], lanes: usize) -> (Vec<usize>, Vec<usize>) {
     (tracks, of_bar)
 }
 
-/// Gives each bar at least its length, and keeps different times at least `gap` apart.
+/// Places the bars along the time axis. Each is at least as long as its entry in `lengths`, and different times are at
+/// least `gap` apart.
 pub(super) fn stretches(
     bars: &[&Bar],
     tracks: Vec<usize>,

@@ -27,9 +27,9 @@ const IDLE_LANES_MAX: usize = 3;
 pub(super) struct Bar {
     pub op: Option<OpId>,
     pub client: usize,
-    /// The label's two halves. A narrow bar breaks it between them.
+    /// The bar's label in two halves. A narrow bar breaks the line between them.
     pub words: [String; 2],
-    /// Which nodes served it.
+    /// A note on which nodes served the request.
     pub note: String,
     /// The names of the nodes that served it, as a shorter form of `note`.
     pub nodes: String,
@@ -39,11 +39,12 @@ pub(super) struct Bar {
     pub call: u64,
     /// When the request ended. `None` while it may still take effect.
     pub end: Option<u64>,
-    /// Whether it has neither an effect nor a result.
+    /// Whether the request has neither an effect nor a result.
     pub is_void: bool,
     pub has_failed: bool,
     pub action: Option<HistoryAction>,
-    /// The side of the partition that it went to, if the present partition is older than the request.
+    /// The side of the current partition that the request went to. `None` unless the partition began before the
+    /// request.
     pub side: Option<u16>,
 }
 
@@ -112,8 +113,8 @@ fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
     Some(VersionLetter(narrow(place % COLORS)))
 }
 
-/// Returns the color of the version that a request wrote or read, as the list of versions shows it. Versions of
-/// one writer share a color, and only the newest keeps it.
+/// Returns the color of the version that a request wrote or read, as in the list of versions. If several writes share
+/// that color, it's returned only for the newest.
 fn version_color(moment: Moment<'_>, ops: &[OpRecord], of: &OpRecord) -> Option<VersionLetter> {
     let letter = |write: OpId| {
         let mut versions = moment.index.versions.get(&of.key)?.iter();

@@ -44,7 +44,7 @@ pub(super) fn is_model(guarantee: Guarantee) -> bool {
     matches!(guarantee, Guarantee::Model(_))
 }
 
-/// Separates the four models from the other guarantees.
+/// Splits the rows into groups: the four consistency models, and the other guarantees.
 fn groups(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
     rows.chunk_by(|one, other| is_model(one.guarantee) == is_model(other.guarantee))
 }

@@ -64,7 +64,7 @@ impl Painter<'_> {
         add(&mut self.drawing.above, ink.hue, Mark::Text(font.label(text, at, anchor, ink.role)));
     }
 
-    /// Returns an area's ends along the time axis, and across it.
+    /// Returns an area's start and end along the time axis, and then its start and end across that axis.
     fn ends(&self, area: Area) -> ([i32; 2], [i32; 2]) {
         let x = [area.left, area.right()];
         let y = [area.top, area.bottom()];

@@ -14,7 +14,7 @@ pub(super) const LINE: f64 = 15.0;
 pub(super) const CAPTION_LINE: f64 = 18.0;
 /// The space between a bar's outline and its label. The disc with the request's number reaches into it.
 pub(super) const PADDING: f64 = 11.0;
-/// The size of a knob's target.
+/// The size of the pointer target of a knob, the handle that drags a bar's call or reply.
 pub(super) const KNOB: f64 = 24.0;
 const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
@@ -32,9 +32,9 @@ const NARROW: f64 = 480.0;
 /// What a bar has room for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Texts {
-    /// Its label, above a note on the nodes that served it.
+    /// The bar's label, above a note on the nodes that served the request.
     Note,
-    /// Its label, with those nodes' names.
+    /// The bar's label, with the names of the nodes that served the request.
     Nodes,
     Label,
     /// Its label, broken into two lines.
@@ -237,7 +237,7 @@ fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option
     }
 }
 
-/// The bars at their least size.
+/// A layout of the lanes and their bars, with every bar at its smallest size.
 struct Lanes {
     is_upright: bool,
     bars: Vec<(PlacedBar, axis::Stretch)>,
@@ -249,7 +249,7 @@ struct Lanes {
     thickness: i32,
     /// The space between two columns of bars.
     between: i32,
-    /// The part of the height that is for the replicas.
+    /// The part of `height` that is reserved for showing what the replicas hold.
     foot: i32,
     height: i32,
 }

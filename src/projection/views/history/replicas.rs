@@ -14,7 +14,8 @@ use crate::text::page::history as words;
 pub(super) use held::Replicas;
 use held::{Holding, State};
 
-/// A band's height, the space below it, and the room for the arrowheads above the first.
+/// The height of a replica's band. `GAP` is the space below it, and `ABOVE` is the room for arrowheads above the first
+/// band.
 const BAND: f64 = 16.0;
 const GAP: f64 = 2.0;
 const ABOVE: f64 = 4.0;

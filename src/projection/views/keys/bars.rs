@@ -23,7 +23,7 @@ struct Columns<'a> {
     count: i32,
     track: i32,
     remark: i32,
-    /// The load that fills a track.
+    /// The load at which a bar reaches its full length.
     most: usize,
 }
 
@@ -207,7 +207,8 @@ fn count_font(layout: &Layout) -> Font {
     layout.font(13.0, 650)
 }
 
-/// Returns the box that compares the picture with hash mod N, one token per node or many rings, or counts leftovers.
+/// Draws a box that compares the loads with those under hash mod N, with one token per node, or over many rings. It may
+/// count leftover copies instead.
 fn note(stats: &KeyStats<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
     let (title, counts) = match (&stats.with_one_token, stats.all_leftovers()) {
         _ if stats.typical.is_some() => (words::TYPICAL, stats.typical?.counts()),

@@ -30,7 +30,7 @@ pub(super) struct Chart {
     /// Each node's row, by node ID. A row starts with the node's disc.
     pub rows: Vec<Area>,
     pub disc: i32,
-    /// The space for a comparison, if the rows leave any.
+    /// The area for the box that compares the loads with another placement, if the rows leave room for it.
     pub note: Option<Area>,
 }
 

@@ -44,12 +44,13 @@ pub(super) struct KeyStats<'a> {
     /// The loads with one random token per node, for comparison. Set while a preview shows more tokens and `typical` is
     /// `None`.
     pub with_one_token: Option<Vec<usize>>,
-    /// In a lesson's preview of other tokens: the keys that lack a quorum on the run's own ring.
+    /// How many keys lack a quorum on the run's real ring. Set only while a lesson previews a different number of
+    /// tokens.
     pub own_outage: Option<usize>,
     /// Whether to count the carts that have a copy moved, rather than the moved copies. A lesson's question counts that
     /// way, as the dots do.
     pub counts_carts: bool,
-    /// How many copies of each cart the bars count, if the ring's middle says so.
+    /// How many copies of each cart the bars count. Set only if the caption in the ring's middle mentions that number.
     pub copies_each: Option<usize>,
 }
 
@@ -270,7 +271,7 @@ fn name<'a>(placed: &'a Placed<'_>, node: NodeId) -> &'a str {
     &placed.names[usize::from(node.0)]
 }
 
-/// Says who can still serve each key.
+/// Returns, for each key, whether its replicas can serve it, it needs stand-ins, or it has no quorum.
 fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
     let cluster = placed.world.cluster();
     let outage = shop::Outage::of(placed.world);

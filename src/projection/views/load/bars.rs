@@ -122,7 +122,8 @@ impl Chart<'_> {
         paint(drawing, Hue::Warning, [Role::Solid.path(long), Role::Line.path(crosses)]);
     }
 
-    /// Writes what is special about a node below it, and its name unless it has a disc.
+    /// Writes tags below each node's bar, such as that it leads or has the hot cart. Also writes the node's name,
+    /// unless it has a disc.
     fn draw_names(&self, drawing: &mut Drawing) {
         let columns = self.columns;
         let mut marks = Vec::new();

@@ -61,7 +61,7 @@ impl Columns {
         Block::column(0, rows)
     }
 
-    /// Divides the placed rows among this many nodes.
+    /// Divides the chart's width into columns for `count` nodes, once its rows have been placed.
     pub(crate) fn divide(&mut self, layout: &Layout, count: usize) {
         let (count, width) = (narrow::<i32>(count).max(1), self.bars.width);
         self.key = Some(layout.units(KEY))

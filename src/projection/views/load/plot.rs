@@ -19,7 +19,7 @@ const GRID_LINES_MAX: u16 = 4;
 struct Axes<'a> {
     layout: &'a Layout,
     area: Area,
-    /// The visits a second at the top, and between two grid lines.
+    /// The visits a second at the top of the plot. `step` is the difference between two grid lines.
     top: u16,
     step: u16,
 }

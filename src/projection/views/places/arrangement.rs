@@ -14,7 +14,7 @@ use crate::sort::Sorted;
 /// The least and the greatest width of a holder's stall. A wide one has its cart beside the disc.
 const STALL: (f64, f64) = (56.0, 170.0);
 const WIDE_STALL: f64 = 96.0;
-/// The heights of a band's title line and of a rack's: plain, and with buttons or clients.
+/// The height of a band's title line: plain, and with buttons or clients in it. `LABEL` is the same for a rack's line.
 const TITLE: (f64, f64) = (22.0, 30.0);
 const LABEL: (f64, f64) = (16.0, 26.0);
 /// The least and the preferred space around a node, and between two bands.
@@ -35,13 +35,13 @@ pub(super) struct Arrangement {
 #[derive(Clone, Copy, Default)]
 pub(super) struct Band {
     pub area: Area,
-    /// The free part of its first line.
+    /// The part of the band's title line that is still free.
     pub title: Area,
 }
 
 #[derive(Clone, Copy)]
 struct Detail {
-    /// `None` puts the clients into the title lines.
+    /// How the clients are drawn. `None` puts them into the title lines of their data centers' bands.
     clients: Option<ClientStyle>,
     disc: f64,
     cart_stack: f64,

@@ -28,7 +28,7 @@ pub(super) struct Band<'a> {
     pub record: &'a OpRecord,
     /// The nodes that counted, in order of arrival. Answers after the coordinator's decision are left out.
     pub members: Vec<Member<'a>>,
-    /// What its slots show.
+    /// The request's progress toward its quorum, as its slots show it.
     pub quorum: QuorumProgress,
     /// The request's W or R.
     pub level: u8,
@@ -53,7 +53,7 @@ pub(super) struct Member<'a> {
 
 #[derive(Clone, Copy)]
 pub(super) enum ReplyContent<'a> {
-    /// A read's copy. `None` if the node has none, and for a write.
+    /// The copy with which a node answered a read. `None` if the node has no copy, or if the request is a write.
     Copy(Option<&'a Record>),
     Digest,
 }
@@ -66,7 +66,7 @@ struct Attempt<'a> {
     progress: Progress,
 }
 
-/// Returns the client whose read or write of the key is still to come in a lesson's step.
+/// Returns the name of the client that will read the key (or write it, unless `is_read`) later in the lesson's step.
 pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
     let mut requests = moment.extras.focus.upcoming_requests();
     let next =

@@ -24,7 +24,7 @@ use crate::text::page::{self, Texts, pieces, quorum as words, quorum_centers, se
 struct Heading {
     titles: Texts,
     result: Option<(Texts, Role)>,
-    /// Its W or R.
+    /// The request's W or R, as text.
     level: String,
     conditions: Vec<Condition>,
 }

@@ -43,7 +43,8 @@ pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(
     remarks
 }
 
-/// Returns "2 + 2 > 3" for a node in both groups, if their sizes alone force them to overlap.
+/// Returns a node that counted for both the write and the read, with a remark such as "2 + 2 > 3". Returns `None`
+/// unless the quorums' sizes alone force that overlap.
 pub(super) fn reason_for_overlap(facts: &Facts, bands: &Bands<'_>) -> Option<(NodeId, Remark)> {
     let counted = |band: &Band<'_>| facts.replicas.iter().filter(|node| band.has(**node)).count();
     let (wrote, read) = (counted(bands.write.as_ref()?), counted(bands.read.as_ref()?));

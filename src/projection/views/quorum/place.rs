@@ -11,12 +11,12 @@ use crate::scene::Area;
 pub(super) struct Places {
     pub write_bar: Area,
     pub read_bar: Area,
-    /// The height of a bar's line of data centers.
+    /// The height of the line in a request's bar that names the data centers.
     pub centers: i32,
     pub verdict: Area,
 }
 
-/// The clients' place, and the least heights for messages, discs and carts.
+/// One level of detail: how the clients are drawn, and the least heights for messages, discs and carts.
 #[derive(Clone, Copy)]
 struct Detail {
     clients: ClientStyle,

@@ -54,7 +54,8 @@ pub(super) fn draw(
     }
 }
 
-/// Draws a single cart as in the other views, below its name. Returns `None` for a list, or if there is no room.
+/// Draws one side's cart as chips below its name, as the other views do. Returns `None` unless `keys` has exactly one
+/// key and the cart fits.
 fn chips(
     moment: Moment<'_>,
     pair: &Pair<'_>,

@@ -23,7 +23,7 @@ pub(super) struct Pair<'a> {
     pub world: &'a World,
     pub nodes: [NodeId; 2],
     pub values: ValueKind,
-    /// The snapshots of `comparison`, or else the trees of what the replicas store now.
+    /// Each replica's tree: the snapshot that `comparison` uses, or else a tree of what the replica stores now.
     trees: [Cow<'a, MerkleTree>; 2],
     /// The comparison that is running, or that has ended with nothing happening since.
     pub comparison: Option<Shown<'a>>,
@@ -35,7 +35,8 @@ pub(super) struct Pair<'a> {
     /// For each side that was wiped: how many keys it has, and how many it should have. A lesson counts only the keys
     /// in the trees.
     pub refills: [Option<(usize, usize)>; 2],
-    /// Whether to mark what differs before the nodes have compared it. A lesson asks about that.
+    /// Whether to mark differing hashes before the nodes have compared them. It's off where a lesson may ask about
+    /// them.
     marks_differences: bool,
 }
 
@@ -106,7 +107,8 @@ impl<'a> Pair<'a> {
         self.replaced[side].get(&key.id).map(|copy| words::items(*copy))
     }
 
-    /// Returns a replica's hash. A hash that the peer has sent stays, even if the peer then loses its snapshot.
+    /// Returns one side's hash at `place`. Once a comparison has sent that hash, the sent value is used, even if its
+    /// replica has lost its snapshot since.
     pub(super) fn hash(&self, side: usize, place: TreePlace) -> u64 {
         let own = |side: usize| self.trees[side].hash_at(place.level, place.index);
         match (self.comparison.filter(|it| it.side != side), self.found(place)) {

@@ -13,9 +13,9 @@ pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 17.0;
 const TITLE: f64 = 24.0;
 const GAP: f64 = 4.0;
-/// The disc of a shown replica.
+/// The diameter of the disc of each of the two replicas.
 const DISC: f64 = 28.0;
-/// The least width for messages, and the width of a list of carts.
+/// The least width left for messages. `LIST` is the width of a list of carts.
 const LANE: f64 = 104.0;
 const LIST: f64 = 190.0;
 /// The minimum height of one level of a tree, and the extra height for the tree's signs and captions.

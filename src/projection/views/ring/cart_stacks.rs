@@ -65,7 +65,8 @@ const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent()
 /// The gap that keeps two nodes' siblings from looking like one stack, in unscaled CSS pixels.
 const BETWEEN_STACKS: f64 = 12.0;
 
-/// How many orders of the holders are tried in one style.
+/// How many times the holders' stacks are placed in one style, each time in a different order, before the next style is
+/// tried.
 const TRIES_MAX: usize = 3;
 
 fn is_narrow(layout: &Layout) -> bool {
@@ -198,7 +199,7 @@ impl<'a> Tenant<'a> {
         })
     }
 
-    /// Returns where a [`CORNERED`] cart may go, the better place first.
+    /// Returns where a lone cart in the last-resort style [`CORNERED`] may go, the better place first.
     fn last_resorts(&self) -> &'static [Reach] {
         match &self.row.carts[..] {
             [only] if only.value.items.len() <= CART_LINES_MAX => {

@@ -8,7 +8,7 @@ use crate::projection::layout::{Layout, PointF};
 use crate::projection::pieces::GAP;
 use crate::scene::{Area, ClientForm, Point, Size};
 
-/// The room for carts beside the ring, and above and below it.
+/// The width kept for carts beside the ring. `CART_STACK_HEIGHT` is the height kept above and below it.
 const CART_STACK_WIDTH: f64 = 76.0;
 const CART_STACK_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
@@ -20,7 +20,7 @@ const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
 const WIDE_GAIN: f64 = 1.1;
 /// The most initial nodes for the wide layout. With more, some would have to stand at the ring's top or bottom.
 const WIDE_FOUNDERS_MAX: usize = 8;
-/// The smallest ring with room for the hub and the lanes inside it.
+/// The radius of the smallest ring that has room inside for the hub and the messages' paths.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
@@ -39,7 +39,7 @@ pub(super) enum Corners {
 
 #[derive(Clone, Debug)]
 pub(super) struct Frame {
-    /// The radii of a full disc and of the hub, in CSS pixels.
+    /// The radius of a full-size disc. Like the hub's radius `hub`, it's in CSS pixels.
     pub disc: f64,
     pub hub: f64,
     /// Whether carts stand only left and right of the ring.

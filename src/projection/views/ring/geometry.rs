@@ -147,7 +147,8 @@ impl Geometry {
         corners
     }
 
-    /// Puts a button on the circle beside each disc that has room for one: clockwise, unless the key is there.
+    /// Places a power button beside each disc that has room for one. It goes on the disc's clockwise side, unless the
+    /// key is there.
     pub(super) fn power_buttons(&self) -> Vec<PowerButton> {
         let Self { layout, placement, .. } = self;
         let side = TARGET.max(18.0 * layout.scale);

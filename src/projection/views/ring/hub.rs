@@ -135,7 +135,7 @@ impl Geometry {
         lines.iter().map(|line| self.pitch(line)).sum()
     }
 
-    /// Centers the first choice that fits, or else the last.
+    /// Writes the first set of lines in `choices` that fits in the hub, or else the last, centered.
     fn write_fullest(&self, choices: &[Vec<Line>]) -> Vec<Label> {
         let room = self.hub_area().grown(-self.layout.units(GAP_SMALL));
         let mut written = Vec::new();

@@ -198,7 +198,7 @@ impl Geometry {
         sum
     }
 
-    /// Returns true if a cart of three lines can still stand right beside the node.
+    /// Returns true if a client's path `way` still leaves room for a cart of three lines right beside the node.
     fn leaves_room(&self, way: &[PointF], node: usize) -> bool {
         let layout = &self.layout;
         let size = Size { width: layout.units(82.0), height: layout.units(48.0) };
@@ -256,7 +256,8 @@ impl Geometry {
         if crossings(short) > 0 && crossings(long) == 0 { long } else { short }
     }
 
-    /// Returns how far inside the circle a way gets. `share` is its place across the band: 0 at the discs, 1 at the hub.
+    /// Returns how far inside the circle a message's path dips, if it spans `sweep` turns. `share` picks its lane: 0 at
+    /// the discs, 1 at the hub.
     fn depth(&self, sweep: f64, share: f64) -> f64 {
         let radius = self.layout.radius;
         let Frame { disc, hub, .. } = self.frame;

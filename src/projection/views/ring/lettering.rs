@@ -14,7 +14,7 @@ use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Label, Point, Role, Size};
 use crate::text::page::{self, ranges::short_number};
 
-/// The largest ring that shows every number.
+/// The most positions that a ring may have for every one of them to be labeled.
 const TINY_MAX: u128 = 24;
 
 pub(super) struct Lettering<'a> {
@@ -79,7 +79,8 @@ impl<'a> Lettering<'a> {
         true
     }
 
-    /// Writes just inside the track, or else between a band and the discs.
+    /// Places a label just inside the tokens' circle, or else between the band of tokens and the discs. Returns `None`
+    /// if there's no free spot.
     fn beside_track(&self, text: &str, turn: f64, font: Font, role: Role) -> Option<Label> {
         let geometry = self.track.geometry;
         let layout = &geometry.layout;

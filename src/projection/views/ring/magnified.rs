@@ -19,7 +19,7 @@ use std::f64::consts::TAU;
 const DOT: f64 = 2.2;
 const DOT_PITCH: f64 = 7.0;
 
-/// The tokens that the picture only counts.
+/// The tokens that aren't drawn one by one: how many there are, and the angles of the dotted arc that stands for them.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rest {
     pub count: usize,
@@ -164,7 +164,8 @@ impl Geometry {
         length / (TAU * self.layout.radius)
     }
 
-    /// Returns the part of a gap that the first disc's power button and a coordinator's circle leave free.
+    /// Returns the angles between which a gap between two discs is free. The first disc's power button and a
+    /// coordinator's halo take up the rest.
     fn beyond_button(&self, gap: &Gap, buttons: &[PowerButton]) -> (f64, f64) {
         let halo = (HALO + 1.0) * self.layout.scale;
         let button = buttons.iter().find(|it| usize::from(it.node) == gap.nodes[0]);

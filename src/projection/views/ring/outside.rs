@@ -149,7 +149,8 @@ impl Outside<'_> {
         area
     }
 
-    /// Returns a free area's cost, and whether it needs a tether.
+    /// Rates `area` as a place for the block. Returns its cost and whether it needs a line to its disc, or `None` if
+    /// it's taken or too far away.
     fn judge(&self, area: Area) -> Option<(f64, bool)> {
         let geometry = self.geometry;
         let layout = &geometry.layout;

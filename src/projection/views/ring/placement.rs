@@ -25,7 +25,7 @@ pub(super) struct PlacedNode {
     pub turn: f64,
     /// The disc's radius, in CSS pixels.
     pub radius: f64,
-    /// Where it would be if nothing had pushed it aside.
+    /// The angle at which the node would be if nothing had pushed it aside.
     pub wanted: f64,
 }
 
@@ -234,8 +234,9 @@ fn sector_widths(facts: &RingFacts, count: usize, frame: &Frame, circumference: 
     widths
 }
 
-/// Pushes things apart on a circle, keeping their order. Takes ascending pairs of a wanted angle and a width,
-/// whose sum is at most 1. It's an isotonic regression, which pools adjacent violators.
+/// Pushes things apart on a circle, keeping their order, and returns their angles. `things` are ascending pairs of a
+/// wanted angle and a width, and the widths sum to at most 1. The method is isotonic regression by pooling adjacent
+/// violators.
 pub(super) fn spread(things: &[(f64, f64)]) -> Vec<f64> {
     let mut packed = Vec::new();
     let mut total = 0.0;

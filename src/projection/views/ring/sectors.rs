@@ -13,7 +13,7 @@ use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Border {
     pub turn: f64,
-    /// The sides before and after it, clockwise.
+    /// The partition's sides before and after this border, clockwise.
     pub sides: [Option<u16>; 2],
     next_node: usize,
 }
@@ -22,7 +22,7 @@ pub(super) struct Border {
 pub(super) struct Sectors {
     /// The borders between sectors of different sides, clockwise.
     pub borders: Vec<Border>,
-    /// The side of all nodes, if there's no border.
+    /// The partition's side that all nodes are on, if there's no border.
     only: Option<u16>,
 }
 

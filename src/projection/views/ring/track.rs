@@ -130,7 +130,7 @@ impl<'a> Track<'a> {
         self.walk.begins.map(|_| Area::around(middle, 0, 0).grown(layout.units(KEY_DOT)))
     }
 
-    /// Returns the angles from the key to the last stop that passes the test.
+    /// Returns the start and end angles of the arc from the key to the last drawn token for which `is_meant` is true.
     fn arc_to(&self, is_meant: fn(ArcPart) -> bool) -> Option<(f64, f64)> {
         let last = self.stops.iter().rfind(|stop| is_meant(stop.part))?;
         (!self.walk.is_fixed)

@@ -32,7 +32,7 @@ pub(super) enum Weight {
     Dashed,
     Plain,
     Strong,
-    /// The last stretch before a cross.
+    /// For the red end of a lost message's arrow, just before its cross.
     Lost,
 }
 
@@ -46,7 +46,8 @@ pub(super) struct Arrow {
     pub hue: Hue,
 }
 
-/// Draws what lies between two edges. Arrows that look alike share their paths, which keeps the page's frames cheap.
+/// Draws the arrows, clipped to the range from `left` to `right`. Arrows that look alike share one SVG path, which
+/// keeps the page's frames cheap.
 pub(super) fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Arrow]) -> Vec<Shape> {
     let mut kinds: Vec<(Weight, Hue, String, String)> = Vec::new();
     for &Arrow { tail, tip, has_head, weight, hue } in strokes {
@@ -92,7 +93,8 @@ impl Arrow {
 }
 
 impl DiagramContext<'_> {
-    /// Returns true if a message has counted or changed something, after `past` columns.
+    /// Returns true if a message matters within the first `past` columns, for example because it counted toward a
+    /// quorum, changed a copy or was lost.
     pub fn has_mattered(self, told: &ToldFlight, past: usize) -> bool {
         let old_arrival = self.moment.extras.sequence.old_arrival;
         told.has_counted

@@ -34,7 +34,8 @@ impl<'a> DiagramContext<'a> {
         }
     }
 
-    /// Returns true if a get found an older version than the get before it. A lesson compares only one client's.
+    /// Returns true if a get found an older version than the get before it. In an excerpt, only gets of the same client
+    /// are compared.
     pub fn went_back(self, call: &Call) -> bool {
         // Clocks alone can't always tell, because a seeded version may have none.
         let is_lesson = self.excerpt.is_some_and(|it| !it.is_example);

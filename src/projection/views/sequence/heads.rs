@@ -200,7 +200,7 @@ pub(super) fn lane_name(row: &ClientRow) -> &str {
     if row.glyph.id == FIRST_SHOPPER.0 { shop::SHOPPERS } else { &row.glyph.name }
 }
 
-/// Labels the row of other nodes, left of the first.
+/// Labels the row of nodes that have no lane. The label goes to the left of `first`, the first node's disc.
 fn caption(layout: &Layout, first: Area) -> Piece {
     let start = Point { x: layout.units(MARGIN), ..first.middle() };
     let label =

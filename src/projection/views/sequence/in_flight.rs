@@ -30,7 +30,7 @@ pub(super) struct InFlight {
     /// end instead.
     lag: Option<f64>,
     is_slow: bool,
-    /// The share of its way at which a held message stands.
+    /// The fraction of its path at which a held message is drawn.
     stop: Option<f64>,
     /// Whether the arrow grows slowly at first. If it paused halfway, it would seem to end on a third lane.
     eases_in: bool,
@@ -128,7 +128,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Says once what the long dashed arrows mean.
+    /// Adds one note that explains the long dashed arrows: those copies are still on their way.
     pub fn label_slow_copies(&mut self, in_flight: &[InFlight]) {
         let Some(Arrow { tail, tip, hue, .. }) =
             in_flight.iter().find(|it| it.is_slow).map(|it| it.whole)

@@ -58,7 +58,7 @@ pub(super) struct Label {
     /// A timestamp, and the width reserved for it. The width may allow for microseconds, which a later timestamp can
     /// make necessary.
     pub stamp: Option<(String, f64)>,
-    /// What a request asks for beyond the cluster's rules.
+    /// The request's own options, such as a level or a TTL, where they differ from the cluster's rules.
     pub terms: Option<String>,
 }
 
@@ -276,14 +276,15 @@ impl DiagramContext<'_> {
         }
     }
 
-    /// Returns true if the incident is written on the copy that it brought, where no arrow has to avoid it.
+    /// Returns true if the incident is a repair that an excerpt names on the repaired copy's band, so that no arrow has
+    /// to avoid its note.
     const fn is_on_band(self, incident: Incident) -> bool {
         self.excerpt.is_some()
             && self.tells(incident)
             && matches!(incident, Incident::ReadRepair | Incident::Handoff | Incident::AntiEntropy)
     }
 
-    /// Returns the words on a request's bar. An excerpt has the rest in a caption.
+    /// Returns the label on a request's bar. In an excerpt it's only the verb, and a caption has the rest.
     pub fn on_bar(self, call: &Call, past: usize) -> Label {
         if self.excerpt.is_none() {
             return self.asked(call, past);
