@@ -26,7 +26,7 @@ use std::time::Duration;
 #[derive(Debug)]
 pub struct Run {
     script: LiveScript,
-    /// The node that each connected client asks.
+    /// For each client that `connect` has tied to a node, that node's name.
     connections: BTreeMap<String, String>,
 }
 

@@ -13,7 +13,7 @@ pub(super) fn voters(names: &Names, only: Option<CenterId>) -> Option<String> {
     Some(words::voters(all.centers.len(), only.map(|center| all.name(center))))
 }
 
-/// Describes the voters of a transaction that would begin now, in the region of `at`.
+/// Says which regions would vote in a Paxos transaction that began now at `at`.
 pub(super) fn next_voters(world: &World, at: Endpoint) -> Option<String> {
     let is_local = world.cluster().policy.serial_consistency == SerialConsistency::LocalSerial;
     let center = world.names().several_centers()?.center_of(at);

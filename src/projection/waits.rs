@@ -22,7 +22,7 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
-/// Returns the waiting clients, and then the shopper who waits for `shown`.
+/// Returns a `Wait` for each waiting client, and then one for the shopper who waits for the request `shown`, if any.
 pub(super) fn with_shopper(world: &World, shown: Option<OpId>) -> Vec<Wait> {
     let mut waits = of_clients(world);
     waits.extend(shown.and_then(|op| of_client(world, &world.ahead(), shopper_behind(op)?, op)));

@@ -19,7 +19,7 @@ pub(super) trait Ways: Debug {
 
     fn way(&self, from: Endpoint, to: Endpoint, role: FlightRole) -> Curve;
 
-    /// Returns the fraction of a way at which a partition stops it.
+    /// Returns how far along `way` a partition stops a message, as a fraction of its length.
     fn cut(&self, from: Endpoint, to: Endpoint, way: &Curve) -> Option<f64>;
 
     /// Returns the arrow of a link that has a rule. Its two directions get different lanes.
@@ -27,7 +27,7 @@ pub(super) trait Ways: Debug {
         self.way(from, to, if from < to { FlightRole::Request } else { FlightRole::Reply })
     }
 
-    /// Returns the way of a message that doesn't arrive. It ends at the cut that blocks it, or else leaves room
+    /// Returns the path of a message that doesn't arrive. It ends at the partition that blocks it, or else leaves room
     /// for a cross before its receiver.
     fn lost_way(&self, from: Endpoint, to: Endpoint, role: FlightRole, loss: Loss) -> Curve {
         let way = self.way(from, to, role);

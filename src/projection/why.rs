@@ -97,7 +97,7 @@ fn related(inquiry: &Inquiry, key: Key) -> Vec<Prompt> {
         .collect()
 }
 
-/// Lists the questions about a node.
+/// Lists the **Why?** questions that the page offers about a node.
 pub fn prompts(
     node: NodeId,
     key: Key,

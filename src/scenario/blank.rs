@@ -20,7 +20,7 @@ pub struct Changes<'a> {
     pub policy: Option<&'a Policy>,
     pub nodes: Option<Nodes>,
     pub clients: Option<Vec<String>>,
-    /// Tokens per node. They replace a given ring.
+    /// Tokens per node. Setting this drops any ring positions that the file gives.
     pub virtual_nodes: Option<u16>,
     pub seed: Option<u64>,
 }
@@ -107,7 +107,8 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     parse(&json::compact(&file)?)
 }
 
-/// Returns an empty run of another system on the same ring. A single leader is the first replica of `key`.
+/// Returns an empty run of another system on the same ring. If that system has a single leader, the first replica of
+/// `key` leads.
 ///
 /// # Errors
 /// If the resulting settings are invalid.
@@ -139,7 +140,7 @@ pub(crate) fn blank_on_system(
     Ok(blank)
 }
 
-/// Returns an empty run on `cluster`, which has a given ring, with the network and clients of `scenario`.
+/// Returns an empty run on `cluster`, which gives its own ring positions, with the network and clients of `scenario`.
 ///
 /// # Errors
 /// If the resulting settings are invalid.
@@ -220,7 +221,8 @@ fn are_same(new: &Nodes, old: &[Rc<str>]) -> bool {
     names_of(new).iter().map(String::as_str).eq(old.iter().map(Rc::as_ref))
 }
 
-/// Gives each of the new nodes one token on a given ring. Drops a ring that is too small for them.
+/// Gives each of `nodes` one token, if the file gives ring positions and the nodes have changed. Drops that ring if it
+/// has too few positions for them.
 fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
     if !cluster.has_given_ring() || are_same(nodes, old) {
         return;

@@ -21,7 +21,7 @@ pub struct Scenario {
     pub(super) op_names: Vec<String>,
     pub(super) setup: Setup,
     pub(super) steps: Vec<PlannedStep>,
-    /// What the compiler knew after the last step.
+    /// The compiler's state after the last step, so that more steps can be appended.
     pub(super) so_far: Rc<SoFar>,
     /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
@@ -39,7 +39,7 @@ impl Scenario {
         self.head.about.as_deref().unwrap_or_default()
     }
 
-    /// Lists the script's commands, as far as they are known before the run.
+    /// Lists the commands that the script will issue, as far as they're known without playing it.
     pub(crate) fn commands(&self) -> Vec<Command> {
         Script { steps: self.steps.as_slice().into(), begun: 0 }.commands()
     }
@@ -105,7 +105,7 @@ impl Script {
         self.steps.is_empty()
     }
 
-    /// Returns the index of the last step. In a lesson, that's the wait added for `play`.
+    /// Returns the index of the last step. In a lesson, that's the wait that the compiler appends for the `play` field.
     pub fn last(&self) -> Option<usize> {
         self.steps.len().checked_sub(1)
     }
@@ -130,7 +130,7 @@ impl Claims {
             .collect()
     }
 
-    /// Returns what the trials expect of the shop's visits.
+    /// Returns the counts of the shop's visits that the trials' `traffic` expectations ask for.
     pub(crate) fn tried_visits(&self) -> impl Iterator<Item = &format::VisitCounts> {
         self.trials().flat_map(|(_, trial)| &trial.expect.forms).filter_map(|form| match form {
             Expected::Traffic(counts) => Some(&**counts),
@@ -250,7 +250,8 @@ pub(super) enum Task {
 }
 
 impl Task {
-    /// Returns the command as a story holds it, unless the task is one that only a script has.
+    /// Converts the task to a command for a story. Returns `None` for a task that only a script can hold, such as a
+    /// wait or a check.
     pub fn into_command(self) -> Option<Command> {
         Some(match self {
             Self::Command(command) => command,

@@ -28,7 +28,7 @@ pub struct Problem {
     /// Whether to point at the field's name rather than its value.
     is_about_name: bool,
     sentence: String,
-    /// 1-based, or 0 if unknown.
+    /// The 1-based line in the file, or 0 if unknown.
     line: usize,
     column: usize,
 }

@@ -57,7 +57,7 @@ pub(super) enum Expected {
     },
     Node {
         node: NodeId,
-        /// `None` if only the node's hints are checked.
+        /// The key whose copy is checked, or `None` if only the node's hints are.
         key: Option<Rc<str>>,
         hint_for: Option<NodeId>,
         record: ExpectedRecord,

@@ -69,7 +69,7 @@ macro_rules! deserialize {
 pub(super) use deserialize;
 
 struct KindVisitor<T> {
-    /// Accepts only the spelling that the schema describes.
+    /// Whether to accept only the spelling that the schema describes.
     is_strict: bool,
     kind: PhantomData<T>,
 }

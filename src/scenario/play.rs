@@ -109,7 +109,7 @@ struct ScriptState {
     ledger: Ledger,
     /// The script's operations, indexed by [`OpIndex`].
     ops: Vec<OpId>,
-    /// The script's clock: the time of the previous step.
+    /// The time that the script has reached, which is that of the previous step.
     at: SimTime,
     /// The state of the `once`, `always` and `most_siblings` expectations.
     watches: Watches,

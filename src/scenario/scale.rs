@@ -60,7 +60,8 @@ impl ScalePlan {
         Ok(Self { presets: [scenario.preset(), preset], capacity, clusters })
     }
 
-    /// Starts measuring: all clusters with evenly visited carts, and then all with one hot cart.
+    /// Starts measuring every cluster twice: first with visits spread evenly over the carts, and then with one hot
+    /// cart.
     pub(crate) fn scaling(&self) -> Scaling {
         let all = |is_hot| {
             self.clusters.iter().map(move |it| Candidate { setup: it.setup.clone(), is_hot })

@@ -116,7 +116,8 @@ impl<'a> Setting<'a> {
         changed(scenario, Changes { policy: Some(&policy), nodes, ..Changes::default() })
     }
 
-    /// Sets a field of the object at `pointer` in the scenario's file, and has the file reader judge it.
+    /// Sets this setting's field in the object at the JSON `pointer` of the scenario's file, and parses the file again
+    /// to validate it.
     fn apply_field(&self, scenario: &Scenario, pointer: &str) -> Result<Scenario, String> {
         let mut head = scenario.head.clone();
         let quorum = Quorum::of(scenario.setup().policy.quorum);

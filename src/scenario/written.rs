@@ -25,7 +25,7 @@ use std::fmt;
 pub(super) struct WrittenValue<'a, 'p> {
     pub text: &'a str,
     pub place: Place<'p>,
-    /// Accepts only the spelling that the schema describes.
+    /// Whether to accept only the spelling that the schema describes.
     pub is_strict: bool,
 }
 
@@ -36,7 +36,8 @@ pub(crate) struct EmbeddedFile(pub String);
 /// Fields that hold stored data. They aren't normalized, because their bytes affect the run's fingerprint.
 const DATA: [&str; 5] = ["value", "values", "cells", "initial", "answer"];
 
-/// Fields in which "off" can only mean null. For a duration or a limit, it could also mean zero.
+/// The fields in which "off" is read as null. Durations and limits aren't listed, because there it could also mean
+/// zero.
 const SWITCHES: [&str; 2] = ["gossip", "anti_entropy"];
 const NOTHING: [&str; 4] = ["none", "never", "disabled", "null"];
 
@@ -268,8 +269,8 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         visitor.visit_newtype_struct(self)
     }
 
-    /// Tells the types in `kinds` whether to parse leniently. Always false for a number like `1.500`, which
-    /// could be 1.5 or 1500.
+    /// Returns true if the types in `kinds` may parse leniently; serde's flag is reused for that. Always false for a
+    /// number like `1.500`, which could be 1.5 or 1500.
     fn is_human_readable(&self) -> bool {
         !self.is_strict && !is_grouped(self.text)
     }

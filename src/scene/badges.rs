@@ -41,7 +41,8 @@ impl Stage {
         (best, step)
     }
 
-    /// Places each cause whose event is in view beside that event, on the lane of its first node or client.
+    /// Returns a position for the badge of each cause whose event is in view: beside that event, on the lane of the
+    /// cause's first node or client.
     pub(crate) fn badges_on_events<'a>(
         &self,
         sequence: &Sequence,

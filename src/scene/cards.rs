@@ -78,7 +78,7 @@ pub enum NodeStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyCount {
     pub keys: usize,
-    /// Whether the run was filled with carts.
+    /// Whether to call the keys "carts", because the run has a fill or a shop.
     pub are_carts: bool,
 }
 
@@ -100,7 +100,7 @@ pub struct NodeGlyph {
     pub replica: Option<u8>,
     /// Its versions of the selected key, or the cells of its only row.
     pub holds: Vec<HeldValue>,
-    /// Number of siblings omitted from `holds`, which is always 0.
+    /// Always 0, because `holds` never omits a sibling.
     pub more: u32,
     /// How many keys it stores. `None` in a run with few keys.
     pub key_count: Option<KeyCount>,
@@ -147,7 +147,8 @@ pub struct HeldValue {
     pub writer: Option<Rc<str>>,
     /// Its clock or timestamp. Set in the versions view, and for siblings.
     pub clock: Option<Rc<str>>,
-    /// The writer's context, if its clock skipped a number. It shows only with the clock.
+    /// The context that the version's writer had seen, if the version's clock skipped a number. It's shown only
+    /// together with `clock`.
     pub(crate) saw: Option<Rc<str>>,
     /// Whether to prefer the clock to the writer's name when space is short.
     pub clock_matters: bool,
@@ -172,7 +173,7 @@ impl HeldValue {
     }
 }
 
-/// The index of a version's color. The page names a version by its writer and never shows the letter.
+/// The index of a version's color. Despite the type's name, the page shows no letter: it names a version by its writer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionLetter(pub u8);
 

@@ -4,7 +4,7 @@ use crate::check::sweep::Setting;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SettingsTable {
-    /// Which faults are replayed, and what that means for R + W > N.
+    /// The text that introduces the table: which faults are replayed, and what that means for R + W > N.
     pub intro: String,
     /// The index of the measure that every cell shows first, until the user picks another.
     pub lead: usize,
@@ -33,9 +33,9 @@ pub(crate) struct SettingCell {
     pub is_never_stale: bool,
     /// How bad the results are, from 0 (nothing went wrong) to 4.
     pub badness: u8,
-    /// Whether failures or losses set the badness, rather than stale reads.
+    /// Whether `badness` comes from failed requests or lost writes, rather than from stale reads.
     pub is_severe: bool,
-    /// Everything about the setting, in words.
+    /// This cell's R, W and all its results, in words.
     pub description: String,
 }
 
@@ -50,6 +50,6 @@ pub(crate) struct Measure {
     pub is_zero: bool,
     /// False if there was nothing to count.
     pub has_data: bool,
-    /// Whether this is worse than a stale read.
+    /// Whether this problem occurred, and is of a kind that is worse than a stale read.
     pub is_severe: bool,
 }

@@ -39,7 +39,7 @@ pub(crate) struct VotersSwitch {
 /// A replica's answer in a phase of Paxos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Vote {
-    /// It agreed after this many microseconds.
+    /// The replica agreed in this phase, after this many microseconds.
     For(Phase, u64),
     Against,
 }

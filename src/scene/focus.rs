@@ -13,10 +13,10 @@ pub(crate) struct Extras {
     /// The IDs of messages to leave out. A slide that shows one round of messages hides those of later rounds.
     pub hidden_messages: Vec<u64>,
     pub plot: Option<Rc<ScalePlot>>,
-    /// The run's preset, and the same run's load on a cluster with one leader.
+    /// The name of the run's preset, and the load when the same run is replayed on a cluster with one leader.
     pub leader_replay: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
-    /// What the clients would write to a key that has no value yet.
+    /// The kind of value, such as a cart, that clients would write to a key that has none yet.
     pub values: super::ValueKind,
     pub history: HistoryFocus,
     pub sequence: super::SequenceFocus,
@@ -60,7 +60,7 @@ impl Purpose {
 pub(crate) struct Focus {
     /// The commands that the step has yet to issue.
     pub upcoming: Vec<Command>,
-    /// The number of requests before the step's setup.
+    /// The number of requests that were sent before this lesson step and its setup began.
     pub earlier_requests: u32,
     /// The first trace event after the setup of the step or the puzzle.
     pub first_event: Option<u32>,
@@ -92,8 +92,8 @@ impl Focus {
         self.upcoming.iter().filter_map(Command::request)
     }
 
-    /// Returns true if an upcoming request takes the place of the key's earlier read or write in the Quorum view.
-    /// A write replaces both, and a read only the read.
+    /// Returns true if an upcoming request will replace the key's last read (if `is_read`) or last write in the Quorum
+    /// view. An upcoming write replaces both, and a read only the read.
     pub(crate) fn replaces_earlier(&self, key: &str, is_read: bool) -> bool {
         self.upcoming_requests().any(|it| *it.key == *key && (is_read || !it.operation.is_read()))
     }

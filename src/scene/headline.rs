@@ -18,7 +18,7 @@ pub struct Headline {
 /// A remedy that a headline names, and that the page offers with it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cure {
-    /// The page links the lesson on conditional writes.
+    /// Conditional writes. The page links to the lesson about them.
     Conditions,
     AntiEntropy,
 }

@@ -61,7 +61,7 @@ pub(crate) struct Handle {
     pub request: usize,
     pub end: BarEnd,
     pub time: u64,
-    /// Its place along the time axis, in tenths of a pixel.
+    /// The handle's position along the time axis, in tenths of a pixel.
     pub place: i32,
     /// Whether time runs downward.
     pub is_upright: bool,

@@ -108,7 +108,7 @@ pub struct LessonRow {
     pub chapter: Option<Rc<str>>,
     /// The exam terms that the lesson teaches.
     pub(crate) terms: Vec<Rc<str>>,
-    /// The closing sentence, once the lesson is finished.
+    /// The lesson's closing sentence. `None` until the learner has finished it.
     pub(crate) point: Option<Rc<str>>,
     pub(crate) is_core: bool,
 }
@@ -147,7 +147,7 @@ pub struct Spotlight {
     pub nodes: Vec<u16>,
     pub clients: Vec<u16>,
     pub panels: Vec<LessonPanel>,
-    /// The steps of the open explanation.
+    /// The numbered causes in the open **Why?** explanation.
     pub causes: Vec<super::Cause>,
     /// The open explanation's messages that didn't arrive.
     pub story: Vec<StoryMessage>,
@@ -155,7 +155,7 @@ pub struct Spotlight {
     pub events: Rc<[u32]>,
 }
 
-/// A message that led to an answer.
+/// A message that led to the result that **Why?** explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoryMessage {
     pub from: End,
@@ -220,14 +220,14 @@ pub struct LessonCard {
     pub onward: Onward,
     /// Whether the learner has completed the step, which highlights the main button.
     pub is_ready: bool,
-    /// Whether the learner is prompted to try first. They can still skip.
+    /// Whether the page prompts the learner to try the step before going on. They can still skip it.
     pub is_nudged: bool,
     /// Set if the lesson is a practice question.
     pub practice: Option<super::PracticeCard>,
     pub(crate) invitation: Option<Invitation>,
     /// The step's sentence about the message that decides its result, while playback is paused at that message.
     pub(crate) held: Option<Rc<str>>,
-    /// The titles of the parts that the learner has seen, from the first on.
+    /// The titles of this lesson's parts, from the first to the furthest that the learner has reached.
     pub(crate) seen: Vec<Rc<str>>,
     pub(crate) may_skip: bool,
     /// The name and title of the lesson that this step links to.
@@ -390,7 +390,7 @@ pub struct PuzzleCard {
     /// The number of goals before the first unmet one. `goals` counts all the goals that the author has worded.
     pub(crate) met: usize,
     pub(crate) goals: usize,
-    /// The title of the test that is on the stage.
+    /// The title of the puzzle's test that the stage is showing, if any.
     pub(crate) test: Option<Rc<str>>,
     pub is_solved: bool,
     /// The takeaway: what the learner has shown by solving the puzzle.
@@ -417,7 +417,7 @@ pub struct LessonEnd {
     pub next: Option<(Rc<str>, Rc<str>)>,
     /// The problem that the next lesson solves.
     pub(crate) next_problem: Option<Rc<str>>,
-    /// The name and title of the lesson that solves this one's problem.
+    /// The name and title of the lesson that solves the problem that this lesson showed.
     pub(crate) cure: Option<(Rc<str>, Rc<str>)>,
 }
 

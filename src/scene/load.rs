@@ -59,7 +59,7 @@ pub(crate) enum Bottleneck {
     /// These nodes are full, and are slower than every node that has room.
     Slow(Vec<NodeId>),
     HotCart(Vec<NodeId>),
-    /// The visits alone would fit, but each causes more jobs than usual.
+    /// The nodes could serve the visits, but retries make each visit cause more jobs than usual.
     Retries {
         each: u32,
         usual: u32,
@@ -104,14 +104,14 @@ impl NodeLoad {
 pub(crate) struct Score {
     pub saved: u32,
     pub failed: u32,
-    /// The latency that a puzzle's goal limits.
+    /// The measured latency, if a puzzle's goal sets a limit on it.
     pub latency: Option<crate::time::SimDuration>,
 }
 
 /// A plot of how many visits a second two systems can save at most, for each cluster size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ScalePlot {
-    /// The run's system and its rival, and then both again with one hot cart.
+    /// The plot's lines: the run's system and the one it's compared with, and then both again with one hot cart.
     pub lines: Vec<ScaleLine>,
     /// How many jobs each node can serve in a second.
     pub capacity: u32,

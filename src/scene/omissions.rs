@@ -31,7 +31,7 @@ pub(crate) enum Omit {
     EarlierRequests,
     /// The lanes of clients without a request.
     IdleClients,
-    /// Plain puts, while a Paxos proposal can be shown instead.
+    /// Writes that don't use Paxos, so that the Quorum view keeps showing a Paxos proposal instead.
     PlainPuts,
     /// Which clients wrote the copies of a set or a counter, and the copies' last merge.
     Meetings,

@@ -41,7 +41,7 @@ pub struct ClientPanel {
     pub offset_us: i64,
     /// Whether timestamps decide which write wins.
     pub clock_decides: bool,
-    /// Whether it coordinates all its requests, so that it has no node to choose.
+    /// Whether the client coordinates all its requests itself, so that it has no node to choose.
     pub(crate) asks_directly: bool,
     /// `None` if the system has no conditional puts.
     pub(crate) condition: Option<super::conditions::ConditionPanel>,
@@ -57,7 +57,7 @@ pub(crate) struct KeyForm {
     pub written: Option<DataType>,
     /// A set's items in the client's last reply.
     pub items: Vec<Rc<str>>,
-    /// A counter's total in that reply.
+    /// A counter's total in the client's last reply.
     pub total: Option<i64>,
 }
 
@@ -193,7 +193,7 @@ pub enum QuorumVerdict {
     ByDataCenter {
         /// Whether a read overlaps the writes from its own data center.
         locally: bool,
-        /// Whether it overlaps the writes from all of them.
+        /// Whether a read overlaps the writes from every data center.
         everywhere: bool,
     },
 }
@@ -459,7 +459,7 @@ pub struct NodePanel {
     pub ranges: Vec<String>,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,
-    /// Shown instead of `keys`, in a run with many keys.
+    /// The number of stored keys, which is shown instead of `keys` in a run with many keys.
     pub key_count: Option<super::KeyCount>,
     /// Stored hints as (target, key).
     pub hints: Vec<(Rc<str>, Rc<str>)>,

@@ -55,7 +55,7 @@ pub(crate) const OTHER_REQUESTS_ROW: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NodeLook {
-    /// Not a replica of the key.
+    /// The look of a node that isn't a replica of the key.
     Plain,
     Replica,
     StandIn,
@@ -98,7 +98,7 @@ pub(crate) enum QuorumResult {
     /// The coordinator has its answers, and the client doesn't know yet.
     Met,
     Saved,
-    /// At level ANY, a hint was enough.
+    /// The write succeeded at level ANY, with only a hint stored.
     OnlyHinted,
     Deleted,
     /// The read returned this many versions.

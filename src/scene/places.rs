@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-/// The arrangements that the system panel offers.
+/// The layouts of racks and data centers that the system panel offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Places {
     OneDataCenter,
@@ -18,7 +18,7 @@ pub enum Place {
     DataCenter(u8),
 }
 
-/// One action on all nodes of a place.
+/// An action on all nodes of a rack or a data center.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlaceAction {
     Kill(Place),

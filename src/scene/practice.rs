@@ -52,7 +52,7 @@ impl PracticeKind {
     }
 }
 
-/// The open question, and the tally since the page was loaded.
+/// The open practice question, and how many were answered and right since the page was loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PracticeCard {
     pub kind: PracticeKind,

@@ -28,7 +28,7 @@ pub(crate) enum Role {
     Solid,
     /// A ring's arc in a pale hue.
     Faint,
-    /// The stage's own color, to set a mark off from what is behind it.
+    /// A fill in the stage's background color, to set a mark off from what is behind it.
     Backing,
     Line,
     ThinLine,

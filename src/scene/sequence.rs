@@ -32,14 +32,14 @@ pub(crate) struct Sequence {
     pub story: Vec<(u32, Rc<str>)>,
 }
 
-/// A stretch in which nothing changes on a node.
+/// A stretch of a node's lane during which its state and its copies don't change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SequenceBand {
     pub node: u16,
     /// The range of trace lengths for which the band describes the node.
     pub events: Range<u32>,
     pub state: NodeState,
-    /// Each version's value, and the replica that it's meant for.
+    /// Each version that the node holds: its value, and the ID of the replica that it's meant for.
     pub copies: Vec<(Rc<str>, u16)>,
 }
 

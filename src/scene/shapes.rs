@@ -66,7 +66,7 @@ pub enum Hue {
     Neutral,
     Node(NodeColor),
     Version(VersionLetter),
-    /// The key, and writes.
+    /// The color of the selected key, and of writes.
     Accent,
     /// Reads, and success.
     Good,
@@ -99,7 +99,8 @@ pub struct StageButton {
     pub area: Area,
     /// The accessible name.
     pub label: Rc<str>,
-    /// The page draws these, and exports don't. Empty if the shapes under the button already show it.
+    /// The shapes that show the button, on the page but not in exports. Empty if the picture under the button already
+    /// shows it.
     pub face: Vec<Shape>,
     /// `None` unless the button toggles.
     pub is_pressed: Option<bool>,

@@ -9,9 +9,9 @@ use std::rc::Rc;
 #[doc(alias = "TrafficChart")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// The number of seconds that fit.
+    /// How many one-second bars fit on the strip.
     pub(crate) slots: u64,
-    /// The second in the first slot.
+    /// The second that the leftmost bar stands for.
     pub(crate) first: u64,
     pub(crate) bars: Vec<Rc<SecondBar>>,
     pub(crate) marks: Vec<StripMark>,
@@ -23,7 +23,8 @@ pub struct Strip {
     pub(crate) worst: Option<(u64, Fate)>,
     /// The playhead's second, while one visit is being watched.
     pub(crate) watched: Option<u64>,
-    /// Whether the headline has just settled after a change, and is worth announcing.
+    /// Whether screen readers should announce the headline: the shop has closed, or the last change was about two
+    /// seconds ago.
     pub(crate) is_news: bool,
 }
 
@@ -33,7 +34,7 @@ pub(crate) struct SecondBar {
     pub second: u64,
     /// The heights of the bar's parts, from the bottom up: visits that are fine, stale, lost, waiting and not saved.
     pub parts: [u32; 5],
-    /// The puts' typical and 99th-percentile latency.
+    /// The puts' median and 99th-percentile latency, in thousandths of the latency axis.
     pub latency: [u32; 2],
     pub worst: Option<Fate>,
     /// All of the second's numbers, as text.
@@ -50,13 +51,13 @@ pub(crate) struct StripMark {
     pub lines: Vec<String>,
 }
 
-/// The totals since the last change.
+/// The totals of the shop's visits since the last fault or change of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Figures {
     pub counts: [Figure; 4],
-    /// The puts' typical and 99th-percentile latency.
+    /// The puts' median and 99th-percentile latency, as text.
     pub latency: [Rc<str>; 2],
-    /// Which visits were counted.
+    /// A text that says which visits these totals cover.
     pub counted: Rc<str>,
 }
 

@@ -32,7 +32,7 @@ pub struct Stage {
     /// Font size of message labels, in tenths of a CSS pixel.
     #[doc(alias = "font_size")]
     pub letters: i32,
-    /// Indexed by node ID.
+    /// The nodes on the stage, indexed by node ID.
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub clients: Rc<[Rc<ClientGlyph>]>,
     /// Message routes, drawn beneath the cards.

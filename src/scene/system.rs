@@ -19,7 +19,7 @@ pub struct SystemPanel {
     pub(crate) has_log: bool,
     /// All other settings.
     pub knobs: Vec<KnobRow>,
-    /// The rules that we left off although the real system runs them, each with the value that switches it on.
+    /// The rules that the real system runs but that are off here, each with the value that switches it on.
     pub(crate) switched_off: Vec<(Knob, KnobValue)>,
     /// The initial nodes.
     pub nodes: Vec<Rc<str>>,

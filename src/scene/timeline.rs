@@ -100,7 +100,7 @@ pub struct Lane {
     pub outages: Vec<(i32, i32, NodeState)>,
     /// A histogram of its traffic, used when there are too many messages to draw.
     pub bars: Vec<Bar>,
-    /// Periods when a shown job waited in its queue or was served, as (left, right).
+    /// Periods when a job that the timeline shows was queued or being served at this node, as (left, right).
     pub(crate) waits: Vec<(i32, i32)>,
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TimelineOverlay {
-    /// The messages that stay bright. `None` if nothing is dimmed.
+    /// The messages that stay bright while the rest are dimmed. `None` if nothing is dimmed.
     pub lit: Option<Rc<[Stroke]>>,
     pub lineage: Option<Lineage>,
     pub steps: Vec<StepMark>,

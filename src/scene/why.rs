@@ -22,7 +22,7 @@ pub struct WhyPanel {
     /// The causes and what they highlight. Empty while they're being tested.
     pub light: Spotlight,
     pub alternatives: Vec<Alternative>,
-    /// Whether the changes are still being tried. `alternatives` is empty until then.
+    /// Whether what-if changes are still being tried in forks. `alternatives` is empty until that's done.
     pub is_trying: bool,
     /// Related questions about the same key.
     pub related: Vec<Prompt>,
@@ -98,7 +98,7 @@ pub struct OutcomeRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SystemReplay {
     pub presets: [&'static str; 2],
-    /// How much of the runs has been played. There is no comparison until both are complete.
+    /// How much of the two runs has been played, in percent. There is no comparison until both are complete.
     pub percent: u64,
     pub titles: [Rc<str>; 2],
     /// The totals of the shop's visits, up to the time that both runs show. Empty if the shop never opens.

@@ -111,7 +111,7 @@ pub struct Invocation {
 }
 
 impl Invocation {
-    /// Drops `via` if the client coordinates this request itself. Returns true if there was one.
+    /// Clears `via` if the client coordinates this request itself. Returns true if that changed `via`.
     pub(crate) fn drop_unused_via(&mut self, policy: &Policy) -> bool {
         let is_direct = policy.client_coordinates(self.operation.is_read());
         self.fails_over &= !is_direct;
@@ -231,7 +231,7 @@ pub enum Command {
     Finish(OpId),
     /// Runs hinted handoff from the first node to the second.
     HandOff(NodeId, NodeId),
-    /// Makes a node the leader. The flag fences the old leader: it steps down even if unreachable.
+    /// Makes a node the leader. If the flag is true, the old leader is fenced: it steps down even if unreachable.
     Promote(NodeId, bool),
     /// Makes the first node discard its data and resync from the second, its leader.
     Follow(NodeId, NodeId),

@@ -278,7 +278,8 @@ mod tests {
         (faults.effect(FROM, TO, kind).cloned(), is_slow, is_lossy)
     }
 
-    /// The rules to add, the expected results for writes and reads, and the number of rules left.
+    /// A test case: the rules to add, what `fate` should return for a write and for a read, and how many rules should
+    /// remain.
     type Case = (
         Vec<(Option<MessageKind>, LinkEffect)>,
         (Option<LinkEffect>, bool, bool),

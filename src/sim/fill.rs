@@ -78,7 +78,8 @@ pub(crate) struct Filled {
 }
 
 impl Filled {
-    /// Takes note of the run's next command, and returns the carts that it stores, in order.
+    /// Records the run's next command, as `note` does. If it's a fill, returns the numbers of the carts that it stores,
+    /// in order.
     pub(crate) fn follow(&mut self, command: &Command) -> Vec<u16> {
         let count = if let Command::Fill(count) = command { *count } else { 0 };
         let carts = self.missing(count).collect();
@@ -86,7 +87,7 @@ impl Filled {
         carts
     }
 
-    /// Takes note of the run's next command.
+    /// Records the run's next command: how far a fill reaches, or which cart is written before a fill reaches it.
     pub(crate) fn note(&mut self, command: &Command) {
         let written = match command {
             Command::Fill(count) => return self.count = self.count.max(*count),

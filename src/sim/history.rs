@@ -179,7 +179,7 @@ impl History {
         self.excerpt().map_or(self.branch().trace.events(), |excerpt| &excerpt.events)
     }
 
-    /// Returns the event number at which the unthinned part of the trace starts.
+    /// Returns the event number from which the trace is complete. Earlier idle rounds may have been dropped.
     pub fn whole_from(&self) -> u32 {
         self.branch().trace.whole_from()
     }

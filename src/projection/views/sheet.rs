@@ -123,12 +123,12 @@ impl<'a> Sheet<'a> {
         add(&mut self.drawing.above, hue, mark);
     }
 
-    /// Adds a piece, which has its own colors.
+    /// Adds the marks of a piece, such as a chip or a cross. They bring their own colors, so they get no hue.
     pub fn add_piece(&mut self, marks: Vec<Mark>) {
         self.drawing.above.push(Shape { hue: Hue::Neutral, marks });
     }
 
-    /// Returns the place of a chip with this middle.
+    /// Returns the rectangle that `chip` covers when centered on `middle`.
     pub fn chip_slot(&self, chip: &Chip, middle: (f64, f64)) -> Slot {
         Slot::around(
             middle,
@@ -192,7 +192,7 @@ impl<'a> Sheet<'a> {
         self.push(hue, arrowhead(&scaled, from, tip));
     }
 
-    /// Adds a button whose face is what `paint` draws, so that exports leave it out.
+    /// Adds a button. What `paint` draws belongs to the button and not to the picture, so exports leave it out.
     pub fn action(
         &mut self,
         slot: Slot,
@@ -277,7 +277,7 @@ pub(super) fn arrowhead(layout: &Layout, from: PointF, tip: PointF) -> Mark {
     Role::Solid.path(format!("M{}L{}L{}z", barb(1.0), point_attr(tip.point()), barb(-1.0)))
 }
 
-/// Returns the first of these texts that fits into `area`.
+/// Returns a mark for the first of `texts` that fits into `area`, or `None` if none fits.
 pub(super) fn text(
     font: Font,
     texts: &[impl AsRef<str>],

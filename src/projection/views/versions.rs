@@ -24,7 +24,7 @@ use graph::Graph;
 use lineage::Lineage;
 use verdict::Comparison;
 
-/// The least height for a picture above the verdict, in unscaled CSS pixels.
+/// The least height at which a picture is drawn above the verdict on two versions, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 110.0;
 /// The preferred size of a picture, in unscaled CSS pixels. On a larger sheet, its text grows.
 const SPARSE: (f64, f64) = (520.0, 280.0);
@@ -92,7 +92,8 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     sheet.finish(describe(&lineage, &comparison))
 }
 
-/// Draws the graph above the comparison. A lesson's comparison takes its room from the graph, so no node moves.
+/// Draws the graph of versions, and below it the comparison of two. A lesson's comparison takes its room from the
+/// graph, so no node moves.
 fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
     let mut room = sheet.whole();
     let has_table = lineage.compares_counters() || lineage.lined_up.is_some();
@@ -122,7 +123,7 @@ const fn empty(moment: Moment<'_>) -> &'static str {
     if moment.extras.purpose.is_export() { words::EMPTY } else { labels::VERSIONS_EMPTY }
 }
 
-/// How many versions the description lists.
+/// The most versions that the description for screen readers lists.
 const DESCRIBED_MAX: usize = 8;
 
 fn describe(lineage: &Lineage<'_>, comparison: &Comparison) -> String {

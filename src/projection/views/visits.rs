@@ -71,7 +71,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<A
     Some(Arranged::new(layout, drawing))
 }
 
-/// Lines the nodes up below the panels, and returns the panels' room.
+/// Lines the nodes up at the bottom, and returns the area above them for the charts.
 fn place(layout: &mut Layout) -> Option<Area> {
     if !layout.has_senders {
         layout.clients.clear();
@@ -108,7 +108,8 @@ fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     all
 }
 
-/// Describes the cluster after this many commands, the upcoming ones included.
+/// Returns a chart's title, long and short. It describes the cluster after its first `commands` commands, counting a
+/// lesson's upcoming ones.
 fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
     let history = moment.history;
     let (mut policy, mut pause) = (&history.beginning().cluster().policy, SimDuration::ZERO);

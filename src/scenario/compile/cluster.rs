@@ -220,14 +220,15 @@ macro_rules! set_rules {
         $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace $trace:tt, knob $knob:tt,
         file $file:tt $(, check($position:literal, $check:ident))?;
     )+}) => {
-        /// Copies the given rules into the policy.
+        /// Copies each rule that the file's `cluster` sets into `policy`.
         fn set_rules(cluster: &Cluster, policy: &mut Policy) {
             $(if let Some(given) = cluster.$field {
                 policy.$field = given.into_policy();
             })+
         }
 
-        /// Returns the check at index `position`, with the field's name and duration, if the field is set.
+        /// Returns the validation with the number `position`, and the name and value of the duration field that it
+        /// applies to. Returns `None` if that field isn't set.
         #[deny(unreachable_patterns, reason = "a position used twice would skip a check")]
         fn check_at(position: u8, cluster: &Cluster) -> Option<(Check, &'static str, SimDuration)> {
             match position {
@@ -267,7 +268,7 @@ pub(super) fn rules(
     direct::check_rules(policy, place, problems);
 }
 
-/// Warns if the quorum of the cluster at `place` has more replicas than there are nodes.
+/// Warns if N is greater than the number of nodes in the cluster at `place`.
 pub(super) fn warn_of_few_nodes(
     policy: &Policy,
     nodes: u16,

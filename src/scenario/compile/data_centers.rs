@@ -19,7 +19,8 @@ const CENTERS: Place<'_> = CLUSTER.field("data_centers");
 
 type Given = [(String, format::DataCenter)];
 
-/// Returns true if the cluster may have data centers, and an N above its number of nodes.
+/// Returns true if the cluster's preset has keyspaces, like Cassandra. It may then have data centers, and an N above
+/// its number of nodes.
 pub(super) fn is_keyspace(cluster: &Cluster) -> bool {
     cluster.preset.as_deref().and_then(System::named).is_some_and(System::has_keyspace)
 }
@@ -194,8 +195,8 @@ pub(super) fn warn_of_few_nodes(n: u8, nodes: usize, place: &Place<'_>, problems
     }
 }
 
-/// Lengthens the default time-outs by the distance. A replica gets one more round trip. A request gets four:
-/// a read may ask for digests, for full copies and for a repair, and one replica may time out.
+/// Lengthens the default time-outs for the latency between data centers. A replica gets one more round trip. A request
+/// gets four: a read may ask for digests, for full copies and for a repair, and one replica may time out.
 pub(crate) fn allow_for_distance(policy: &mut Policy, remote: &Latency) {
     let slow = match remote {
         Latency::Fixed(delay) | Latency::Uniform(_, delay) => delay.as_us(),

@@ -24,7 +24,7 @@ use crate::scenario::format::{
 use crate::scenario::json;
 use crate::scenario::place::Place;
 
-/// Reports any errors in `given`, and returns `None` if it can't be compiled.
+/// Compiles one expectation and reports any errors in it. Returns `None` if it can't be compiled.
 pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<Expected> {
     let head = one_form(scope, given, place)?;
     watched::check_nesting(scope, head, place)?;
@@ -168,7 +168,7 @@ fn relation(scope: &mut Scope<'_>, given: &Relation, place: &Place<'_>) -> Optio
     Some(Expected::Relation { a, b, is: given.is })
 }
 
-/// Reports an error if the range matches everything or nothing.
+/// Returns `given` unchanged, and reports an error if it's a range that matches every count or none.
 fn amount(scope: &mut Scope<'_>, given: Option<Amount>, place: &Place<'_>) -> Option<Amount> {
     if let Some(fault) = given.and_then(Amount::fault) {
         scope.error(place, fault);

@@ -70,7 +70,7 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     Task::Invoke { invocation, context: source }
 }
 
-/// Returns the node that a request names, and whether its client fails over.
+/// Returns the coordinator that `via` names, if any, and whether the client may fail over to another node.
 pub(super) fn coordinator(
     scope: &mut Scope<'_>,
     via: Option<&str>,

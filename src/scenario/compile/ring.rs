@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 const CLUSTER: Place<'_> = Place::Root.field("cluster");
 
-/// Returns the cluster's given positions, if it has any. A given ring also sets the policy's number of tokens.
+/// Returns the ring positions that the file gives, if any. Positions for nodes also set the policy's number of tokens.
 pub(super) fn given_ring(
     cluster: &Cluster,
     names: &Names,

@@ -39,7 +39,7 @@ pub struct Scope<'a> {
     /// The keys that any step reads, writes or seeds.
     pub(super) used_keys: BTreeSet<String>,
     pub(super) keys: BTreeSet<Rc<str>>,
-    /// Whether any step is a fill.
+    /// Whether any step is a `fill`, which stores many carts as initial data.
     pub(super) fills: bool,
     /// Whether the shop is open as of the current step.
     pub(super) is_shop_open: bool,
@@ -72,7 +72,7 @@ pub struct Scope<'a> {
     pub(super) ring: Option<(Ring, Names)>,
     /// Whether the setup compiled without problems.
     pub(super) has_sound_setup: bool,
-    /// Whether membership is still unchanged.
+    /// Whether no step so far has changed the membership, so the initial ring still applies.
     pub(super) has_first_ring: bool,
     /// Whether N may exceed the number of nodes.
     pub(super) is_keyspace: bool,
@@ -231,7 +231,7 @@ impl<'a> Scope<'a> {
         key
     }
 
-    /// Works like [`Self::used_key`] for a key that is the value at `place`.
+    /// Works like [`Self::used_key`], but `place` points at the key itself, not at an object with a `key` field.
     pub fn used_named_key(&mut self, key: &str, place: &Place<'_>) -> Rc<str> {
         self.is_used(key, place);
         self.named_key(key, place)

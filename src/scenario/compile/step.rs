@@ -18,7 +18,7 @@ use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 
-/// Reports any errors in the step, and returns `None` if it can't be compiled.
+/// Compiles one step and reports any errors in it. Returns `None` if it can't be compiled.
 pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Option<PlannedStep> {
     let when = when(scope, step, place);
     let name: &'static str = (&step.action).into();
@@ -192,7 +192,7 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
     Task::Set { rules: Box::new(cluster.clone()), policy: Box::new(scope.policy.clone()) }
 }
 
-/// Fills in the parts of the quorum that a `set` doesn't name.
+/// Returns the `rules` of a `set` step, with the quorum's missing parts taken from the current `policy`.
 fn with_whole_quorum(rules: &Cluster, policy: &Policy, nodes: u16) -> Cluster {
     let mut old = Quorum::of(policy.quorum);
     if policy.topology == Topology::SingleLeader {

@@ -70,7 +70,8 @@ impl Scenario {
         self.story.is_some()
     }
 
-    /// Returns `None` if the file has no story, or one that doesn't fit it.
+    /// Compiles the story saved in the file. Returns `None` if there is none, or if it no longer matches the setup and
+    /// the script.
     pub(crate) fn read_story(&self) -> Option<ReadStory> {
         let (story, _) = self.story.as_ref().filter(|it| it.1)?;
         let origins = story.origins.iter().map(|it| self.origin(it));

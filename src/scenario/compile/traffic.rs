@@ -32,7 +32,7 @@ pub(super) fn traffic(scope: &mut Scope<'_>, shop: &Shop, place: &Place<'_>) -> 
     Command::Traffic(traffic)
 }
 
-/// Reports an error if the shop is open, because the wait would last until a limit ends it.
+/// Rejects a wait for an idle cluster while the shop is open, because only a limit would end that wait.
 pub(super) fn check_idle_wait(scope: &mut Scope<'_>, place: &Place<'_>) {
     if scope.is_shop_open && scope.knows_steps {
         let sentence = "the cluster is never idle while the shop is open; use \"advance\", or \

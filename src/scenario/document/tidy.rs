@@ -84,7 +84,7 @@ impl<'t> Tidier<'t> {
         &self.text[self.at..]
     }
 
-    /// Maps the current output offset to the current input offset.
+    /// Records that the current offset in the JSON corresponds to the current offset in the source text.
     fn mark(&mut self) {
         let Tidied { json, moved } = &mut self.tidied;
         let (from, to) = moved.last().copied().unwrap_or_default();

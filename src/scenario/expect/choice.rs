@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// Expectations that must all hold.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) struct AllOf {
-    /// The list's field name, for messages.
+    /// The name of the file's field that lists these expectations, for error messages.
     pub list: &'static str,
     pub forms: Vec<Expected>,
     /// The `as` names, in binding order.

@@ -24,13 +24,13 @@ pub struct Observed<'a> {
     pub(in crate::scenario) ledger: &'a Ledger,
     /// The script's operations, indexed by [`OpIndex`].
     pub(in crate::scenario) ops: &'a [OpId],
-    /// The script's clock.
+    /// The time that the script has reached.
     pub(in crate::scenario) at: SimTime,
     /// The operations currently bound to `as` names.
     pub(in crate::scenario) chosen: &'a [OpId],
     /// The expectations that are tracked over the whole run.
     pub(in crate::scenario) watches: &'a Watches,
-    /// True if the check comes from a watch rather than a script step.
+    /// Whether a `once`, `always` or `most_siblings` is checking after an event, rather than a script step.
     pub(in crate::scenario) is_moment: bool,
     /// The budget of the expectation being checked, if any.
     pub(in crate::scenario) work: Option<&'a Work>,

@@ -42,13 +42,13 @@ pub(super) fn measured(
     }
 }
 
-/// Returns how many replicas per key to count.
+/// Returns how many of each key's replicas to count: all N if `copies` is set, or else only the first.
 fn replicas(run: Observed<'_>, copies: bool) -> u8 {
     if copies { run.world().cluster().policy.quorum.n } else { 1 }
 }
 
-/// Compares a fraction with its expected value. A number is compared at its own precision, with at least two
-/// decimal places. Bounds are compared exactly.
+/// Compares the fraction `found` with `expected`. An expected number is compared to as many decimal places as it has,
+/// but at least two. Bounds are compared exactly.
 pub(super) fn measure(
     name: &str,
     found: Part,

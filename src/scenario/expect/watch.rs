@@ -24,7 +24,7 @@ pub(in crate::scenario) enum Watched {
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
     watched: Rc<Watched>,
-    /// When the result became final, and what was found then.
+    /// When the expectation's result became final, and a description of what was found then.
     decided: Option<(SimTime, String)>,
     /// The peak number of siblings and when it was first reached.
     most: (u64, SimTime),

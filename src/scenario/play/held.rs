@@ -88,7 +88,8 @@ impl Runner<'_> {
         self.history.world().held().find(|flight| flight.id == id)
     }
 
-    /// Applies `command` to the operation's held requests to `nodes`, or to their answers.
+    /// Applies `command` to the operation's held request to each of `nodes`, or to each one's answer if `answers` is
+    /// set. Fails at the first that isn't held.
     pub(super) fn each_held(
         &mut self,
         op: OpIndex,

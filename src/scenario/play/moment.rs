@@ -50,7 +50,7 @@ impl<'a> Moment<'a> {
     }
 }
 
-/// Replays the run from the start to rebuild the watches.
+/// Replays the run from the start to rebuild the state of the `once`, `always` and `most_siblings` expectations.
 fn watched(scenario: &Scenario, history: &History, mut script: ScriptState) -> ScriptState {
     if scenario.watched.is_empty() {
         return script;

@@ -36,7 +36,7 @@ struct SecondReport {
 /// Each node's share of the time that it spent serving jobs, by name.
 type Busy = BTreeMap<String, f64>;
 
-/// Returns how busy the nodes were in these seconds, unless no node ever had a capacity.
+/// Returns each node's share of `seconds` that it spent serving jobs, or `None` if no node ever had a capacity.
 fn busy(world: &World, seconds: impl Iterator<Item = u64>) -> Option<Busy> {
     if world.usage().is_empty() && !world.cluster().has_capacity() {
         return None;

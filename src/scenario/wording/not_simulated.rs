@@ -16,16 +16,17 @@ const UPDATES: &str =
 const NULL_CELL: &str = "null cells aren't simulated: every cell holds a string, and a \
     single cell can't be deleted; leave out the steps that depend on that";
 
-/// Names in lowercase without separators, and the reason that they aren't simulated.
+/// A list of unsimulated features. Each has its names, in lowercase without separators, and the message that explains
+/// it.
 type Features = &'static [(&'static [&'static str], &'static str)];
 
-/// Consistency levels and other keywords.
+/// The consistency levels and other keywords that aren't simulated.
 const WORDS: Features = &[(&["serial", "localserial"], SERIAL), (&["counter", "crdt"], COUNTERS)];
 
-/// Fields of any object.
+/// The unsimulated features that may appear as a field of any object.
 const FIELDS: Features = &[(&["counter", "counters", "crdt", "datatype"], COUNTERS)];
 
-/// Actions, and fields of a request.
+/// The unsimulated features that may appear as an action, or as a field of a request.
 const REQUEST_FIELDS: Features = &[
     (&["ifexists", "ifnotexists", "ifmatch", "ifnonematch", "ifnotmodified"], CONDITIONS),
     (&["condition", "conditionexpression", "conditionalput", "putifabsent"], CONDITIONS),

@@ -87,7 +87,8 @@ const HOMES: [Home; 11] = [
     },
 ];
 
-/// Describes and shows where `name` belongs, given the `known` fields of the object that rejected it.
+/// Returns where the field `name` belongs, in words and as a JSON template. `known` lists the fields of the object that
+/// rejected it.
 pub(super) fn place_of_field(name: &str, known: &[&str]) -> Option<(&'static str, &'static str)> {
     let homes = HOMES.iter().filter(|home| known.contains(&home.stray_in));
     homes

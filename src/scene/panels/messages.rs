@@ -36,7 +36,8 @@ pub struct MessagePanel {
     pub shared_clock: Vec<ClockEntry>,
     /// Whether it's held individually, rather than by a link or network rule, and can be released.
     pub is_held_by_itself: bool,
-    /// Whether it arrived after a nonzero delay, so it could have been dropped on the way.
+    /// Whether the message has arrived, and took time to do so. The user can then replay the run with it dropped on the
+    /// way.
     pub has_happened: bool,
     /// An explanation of why it was sent.
     pub why: Option<Rc<str>>,

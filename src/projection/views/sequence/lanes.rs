@@ -14,18 +14,18 @@ use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The heights of a row of bands and of a row of bars.
+/// The height of one row of a node's lane, whose bands show what the node holds. `BAR` is the same for a client's lane.
 pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
 /// The minimum gap between lanes, which has room for a note or a cross. An excerpt has a smaller one.
 const GAP_MIN: f64 = 22.0;
 const EXCERPT_GAP_MIN: f64 = 14.0;
-/// The room for a caption.
+/// The height kept above or below a client's lane for a request's caption.
 pub(super) const OUTSIDE: f64 = 16.0;
 const GAP_MAX: f64 = 58.0;
 /// The room for a note above the first lane.
 const TOP: f64 = 18.0;
-/// On the page, this many clients have a lane before they ask.
+/// How many clients get a lane on the page even before they send a request.
 const IDLE_CLIENTS_MAX: usize = 2;
 
 #[derive(Clone, Copy, Debug)]
@@ -68,7 +68,7 @@ pub(super) fn center_of(names: &Names, owner: End) -> Option<&Rc<str>> {
     Some(&all.centers[usize::from(center)].name)
 }
 
-/// Returns true if a node holds a copy, sends or receives in these columns.
+/// Returns true if `node` holds a copy, or sends or receives a message, within `columns`.
 fn takes_part(key_trace: &KeyTrace, node: End, columns: &Range<usize>) -> bool {
     let mut holdings = key_trace.holdings.iter().filter(|it| overlaps(it.span, columns));
     let mut flights = key_trace
@@ -185,7 +185,7 @@ impl Lanes {
         self.height_with(0.0)
     }
 
-    /// Returns the least height if every lane takes at least `reserved`.
+    /// Returns the diagram's least height if every lane is at least `reserved` high.
     fn height_with(&self, reserved: f64) -> f64 {
         let lanes: f64 = self.all.iter().map(|it| it.height.max(reserved) + self.least_gap).sum();
         TOP + lanes - self.least_gap + self.bottom

@@ -14,7 +14,7 @@ use crate::text::page::{self, sequence as words};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The height of a text's fill.
+/// The height of the fill behind one line of text.
 pub(super) const LINE: f64 = 15.0;
 
 pub(super) struct Painter<'a> {
@@ -23,14 +23,14 @@ pub(super) struct Painter<'a> {
     pub lanes: &'a Lanes,
     pub window: &'a Window<'a>,
     pub visible: Range<usize>,
-    /// Lanes and bands.
+    /// The bottom layer of the drawing, which has the lanes and the nodes' bands.
     pub ground: Sheet<'a>,
     pub arrows: Vec<Shape>,
-    /// Bars and texts.
+    /// The top layer of the drawing, which has the requests' bars and the texts.
     pub top: Sheet<'a>,
-    /// The crosses and notes between the lanes.
+    /// The areas that crosses and notes already cover between the lanes. A new note must avoid them.
     pub taken: Vec<Slot>,
-    /// The values in view. A shortened one must differ from the others.
+    /// All values in view, so that shortening one keeps what sets it apart from the rest.
     values: Vec<HeldValue>,
     shows_clocks: bool,
 }
@@ -85,7 +85,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Returns the whole value if it fits, or else what sets it apart and a count of the rest.
+    /// Returns `value` as text. If that is wider than `room`, lists the items that set it apart, and counts the rest.
     fn shortened(&self, value: &HeldValue, room: f64) -> String {
         let whole = page::held(value);
         if width(LARGE, &whole) <= room {
@@ -125,8 +125,8 @@ impl<'a> Painter<'a> {
             .chain(stamp)
     }
 
-    /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
-    /// left out.
+    /// Writes a label at the start of `room`, on a background of `fill` if given. Skips any part that doesn't fit in
+    /// `room`.
     pub fn write(&mut self, label: &Label, room: Slot, style: Style, fill: Option<Role>) {
         let value = label.value.as_ref().map(|it| self.shortened(it, label.value_width()));
         let text = format!("{}{}{}", label.before, value.unwrap_or_default(), label.after);
@@ -186,7 +186,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Returns where the window, the lanes and the columns are.
+    /// Returns the positions of the diagram's window, lanes and columns, in the form that the scene holds.
     pub fn frame(&self) -> Sequence {
         let (layout, window) = (self.context.layout, self.window);
         let columns =

@@ -8,7 +8,7 @@ use crate::projection::views::sheet::{Slot, Style};
 use crate::scene::{Hue, Role};
 use crate::text::page::sequence::{self as words, remarks};
 
-/// The width of a break, and the height of one of its zigzags.
+/// The width of the zigzag that marks a break in time.
 pub(super) const BREAK: f64 = 22.0;
 const TOOTH: f64 = 11.0;
 

@@ -11,7 +11,7 @@ use crate::projection::partition::{Split, ground};
 use crate::projection::why::end;
 use crate::scene::{Area, Hue, Role};
 
-/// Neighboring lanes of one side.
+/// A run of adjacent lanes that are on the same side of a partition.
 struct Stripe {
     side: u16,
     top: f64,

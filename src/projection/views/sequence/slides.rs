@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// The most requests in a still picture. The earliest ones are left out if there are more.
 const REQUESTS_MAX: usize = 12;
-/// How much a short story may be widened.
+/// The largest factor by which a short diagram is stretched to fill the slide's width.
 const STRETCH_MAX: f64 = 1.8;
 
 /// The columns that an export is about.
@@ -109,7 +109,7 @@ struct Page {
 }
 
 impl Page {
-    /// Takes as many whole requests from the end of these columns as fit, and at least one.
+    /// Returns a page with as many whole requests from the end of `columns` as fit in `room`, and at least one.
     fn within(
         columns: Range<usize>,
         context: DiagramContext<'_>,

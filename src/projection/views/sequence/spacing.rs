@@ -28,9 +28,9 @@ const LEAD_IN: [f64; 2] = [8.0, 100.0];
 pub(super) const STEP: f64 = 7.0;
 /// The distance before a request or a fault, and between two arrowheads on a lane.
 const PAUSE: f64 = 14.0;
-/// How far a bar reaches beyond its two arrows.
+/// How far a request's bar extends beyond the arrows of its call and its reply.
 pub(super) const OVERHANG: f64 = 6.0;
-/// The room that a new request gets at once, so that the view scrolls once for it, and not at each message.
+/// The width reserved as soon as a request begins, so that the view scrolls once per request and not at each message.
 const REQUEST_WIDTH: f64 = 230.0;
 
 /// The scale doesn't change while a message is due to arrive within this time.
@@ -45,7 +45,7 @@ enum Track {
     Notes(End),
     Captions(End),
     Crosses,
-    /// The line above the lanes.
+    /// The strip above the lanes, for remarks that concern all of them.
     Remarks,
 }
 
@@ -58,12 +58,12 @@ pub(super) struct ColumnPosition {
     pub reach: f64,
     /// Like `reach`, but with room reserved for the rest of the latest request.
     pub horizon: f64,
-    /// Where the break before the column ends, if it has one.
+    /// The x at which the break in time before this column ends, if there is one.
     pub break_end: Option<f64>,
     /// The index of the latest column at which the scale was chosen. The scale stays fixed while a request is under
     /// way.
     pub settled: usize,
-    /// Whether no client waits, and no message is about to arrive.
+    /// Whether, after this column, no client is waiting and no message is about to arrive.
     pub is_calm: bool,
 }
 
@@ -72,12 +72,12 @@ pub(super) struct Spacing {
     pub columns: Vec<ColumnPosition>,
     /// The x at which each message's arrow begins.
     pub tails: Vec<f64>,
-    /// The x from which each track is free.
+    /// For each track, the x from which nothing is drawn on it yet.
     free: Vec<(Track, f64)>,
     /// The number of requests under way, and the indexes of the messages in flight.
     waiting: usize,
     flying: Vec<usize>,
-    /// What the places depend on, besides the key trace.
+    /// The lesson excerpt and the edited message's old arrival that these positions were computed for.
     made_for: (Option<Excerpt>, Option<OldArrival>),
 }
 
@@ -96,7 +96,7 @@ fn bars(call: &Call) -> Track {
 }
 
 impl Spacing {
-    /// Places the new columns, but stops once they reach beyond `limit`.
+    /// Computes the x of each column that has none yet, but stops once the columns reach beyond `limit`.
     pub fn catch_up(&mut self, context: DiagramContext<'_>, limit: f64) {
         let old_arrival = context.moment.extras.sequence.old_arrival.filter(|_| context.is_thin);
         if self.made_for != (context.excerpt, old_arrival) {
@@ -165,7 +165,8 @@ impl Spacing {
         });
     }
 
-    /// Returns where the label of a standing partition ends, after the last cross on its line.
+    /// Returns the x at which the current partition's label would end, if written after the last cross. Returns 0 if no
+    /// label is needed.
     fn room_for_partition(&self, context: DiagramContext<'_>) -> f64 {
         let (now, mut partitions) = (self.columns.len(), context.key_trace.partitions.iter());
         let standing = partitions
@@ -176,7 +177,7 @@ impl Spacing {
         })
     }
 
-    /// Makes room for a break after all labels so far, and returns where it ends.
+    /// Makes room for a break in time after all labels so far, and returns the x at which the break ends.
     fn add_break(&mut self, context: DiagramContext<'_>, text: &str, last: ColumnPosition) -> f64 {
         let overhang = (width(SMALL, text) - BREAK) / 2.0 + PADDING;
         if context.excerpt.is_some() {

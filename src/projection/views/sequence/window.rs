@@ -13,12 +13,12 @@ pub(super) const SCALE_MAX: f64 = 1.6;
 /// A shrinking diagram's scale is rounded down to a multiple of 1 divided by this number, so that its font size rarely
 /// changes.
 const SCALE_STEPS: f64 = 24.0;
-/// How much the page may widen a short story.
+/// The largest factor by which the page stretches a short diagram to fill the stage's width.
 const STRETCH_MAX: f64 = 3.0;
-/// The stage that an excerpt fills at the usual scale, and how much it may be widened.
+/// The width and height of a stage on which a lesson's excerpt of the diagram is drawn at scale 1.
 const EXCERPT_STAGE: (f64, f64) = (480.0, 340.0);
 const EXCERPT_STRETCH_MAX: f64 = 3.0;
-/// The width that an excerpt plans for its margins, and for each request.
+/// The widths that a lesson's excerpt of the diagram reserves: for its margins, and for each request.
 const PLANNED: (f64, f64) = (65.0, 95.0);
 
 pub(super) struct Window<'a> {
@@ -30,7 +30,7 @@ pub(super) struct Window<'a> {
     pub offset: f64,
     pub offset_max: f64,
     pub stretch: f64,
-    /// How much wider a still must be to hold its story, in the stage's units.
+    /// How much wider an exported still must be to show all its events, in the stage's units.
     pub lacking_width: i32,
 }
 
@@ -40,7 +40,7 @@ impl<'a> Window<'a> {
         Self { spacing, columns, left, right, offset, offset_max, stretch, lacking_width }
     }
 
-    /// Returns the scale of a story that fits.
+    /// Returns the diagram's scale for when it needn't shrink to fit the stage.
     pub fn usual_scale(layout: &Layout) -> f64 {
         let least = layout.least_letters / TEXT;
         if layout.presents {
@@ -50,7 +50,8 @@ impl<'a> Window<'a> {
         }
     }
 
-    /// Widens or shrinks the story so that it fills the stage, down to the scale `least`. The rest scrolls.
+    /// Stretches or shrinks the diagram to fill the stage, but not below the scale `least`. What still doesn't fit
+    /// scrolls.
     pub fn fitted(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -145,7 +146,7 @@ impl<'a> Window<'a> {
         if span.start < self.columns.start { 0.0 } else { self.placed(self.spacing.tails[told]) }
     }
 
-    /// Returns the column in which something ended, if that has happened.
+    /// Returns the column in which `span` ends, or `None` if it hasn't ended yet.
     pub fn end_of(&self, span: Span) -> Option<usize> {
         span.end.filter(|end| *end < self.columns.end)
     }

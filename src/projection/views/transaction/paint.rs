@@ -26,15 +26,15 @@ use crate::time::SimTime;
 const LINE: f64 = 17.0;
 /// The least and the most space between two lanes.
 const PITCH: (f64, f64) = (19.0, 50.0);
-/// From this width on, a column on the right has the results.
+/// The least width at which the picture gets a column on the right for the requests' results.
 const WIDE: f64 = 560.0;
 const RESULTS: f64 = 124.0;
 const BUTTON: f64 = 26.0;
-/// The least width of a column in which two requests' arrows can be told apart.
+/// The least column width at which two requests' arrows can still be told apart.
 const ARROWS_LEAST: f64 = 50.0;
 const SLOT: f64 = 8.0;
 const HEAD: f64 = 7.5;
-/// A heading's height with only the ballot, with the phase too, and with what the phase asks.
+/// A column heading's three heights: for the ballot alone, with the phase's name, and also with what the phase asks.
 const HEADINGS: [f64; 3] = [22.0, 22.0 + LINE, 23.0 + 2.0 * LINE];
 
 /// The heights of the rows around the lanes.
@@ -45,17 +45,17 @@ struct Heights {
     under: f64,
 }
 
-/// Where everything goes.
+/// The positions and sizes of the picture's lanes, columns, headings and buttons.
 struct Grid {
     whole: Slot,
     nodes: Vec<NodeId>,
-    /// The left edge of the lanes, and the width of one column.
+    /// The x of the lanes' left edge.
     left: f64,
     column: f64,
     /// The right edge of the lanes.
     right: f64,
     top: f64,
-    /// One of [`HEADINGS`].
+    /// The height of the column headings: one of [`HEADINGS`].
     heading: f64,
     pitch: f64,
     /// The height of the row of buttons, or zero.
@@ -71,7 +71,7 @@ impl Grid {
         self.top + self.heading + self.pitch * (f64::from(narrow::<u32>(row)) + 0.3)
     }
 
-    /// Returns a node's lane, or else the middle of all lanes.
+    /// Returns the y of a node's lane, or the middle of all lanes if the node has none.
     fn node(&self, node: NodeId) -> f64 {
         let middle = self.lane(0).midpoint(self.client(true));
         self.nodes.iter().position(|it| *it == node).map_or(middle, |at| self.lane(at + 1))
@@ -207,7 +207,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Returns a column's area. With a rival, it covers only its own client's side.
+    /// Returns the area of the column between `left` and `right`. With two transactions, it covers only the heading and
+    /// the lane of one client.
     fn band(&self, (left, right): (f64, f64), is_second: bool) -> Slot {
         let grid = &self.grid;
         let first = grid.client(false);
@@ -370,7 +371,7 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Draws a round trip's message to one replica, and its answer if that mattered.
+    /// Draws a round trip's message to the replica `to`, and the reply if the coordinator has counted it.
     fn exchange(&mut self, round: &Round<'_>, to: NodeId, hue: Hue) {
         if !self.grid.nodes.contains(&to) {
             return;
@@ -412,7 +413,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Offers to kill the coordinator just before each phase that it has begun.
+    /// Adds a button for each later phase that the transaction has begun, if it fits. It kills the coordinator just
+    /// before that phase.
     fn buttons(&mut self, transaction: &Transaction<'_>) {
         let names = self.moment.history.world().names();
         for pair in transaction.begun(self.now).windows(2) {

@@ -20,15 +20,17 @@ const APART: f64 = 0.2;
 pub(crate) struct Transaction<'a> {
     pub record: &'a OpRecord,
     pub rounds: Vec<Round<'a>>,
-    /// The number of all its round trips, including those that aren't shown.
+    /// How many round trips the transaction has, including those that aren't shown.
     pub count: usize,
     /// When its first round trip began.
     pub began: Option<SimTime>,
-    /// Where its first column goes, from the picture's left.
+    /// The position of the transaction's first column, in columns from the picture's left.
     pub left: f64,
-    /// The right edge of the other transaction's last round trip before this one's reply.
+    /// The leftmost position for the reply to the client: the right edge of the rival transaction's last round trip
+    /// that ended before that reply.
     pub replies_after: f64,
-    /// How long after the other transaction's last round trip it began, unless the requests overlap.
+    /// The time from the earlier transaction's last round trip to this one's start. `None` for the earlier one, or if
+    /// they overlap.
     pub pause: Option<SimDuration>,
 }
 
@@ -39,17 +41,17 @@ pub(crate) struct Round<'a> {
     pub needed: u8,
     pub asked: &'a [NodeId],
     pub value: Option<&'a Value>,
-    /// The put whose unfinished proposal it carries.
+    /// The put whose unfinished proposal this round trip carries, if any.
     pub inherited: Option<OpId>,
-    /// The trace event and the time of its start.
+    /// The number and the time of the trace event that began this round trip.
     pub began: (u32, SimTime),
     /// The trace event and the time of the last answer that it counted.
     ended: (u32, SimTime),
     pub answers: Vec<Vote>,
-    /// The replicas that accepted its proposal, with their events. Their answers may never arrive.
+    /// Each replica that accepted this round trip's proposal, as (trace event, node). Its answer may never arrive.
     pub acceptors: Vec<(u32, NodeId)>,
     pub messages: Vec<&'a Track>,
-    /// Its edges, in columns from the picture's left.
+    /// The round trip's left edge, in columns from the picture's left.
     pub left: f64,
     pub right: f64,
 }
@@ -139,7 +141,7 @@ impl<'a> Transaction<'a> {
         &self.rounds[..self.rounds.partition_point(|round| round.began.0 < now)]
     }
 
-    /// Returns the columns that it needs, with room for the phases that it hasn't reached.
+    /// Returns how many columns the transaction needs, with room for the phases that it hasn't reached.
     pub fn width(&self) -> f64 {
         let planned = |round: &Round<'_>| round.right + f64::from(3 - round.phase as u8);
         self.rounds.iter().map(planned).fold(self.left + 4.0, f64::max)

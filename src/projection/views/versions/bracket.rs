@@ -22,8 +22,8 @@ pub(super) struct Bracket {
 }
 
 impl Bracket {
-    /// Places a bracket for the first context that spans siblings, and removes its clients from `readings`. Without
-    /// room, they keep a pin on each sibling.
+    /// Places a bracket for the first context that covers several siblings, and removes its clients from `readings`.
+    /// Returns `None` if there's no room, and the clients then keep a pin on each sibling.
     pub fn fit(
         sheet: &Sheet<'_>,
         graph: &Graph<'_>,

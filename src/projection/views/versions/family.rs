@@ -16,7 +16,7 @@ pub(super) struct Family<'a> {
     pub lanes: Vec<usize>,
 }
 
-/// Returns the places of the versions that a client has read.
+/// Returns the indexes in `entries` of the versions that a client has read.
 pub(super) fn read_by(entries: &[Entry<'_>], reading: &Reading) -> Vec<usize> {
     let is_read = |at: &usize| {
         entries[*at].is_written

@@ -23,17 +23,17 @@ const CAPTION: f64 = 15.0;
 /// The room below a cart that has no pin.
 const NO_PIN: f64 = 3.0;
 const LEGEND: f64 = 18.0;
-/// The height of the lowest lane, whose cart has two lines and nothing around it.
+/// The smallest height that a lane can have: enough for a cart of two lines, without a caption or pins.
 const LANE_LEAST: f64 = 36.0;
-/// The place of a put that has yet to make its version.
+/// The width and height of the placeholder for a put that hasn't made its version yet.
 const UNWRITTEN: (f64, f64) = (64.0, 30.0);
-/// The place of the empty key, from which several first versions fork.
+/// The width and height of the box for the empty key, from which several first versions fork.
 const ORIGIN: (f64, f64) = (44.0, 22.0);
 /// The minimum and maximum width for the empty key and its arrows.
 const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
 const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
-/// How much each version says.
+/// How much detail the graph shows for each version, and how much room that takes.
 #[derive(Clone, Copy)]
 struct Detail {
     letters: f64,
@@ -65,7 +65,7 @@ pub(super) struct Graph<'a> {
     chips: Vec<Chip>,
     /// Each version's box, indexed like the family's `parents`.
     pub boxes: Vec<Slot>,
-    /// The width of a generation.
+    /// The width of one column, which holds one generation of versions.
     pub column: f64,
     /// The area that the graph takes, which may be less than it was given.
     pub room: Slot,
@@ -252,7 +252,7 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// Draws the empty key with an arrow to each first version, and returns its place.
+    /// Draws a box for the empty key with an arrow to each first version, and returns the box.
     fn draw_origin(&self, sheet: &mut Sheet<'_>) -> Option<Slot> {
         if self.margin == 0.0 {
             return None;
@@ -312,7 +312,8 @@ impl<'a> Graph<'a> {
         ahead.fold(0, u64::saturating_add) > 1
     }
 
-    /// Says who wrote a version, and what that did to its clock.
+    /// Returns the wordings and the style of a version's caption. It names the writer, or warns of dropped counters or
+    /// of an item that came back.
     fn caption(&self, lineage: &Lineage<'_>, at: usize) -> (Vec<String>, Style) {
         let entry = &self.family.entries[at];
         let dropped = lineage.dropped_counters(entry);
@@ -375,7 +376,8 @@ impl<'a> Graph<'a> {
         Some(slot)
     }
 
-    /// Writes a version's fate at its right, where no arrow leaves, or else below it.
+    /// Writes a version's fate, such as "sibling", at the first free spot: at its right if no arrow leaves there, below
+    /// it, or at its left.
     fn write_fate(
         &self,
         sheet: &mut Sheet<'_>,

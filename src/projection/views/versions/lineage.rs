@@ -42,22 +42,22 @@ pub(super) struct Lineage<'a> {
     /// The live versions, each with its place in `all`.
     live: Vec<(usize, &'a Version)>,
     picked: Vec<usize>,
-    /// The places of the two versions that a lesson's step compares.
+    /// The indexes in `all` of the two versions that a lesson's step compares.
     pub lined_up: Option<[usize; 2]>,
-    /// The places of the versions that have a pin.
+    /// The indexes in `all` of the versions that have a pin, which marks a client's context.
     pinned: Vec<usize>,
-    /// The places of the compared versions, in ascending order.
+    /// The indexes in `all` of the two compared versions, in ascending order.
     pub pair: Option<[usize; 2]>,
 }
 
 /// One version, ready to draw.
 pub(super) struct Entry<'a> {
-    /// Its place in the history.
+    /// The version's index in `Lineage::all`.
     pub place: usize,
     pub written: &'a WrittenVersion,
     pub version: &'a Version,
     pub clock: VectorClock,
-    /// False if it comes after the cursor. It then only takes up space.
+    /// False if the version is written after the cursor. It then isn't drawn, and only takes up space.
     pub is_written: bool,
     pub is_compared: bool,
     pub fate: Fate,
@@ -123,7 +123,8 @@ impl<'a> Lineage<'a> {
         self.order.has_clocks().then_some([place(one)?, place(other)?])
     }
 
-    /// Returns the ID that picks a version. It includes the key, so a pick never applies to another key.
+    /// Returns the ID of the button that picks the version at index `place`. It includes the key, so a pick never
+    /// applies to another key.
     fn id(&self, place: usize) -> u32 {
         self.moment.key.id.0 << 20 ^ narrow::<u32>(self.all[place].0)
     }
@@ -268,7 +269,7 @@ impl<'a> Lineage<'a> {
         places.into_iter().map(|place| self.entry(place)).collect()
     }
 
-    /// Counts the versions up to the cursor that a window omits.
+    /// Counts the versions written up to the cursor that aren't among the shown ones, `window`.
     pub fn left_out(&self, window: &[Entry<'_>]) -> usize {
         self.written.saturating_sub(window.len())
     }
@@ -345,14 +346,14 @@ impl<'a> Lineage<'a> {
         self.moment.index.ledger.get(entry.version.origin)
     }
 
-    /// Returns the words in front of a version's value.
+    /// Returns the label that names a version's writer, or marks it as initial data. It goes in front of the value.
     pub fn writer(&self, entry: &Entry<'_>) -> String {
         let is_initial =
             self.request(entry).is_none() && *entry.written.author == *log::seed_author();
         words::writer(if is_initial { words::AT_START } else { &entry.written.author })
     }
 
-    /// Returns true if an arrow leads from `old` to `new`, directly or not.
+    /// Returns true if `new` follows `old` in the graph of versions, directly or through other versions.
     pub fn precedes(&self, old: &Entry<'_>, new: &Entry<'_>) -> bool {
         match self.order {
             Order::Arrival => new.written.parents.contains(&self.all[old.place].0),
@@ -404,7 +405,7 @@ impl<'a> Lineage<'a> {
         }
     }
 
-    /// Returns the owners of the counters to draw for these versions.
+    /// Returns the vector clock actors whose counters are drawn for these versions.
     pub fn actors(&self, entries: &[Entry<'_>]) -> Vec<Actor> {
         if !self.order.has_clocks() {
             return Vec::new();

@@ -25,7 +25,7 @@ const TITLE: Style = Style { size: 17.0, weight: 700, ..VALUE };
 const REASON: Style = Style { weight: 600, ..VALUE };
 const CONTRAST: Style = REASON.hued(Hue::Warning);
 
-/// The copies to show.
+/// The copies of a set or a counter that the view shows, and the result of merging them.
 struct Copies<'a> {
     names: &'a Names,
     updates: Updates<'a>,
@@ -34,9 +34,9 @@ struct Copies<'a> {
     merged: Rc<Crdt>,
     /// Whether some node holds `merged`.
     has_merged: bool,
-    /// Whether no side includes all the others.
+    /// Whether `sides` has several copies, none of which includes all the others.
     is_concurrent: bool,
-    /// Whether a lesson is about to ask for the result.
+    /// Whether a lesson hides the merge's result, such as before it asks for it.
     is_withheld: bool,
     has_sentences: bool,
 }

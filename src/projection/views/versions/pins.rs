@@ -17,7 +17,7 @@ const AFTER: f64 = 7.0;
 const GAP: f64 = 3.0;
 const WORDS: Style = Style { size: TEXT_SMALL, role: Role::OnSolid, ..NAME };
 
-/// The clients that know the same versions.
+/// One pin, shared by the clients that know the same versions.
 pub(super) struct Pin<'a> {
     clients: Vec<&'a str>,
     knowledge: Knowledge,
@@ -59,7 +59,7 @@ fn by_knowledge<'a>(readings: &[&'a Reading]) -> Vec<Pin<'a>> {
 enum Arrangement {
     Stacked,
     InRow,
-    /// In a row at the cart's right.
+    /// The pins form a row at the cart's right.
     Beside,
 }
 

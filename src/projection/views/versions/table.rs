@@ -13,7 +13,7 @@ use std::cmp::Ordering;
 
 const WIDTH_MAX: f64 = 560.0;
 const UNJUDGED_WIDTH: f64 = 400.0;
-/// The height of the rows above and below the counters.
+/// The height of the table's header row, and of its footer row.
 const RIM: f64 = 16.0;
 const ROW: f64 = 24.0;
 const PADDING: f64 = 7.0;
@@ -49,7 +49,8 @@ pub(super) fn comparison_height(lineage: &Lineage<'_>, width: f64) -> f64 {
         + verdict::height(lineage, width.min(WIDTH_MAX) - 2.0 * PADDING)
 }
 
-/// Returns the compared versions sorted by writer, because the order of the writes would hint at the verdict.
+/// Returns the two compared versions, sorted by writer. Listing them in the order they were written would hint at which
+/// is newer.
 fn rows<'a>(lineage: &Lineage<'a>) -> Option<[Entry<'a>; 2]> {
     let mut pair = lineage.pair?.map(|place| lineage.entry(place));
     if pair[0].written.author > pair[1].written.author {
@@ -110,7 +111,7 @@ struct Table<'a> {
     /// The two compared versions. `None` while a question asks which is ahead.
     pair: Option<[Entry<'a>; 2]>,
     actors: Vec<Actor>,
-    /// The number of counters that didn't fit.
+    /// How many counters are left out because their columns didn't fit.
     left_out: usize,
     label: f64,
     counter: f64,
@@ -186,7 +187,7 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Returns the compared version whose counter is higher.
+    /// Returns whichever of the two compared versions has the higher counter for `actor`, or `None` on a tie.
     fn leader(&self, actor: Actor) -> Option<&Entry<'a>> {
         let [upper, lower] = self.pair.as_ref()?;
         match lead(self.pair.as_ref(), actor) {

@@ -23,7 +23,7 @@ const CART: f64 = 22.0;
 const APART: f64 = 9.0;
 /// The least and greatest height of a line of text.
 const LINE: (f64, f64) = (15.0, 26.0);
-/// The greatest distance between the axes.
+/// The greatest distance between the axis of real time and the axis of timestamps.
 const BETWEEN_MAX: f64 = 190.0;
 const PILL: f64 = 18.0;
 const PILL_PADDING: f64 = 14.0;
@@ -41,8 +41,8 @@ pub(super) fn real_time_us(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<i
     lineage.request(entry).map(made_at).map(microseconds)
 }
 
-/// Says who stamped a version and how far off the timestamp is, unless it's right. Also returns that offset in
-/// microseconds.
+/// Returns a text that says who stamped a version and how far off the timestamp is, and that offset in microseconds.
+/// Returns `None` if the timestamp is about right.
 fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
     let (world, request) = (lineage.world, lineage.request(entry)?);
     let ask = &lineage.moment.index.operations.get(&request.op)?.request.ask;
@@ -66,7 +66,7 @@ fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
 struct Write<'a> {
     entry: &'a Entry<'a>,
     real_us: Option<i64>,
-    /// The columns for the real time and for the timestamp.
+    /// The write's column on the axis of real time, and its column on the axis of timestamps.
     columns: [Slot; 2],
     /// How many earlier writes share this write's column, on the real-time axis and on the timestamp axis.
     levels: [f64; 2],
@@ -210,7 +210,8 @@ fn place<'a>(lineage: &Lineage<'_>, entries: &'a [Entry<'a>], room: Slot) -> Vec
 }
 
 impl Write<'_> {
-    /// Returns a point on the line from the real time to the timestamp.
+    /// Returns the point at the fraction `part` of the line from a write's real time to its timestamp. `upper` and
+    /// `lower` are the two axes' y.
     fn along(&self, [upper, lower]: [f64; 2], part: f64) -> (f64, f64) {
         let [from, to] = self
             .columns

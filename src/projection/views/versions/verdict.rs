@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 const LINE: f64 = 15.5;
 
-/// Returns the height kept for any of this history's verdicts at this width.
+/// Returns the height to reserve for a verdict at this width. It's enough for any pair of the key's versions.
 pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
     let lines = match width {
         300.0.. if is_brief(lineage) => return LINE,
@@ -25,7 +25,7 @@ pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
     LINE * if lineage.has_skipped_numbers() { lines + 1.0 } else { lines }
 }
 
-/// Returns true if a lesson's own words give the reason, so the title is enough.
+/// Returns true if the verdict needs only its title, because a lesson's own text gives the reason.
 fn is_brief(lineage: &Lineage<'_>) -> bool {
     lineage.lined_up.is_some()
         && lineage.moment.omitted.has(Omit::Sentences)
@@ -89,7 +89,7 @@ impl Comparison {
         Self { title, reason, is_warning: !is_plain }
     }
 
-    /// Says what a merge did, if one wrote the current version and the user hasn't picked a pair.
+    /// Describes what a merge did, if a merge wrote the current version and the user hasn't picked two to compare.
     pub fn of_merge(lineage: &Lineage<'_>) -> Option<Self> {
         let (merge, moment) = (lineage.entry(lineage.written.checked_sub(1)?), lineage.moment);
         let all = moment.index.versions.get(&moment.key.id)?;
@@ -169,7 +169,7 @@ fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
     found.unwrap_or_else(|| words::BY_AGE.map(str::to_owned))
 }
 
-/// Returns the verdict, and whether its first version is `other`.
+/// Returns how two versions relate, and true if the verdict's wording names `other` first.
 fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionRelation, bool) {
     match lineage.order {
         Order::Arrival => (VersionRelation::Arrival, false),
@@ -215,7 +215,8 @@ fn may_be_truncated(lineage: &Lineage<'_>, pair: [&Entry<'_>; 2]) -> bool {
     limit.is_some_and(|limit| longest >= usize::from(limit))
 }
 
-/// Explains the engine's order of two versions by what their counters alone would say.
+/// Returns how two versions relate, noting where their counters alone would mislead. The flag is true if the wording
+/// names `other` first.
 fn by_clocks(versioning: Versioning, one: &Version, other: &Version) -> (VersionRelation, bool) {
     let Some(relation) = one.relation(other, versioning) else {
         return (VersionRelation::Unordered, false);

@@ -95,7 +95,7 @@ impl Axis {
         told
     }
 
-    /// Returns each request's column, and the number of dots below it.
+    /// Returns the column of each latency in `all`, and how many dots are stacked below it there.
     fn stack(&self, all: &[u32], columns: f64) -> Vec<(usize, u32)> {
         let mut heights = vec![0; truncate::<usize>(columns) + 1];
         let add = |us: &u32| {

@@ -13,7 +13,7 @@ pub(in crate::scenario::compile) struct BindingScope {
     names: Vec<Rc<str>>,
     /// The name of the enclosing field that hides outer `as` names, such as `trial`, and the names that it hides.
     outer: Option<(&'static str, Vec<Rc<str>>)>,
-    /// True inside `once` and `always`.
+    /// Whether the compiler is inside a `once` or an `always`, which check one moment at a time.
     is_momentary: bool,
     /// Indexes of the names referenced so far.
     met: Vec<usize>,

@@ -36,7 +36,8 @@ pub(super) fn moved(scope: &mut Scope<'_>, given: &Moved, place: &Place<'_>) -> 
     Some(Expected::Ring { claim, copies: given.copies.unwrap_or(false), is })
 }
 
-/// Checks that the measure can both pass and fail for values from `least` to `most`.
+/// Validates an expected number or range: for actual values from `least` to `most`, it must be able to both pass and
+/// fail.
 pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: Measure,

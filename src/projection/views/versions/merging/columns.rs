@@ -45,7 +45,7 @@ fn plain(text: String, style: Style) -> ([String; 3], Style) {
     ([text.clone(), text.clone(), text], style)
 }
 
-/// Draws the picture, and returns its description.
+/// Draws a counter's copies as a table, and returns a description for screen readers.
 pub(super) fn draw(
     sheet: &mut Sheet<'_>,
     room: Slot,
@@ -107,7 +107,7 @@ fn verdict(copies: &Copies<'_>, counter: &Counter) -> Option<(String, Option<Str
     })
 }
 
-/// Returns the actors that have counted, and the replicas that haven't.
+/// Returns the actors that get a column: those that have changed the counter, and then the key's other replicas.
 fn actors(facts: &Facts, counter: &Counter) -> Vec<Actor> {
     let idle = facts.replicas.iter().map(|node| Actor::Node(*node, 0));
     let mut actors: Vec<Actor> = counter.columns().map(|(actor, _)| actor).collect();

@@ -11,12 +11,12 @@ use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
-/// Heights of a box's label and of one item, and the padding below the last.
+/// The height of the label at the top of a copy's box.
 const HEAD: f64 = 22.0;
 const ROW: f64 = 21.0;
 const FOOT: f64 = 5.0;
 const GAP: f64 = 10.0;
-/// The room for the arrows.
+/// The width between the copies' boxes and the merged box, where the arrows go.
 const BETWEEN: f64 = 64.0;
 const BOX_WIDTH: f64 = 184.0;
 /// The minimum width at which the copies are drawn one above the other, with the reasons next to them.
@@ -87,7 +87,7 @@ fn reasons(copies: &Copies<'_>, decisions: &[Decision]) -> Vec<(Style, String)> 
     reasons.chain(contrast.map(|text| (CONTRAST, text))).collect()
 }
 
-/// Draws the picture, and returns its description.
+/// Draws a set's copies as lists, and returns a description for screen readers.
 pub(super) fn draw(sheet: &mut Sheet<'_>, room: Slot, copies: &Copies<'_>) -> String {
     let disputed = decisions(copies.updates, &copies.sides, &copies.merged);
     let told = if copies.is_withheld { &[][..] } else { &disputed };
@@ -137,7 +137,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, room: Slot, copies: &Copies<'_>) -> St
     all.collect::<Vec<_>>().join(" ")
 }
 
-/// Places two sides above each other, with arrows to the merged copy. Also returns the room for reasons.
+/// Stacks two copies' boxes, and draws arrows to the merged copy at their right. Returns the three boxes, and the area
+/// left for explanations.
 fn stack(sheet: &mut Sheet<'_>, room: Slot, lists: &[List]) -> (Vec<Slot>, Slot) {
     let fitted =
         |list: &List, most: f64| height(list.rows.as_ref().map_or(1, Vec::len).min(rows_in(most)));
@@ -160,7 +161,8 @@ fn stack(sheet: &mut Sheet<'_>, room: Slot, lists: &[List]) -> (Vec<Slot>, Slot)
     (boxes, right.band(used, room.height - used))
 }
 
-/// Places the boxes side by side. Also returns the room for reasons.
+/// Places `count` boxes side by side, with up to `most` rows each. Returns the boxes, and the area below them for
+/// explanations.
 fn line_up(sheet: &mut Sheet<'_>, room: Slot, count: usize, most: usize) -> (Vec<Slot>, Slot) {
     const ARROW: f64 = 16.0;
     let below = if count > 1 { 2.0 * LINE + 4.0 } else { 0.0 };
