@@ -8,7 +8,7 @@ use crate::limits::ITEMS_MAX;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Why a command doesn't fit what earlier commands wrote.
+/// Why a command can't write a key, given the key's type and items from earlier commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TypeError {
     Mixed {
@@ -46,7 +46,8 @@ impl KeyTypes {
         self.written.get(key).copied().or(is_cart.then_some(DataType::Plain))
     }
 
-    /// Takes note of the next command, unless it doesn't fit.
+    /// Records the keys that `command` writes, with their types. Returns an error if it conflicts with earlier
+    /// commands.
     pub fn follow(&mut self, command: &Command) -> Result<(), TypeError> {
         match command {
             Command::Invoke(asked) => self.request(&asked.key, &asked.operation)?,

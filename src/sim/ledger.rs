@@ -54,7 +54,7 @@ pub struct OpRecord {
     /// If it was created more than once, the first time counts. With leaders, the last time counts instead, up to when
     /// the write reached a quorum or another write built on it.
     pub made: Option<(SimTime, u32)>,
-    /// The writes its leader accepted earlier. Used when leaders order writes without clocks.
+    /// The writes that this write's leader accepted before it. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
     /// True if a delete's initial read found nothing, so no tombstone was written.
     pub found_nothing: bool,
@@ -91,12 +91,12 @@ pub struct OpRecord {
     is_followed: bool,
     /// The nodes for which the coordinator stored a hint.
     pub hinted: Vec<NodeId>,
-    /// The primary and trace event of each hint that a coordinator stored or a stand-in confirmed.
+    /// Each hint that a coordinator stored or a stand-in confirmed, as (the replica that it's for, its trace event).
     hints: Vec<(NodeId, u32)>,
     /// How conflicts were resolved when the write's version was created.
     pub(crate) resolution: Option<Resolution>,
     pub(crate) ttl: Option<SimDuration>,
-    /// Whether the clock limit dropped part of the context that the client sent.
+    /// Whether the limit on a clock's entries dropped part of the context that the client sent.
     pub(crate) is_truncated: bool,
     /// The write that replaced this one although its client hadn't seen this one.
     pub(crate) skipped: Option<Skip>,
@@ -154,7 +154,7 @@ impl OpRecord {
         acknowledged.filter(|_| self.outcome == Some(Outcome::Ok)).map_or(made, |end| made.min(end))
     }
 
-    /// Returns the trace event of [`Self::place`].
+    /// Returns the trace event that orders this write among the others. See [`Self::place`].
     pub(crate) fn made_event(&self) -> u32 {
         self.place().1
     }
@@ -221,7 +221,8 @@ impl OpRecord {
         }
     }
 
-    /// Replaces the context that the client sent with the one that its version got.
+    /// Replaces the context that the client sent with that of the write's `version`, and records whether the clock
+    /// limit cut it.
     fn adopt_context(&mut self, version: &Version) {
         self.is_truncated = self.resolution == Some(Resolution::Siblings)
             && !version.clock().descends(&self.context);

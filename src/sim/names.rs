@@ -107,7 +107,7 @@ impl Names {
             .any(|it| it.eq_ignore_ascii_case(name))
     }
 
-    /// Notes that nodes were told to leave, which makes room in their racks.
+    /// Removes leaving nodes from their racks, which makes room for new ones.
     pub(crate) fn vacate(&mut self, nodes: &[NodeId]) {
         if let Some(centers) = &mut self.data_centers {
             nodes.iter().for_each(|node| Rc::make_mut(centers).remove(*node));
@@ -119,12 +119,12 @@ impl Names {
         self.data_centers.as_deref().filter(|all| all.last() > 0)
     }
 
-    /// Returns true if the two are in different data centers.
+    /// Returns true if `one` and `other` are in different data centers.
     pub(crate) fn are_apart(&self, one: Endpoint, other: Endpoint) -> bool {
         self.data_centers.as_ref().is_some_and(|centers| centers.are_apart(one, other))
     }
 
-    /// Returns the names for nodes that join, in order: a given ring's, then the unused letters.
+    /// Returns the unused names for nodes that join: first those on the scenario's own ring, then the default letters.
     pub(crate) fn free_node_names(&self) -> impl Iterator<Item = Rc<str>> + '_ {
         let given = || self.given_ring.iter().flat_map(|ring| &ring.tokens).map(|(name, _)| name);
         let letters = (0..=u16::MAX).map(|node| Rc::from(letter_name(node)));
@@ -148,7 +148,8 @@ impl Names {
         Some(node)
     }
 
-    /// Applies a command's name changes, for callers that have no world. Returns true if a name changed.
+    /// Applies the joins, replacements and departures in `command`, for callers that have no `World`. Returns true if a
+    /// name changed.
     pub fn follow(&mut self, command: &Command) -> bool {
         match command {
             Command::Join(names) => names.iter().filter_map(|name| self.add_node(name)).count() > 0,
@@ -238,7 +239,7 @@ impl Names {
         self.given_ring.as_ref().or(self.given_keys.as_ref())
     }
 
-    /// Returns a token's or key's position as the scenario numbers it, or `None` without a given ring.
+    /// Converts a ring position to the scenario's own numbering. Returns `None` if the scenario gives no ring.
     pub(crate) fn number_at(&self, position: Position) -> Option<i64> {
         self.given_ring.as_ref().map(|given| given.number_at(position))
     }
@@ -281,7 +282,7 @@ impl Names {
         self.keys.len()
     }
 
-    /// Returns true if the page counts the keys instead of naming them.
+    /// Returns true if the run has so many keys that the page counts them instead of naming them.
     pub(crate) fn has_many_keys(&self) -> bool {
         self.key_count() > KEYS_NAMED_MAX
     }

@@ -18,7 +18,7 @@ use crate::dynamo::ring::{Ring, position_of};
 use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use std::rc::Rc;
 
-/// What the Keys view counts, and how its preview differs from the run.
+/// The Keys view's options: which copies it counts, and what it previews in place of the run's own ring.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeysChoice {
     pub copies: Copies,
@@ -173,7 +173,7 @@ impl<'a> Placed<'a> {
         self.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
     }
 
-    /// Returns what the same change would move under hash mod N.
+    /// Returns what the change of members would move if keys were placed by hash mod N.
     pub(crate) fn moved_by_modulo(&self) -> Option<Moved> {
         let before = &self.change.as_ref()?.members_before;
         let (hashes, n) = (hashes(self.world, &self.keys), self.world.cluster().policy.quorum.n);
@@ -181,7 +181,7 @@ impl<'a> Placed<'a> {
         Some(place(&self.members.nodes).moved_since(&place(before), self.choice.copies))
     }
 
-    /// Returns true if `node` has its copy of the key at this index. In a preview, every replica does.
+    /// Returns true if `node` stores its own copy of `keys[at]`. In a preview, every replica does.
     fn is_stored(&self, at: usize, node: NodeId) -> bool {
         let store = self.world.node(node).map(|node| node.store());
         self.choice.is_preview()
@@ -226,7 +226,7 @@ impl<'a> Placed<'a> {
         self.spread.replicas(at, self.choice.copies).iter().any(|node| !self.is_stored(at, *node))
     }
 
-    /// Counts the filled carts that no member stores anymore.
+    /// Counts the carts from a fill that no member stores anymore.
     pub(crate) fn gone(&self) -> usize {
         let (filled, names) = (self.world.filled(), self.world.names());
         let is_stored = |key: &Key| self.keys.binary_search_by_key(&key.id, |it| it.id).is_ok();
@@ -238,7 +238,7 @@ impl<'a> Placed<'a> {
         (0..self.keys.len()).map(|at| self.spread.replicas(at, self.choice.copies).len()).sum()
     }
 
-    /// Returns the counted copies per member, rounded.
+    /// Returns how many copies each member would hold in an even split, rounded.
     pub(crate) fn fair_share(&self) -> usize {
         let members = self.members.nodes.len();
         (self.copies() + members / 2) / members
@@ -252,7 +252,7 @@ impl<'a> Placed<'a> {
         self.change.as_ref().filter(|_| is_transferring).map(|change| &change.before)
     }
 
-    /// Returns how many replicas a key needs for both reads and writes.
+    /// Returns how many of a key's replicas must be up for both reads and writes to succeed.
     pub(crate) fn needed(&self) -> u8 {
         let policy = &self.world.cluster().policy;
         // A partition's replicas need a majority to elect its leader.

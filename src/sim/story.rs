@@ -81,7 +81,7 @@ pub(crate) struct Origin {
     /// The earlier step that this one builds on, for its context, its sibling, its request or its backup.
     pub source: Option<StepId>,
     pub basis: Basis,
-    /// Whether a conditional put expected what its client last saw.
+    /// Whether the step is a conditional put whose expected value was the one that its client last saw.
     pub expects_last_seen: bool,
     /// Whether something already blocked the step when it was recorded. That's then part of the story, so a replay
     /// doesn't skip or reroute the step.
@@ -103,7 +103,7 @@ pub(crate) enum Basis {
     UnfitContact,
     /// For a merge, how many versions its client held.
     Versions(usize),
-    /// All initial values of the key.
+    /// For a step that sets an initial value, all initial values of its key.
     Seeds(Vec<Seed>),
     /// For a restore, how long after the start of the `source` step its backup was taken.
     Backup(SimDuration),
@@ -116,7 +116,7 @@ pub(crate) struct Target {
     pub id: FlightId,
     pub name: MessageName,
     pub op: Option<OpId>,
-    /// The step whose request it belongs to.
+    /// The step that made the request which this message belongs to.
     pub request: Option<StepId>,
     /// Whether a replay may act on the message before the step's turn. That's safe if it wasn't held, and no earlier
     /// message could be mistaken for it.
@@ -147,7 +147,8 @@ pub(crate) struct PlayedStory {
     /// The position in the run of each of a scene's cues, and then of its end.
     pub stops: Vec<Stop>,
     pub deviations: Vec<Deviation>,
-    /// The time that passed after a what-if's restarts and heals, until the cluster had recovered.
+    /// The total time spent waiting for the cluster to recover after what-ifs that end an outage, such as restarts and
+    /// heals.
     pub recovery: SimDuration,
 }
 

@@ -22,7 +22,7 @@ impl Trace {
         self.summary.until
     }
 
-    /// Lists the events outside quiet rounds.
+    /// Lists the events that thinning would keep: all but those of background rounds that changed nothing.
     pub(crate) fn eventful(events: &[TraceEvent]) -> Vec<&TraceEvent> {
         events
             .iter()

@@ -23,7 +23,7 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Why a step, or a part of it, doesn't apply to the other run.
+/// Why a step, or a part of it, doesn't apply to the run that plays it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Incompatibility {
     Rule(Knob, KnobValue),
@@ -94,8 +94,8 @@ impl Translator {
         step.origin.preset == self.preset && shape(then) == shape(now)
     }
 
-    /// Fits the step's `command` to `other`, which must have run all events that are due by `now`. Returns
-    /// an error if the whole step doesn't apply, and adds to `incompatibilities` if parts don't.
+    /// Adapts the step's `command` to the run `other`, which must have run all events that are due by `now`. Returns an
+    /// error if the whole step doesn't apply, and adds to `incompatibilities` if parts don't.
     pub fn translate(
         &mut self,
         step: &Step,

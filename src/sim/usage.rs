@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub(crate) struct NodeUsage {
     pub reads_us: u64,
     pub writes_us: u64,
-    /// The jobs that arrived, except the handoffs that were turned away.
+    /// How many jobs arrived, not counting the handoffs that were turned away.
     pub jobs: u32,
     /// How many of `jobs` were for the shop's hot cart.
     pub hot: u32,

@@ -19,7 +19,7 @@ pub(crate) enum Slot {
     Key,
     /// A key that the line may leave out.
     AnyKey,
-    /// A key after "to" or "from", where a node could stand too.
+    /// A key after "to" or "from", where the word could also be read as a node's name.
     KeyNotNode,
     /// A value, or a cart's items.
     Items,
@@ -55,7 +55,7 @@ pub(crate) enum Slot {
     Remark,
 }
 
-/// Where a form stands in a line.
+/// The role of a form in a line: the step's timing, the step itself, or a request's detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     /// The words before a step that say when it starts, such as "Meanwhile:".
@@ -74,7 +74,7 @@ pub(crate) struct Words {
     pub line: &'static str,
     /// The other ways to write the line.
     pub also: &'static [&'static str],
-    /// The step as a noun, for Undo, branches and Why?.
+    /// The step as a noun phrase, which names it in Undo, branch names and explanations.
     pub name: &'static str,
     /// The step in the past tense, for Why?. It's empty if the wording depends on the run.
     pub past: &'static str,

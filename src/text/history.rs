@@ -76,7 +76,7 @@ pub(crate) fn doubt(doubt: Doubt) -> &'static str {
     }
 }
 
-/// Writes a request with its client.
+/// Writes the request at index `at`, after its client's name.
 pub(crate) fn named(history: &TypedHistory, at: usize) -> String {
     let own = &history.requests[at];
     format!("{} {}", client(history, own.client), request(history, own))

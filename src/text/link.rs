@@ -17,7 +17,7 @@ pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this co
 pub(crate) const NOT_COPIED_IN_FRAME: &str =
     "Couldn't copy the link. Show its QR code and copy the link from there.";
 
-/// Returns how to write the option with this name, if there is one.
+/// Returns advice on how to write the link option `name`, or `None` if there's no such option.
 pub(crate) fn option(name: &str) -> Option<String> {
     let advice = match name {
         "view" => return Some(views()),

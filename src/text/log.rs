@@ -415,7 +415,7 @@ pub fn repairs<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, stale: &[T]) 
     format!("{} found stale data on {}: {node} sends the newest versions.", ask.of(), list(stale))
 }
 
-/// Reports a read repair of replicas that had no copy, and of any stale ones.
+/// Reports a read repair of the `empty` replicas, which had no copy, and of any `stale` ones.
 pub(crate) fn repairs_missing(
     node: &str,
     ask: RequestSubject<'_>,

@@ -231,7 +231,7 @@ pub(crate) fn skipped(reason: &str) -> String {
     format!("this step is skipped. {reason}")
 }
 
-/// Adds what is wrong with a request's result, in a word or two.
+/// Appends the checkers' verdict to a request's `result` in a few words, such as "stale".
 pub(crate) fn flawed(result: &str, finding: &Finding) -> String {
     let flaw = match finding {
         Finding::StaleRead { .. } => "stale",
@@ -245,7 +245,7 @@ pub(crate) fn flawed(result: &str, finding: &Finding) -> String {
     format!("{result}: {flaw}")
 }
 
-/// Ends a line with its result.
+/// Returns the `#` comment that shows a step's result at the end of its line.
 pub(crate) fn comment(result: &str, reason: Option<&str>) -> String {
     let reason = reason.map(|it| format!(": {it}")).unwrap_or_default();
     format!("  # {result}{reason}").replace(char::is_control, " ")

@@ -167,7 +167,8 @@ pub fn versions_left_out(count: u32) -> String {
     format!(" {count} older not shown")
 }
 
-/// Formats the gap in a writer's context. `anything` is true if it follows a list of seen writes.
+/// Names the writes of `actor` that a writer hadn't seen. `anything` is true if the text follows a list of writes that
+/// it had seen.
 pub fn but_not(actor: &str, range: (u64, u64), anything: bool) -> String {
     let unseen = unseen(actor, range);
     if anything { format!("not {unseen}") } else { format!("has not seen {unseen}") }

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// A clock or a note spells out a name of up to this many letters.
+/// The longest name that a clock or a note shows in full, in letters.
 const SPELLED_MAX: usize = 10;
-/// A disc holds about this many letters. A name with no form that short gets a number.
+/// About how many letters fit on a node's disc. A name that has no form this short gets a number instead.
 const DISC_LETTERS: usize = 3;
 
 /// Names that can appear in one picture.
@@ -52,7 +52,7 @@ impl ShortNames {
         forms.iter().find(|it| letters(it) <= DISC_LETTERS).or(forms.last()).map_or(name, |it| it)
     }
 
-    /// Returns true if `cut`, which has an ellipsis, can stand for no name but this one.
+    /// Returns true if `cut`, a form of `name` with an ellipsis, can't be mistaken for any other name.
     pub fn is_clear(&self, cut: &str, name: &str) -> bool {
         self.names.iter().all(|other| **other == *name || !could_mean(cut, other))
     }
@@ -157,7 +157,7 @@ fn candidates(name: &str, core: &str, cores: &[String]) -> Vec<String> {
     forms
 }
 
-/// Returns each word's first letter and number. A separator stays only between two numbers.
+/// Abbreviates each word to its first letter and any digits at its end. A separator stays only between two numbers.
 fn initials(words: &[&str]) -> String {
     let (mut short, mut separator) = (String::new(), "");
     for whole in words {

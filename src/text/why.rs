@@ -98,7 +98,7 @@ pub(crate) fn receives_named(to: &str, message: &str, from: &str) -> String {
     format!("{to} receives the {message} from {from}")
 }
 
-/// Fills a write's cell in the table of outcomes, if the two runs wrote different values.
+/// Adds the written value to a write's outcome, for the table of outcomes when two runs wrote different values.
 pub(crate) fn outcome_with(outcome: &str, value: &Value) -> String {
     format!("{outcome} with {}", quoted(value))
 }
@@ -131,7 +131,7 @@ pub struct Wording<'a> {
 }
 
 impl<'a> Wording<'a> {
-    /// Asks an inquiry's question, with the request's duration if that needs explaining too.
+    /// Words an inquiry's question, and also asks about the request's duration if that was long.
     pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
         if let (true, Some(op)) = (inquiry.is_about_delay(), inquiry.question().op()) {
             return self.question(Question::Delay(op), inquiry.answer());

@@ -66,7 +66,7 @@ pub(crate) enum PageMsg {
     Menu(Option<u16>),
     /// Closes a node's inspector.
     CloseNode,
-    /// The window became another kind of screen.
+    /// The window was resized past a breakpoint, so the `Screen` may have changed.
     Resized,
     /// Makes a phone's bar show this client.
     TurnTo(u16),
@@ -118,15 +118,15 @@ pub(crate) struct App {
     action: Option<Action>,
     /// The trace events of the step under the pointer.
     pointed: Option<Range<u32>>,
-    /// Form input lives here so that it survives hiding the card.
+    /// The input of the form for link rules. It's kept here so that it survives hiding the card.
     link_draft: LinkDraft,
     partition_draft: PartitionDraft,
-    /// The partition that the form was last filled from.
+    /// The network partition that the partition form was last filled from.
     current_groups: Vec<StandingGroup>,
     /// Whether the presenter view is on.
     presents: bool,
     notes: Notes,
-    /// The link to the full page, while the page is a figure.
+    /// The link to the full page. It's set only while the page is an embedded figure.
     figure: Option<String>,
     /// Whether the help dialog has been opened at least once.
     wants_help: bool,
@@ -359,7 +359,7 @@ impl App {
         self.announce(context);
     }
 
-    /// Returns true if a lesson or the first minute is showing its main button.
+    /// Returns true if a lesson or the first-minute introduction is open, and so shows its main button.
     fn has_onward(&self) -> bool {
         self.model.is_in_lesson() || self.model.is_in_first_minute()
     }
@@ -407,7 +407,7 @@ impl App {
         }
     }
 
-    /// Opens the stored run, and then the link in the URL. Undo leads back from the link's run.
+    /// Opens the stored run, and then the link in the URL, so that Undo returns from the link's run to the stored one.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment().or_else(requests::unfinished_lesson);
         if fragment.is_none()

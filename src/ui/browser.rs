@@ -204,7 +204,8 @@ pub(crate) fn focus(id: &str) {
     }
 }
 
-/// Moves the focus. A frame only does that while the user works in it, and never scrolls its host.
+/// Focuses `element`. Inside an iframe, it does so only if the page already has the focus, and never scrolls the host
+/// page.
 fn take_focus(element: &HtmlElement) {
     let is_framed = is_framed();
     if !is_framed || document().is_some_and(|document| document.has_focus() == Ok(true)) {
@@ -362,7 +363,7 @@ pub(crate) fn value_of(event: &Event) -> String {
     without_overrides(&prose_of(event))
 }
 
-/// Returns the text of the event's field as its author typed it.
+/// Returns the text of the event's field exactly as typed, including any direction controls.
 pub(crate) fn prose_of(event: &Event) -> String {
     let value = event.target().map(|target| target.unchecked_into::<HtmlInputElement>().value());
     value.unwrap_or_default()

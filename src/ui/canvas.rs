@@ -18,8 +18,8 @@ pub(crate) fn create() -> Option<HtmlCanvasElement> {
     Some(super::browser::document()?.create_element("canvas").ok()?.unchecked_into())
 }
 
-/// Returns true if the browser hands out other pixels than were painted, as Firefox does with
-/// `privacy.resistFingerprinting`. Ask each time, because the user can allow the real ones.
+/// Returns true if reading a canvas gives different pixels than were painted, as in Firefox with
+/// `privacy.resistFingerprinting`. Don't cache the result, because the user can allow real reads.
 pub(crate) fn is_scrambled() -> bool {
     let read_back = || {
         let context = context(&create()?).ok()?;

@@ -7,7 +7,7 @@ const UNFOLDED: &str = "quorumscope.unfolded";
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fold {
     Request,
-    /// The copies of the key on the stage.
+    /// The section that lists the copies of the stage's key.
     Replicas,
     Log,
     Timeline,

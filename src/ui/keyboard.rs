@@ -157,7 +157,7 @@ fn name_of(event: &KeyboardEvent) -> String {
 
 /// Elements that handle arrow keys. Checkboxes don't, so arrows still step after clicking one.
 const WITH_KEYS: &str = "input:not([type=checkbox]), .sequence-window";
-/// Sliders whose ends aren't the run's start and end.
+/// Sliders that handle Home and End themselves, because their ends aren't the run's start and end.
 const WITH_ENDS: &str = ".keys-tokens input";
 /// Elements that handle paging keys. Inputs are excluded so that clickers keep working.
 const WITH_PAGES: &str = ".log-lines";

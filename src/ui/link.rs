@@ -5,8 +5,8 @@ use crate::scene::ValueKind;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A handle for sending messages. It only changes with a lesson's offer or a key's type, so it rarely causes
-/// a re-render.
+/// A handle for sending messages. It only changes with the moves that a lesson allows or with a key's type, so it
+/// rarely causes a re-render.
 #[derive(Clone, PartialEq)]
 pub(crate) struct AppLink {
     send: Callback<Msg>,

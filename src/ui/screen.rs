@@ -20,7 +20,7 @@ pub(crate) struct Screen {
     pub views: ViewsPlace,
     /// Whether the header has room for Present.
     pub has_present: bool,
-    /// Whether a figure has room for the bar.
+    /// Whether an embedded figure has room for the control bar.
     pub fits_bar: bool,
 }
 

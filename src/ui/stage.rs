@@ -83,7 +83,7 @@ pub(crate) struct StageProps {
     pub passing: Option<Rc<str>>,
     #[prop_or_default]
     pub invitation: Option<scene::Invitation>,
-    /// Set if finished messages can be changed.
+    /// The state for editing messages that have arrived or were lost. It's `None` if they can't be edited.
     pub change: Option<ChangePanel>,
     /// The trace events of the step that the user points at.
     #[prop_or_default]
@@ -193,7 +193,8 @@ fn stage_class(stage: &scene::Stage) -> Classes {
     classes!("stage", stage.is_ring.then_some("is-ring"))
 }
 
-/// Wraps a stage in the element that is measured. A stage that outgrows it scrolls, by keyboard too.
+/// Wraps a stage in the element whose size is reported to the model. A stage that is too large for it scrolls, also by
+/// keyboard.
 fn in_room(room: NodeRef, stage: &scene::Stage, drawn: Html) -> Html {
     let is_outgrown = stage.overflow >= 5;
     html! { <div ref={room} class={classes!("stage-room", is_outgrown.then_some("is-outgrown"))} tabindex={is_outgrown.then_some("0")}>{ drawn }</div> }

@@ -54,7 +54,8 @@ fn is_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"
 }
 
-/// If the finger is over the stage, repeats its press there and sends it the rest of the swipe.
+/// If the finger is now over the stage, sends the stage a press at the swipe's start (`x`, `y`) and the rest of the
+/// swipe.
 fn hand_to_stage(event: &PointerEvent, x: i32, y: i32) -> Option<()> {
     let stage = browser::closest_at((event.client_x(), event.client_y()), ".stage")?;
     let press = PointerEventInit::new();

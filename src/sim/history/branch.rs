@@ -107,8 +107,8 @@ impl Branch {
         self.bytes_of_trace() + self.checkpoints.unshared_bytes()
     }
 
-    /// Returns the trace up to `here`. If that part was thinned, replays from the last checkpoint, because
-    /// the fingerprint needs every event.
+    /// Returns the trace up to `here`. If that part was thinned, replays from the last checkpoint before `here`,
+    /// because the fingerprint needs every event.
     fn trace_up_to(&self, here: &World) -> Trace {
         let up_to = |number: u32| {
             let events = self.trace.events();
@@ -215,7 +215,7 @@ impl Branch {
         (trace.watch().cloned().unwrap_or(watch), trace.events)
     }
 
-    /// Returns the time of the step after `world`, or `None` at the edge.
+    /// Returns the time of the step after `world`, or `None` if `world` is at the branch's end.
     pub fn next_at(&self, world: &World) -> Option<SimTime> {
         let next = self.commands.partition_point(|logged| logged.after.0 < world.steps());
         self.next_of(world, self.commands.get(next))

@@ -7,7 +7,7 @@ use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// The most keys for which checkpoints are [`CHECKPOINT_STEPS`] apart.
+/// Up to this many keys, checkpoints are [`CHECKPOINT_STEPS`] apart. With more keys, they're further apart.
 const DENSE_KEYS_MAX: u64 = 256;
 
 /// The fewest steps between checkpoints while the shop is busy, because each checkpoint then copies all stores. This is
@@ -25,7 +25,7 @@ pub(super) fn steps_between(world: &World) -> u64 {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub world: Rc<World>,
-    /// The summary of all earlier events. Set once they become eligible for thinning.
+    /// The summary of all events before this checkpoint. It's set once those events may be thinned.
     pub before: Option<Rc<Summary>>,
     /// Estimated bytes not shared with the previous checkpoint.
     bytes: u64,
@@ -128,7 +128,8 @@ impl Checkpoints {
         self.list[..self.old].iter().map(|one| one.bytes).sum()
     }
 
-    /// Drops old checkpoints that are too close together, starting at index `first`.
+    /// Drops old checkpoints that are too close together, starting at index `first`. Returns the bytes freed and the
+    /// bytes added.
     fn thin(&mut self, first: usize) -> (u64, u64) {
         let old = self.old;
         let (mut before, mut after) = (0, 0);

@@ -61,7 +61,7 @@ impl History {
         self.excerpt = None;
     }
 
-    /// Returns which of the traffic's events the trace contains, if any.
+    /// Returns the filter that picks which of the traffic's events the trace contains, or `None` if it contains none.
     pub(crate) fn watched(&self) -> Option<&Watch> {
         match self.excerpt() {
             Some(excerpt) => Some(&excerpt.watch),

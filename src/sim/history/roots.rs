@@ -44,7 +44,7 @@ impl History {
         self.switch(id)
     }
 
-    /// Returns an independent copy of the whole branch that a position is on.
+    /// Returns an independent copy of the whole branch that `position` is on.
     pub(crate) fn copy_of(&self, position: TakenBack) -> Option<Self> {
         let branch = &self.branches[self.index_of(position.branch())?];
         let edge = branch

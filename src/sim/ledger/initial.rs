@@ -23,7 +23,7 @@ pub(super) struct InitialData {
     shop_carts: u16,
     /// The number of the shop's cart that the latest request is for, if any.
     asked_of_shop: Option<u16>,
-    /// The named clients' requests for carts that the shop didn't have at the time.
+    /// The named clients' requests for a shop cart that the shop didn't have yet, as (cart number, request).
     before_shop: Vec<(u16, OpId)>,
 }
 

@@ -84,7 +84,7 @@ impl Ledger {
 }
 
 impl OpRecord {
-    /// Takes a write's record from the first copy that its coordinator stores.
+    /// Fills in a write's `record`, dot and context from the first copy that its coordinator stores.
     fn read_own_copy(&mut self, node: NodeId, stored: &Rc<Record>) {
         // If a delete found nothing, any copy stored under its ID is a read repair.
         if !self.is_write() || self.coordinator != Some(node) || self.record.is_some() {

@@ -11,7 +11,7 @@ pub(crate) enum Resolution {
     Timestamp,
     /// Each replica keeps the write that reaches it last.
     Arrival,
-    /// A leader puts the writes in order, whatever its copies carry.
+    /// A leader puts the writes in order, regardless of any clocks or timestamps on the copies.
     Leader,
 }
 

@@ -17,7 +17,7 @@ const RINGS_MAX: usize = 200;
 /// The fewest rings to average. Fewer would say nothing about what is typical.
 const RINGS_MIN: usize = 5;
 
-/// Everything that an average depends on, besides the number of tokens.
+/// Everything that the busiest node's average load depends on, besides the number of tokens.
 #[derive(Debug, PartialEq, Eq)]
 struct Cluster {
     nodes: Vec<NodeId>,
@@ -27,7 +27,7 @@ struct Cluster {
     centers: Option<Rc<DataCenters>>,
 }
 
-/// The averages that are known for one cluster, by tokens per node.
+/// A cache of the busiest node's average load in one cluster, by tokens per node.
 #[derive(Debug, Default)]
 pub(crate) struct TypicalLoads {
     cluster: Option<Cluster>,
@@ -70,7 +70,8 @@ fn average(placed: &Placed<'_>, tokens: u16) -> Option<usize> {
     Some((sum + rings / 2) / rings)
 }
 
-/// Returns the largest load. `keys` are in ring order, so that each token's keys need only one walk.
+/// Returns the most copies that any node holds on `ring`. `keys` are in ring order, so that each token's keys need only
+/// one walk.
 fn busiest(placed: &Placed<'_>, ring: &Ring, mut keys: &[Key]) -> usize {
     let n = placed.world.cluster().policy.quorum.n;
     let counted = if placed.choice.copies == Copies::First { 1 } else { usize::MAX };

@@ -7,7 +7,7 @@ use crate::sim::world::{Health, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Blocker {
-    /// The request went to another coordinator. In every other case, the step was skipped.
+    /// The request went to another coordinator. This is the only variant in which the step wasn't skipped.
     Rerouted {
         from: NodeId,
         to: NodeId,

@@ -65,7 +65,7 @@ fn without(items: &[Rc<str>], others: &[Rc<str>]) -> Vec<Rc<str>> {
 }
 
 impl CartChange {
-    /// Returns what a put of a cart changes in its client's cart. `world` is the one before the put.
+    /// Returns the items that `put` adds to and removes from its client's cart. `world` is the state before the put.
     pub fn of(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
         let (cart, written) = (before(put, ledger, world)?, put.operation.written()?.items());
         Some(Self { added: without(written, &cart), removed: without(&cart, written) })
@@ -78,7 +78,7 @@ impl CartChange {
         Self::of(put, ledger, world).filter(|it| it.removed.is_empty() || it.added.len() < count)
     }
 
-    /// Makes `put` write its client's cart with this change, unless the result is too large.
+    /// Sets `put`'s value to its client's cart with these items added and removed, unless the result is too large.
     pub fn apply(&self, put: &mut Invocation, ledger: &Ledger, world: &World) {
         let Some(cart) = before(put, ledger, world) else { return };
         let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) = &mut put.operation

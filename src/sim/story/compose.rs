@@ -53,7 +53,7 @@ impl Story {
         story
     }
 
-    /// Inserts steps that were made for this story, and returns their new IDs.
+    /// Inserts `steps` at index `at` under new IDs, and updates their references to each other. Returns the new IDs.
     pub fn insert_all(&mut self, at: usize, mut steps: Vec<Step>) -> Vec<StepId> {
         let old = Vec::from_iter(steps.iter().map(|it| it.id));
         let new = Vec::from_iter(steps.iter().map(|_| self.new_id()));
@@ -70,7 +70,7 @@ impl Story {
         new
     }
 
-    /// Ends the story at this moment, whatever is under way.
+    /// Ends the story at `start`, even if requests are still under way.
     pub fn end_at(&mut self, start: Start) {
         self.end = End { start, aftermath: Aftermath::Nothing };
     }

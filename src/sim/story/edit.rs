@@ -149,7 +149,8 @@ impl Story {
         self.steps.insert(at, Step { id, command: Rc::new(command), origin, start });
     }
 
-    /// Gives a client's clock one offset from the start. `first` is the run's first world.
+    /// Makes a client's clock off by `offset_us` from the story's start, in place of its other skew steps. `first` is
+    /// the run's first world.
     pub fn set_clock(&mut self, first: &World, client: ClientId, offset_us: i64) {
         let name = first.names().client(client);
         self.steps.retain(|step| {

@@ -15,7 +15,7 @@ pub(crate) enum Milestone {
     /// The request's client has its reply, or has given up.
     Reply(OpId),
     Fault(Rc<Command>),
-    /// A message that raced with the changed one has arrived.
+    /// Another message, which raced with the message being edited, has arrived.
     Arrival(Rc<Flight>),
 }
 

@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub(super) struct NameLookup<'a> {
     then: &'a Names,
     world: &'a World,
-    /// How many nodes the other run began with.
+    /// How many nodes the run that plays the step began with.
     first_nodes: usize,
 }
 

@@ -27,7 +27,7 @@ use std::rc::Rc;
 pub(crate) enum Author {
     /// A script. Its steps keep their timing and their values, whatever the clients read.
     Script,
-    /// A file that doesn't hold its story, so the story is a guess.
+    /// A file that has commands but no saved story, so the story is guessed from the commands.
     File,
     /// The user, in the bar or on the stage.
     User,

@@ -44,7 +44,8 @@ impl Player<'_> {
         }
     }
 
-    /// Simulates one event, and does what was waiting for it. Returns false if there's none.
+    /// Simulates one event, or applies a message step that comes before it. Returns false if there's nothing left to
+    /// do.
     pub fn step(&mut self) -> bool {
         let next = self.history.next_at();
         if let Some((at, id)) = self.find(&self.steering.ahead, &|it| it.ends_at == next) {
@@ -76,7 +77,7 @@ impl Player<'_> {
         self.steering.midway.iter().enumerate().filter_map(halfway).min_by_key(|it| it.0)
     }
 
-    /// Applies the due steps whose message exists.
+    /// Applies each step that is due, if the message that it acts on exists by now.
     pub fn steer(&mut self) {
         while let Some((at, id)) = self.find(&self.steering.due, &|_| true) {
             let index = self.steering.due.remove(at);

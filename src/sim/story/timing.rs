@@ -27,7 +27,7 @@ pub(crate) enum Start {
     Timed(SimDuration),
     /// When this message has arrived.
     Behind(Target),
-    /// When the step's own message is halfway.
+    /// When the message that the step acts on is halfway to its receiver.
     Midway,
 }
 

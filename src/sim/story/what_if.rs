@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cues {
-    /// Each cue's first step.
+    /// The first step of each of a scene's cues.
     pub(super) all: Vec<StepId>,
     pub(super) what_ifs: Vec<WhatIf>,
 }
@@ -134,7 +134,8 @@ impl Story {
 }
 
 impl Player<'_> {
-    /// Sets the what-ifs' clocks before anything else happens, unless their node joins later.
+    /// Applies the what-ifs that set a clock, before the story's first step. One that needs a node which joins later
+    /// keeps waiting.
     pub fn set_clocks(&mut self) {
         let nodes = self.history.world().hosts().len();
         let is_due = |it: &mut WhatIf| it.clock().is_some() && it.nodes <= nodes;
@@ -210,7 +211,7 @@ impl Player<'_> {
         self.previous = self.now;
     }
 
-    /// Adds the run's end as the last stop.
+    /// Appends the run's end to the stops between cues, and moves any later stop back to it.
     pub fn end_cues(&mut self) {
         let end = Stop::at_edge(&self.history);
         self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));

@@ -42,7 +42,7 @@ struct Added {
     /// checkers blame.
     sample: Sample,
     is_saved: bool,
-    /// Whether a node replaced its copy with a later one that lacks the item.
+    /// Whether a node replaced a copy that had the item with a later copy that lacks it.
     is_overwritten: bool,
 }
 
@@ -134,7 +134,7 @@ impl Cart {
         });
     }
 
-    /// Stops following the items of these visits, and returns a sample for each.
+    /// Stops tracking the items that the `lost` visits added, and returns an example request for each.
     pub fn take_lost(&mut self, now: SimTime, lost: &[u32]) -> Vec<Sample> {
         let gone = self.added.extract_if(.., |added| lost.contains(&added.visit));
         gone.map(|added| Sample { ended: now, ..added.sample }).collect()

@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use visit::Visit;
 
-/// Estimated size of a cart with the items that it follows.
+/// Estimated size of a cart, including the added items that it tracks.
 const CART_BYTES: usize = 384;
 /// Estimated size of a visit under way, with its pending request.
 const VISIT_BYTES: usize = 512;
@@ -68,7 +68,7 @@ pub(crate) struct Shop {
     closed: Option<(SimTime, Closing)>,
     /// The last time that a limit closed the shop, even if it has reopened since.
     limited: Option<(SimTime, Closing)>,
-    /// The visits scheduled since `opened`.
+    /// The number of visits scheduled since `opened`.
     slots: u64,
     begun: u32,
     /// The random stream that decides only when visits begin and which carts they take. So the cluster's settings don't

@@ -29,7 +29,8 @@ pub(super) struct SentPut {
     sent_at: SimTime,
     /// The cart's other puts that were under way when this one was sent.
     overlaps: Vec<OpId>,
-    /// The coordinator's copy after the put. It lacks the put if another had already won there.
+    /// The coordinator's copy after the put. It lacks this put's version if another put had already won at the
+    /// coordinator.
     pub reply: Option<Rc<Record>>,
 }
 
@@ -59,8 +60,8 @@ impl SentPut {
         })
     }
 
-    /// Returns true if the other version's put was acknowledged before this one was sent. A register may
-    /// keep either of two puts that overlap, and a put that timed out may take effect at any time.
+    /// Returns true if the put that wrote `other` was acknowledged before this put was sent. A register may keep either
+    /// of two puts that overlap, and a put that timed out may take effect at any time.
     fn began_after(&self, other: &Version, is_saved: &dyn Fn(OpId) -> bool) -> bool {
         let has_ended = visit_of(other.origin).is_none() || is_saved(other.origin);
         other.written_at < self.sent_at && has_ended && !self.overlaps.contains(&other.origin)

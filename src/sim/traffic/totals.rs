@@ -113,7 +113,7 @@ pub(crate) struct Second {
     /// Whole seconds since the start of the run.
     pub number: u64,
     pub totals: Totals,
-    /// The first example of each fate.
+    /// For each `Fate`, the first request that can serve as an example of it.
     samples: [Option<Sample>; 4],
     /// Every example, so that tests can compare each visit with the checkers.
     #[cfg(test)]
@@ -165,7 +165,8 @@ impl Seconds {
         &self.0
     }
 
-    /// Returns the second that contains `time`. Visits begin in order, so a new one goes last.
+    /// Returns the totals for the second that contains `time`, adding them if needed. Visits begin in order, so a new
+    /// second goes last.
     pub fn at(&mut self, time: SimTime) -> &mut Second {
         let (all, number) = (Rc::make_mut(&mut self.0), Second::number_at(time));
         let place = match all.last().map(|last| last.number) {

@@ -26,7 +26,7 @@ impl Watch {
         Self { key, first_visit, visits: Rc::default() }
     }
 
-    /// Returns true if the message is one of those watched.
+    /// Returns true if the message is about the watched visits or their cart.
     pub(crate) fn covers(&self, message: &Message) -> bool {
         self.is_about(Subject::of_message(message))
     }

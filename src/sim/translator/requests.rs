@@ -23,13 +23,13 @@ fn has_contexts(policy: &Policy) -> bool {
     matches!(policy.replacing(), Replacing::Seen | Replacing::SeenIfNothingElse)
 }
 
-/// Returns the versions in the client's last reply for the key.
+/// Returns the versions in the last reply that `asked`'s client got for `asked`'s key.
 fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
     let client = world.clients().get(usize::from(asked.client.0))?;
     client.held.get(&world.names().find_key(&asked.key)?.id).map(Rc::as_ref)
 }
 
-/// Returns true if a get names nodes that aren't replicas, or too few.
+/// Returns true if a get lists the nodes to contact, and they're too few for its quorum or aren't all replicas.
 pub(in crate::sim) fn has_unfit_contact(asked: &Invocation, world: &World) -> bool {
     let (cluster, names) = (world.cluster(), world.names());
     let ClientOp::Get { contact: Some(nodes), .. } = &asked.operation else { return false };
@@ -148,7 +148,7 @@ impl Translator {
         Ok(())
     }
 
-    /// Turns a conditional put or a serial read into the nearest request that the other system has.
+    /// Turns a conditional put into a plain put, or a serial read into a get, if `policy` doesn't support it.
     fn intent(
         asked: &mut Invocation,
         policy: &Policy,

@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub struct Ahead {
     /// Node timers, in firing order.
     pub timers: Vec<(SimTime, NodeId, Timer)>,
-    /// The deadlines of client requests.
+    /// When each client request times out, as (deadline, client, request).
     pub patience: Vec<(SimTime, ClientId, OpId)>,
     /// Connection attempts in progress that will fail.
     pub connecting: Vec<Connection>,

@@ -371,8 +371,8 @@ impl World {
         }
     }
 
-    /// Runs a request's follow-up work and delivers its messages immediately. A delete may need a second pass
-    /// to finish its read-back.
+    /// Runs a request's follow-up work and delivers its messages immediately. A delete that then reads its key back
+    /// needs a second pass.
     fn finish(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let reads_back = |world: &Self| {
             let mut works = world.all_nodes().filter_map(|node| node.work().get(&op));

@@ -150,7 +150,7 @@ impl World {
         Some(nodes[usize::from(client.0).checked_rem(replicas)?])
     }
 
-    /// Returns the first untried node that follows the last of `tried`.
+    /// Returns the next node on the ring after the last of `tried` that the client may ask and hasn't tried.
     fn next_on_ring(&self, client: ClientId, key: Key, tried: &[NodeId]) -> Option<NodeId> {
         let mut nodes = self.coordinators_for(client, key);
         let last = nodes.iter().position(|node| tried.last() == Some(node));

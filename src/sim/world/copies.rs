@@ -67,7 +67,7 @@ impl World {
         hosts.filter_map(move |host| host.node.store().acceptor(key)?.unfinished())
     }
 
-    /// Returns the node's own copy, unless it's a leftover that no request reaches.
+    /// Returns the node's own copy of the key, unless it's left over from a range that the node no longer serves.
     pub(crate) fn copy_in_use<'a>(&self, node: &'a Node, key: KeyId) -> Option<&'a Rc<Record>> {
         let copy = node.store().get(key, Replica::own(node.id()))?;
         (!node.is_leftover(key, self.cluster.policy.quorum.n)).then_some(copy)

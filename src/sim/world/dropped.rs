@@ -42,7 +42,7 @@ impl World {
         members.any(|member| self.can_reach(member, joiner))
     }
 
-    /// Starts the canceled joins again whose nodes are back.
+    /// Restarts each canceled join once its joining nodes can be reached again.
     pub(super) fn rejoin_dropped(&mut self, cause: u32, trace: &mut Trace) {
         let is_back = |world: &Self, change: &ChangeRequest| {
             change.joins.iter().all(|node| world.is_in_touch(*node))

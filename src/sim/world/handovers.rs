@@ -17,7 +17,7 @@ pub(crate) struct BegunChange {
 }
 
 impl World {
-    /// Returns the changes so far, oldest first.
+    /// Returns the changes of members that have begun so far, oldest first.
     pub(crate) fn begun_changes(&self) -> &[BegunChange] {
         &self.begun_changes
     }

@@ -78,7 +78,7 @@ impl World {
         }
     }
 
-    /// Starts on the node's first job. `left` is the rest of its time, if it had begun before.
+    /// Starts serving the first job in the node's queue. `left` is the job's remaining time, if it was interrupted.
     pub(super) fn begin_job(&mut self, node: NodeId, left: Option<SimDuration>) {
         let jobs = &mut self.hosts[usize::from(node.0)].jobs;
         let Some(kind) = jobs.serving().map(|job| job.kind) else { return };

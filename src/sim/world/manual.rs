@@ -11,7 +11,7 @@ use crate::sim::flight::FlightId;
 use crate::sim::trace::Trace;
 
 impl World {
-    /// Delivers the messages starting at ID `first`, if delivery is manual.
+    /// Delivers the held messages whose ID is `first` or higher, if delivery is manual.
     pub(super) fn deliver_if_manual(&mut self, first: u64, trace: &mut Trace) {
         if self.is_manual() {
             self.deliver_held_from(first, trace);

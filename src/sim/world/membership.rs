@@ -134,7 +134,7 @@ impl World {
         }
     }
 
-    /// Removes dead nodes ahead of the queue, since the current change may be waiting for them.
+    /// Lets the queued removals of dead nodes jump the queue, since the current change may be waiting for those nodes.
     fn remove_dead_first(&mut self, cause: u32, trace: &mut Trace) {
         let gone = self.gone();
         self.join_in_place_of(&gone);
@@ -152,7 +152,8 @@ impl World {
         }
     }
 
-    /// Removes dead nodes ahead of the queue if they block the current change.
+    /// Lets the queued removals of dead nodes jump the queue, but only if the current change is waiting for a dead
+    /// node.
     pub(super) fn unblock_change(&mut self, cause: u32, trace: &mut Trace) {
         let Some(change) = &self.cluster.view.change else { return };
         let gone = self.gone();
@@ -165,9 +166,9 @@ impl World {
         }
     }
 
-    /// Continues the current change without the dead nodes. While reads still use the old ring, the change
-    /// restarts, merged with `wanted`. After that it only awaits confirmations from nodes that lose ranges,
-    /// so it stops waiting for the dead ones.
+    /// Continues the current change without the dead nodes that `wanted` removes. If reads still use the old ring, the
+    /// change restarts, merged with `wanted`. Otherwise it only awaits confirmations from nodes that lose ranges, and
+    /// stops waiting for the dead ones.
     fn change_without_dead(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
         let n = self.cluster.policy.quorum.n;
         let view = if let Some(before) = self.cluster.view.before_change() {
@@ -247,8 +248,7 @@ impl World {
         self.note_blocked_change(cause, trace);
     }
 
-    /// Gives the view to the first running node in `first`, or else to any running member, which then spreads
-    /// it.
+    /// Gives `view` to one node, which then spreads it: the first running node in `first`, or else any running member.
     pub(super) fn tell_first_member(
         &mut self,
         view: &Rc<MembershipView>,

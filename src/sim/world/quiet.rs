@@ -78,7 +78,8 @@ impl World {
         !self.is_manual() && !has_held && !self.shop().is_some_and(Shop::is_busy)
     }
 
-    /// Returns when the next suspicion runs out. No event marks that moment.
+    /// Returns the next time at which a node's suspicion of a peer expires, so that it may try the peer again. No event
+    /// marks that moment.
     pub(crate) fn next_trial(&self, now: SimTime) -> Option<SimTime> {
         self.all_nodes().filter_map(|node| node.failure_detector().next_trial(now)).min()
     }

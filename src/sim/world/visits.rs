@@ -22,8 +22,8 @@ impl World {
         self.shop.as_deref()
     }
 
-    /// Sends the shoppers' reloads to the last data center. No command does this, so it's only for a world
-    /// that isn't saved.
+    /// Sends the shoppers' reloads to the last data center. No command can record this change, so use it only on a
+    /// world that won't be saved.
     pub(crate) fn reload_far_away(&mut self) {
         self.shop.iter_mut().for_each(|shop| shop.reloads_far = true);
     }
@@ -133,7 +133,7 @@ impl World {
         );
     }
 
-    /// Ends a step by counting the saved items that went missing in it.
+    /// Counts the saved cart items that went missing in this simulator step. Call it at the step's end.
     pub(super) fn count_losses(&mut self) {
         let Some(mut shop) = self.shop.take_if(|shop| shop.has_doubts()) else { return };
         shop.count_losses(self.now, |key, item| {

@@ -33,7 +33,7 @@ pub(super) struct Wait {
     slowest: SimDuration,
     /// The background timers that are set aside during the wait, each with the time at which it came due.
     parked: Vec<(SimTime, Event)>,
-    /// Whether something has changed since the timers were parked.
+    /// Whether the cluster has changed since the wait set the background timers aside in `parked`.
     is_stirred: bool,
 }
 
@@ -55,7 +55,7 @@ impl Wait {
     }
 }
 
-/// Returns false for the notes that background rounds can repeat forever.
+/// Returns true if a node's note reports a real change, and false if idle background rounds could repeat it forever.
 fn is_change(note: &Note) -> bool {
     match note {
         Note::Stored { before, record, .. } => {
@@ -195,7 +195,8 @@ impl World {
             || self.shop().is_some_and(Shop::is_busy)
     }
 
-    /// Requeues the parked timers. Each skips whole periods, so it fires when it would have without the wait.
+    /// Requeues the background timers that a wait set aside. Each skips whole periods, so it fires when it would have
+    /// without the wait.
     fn unpark(&mut self) {
         let Some(wait) = self.wait.as_mut().filter(|wait| !wait.parked.is_empty()) else { return };
         let parked = std::mem::take(&mut wait.parked);

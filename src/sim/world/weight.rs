@@ -49,7 +49,8 @@ impl World {
         entries as u64 * ENTRY_BYTES + usage + self.traffic_bytes_beside(other) as u64
     }
 
-    /// Estimates the bytes of the shop, and of the data that no trace accounts for.
+    /// Estimates the bytes that the shop adds since `other`: its own state, and the copies and messages that aren't in
+    /// the trace.
     fn traffic_bytes_beside(&self, other: &Self) -> usize {
         let Some(shop) = self.shop() else { return 0 };
         let (mut bytes, mut copies, mut copy_bytes) = (shop.bytes_beside(other.shop()), 0, 0);

@@ -52,7 +52,7 @@ pub(super) fn excerpt(
     found.unwrap_or_else(|| numbered(text, all, fits))
 }
 
-/// Picks a few cells that no other row has together, or returns `None` if another row has them all.
+/// Picks a few of `cells` that no other row has all of. Returns `None` if another row contains every one of `cells`.
 fn telling<'a>(cells: &[&'a str], rows: &[Vec<&str>]) -> Option<Vec<&'a str>> {
     let mut alike = Vec::from_iter(rows.iter().filter(|row| row[..] != *cells));
     let mut picked = Vec::new();

@@ -27,7 +27,7 @@ pub(crate) struct Phrase {
     pub after: String,
 }
 
-/// A form with its slots filled, and a request's details.
+/// One step in words: a form, the text of its slots, and any details that follow a request.
 #[derive(Clone, Debug)]
 pub(crate) struct Line {
     form: Form,
@@ -160,13 +160,15 @@ impl<'a> Context<'a> {
         self.about(flight.map(|it| it.name()))
     }
 
-    /// Returns the context of a step that no run has played.
+    /// Returns the context for wording a step that hasn't been played, from the names and policy that it was recorded
+    /// with.
     pub fn of_origin(step: &'a Step) -> Self {
         let context = Self::new(&step.origin.names, Style::Exact);
         Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
     }
 
-    /// Adds what a step holds besides its command. A typed message keeps the words that it was typed in.
+    /// Adds what `step` holds besides its command, such as its cart change or its message. A message that the user
+    /// typed names only the ends that they named.
     pub fn of_step(mut self, step: &'a Step) -> Self {
         (self.change, self.expects_last_seen) = (step.cart_change(), step.origin.expects_last_seen);
         if let Basis::Network(before) = &step.origin.basis {
@@ -215,7 +217,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a put's line, and the detail that would name its key.
+    /// Returns a put's line, and the form to append if the line should name its key, unless the line's own form covers
+    /// that.
     fn put(&self, value: &Value) -> (Line, Option<Form>) {
         let Some(CartChange { added, removed }) = self.change else {
             let (form, key) = match value {

@@ -95,7 +95,7 @@ pub(crate) fn quoted(text: &str) -> String {
     if is_bare(text) { text.to_owned() } else { format!("“{text}”") }
 }
 
-/// Writes a length without rounding.
+/// Writes a duration without rounding.
 pub(crate) fn length(length: SimDuration) -> String {
     const UNITS: [(u64, &str, &str); 3] =
         [(86_400, "day", "days"), (3_600, "hour", "hours"), (60, "min", "min")];

@@ -56,7 +56,7 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
     format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
-/// Reports siblings whose counters alone would let one replace the other.
+/// Reports two versions that stay siblings, although their counters alone would let `newer` replace `older`.
 pub(crate) fn conflict_despite_counters(
     node: &str,
     [older, newer]: [&str; 2],

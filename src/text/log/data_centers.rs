@@ -105,7 +105,7 @@ pub(crate) fn saved_without(local: &str, down: &[&str]) -> String {
     format!("Saved in {local}, although {} {are} down.", list(down))
 }
 
-/// Reports a time-out. The tally is that of one data center.
+/// Reports that a request timed out with too few answers from `center`. `tally` counts only that data center.
 pub(crate) fn timed_out_in_center(ask: RequestSubject<'_>, tally: Tally, center: &str) -> String {
     too_few_answers(ask, tally, &format!(" in {center}"))
 }

@@ -25,7 +25,7 @@ pub(crate) fn own_capacity_set(node: &str, per_second: Option<u32>) -> String {
     }
 }
 
-/// Names a job. `from` is the sender, unless the node coordinates the write itself.
+/// Names a job, as in "the write from B". `from` is `None` for a write that the node coordinates itself.
 pub(crate) fn the_job(what: &str, from: Option<&str>) -> String {
     from.map_or_else(|| format!("its own {what}"), |from| format!("the {what} from {from}"))
 }
@@ -46,7 +46,7 @@ pub(crate) fn job_wiped(node: &str, job: &str) -> String {
     format!("{node} crashed before it finished {job}.")
 }
 
-/// Names the cause of a message that a coordinator sends after its own write.
+/// Returns "B's own write", as the cause of a message that a coordinator sends once it has stored a write itself.
 pub(crate) fn turn_of(node: &str) -> String {
     format!("{node}'s own write")
 }

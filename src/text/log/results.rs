@@ -27,7 +27,7 @@ pub(crate) fn with_counting_node(text: &str, node: &str) -> String {
     format!("{text} It went to {node} first, because a node must count it.")
 }
 
-/// Adds the read repair that a client did itself to its result.
+/// Appends to a read's `result` that the client itself repaired `nodes`.
 pub(crate) fn with_own_repair<T: AsRef<str>>(result: &str, client: &str, nodes: &[T]) -> String {
     let answers = if nodes.len() == 1 { "answer was" } else { "answers were" };
     format!("{result} {client} repaired {}, whose {answers} old.", list(nodes))
@@ -54,7 +54,8 @@ pub(crate) fn saved_by_leader(ask: RequestSubject<'_>, leader: &str) -> String {
     format!("Saved as soon as the leader, {leader}, had it (W = 1). {} is acknowledged.", ask.of())
 }
 
-/// Reports a write that has fewer copies than confirmations: a node counted twice, or didn't keep it.
+/// Reports a saved write by its confirmations, for when it has fewer copies than that: a node counted twice, or didn't
+/// keep the write.
 pub(crate) fn confirmed(ask: RequestSubject<'_>, tally: Tally) -> String {
     let (answers, needed) = (counted(tally.filled, "confirmation", "confirmations"), tally.needed);
     format!("Saved after {answers} (W = {needed}). {} is acknowledged.", ask.of())
@@ -128,7 +129,7 @@ pub(crate) fn lacked_write<T: AsRef<str>>(
     )
 }
 
-/// Explains a stale read without blaming nodes for the latest write.
+/// Says which write a stale read missed, and how long before the read it was saved. Names no nodes.
 pub(crate) fn missed_write(missed: &str, before: SimDuration) -> String {
     format!("It missed {missed}, which was saved {} before.", time_before(before))
 }
@@ -186,7 +187,7 @@ pub(crate) fn uncommitted(ask: RequestSubject<'_>, tally: Tally) -> String {
 pub(crate) const SEARCH_TOOK_TOO_LONG: &str = "Finding enough live nodes took too long: try again.";
 /// Explains why a read timed out without having asked a replica that was up.
 pub(crate) const ASKS_ONE_MORE: &str = "A read tries only one spare replica.";
-/// Explains a quorum with fewer nodes than answers.
+/// Says that a node counted more than once, which explains a quorum with fewer nodes than answers.
 pub(crate) const COUNTS_TWICE: &str = "counted more than once";
 
 pub(crate) fn counts_twice(node: &str) -> String {

@@ -41,7 +41,7 @@ pub(crate) fn thinks_down(
     Some(format!("{} {thinks} {} {is} down", names.node(by), named(names, &roll.absent)))
 }
 
-/// Returns "only A and B", or "nobody".
+/// Names the nodes that a roll call lists as present, as in "only A and B" or "nobody".
 pub(crate) fn only_present(names: &Names, roll: &RollCall) -> String {
     let only = if roll.present.is_empty() { "" } else { "only " };
     format!("{only}{}", named(names, &roll.present))

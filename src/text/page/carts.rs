@@ -35,7 +35,7 @@ fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     shown.join(", ") + if kept < items.len() { rest } else { "" }
 }
 
-/// Rounds a timestamp in microseconds to a whole millisecond, as the Versions view does. Smaller ones, which
+/// Rounds a timestamp in microseconds to a whole millisecond, as the Versions view does. Timestamps below 1 ms, which
 /// textbooks use, stay as they are.
 pub(crate) fn in_whole_ms(us: i64) -> i64 {
     if us == i64::MIN || us.unsigned_abs() < 1_000 {
@@ -53,7 +53,8 @@ pub(crate) fn described(cart: &HeldValue) -> String {
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
 }
 
-/// Writes a number as "x = 1", so that it stands out from its clock. Only short keys leave room for that.
+/// Writes a numeric value as "x = 1", so that it stands out from its clock. Returns `None` unless the value is a number
+/// and its key is short.
 pub(crate) fn equation(value: &HeldValue) -> Option<String> {
     let key = value.key.as_ref().filter(|key| super::sequence::is_short(key))?;
     value.text.parse::<i64>().is_ok().then(|| format!("{key} = {}", value.text))

@@ -101,7 +101,7 @@ fn short_name(names: &Names, flight: &Flight) -> String {
     format!("the {} to {}", kind.noun(), names.endpoint(flight.envelope.to))
 }
 
-/// Names the change for Undo and for its branch.
+/// Names the edit that drops or delays a message, for Undo and for the new branch.
 pub(crate) fn action(names: &Names, flight: &Flight, fate: &Fate) -> String {
     let noun = match fate {
         Fate::Dropped => "loss",

@@ -144,7 +144,7 @@ pub(crate) fn rate(rate: Rate) -> String {
     }
 }
 
-/// Formats the stale reloads, and the failed ones, which couldn't be stale.
+/// Formats the rate of stale reloads, followed by the number of failed reloads, which can't be stale.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn stale_rate(tally: &Tally) -> String {
     match tally.failed_reloads.count {

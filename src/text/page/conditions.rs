@@ -106,15 +106,15 @@ pub(crate) fn later(pause: SimDuration) -> String {
     }
 }
 
-/// What one round trip is about.
+/// What one round trip of a Paxos transaction is about.
 #[derive(Clone, Copy)]
 pub(crate) enum Topic<'a> {
     /// The round trip hasn't begun.
     Planned,
     Own(Option<&'a Value>),
-    /// It finishes this client's proposal.
+    /// The round trip finishes an earlier proposal by the named client.
     Inherited(&'a str),
-    /// This client's higher ballot ended it.
+    /// A higher ballot from the named client ended the round trip.
     Overtaken(&'a str),
     Skipped,
 }
@@ -186,7 +186,7 @@ pub(crate) fn overtook(rival: &str, client: &str) -> String {
     format!("{rival}'s higher ballot overtook {client}'s. Only one proposal at a time can win.")
 }
 
-/// Describes one round trip for screen readers.
+/// Describes one Paxos round trip for screen readers.
 pub(crate) fn spoken(client: &str, node: &str, phase: Phase, count: (u8, u8)) -> String {
     format!("{client}'s {} at {node}: {}.", phase.name(), self::count(phase, count.0, count.1))
 }

@@ -7,7 +7,7 @@ pub(crate) const QUORUM: &str = "Quorum settings";
 pub(crate) const SPLIT: &str = "Split";
 pub(crate) const SPLIT_TIP: &str = "Split the network in two";
 pub(crate) const PRESENT: &str = "Present";
-/// Why the sloppy switch has no effect.
+/// Explains why the switch for sloppy quorums has no effect while hints are off.
 pub(crate) const NEEDS_HINTS: &str = "needs hints";
 pub(crate) const NEEDS_STAND_INS: &str = "no stand-ins";
 pub(crate) const NO_CONTEXT: &str = "Write without a context";

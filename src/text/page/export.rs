@@ -102,7 +102,7 @@ pub(crate) fn round_file(number: usize, last: usize) -> String {
     format!("round-{number:0digits$}.png", digits = last.to_string().len().max(2))
 }
 
-/// Names the key of a picture.
+/// Returns the label that says which key an exported picture shows.
 pub(crate) fn key(name: &str) -> String {
     format!("key: {name}")
 }
@@ -113,7 +113,7 @@ pub(crate) fn other_key(headline: &str, shown: &str) -> String {
     format!("{first} The picture shows another key, {shown}.{rest}")
 }
 
-/// Separates the quorum from its mode on one line.
+/// Separates the quorum's numbers from its mode (strict or sloppy) when they share a line.
 pub(crate) const BETWEEN_RULES: &str = " · ";
 
 #[cfg(target_arch = "wasm32")]

@@ -30,7 +30,7 @@ pub struct Facts<'a> {
     pub is_replay: bool,
 }
 
-/// Returns the headline of a beat and the line below it.
+/// Returns the headline and the line below it for one stage (`beat`) of the introduction.
 pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     let Facts { clients: [alice, bob], victim, stand_in, miss, .. } = *facts;
     let [copies, needed] = [facts.copies, facts.needed].map(spelled);

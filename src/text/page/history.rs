@@ -193,7 +193,8 @@ pub(crate) fn with_cause(sentence: &str, (writer, old): Said<'_>, (_, new): Said
     }
 }
 
-/// Explains why a session guarantee fails where PRAM, which implies it, holds.
+/// Appends to `sentence`, which reports a broken session guarantee, why PRAM still holds although it implies that
+/// guarantee.
 pub(crate) fn by_versions(sentence: &str, (_, old): Said<'_>) -> String {
     format!(
         "{sentence} PRAM still holds, because it may pretend that the {} came later.",
@@ -269,7 +270,7 @@ pub(crate) fn with_nodes(label: &str, nodes: &str) -> String {
     if nodes.is_empty() { label.to_owned() } else { format!("{label} ({nodes})") }
 }
 
-/// Describes a replica that lacks a write which another one has. The longest text is first.
+/// Returns the wordings for a replica that still has `held` while another has a newer write, longest first.
 pub(crate) fn lagging(held: &str) -> Vec<String> {
     vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
 }

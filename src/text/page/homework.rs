@@ -114,7 +114,7 @@ pub(crate) fn unfinished(parts: usize) -> String {
     }
 }
 
-/// Returns a name that every file system accepts.
+/// Builds a file name that every file system accepts from the words of `title` and `last`, joined by hyphens.
 pub(crate) fn file_name(title: &str, last: &str, extension: &str) -> String {
     let name = format!("{} {last}", self::title(title));
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());

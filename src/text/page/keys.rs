@@ -49,7 +49,7 @@ fn percent(Moved { count, of }: Moved) -> String {
     format!("({}%)", (count * 100 + of / 2) / of.max(1))
 }
 
-/// Names up to three nodes, and counts more.
+/// Lists the nodes' names, or gives only their number if there are more than three.
 fn nodes(names: &[&str]) -> String {
     if names.len() > 3 { format!("{} nodes", names.len()) } else { log::list(names) }
 }
@@ -64,7 +64,8 @@ pub(crate) fn times_copies(carts: &str, copies: usize) -> [String; 2] {
     [format!("{carts} × {copies} copies"), format!("{carts} × {copies}")]
 }
 
-/// Names the slider's first stop, on a ring whose tokens aren't random.
+/// Labels the token slider's first position, which keeps the ring's own tokens: listed by the scenario, or evenly
+/// spaced.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) const fn own_tokens(are_listed: bool) -> &'static str {
     if are_listed { "given" } else { "even" }
@@ -142,7 +143,7 @@ pub(crate) struct Move<'a> {
     pub tense: Tense,
     pub copies: Copies,
     pub moved: Moved,
-    /// Whether there are enough keys for a share to say something about the ring.
+    /// Whether there are enough keys for the percentage that moves to be meaningful.
     pub has_share: bool,
 }
 
@@ -184,12 +185,12 @@ impl Move<'_> {
         if matches!(self.tense, Tense::Done) { "would have moved" } else { "would move" }
     }
 
-    /// Says what the same change moves under hash mod N.
+    /// Says how many copies this change of members would move under hash mod N, for comparison with the ring.
     pub(crate) fn beside_modulo(&self, moved: Moved) -> String {
         format!("With hash % nodes, {} {} {}.", number(moved.count), percent(moved), self.would())
     }
 
-    /// Says what the same change moves on the ring.
+    /// Says how many copies this change of members would move on the ring, for comparison with hash mod N.
     pub(crate) fn beside_ring(&self, moved: Moved) -> String {
         let (count, would) = (number(moved.count), self.would());
         format!("That's with hash % nodes; on the ring, {count} {} {would}.", percent(moved))
@@ -200,7 +201,7 @@ impl Move<'_> {
         [format!("{part} {would}"), format!("{} {would}", number(count)), part]
     }
 
-    /// Returns the words under the count in the ring's middle.
+    /// Returns the caption under the number of moved copies in the ring's middle, in three wordings, longest first.
     pub(crate) fn caption(&self, is_modulo: bool) -> [String; 3] {
         let noun = if self.copies == Copies::First { "first copies" } else { "copies" };
         let verb = if self.tense == Tense::Done { "moved" } else { "move" };
@@ -226,7 +227,7 @@ pub(crate) fn if_tokens(each: usize, nodes: usize) -> [String; 2] {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Reach {
     Replicas,
-    /// Too few replicas are up, but requests succeed.
+    /// Too few replicas are up, but requests succeed with stand-ins.
     StandIns,
     /// A read or a write fails.
     NoQuorum,
@@ -360,7 +361,7 @@ impl Missing {
     }
 }
 
-/// Lists the bars for screen readers.
+/// Describes the bar chart of each node's load for screen readers. `fair` is the load in an even split.
 pub(crate) fn describe(
     kind: ValueKind,
     copies: Copies,

@@ -108,7 +108,7 @@ pub(crate) const FIGURE_3: DemoWords = (
     "Both keep Sx:2 and add their own node's counter, so neither covers the other. Source: Dynamo, section 4.4.",
 );
 
-/// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
+/// The headline at the end of each cue. `None` keeps the run's own headline, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
 
 pub(crate) const PARTITION_POINTS: Points = &[Some(

@@ -114,7 +114,7 @@ pub const RECEIPT_TIP: &str =
 pub const NO_RECEIPT: &str =
     "Can't read this receipt: part of the link is missing. Copy the whole link again.";
 
-/// Lists a receipt's answers to questions that have since changed, or returns `None` if there are none.
+/// Lists the answers in a learner's receipt whose questions have changed since. Returns `None` if there are none.
 pub fn outdated<T: ToString>(answers: &[T]) -> Option<String> {
     let answers: Vec<String> = answers.iter().map(ToString::to_string).collect();
     let told = || {

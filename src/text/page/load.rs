@@ -78,7 +78,7 @@ pub(crate) fn score(
     }
 }
 
-/// Compares a latency with its goal, longest first.
+/// Returns a line that compares the `found` latency with its goal, in two wordings, longest first.
 pub(crate) fn against_goal(goal: LatencyGoal, found: Option<SimDuration>) -> Vec<String> {
     let (request, found) = (super::visits::request(goal.is_get), super::compare::whole_ms(found));
     let what =
@@ -152,7 +152,8 @@ pub(crate) fn bottleneck(load: &Load, bottleneck: &Bottleneck) -> String {
     }
 }
 
-/// Says where the jobs come from, longest first. `adds_result` appends what becomes of the visits.
+/// Explains what causes the nodes' load, in wordings from longest to shortest. With `adds_result`, it may add whether
+/// visits fail or are all saved.
 pub(crate) fn reason(load: &Load, adds_result: bool) -> Vec<String> {
     let (copies, members) = (usize::from(load.copies), load.members());
     let reason = match &load.bottleneck {
@@ -180,7 +181,7 @@ pub(crate) fn split() -> Vec<String> {
         .into()
 }
 
-/// Says what is special about a node.
+/// Returns a short tag for a node that differs from the others, such as "leader", "hot" or its own capacity.
 pub(crate) fn tag(load: &Load, node: &NodeLoad) -> Option<String> {
     match node.capacity {
         _ if !node.is_member => Some("gone".to_owned()),
@@ -192,7 +193,8 @@ pub(crate) fn tag(load: &Load, node: &NodeLoad) -> Option<String> {
     }
 }
 
-/// Explains the bars, longest first. `has_key` says whether words beside them name their parts.
+/// Returns the wordings of the text that explains the bars, longest first. `has_key` is true if a legend beside the
+/// bars already names their parts.
 pub(crate) fn footer(load: &Load, has_key: bool) -> Vec<String> {
     let what = "A bar shows how busy a node is.";
     let when = match load.is_over && load.visits[0] > 0 && load.score.is_none() {

@@ -48,7 +48,7 @@ fn capitalized(word: &str) -> String {
     word
 }
 
-/// Returns the hub's title in one line.
+/// Returns the one-line wordings of the hub's title, such as "Put needs W = 2". `amount` is what the request needs.
 pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str>) -> Texts {
     let what = capitalized(phase.map_or(log::verb(kind), Phase::name));
     match amount {
@@ -71,7 +71,7 @@ pub(crate) fn rival_title(
     vec![format!("{whose}: {amount}"), whose, client.to_owned()]
 }
 
-/// Returns the hub's title for someone who knows neither puts nor W.
+/// Returns the hub's title without jargon, such as "Needs 2 copies".
 pub(crate) fn plain_title(kind: RequestKind, needed: u8) -> Texts {
     let noun = match (kind, needed) {
         (RequestKind::Get, 1) => "answer",
@@ -205,7 +205,7 @@ pub(crate) fn context(clock: &str) -> String {
     format!("context {clock}")
 }
 
-/// Returns the line under the share of saved visits.
+/// Returns the caption under the percentage of visits saved in `second`, in a long and a short wording.
 pub(crate) fn saved_at(second: u64) -> [String; 2] {
     [format!("of visits saved at {second} s"), format!("saved at {second} s")]
 }

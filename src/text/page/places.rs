@@ -35,7 +35,8 @@ pub(crate) fn distance(remote: &Latency) -> [String; 2] {
     [format!("{} each way", log::delay(remote)), log::delay(remote)]
 }
 
-/// Returns a button's text on the stage, beside the place's name. `is_pair` is true with two data centers.
+/// Returns the text of a button beside a rack's or data center's name on the stage. `is_pair` is true if there are
+/// exactly two data centers.
 pub(crate) const fn verb(action: PlaceAction, is_pair: bool) -> &'static str {
     match action {
         PlaceAction::Kill(_) => "Kill",
@@ -51,7 +52,7 @@ pub(crate) fn named(verb: &str, place: &str) -> String {
     format!("{verb} {place}")
 }
 
-/// Returns a button's text in a panel, and its accessible name. `name` is the place's own.
+/// Returns a button's text in a panel, and its accessible name. `name` is the rack or data center that it acts on.
 pub(crate) fn button(action: PlaceAction, is_pair: bool, name: &str, center: &str) -> [String; 2] {
     let verb = verb(action, is_pair);
     let text = named(verb, name);

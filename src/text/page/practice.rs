@@ -117,7 +117,7 @@ pub(crate) mod ring {
         }
     }
 
-    /// Shows the working. `walk` has the tokens that the walk passes, each with its node.
+    /// Explains how to find a key's replicas. `walk` has the tokens that the clockwise walk passes, each with its node.
     pub(crate) fn after(start: Start, key: i64, walk: &[(i64, &str)], n: usize) -> String {
         let start = match start {
             Start::BetweenTokens => format!("Walk clockwise from {}", number(key)),
@@ -149,7 +149,8 @@ pub(crate) mod clocks {
         ("concurrent", "Concurrent clocks are each ahead somewhere."),
     ];
 
-    /// Shows the working. A node that a clock doesn't list has the counter 0.
+    /// Explains how Alice's and Bob's clocks compare, counter by counter. A node that a clock doesn't list has the
+    /// counter 0.
     pub(crate) fn after(nodes: &[&str], alice: &[usize], bob: &[usize]) -> String {
         let pairs = || alice.iter().zip(bob);
         let sign = |((one, other), node): ((&usize, &usize), &&str)| {

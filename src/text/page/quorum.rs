@@ -72,7 +72,7 @@ pub(crate) enum Finding<'a> {
     SeenAnyway(&'a str, &'a [&'a str]),
     /// Like `SeenAnyway`, but an earlier read had repaired all of these nodes.
     SeenByRepair(&'a str, &'a [&'a str]),
-    /// The read began before the write did, and returned this.
+    /// The read began before the write did. Holds what the read returned.
     BeganFirst(&'a str),
     /// These nodes answered with the write, but it lost to another version.
     Outvoted(&'a str, &'a [&'a str]),
@@ -93,7 +93,7 @@ pub(crate) enum Finding<'a> {
     /// or 'W'.
     MissedByStandIns(&'a [&'a str], char),
     Missed(&'a str),
-    /// The result is from a later write, or only part of a row.
+    /// The read returned `got`, which comes from a later write or is only part of a row.
     Other {
         got: &'a str,
         is_later: bool,
@@ -267,7 +267,8 @@ pub(crate) fn gets(client: &str, got: &str) -> String {
 #[derive(Clone, Copy)]
 pub(crate) enum NextRead {
     MustOverlap,
-    /// Any R replicas overlap the group, but stand-ins count toward R too.
+    /// Any R replicas overlap the nodes that confirmed the write, but a read may still miss it, because stand-ins count
+    /// toward R too.
     StandInsMiss,
     CanMiss,
     TooFewUp,
@@ -287,7 +288,7 @@ pub(crate) fn next_read(r: u8, n: usize, next: NextRead) -> String {
     format!("A read from {r} of the {n} replicas {verb} this group.")
 }
 
-/// Says whether the groups overlap in the `shared` nodes, and what the reader gets.
+/// Says whether the write's and the read's quorums overlap, and what the reader gets. `shared` are the nodes in both.
 pub(crate) fn finding(
     write: Request<'_>,
     reader: &str,

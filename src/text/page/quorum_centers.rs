@@ -10,7 +10,7 @@ use crate::text::log::level_name;
 pub(crate) enum Share {
     /// There's no request yet.
     Unused,
-    /// The level counts only another data center.
+    /// The request's consistency level counts only the answers from another data center.
     Ignored(OpKind),
     Needs {
         filled: usize,
@@ -34,7 +34,8 @@ pub(crate) fn share(center: &str, share: Share) -> Vec<String> {
     vec![format!("{center}: {long}"), format!("{center}: {short}"), center.to_owned()]
 }
 
-/// Names a request's level, and says what it needs unless each data center says that itself.
+/// Names a request's consistency level and the answers that it needs, as in "QUORUM: any 4 of 6". A level that counts
+/// by data center gets only its name.
 pub(crate) fn needs(counting: Counting) -> String {
     let (name, total, n) = (level_name(counting.level), counting.total(), counting.quorum.n);
     match counting.level {

@@ -67,7 +67,7 @@ pub(crate) fn shared(kind: ValueKind, left: &str, right: &str, count: usize) -> 
     vec![format!("{left} and {right} are both replicas of {carts}"), format!("{carts} to compare")]
 }
 
-/// Says where a change happened, if it has reached only one replica.
+/// Returns the suffix " on B", for a change that has reached only one replica.
 pub(crate) fn on(node: &str) -> String {
     format!(" on {node}")
 }
@@ -112,7 +112,7 @@ pub(crate) fn cart_heading(key: &str, earlier: Option<&str>) -> Vec<String> {
     dated.into_iter().flatten().chain([key.to_owned()]).collect()
 }
 
-/// Replaces [`cart_heading`] where the items follow on the same line.
+/// Returns the text before a cart's items, for use instead of [`cart_heading`] when the items follow on the same line.
 pub(crate) fn cart_start(key: &str, earlier: Option<&str>) -> Vec<String> {
     match earlier {
         Some(items) => vec![format!("{key} {items} → "), format!("{key} now ")],
@@ -120,7 +120,7 @@ pub(crate) fn cart_start(key: &str, earlier: Option<&str>) -> Vec<String> {
     }
 }
 
-/// Names a tree whose top hash in the picture isn't its root.
+/// Labels a node's Merkle tree when the picture shows only a subtree, which starts `level` levels below the root.
 pub(crate) fn part_of_tree(node: &str, level: u8) -> Vec<String> {
     vec![
         format!("{node}'s tree, {level} levels down"),
@@ -232,7 +232,7 @@ pub(crate) mod card {
         "Point at a hash to see what it covers. Press it to change one of its carts.";
     pub(crate) const NOTE_EMPTY: &str = "The trees cover only carts that both nodes should store.";
 
-    /// Names a hash as the messages do.
+    /// Names a hash by its place in the Merkle tree, as the messages do: "Root" or "Hash 2.1".
     pub(crate) fn hash(place: TreePlace) -> String {
         match place.level {
             0 => "Root".to_owned(),

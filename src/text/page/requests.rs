@@ -126,7 +126,7 @@ pub fn wait(wait: &Wait) -> String {
     text
 }
 
-/// Summarizes pending waits for the status line.
+/// Says who is waiting, and what the first of them will do when, for the status line.
 pub fn waits(waits: &[Wait]) -> String {
     let Some(first) = waits.first() else { return in_flight(0).into_owned() };
     let mut text = match waits.len() - 1 {
@@ -169,7 +169,7 @@ pub fn asked_part(part: &AskedPart, counts: bool) -> String {
     text
 }
 
-/// Describes a node's role, or says that the quorum was met without it. Unusual roles stay labeled.
+/// Describes a node's role in a request. A plain replica that the quorum was met without gets "not waited for" instead.
 pub fn replica_part(replica: &ReplicaProgress) -> String {
     match replica.part {
         AskedPart::Replica { still: true, .. } if replica.is_late => "not waited for".to_owned(),
@@ -278,7 +278,8 @@ pub(crate) fn request_meaning(panel: &RequestPanel) -> &'static str {
     }
 }
 
-/// Returns true if a coordinator needs a status line: it's one of several, or it's in an unusual phase.
+/// Returns true if a coordinator needs a status line: it's one of several (`is_one` is false), or it's in an unusual
+/// phase.
 pub fn says_who(one: &CoordinationPanel, is_one: bool) -> bool {
     !is_one || one.forgotten || one.counted == Counted::Holders || one.part.is_read_of_delete()
 }

@@ -7,7 +7,7 @@ pub(crate) const KEPT_BY: &str = "kept by";
 pub(crate) const UNKNOWN: &str = "?";
 pub(crate) const WITHOUT_KEY: &str = "The nodes own ranges of a hash ring.";
 
-/// Returns the lines above the replicas' names, longest first.
+/// Returns the wordings of the caption above the replicas' names, longest first. Each wording is a list of lines.
 pub(crate) fn captions(key: &str, replicas: usize, is_fixed: bool) -> Vec<Vec<String>> {
     let (kept, next) = match replicas {
         0 => return vec![vec![format!("{key} is kept by")]],
@@ -118,6 +118,6 @@ pub(crate) enum Errand {
     Release,
     /// The user delayed a message to the node.
     LateArrival,
-    /// The user delayed its reply.
+    /// The user delayed the node's reply.
     LateReply,
 }

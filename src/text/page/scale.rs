@@ -27,7 +27,7 @@ pub(crate) mod program {
     pub(crate) const JSON: &str = "Print the measurements as JSON";
 }
 
-/// Names what the plot's height means, longest first.
+/// Returns the label of the plot's vertical axis, in a long and a short wording.
 pub(crate) fn axis() -> [String; 2] {
     [
         format!("most visits a second with {SAVED_PERCENT}% saved"),
@@ -54,7 +54,7 @@ pub(crate) fn end(of: &ScaleLine, visits: u16) -> [String; 3] {
     [format!("{} {rate}", line(of)), format!("{short} {rate}"), rate]
 }
 
-/// Marks the shop's highest rate with a plus, because the cluster may take more.
+/// Formats a rate of visits. The shop's maximum rate gets a plus, because the cluster may handle more.
 pub(crate) fn rate(visits: u16) -> String {
     format!("{}{}", number(visits.into()), if visits == VISITS_PER_SECOND_MAX { "+" } else { "" })
 }
@@ -67,7 +67,8 @@ pub(crate) fn run_point(
     format!("Run {}: {nodes} nodes, {} visits a second", line(of), rate(visits))
 }
 
-/// Says what the largest size gains over the smallest, longest first. Empty while that isn't known.
+/// Says how many times more visits each system saves with the most nodes than with the fewest, longest wording first.
+/// Empty while that isn't known.
 pub(crate) fn finding(plot: &ScalePlot) -> Vec<String> {
     let gain = |line: &ScaleLine| {
         let (first, last) = (line.points.first()?, line.points.last()?);

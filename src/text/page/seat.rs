@@ -7,7 +7,7 @@ pub(crate) const SWITCH: &str = "Put only if free";
 pub(crate) const OPEN: &str = "?";
 pub(crate) const OVERWRITTEN: [&str; 2] = ["saved, then overwritten", "overwritten"];
 
-/// Names a seat by its key, as the user has to type it.
+/// Returns a seat's name, such as "seat:12". It's also the seat's key, exactly as the user has to type it.
 pub(crate) fn name(number: &str) -> String {
     format!("seat:{number}")
 }

@@ -179,7 +179,7 @@ pub(super) fn is_short(key: &str) -> bool {
     key.chars().count() <= KEY_LETTERS_MAX
 }
 
-/// Returns what stands before a text value, as in "x = 1".
+/// Returns the prefix "x = " for a text value, or an empty string if the key is too long.
 pub(crate) fn assignment(key: &str) -> String {
     if is_short(key) { format!("{key} = ") } else { String::new() }
 }
@@ -189,7 +189,7 @@ pub(crate) fn asked(verb: &str, key: &str) -> String {
     if is_short(key) { format!("{verb} {key}") } else { verb.to_owned() }
 }
 
-/// Returns what stands before a put's value.
+/// Returns the words before a put's value: "put " or "conditional put ".
 pub(crate) const fn put(is_conditional: bool) -> &'static str {
     if is_conditional { "conditional put " } else { "put " }
 }
@@ -222,7 +222,7 @@ pub(crate) fn out_of_sight(hidden: [usize; 2]) -> [Option<String>; 2] {
     ]
 }
 
-/// Names what a request asks for beyond the cluster's rules, as in "W = 1".
+/// Lists a request's own quorum sizes and TTL, as in "W = 1". Returns `None` if it has none.
 pub(crate) fn terms(counts: &[(&str, Level)], ttl: Option<SimDuration>) -> Option<String> {
     let counts = counts.iter().map(|(name, level)| format!("{name} = {}", super::level(*level)));
     let ttl = ttl.map(|it| format!("TTL {}", log::length(it)));

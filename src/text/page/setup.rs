@@ -63,7 +63,7 @@ pub(crate) fn network(own: Option<NetworkPreset>) -> String {
     own.map_or("custom", |it| network_preset(it).0).to_ascii_lowercase()
 }
 
-/// Writes a wait as its menu does.
+/// Formats a wait's length, using the Wait menu's label if the menu has that length.
 pub(crate) fn length(length: SimDuration) -> String {
     let usual = super::WAITS.iter().find(|it| it.0 == length);
     usual.map_or_else(|| log::length(length), |it| it.1.to_owned())
@@ -74,7 +74,8 @@ pub(crate) fn in_field(field: Option<&str>, problem: &str) -> String {
     field.map_or_else(|| problem.to_owned(), |field| format!("in {field}, {problem}"))
 }
 
-/// Returns the named level that a number of answers stands for among `n` replicas.
+/// Converts a number of answers to the equal named level among `n` replicas: quorum, one or all. Returns `level` itself
+/// if there's none.
 pub(crate) fn named_level(level: Level, n: u8) -> Level {
     let named = [Level::Quorum, Level::One, Level::All].into_iter();
     let is_number = matches!(level, Level::Count(_));
@@ -107,7 +108,7 @@ pub(crate) const CLIENTS_ASK: &str = "Clients ask the replicas";
 pub(crate) const CLIENTS_ASK_ABOUT: &str =
     "As textbooks draw it: no node in between. The quorum is strict, and nobody keeps hints.";
 
-/// Returns the two lines above the steps.
+/// Summarizes the setup in the two lines above the list of steps.
 pub(crate) fn summary(
     name: &str,
     node_count: usize,
@@ -256,7 +257,7 @@ pub(crate) fn clock_change(client: Option<&str>) -> String {
     client.map_or_else(|| "correct clocks".to_owned(), |name| format!("{name}'s fast clock"))
 }
 
-/// Names an edit for Undo and for its branch.
+/// Names an edit of a step as "the `kind` of `step`", for Undo and for the new branch.
 pub(crate) fn edit_of(kind: &str, step: &str) -> String {
     format!("the {kind} of {step}")
 }

@@ -109,7 +109,7 @@ pub(crate) enum State<'a> {
 /// What happens to the visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// Too few visits have ended since the last change.
+    /// Too few visits have ended since the last change to tell its effect.
     Unknown,
     Waiting,
     Fail {
@@ -139,7 +139,7 @@ pub(crate) enum Reason<'a> {
     TooFewNodes {
         needed: u8,
     },
-    /// With data centers, this many carts have too few replicas up where the level counts them.
+    /// With data centers: `carts` of the `of` carts have too few replicas up in the data centers that `level` counts.
     ShortFor {
         carts: usize,
         of: usize,
@@ -305,7 +305,8 @@ pub(crate) fn closed(totals: &Totals) -> String {
     )
 }
 
-/// Names a command in a few words, if the strip marks it. `before` is the policy that a `Set` replaces.
+/// Returns a command's short label for the traffic's strip, or `None` if it gets no mark there. `before` is the policy
+/// that a `Set` replaces.
 pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<String> {
     let does = |nodes: &[NodeId], verb: &str| match nodes {
         [one] => format!("{} {verb}s", names.node(*one)),
@@ -374,7 +375,7 @@ pub(crate) fn counted(totals: &Totals, seconds: &Range<u64>) -> String {
     format!("{} {}{waiting}, {}–{} s", amount(ended), visits(ended), seconds.start, seconds.end)
 }
 
-/// Gives all the numbers of one second.
+/// Describes one second of traffic: how many visits were saved, not saved, stale or lost, and the puts' latency.
 pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) -> String {
     let Totals { saved, not_saved, stale, lost, .. } = totals;
     let puts = puts.map(|it| {
@@ -390,8 +391,8 @@ pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) ->
     )
 }
 
-/// Returns the number to show for a fate: a share of the visits that ended or of their reloads. Losses are rare,
-/// so they are counted.
+/// Formats `count` visits of one fate as a percentage of the ended visits, or of the reloads for stale ones. Losses are
+/// rare, so they get a plain count.
 pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
     let ended = totals.saved + totals.not_saved;
     match fate {

@@ -227,7 +227,7 @@ pub(crate) fn upcoming(operation: &ClientOp, via: Option<&str>) -> Texts {
     via.map(|node| format!("{verb} via {node}")).into_iter().chain([verb.to_owned()]).collect()
 }
 
-/// Returns the result and the reason for a read that is older than the read before.
+/// Returns the wordings of the result and of the reason, for a read that got `older` after an earlier read got `newer`.
 pub(crate) fn went_back(newer: &str, older: &str) -> (Texts, Texts) {
     let result = texts([&format!("back in time: {older}"), "back in time", "older"]);
     (result, texts([&format!("had read {newer}"), "had read a newer one"]))

@@ -91,7 +91,7 @@ pub(crate) fn cart(change: Option<&CartChange>, command: &Command) -> Option<Str
     (change?.added != value.items() || value.items().is_empty()).then(|| log::value(value))
 }
 
-/// Words a wait that the next step has ended early.
+/// Returns the row's text for a wait of `length` that the next step cut short after `passed`.
 pub(crate) fn shortened_wait(passed: SimDuration, length: SimDuration) -> Phrase {
     let after = format!(" (cut short from {})", setup::length(length));
     Phrase { after, ..Line::new(Form::Wait).with(Slot::Length, log::length(passed)).phrase() }
@@ -128,7 +128,8 @@ pub(crate) fn result(
     (text.to_owned(), tone)
 }
 
-/// Says why a step doesn't apply. `own` are the step's names, and `names` the run's.
+/// Says why a step doesn't apply. `own` has the node and client names that the step was recorded with, and `names` has
+/// the run's.
 pub(crate) fn skipped(blocker: Blocker, preset: &str, own: &Names, names: &Names) -> String {
     match blocker {
         Blocker::Absent(end) => format!("There is no {} here.", own.endpoint(end)),
@@ -150,7 +151,7 @@ pub(crate) fn skipped(blocker: Blocker, preset: &str, own: &Names, names: &Names
 
 pub(crate) const DRIFT: &str = "Drift";
 
-/// Formats a rate for its field.
+/// Formats a clock's drift for its input field, in time per day.
 pub(crate) fn rate_field(us_per_day: i64) -> String {
     let sign = if us_per_day < 0 { "\u{2212}" } else { "" };
     if us_per_day == 0 {

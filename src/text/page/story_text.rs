@@ -12,7 +12,7 @@ pub(crate) const HELP_TITLE: &str = "What can I type?";
 pub(crate) const HINT: &str =
     "Type one step on each line, such as “Alice puts 1 via A”, “Kill B” or “Bob gets”.";
 pub(crate) const MORE_HELP: &str = "The first key is stored on the first N nodes. Begin a comment with #. Put quotes around a value with a space.";
-/// Names the edit for Undo and for its branch.
+/// The name that Undo and the new branch give to an edit made by typing the story.
 pub(crate) const TYPING: &str = "the typed story";
 pub(crate) const NEW_SETUP: &str = "A new setup";
 pub(crate) const ENTER_ADDS: &str = "Enter adds:";
@@ -95,7 +95,8 @@ pub(crate) fn on_line(line: usize, message: &str) -> String {
     format!("Line {line}: {}", ended(message))
 }
 
-/// Returns what is wrong with a line, and what to do about it.
+/// Splits a parser's `message` into two texts: what is wrong with the line, and then any advice and which lines the
+/// picture shows.
 pub(crate) fn error(line: usize, message: &str) -> [String; 2] {
     let (what, advice) = message
         .rsplit_once("; ")
@@ -128,7 +129,7 @@ pub(crate) fn result(line: usize, result: &str) -> String {
     format!("Line {line}: {result}")
 }
 
-/// Names added lines for Undo and for their branch.
+/// Names newly typed steps by the first one, for Undo and for the new branch. `rows` separates the steps with "; ".
 pub(crate) fn addition(rows: &str) -> String {
     match rows.split_once("; ") {
         Some((first, _)) => format!("“{first}” and what follows"),

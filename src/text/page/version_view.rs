@@ -25,7 +25,7 @@ pub(crate) enum Fate {
     /// Current because of its timestamp.
     Wins,
     Sibling,
-    /// Current on one of two leaders.
+    /// Two leaders have diverged, and this version is current on one of them.
     Diverged,
     /// Some of its cells are in the current row.
     PartlyKept,
@@ -33,7 +33,7 @@ pub(crate) enum Fate {
     Lost,
     /// Not replaced, but only nodes that are down have it.
     Stranded,
-    /// Current on the running nodes, but a node that is down has its replacement.
+    /// Current on the running nodes, but a node that is down has a version that replaces it.
     Outdated,
     /// Neither current nor replaced, or withheld while a question is open.
     Unknown,
@@ -60,14 +60,14 @@ pub(crate) enum VersionRelation {
     Before,
     /// The counters don't show the order, but the dots do.
     BeforeByDots,
-    /// Plain clocks order them, although the second writer hadn't seen the first version.
+    /// Clocks without dots put the first version before the second, although the second's writer hadn't seen it.
     BeforeUnseen,
     Concurrent,
     /// The counters suggest an order, but the dots deny it.
     ConcurrentByDots,
     /// Like `ConcurrentByDots`, for two versions that one client wrote.
     ConcurrentWithOwn,
-    /// Siblings without clocks of their own.
+    /// The two are siblings that share one clock, instead of having one each.
     SharedClock,
     /// Concurrent by clocks that may have lost entries.
     Truncated,
@@ -81,12 +81,12 @@ pub(crate) enum VersionRelation {
     EarlierWins,
     Simultaneous,
     Tiebreak,
-    /// Neither row replaces the other.
+    /// The versions are rows that merge cell by cell, so neither replaces the other.
     Cells,
 }
 
-/// Returns a verdict's title and reason. `ahead` lists the counters where each version is higher, and `dot` is
-/// the first version's.
+/// Returns a title and a reason that say how two versions relate. `ahead` lists the counters where each version is
+/// higher, and `dot` is the first version's dot.
 #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
 pub(crate) fn verdict(
     verdict: VersionRelation,
@@ -226,7 +226,7 @@ pub(crate) fn earlier(count: usize) -> Option<String> {
     }
 }
 
-/// Returns the line above the graph.
+/// Returns the line above the version graph, in a long and a short wording.
 pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String; 2] {
     let arrows = match order {
         Order::Leader => "Arrows follow the leader's log.",
@@ -248,7 +248,8 @@ pub(crate) fn after_others(writer: &str) -> Vec<String> {
     ]
 }
 
-/// Names a write's client, and the actor whose counter it raised unless that's the client too.
+/// Returns the wordings of a write's caption: "Alice, via B" and "Alice". `actor` owns the counter that the write
+/// raised, and is left out if it's the writer.
 pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
     let via = (writer != actor).then(|| format!("{writer}, via {actor}"));
     via.into_iter().chain([writer.to_owned()]).collect()
@@ -268,7 +269,7 @@ pub(crate) fn whose_put(client: &str) -> [String; 2] {
 pub(crate) enum Knowledge {
     Read,
     Wrote,
-    /// In several ways, or through an earlier reply.
+    /// The client learned the versions in several ways, or through an earlier reply.
     Seen,
 }
 
@@ -344,7 +345,8 @@ pub(crate) fn more_counters(count: usize) -> [String; 2] {
     [format!("Counters not shown: {count}"), format!("{count} not shown")]
 }
 
-/// Labels a write on the axis of timestamps.
+/// Returns three wordings of a write's label on the timestamp axis: its value or writer, with its state if that has a
+/// name.
 pub(crate) fn outcomes(value: &str, writer: &str, state: Fate) -> [String; 3] {
     match fate(state) {
         "" => [value, writer, writer].map(str::to_owned),
@@ -357,7 +359,7 @@ pub(crate) fn outcomes(value: &str, writer: &str, state: Fate) -> [String; 3] {
 pub(crate) enum OffsetCause {
     Skew,
     Drift,
-    /// The clock has been set since, or the client chose the timestamp.
+    /// The cause is unknown: the clock has been set since the write, or the client chose the timestamp.
     Unknown,
 }
 

@@ -123,7 +123,8 @@ pub fn clock_event(actor: &str, counter: u64) -> String {
     format!("{actor}{between}{counter}")
 }
 
-/// Formats a writer's context, for the line under a clock that skipped a number.
+/// Formats a writer's context as "saw …". It goes under the version's clock when the writer hadn't seen every write
+/// that the counters suggest.
 pub(crate) fn saw(context: &[ClockEntry]) -> String {
     if context.is_empty() { "saw nothing".to_owned() } else { format!("saw {}", clock(context)) }
 }

@@ -55,7 +55,7 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     format!("Network: {}", state.to_ascii_lowercase())
 }
 
-/// Returns each fault tolerance figure with its prefix and suffix.
+/// Returns how many failed nodes writes, reads and saved data each survive, as (number, text before it, text after it).
 pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static str); 3] {
     [
         (tolerance.writes, "Writes still work with", "down"),
@@ -123,7 +123,7 @@ pub fn newest_finding(title: &str, others: usize) -> String {
     if others == 0 { title.to_owned() } else { format!("{title} +{others}") }
 }
 
-/// Marks the put that survived. "Lost update" alone would say that this put was lost.
+/// The remark in Steps on the put that survived a lost update. "Lost update" alone would say that this put was lost.
 pub(crate) const CAUSED_LOSS: &str = "Caused a lost update";
 
 /// Returns a verdict's title and sentence.
@@ -185,7 +185,7 @@ fn result(op: OpId, words: Wording<'_>, world: &World) -> String {
 
 pub const EXAMPLE_TIP: &str = "Opens an example. Undo brings your run back";
 
-/// Labels the button that shows the limits of the quorum's guarantee.
+/// Labels the button that opens an example of what the quorum doesn't guarantee.
 pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
         QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {

@@ -21,7 +21,8 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Wording<'_> {
-    /// Surrounds a step's text with the actions that it mentions in passing.
+    /// Adds a sentence for each of the step's `asides`, the commands that it mentions in passing. Earlier ones go
+    /// before `text`, and later ones after it.
     pub(super) fn with_asides(self, text: &str, step: &Step) -> String {
         let (mut before, mut after) = (String::new(), String::new());
         for scripted in step.asides.iter().filter_map(|action| action.scripted()) {
@@ -106,7 +107,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Names a few siblings by their values.
+    /// Words an answer. Unlike `answer`, it names two or three siblings by their values.
     pub(super) fn spelled_out(self, question: Question, answer: &Answer) -> String {
         match answer {
             Answer::Values(all) if (2..=3).contains(&all.len()) => {

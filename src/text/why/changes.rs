@@ -184,7 +184,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what a client does differently in a fork, if the answer may depend on that.
+    /// Returns a clause to append to a fork's answer, such as " if Bob asks B", if a client acts differently in the
+    /// fork. Otherwise it's empty.
     fn condition(self, question: Question, trial: &Trial) -> String {
         let Question::Reply(op) = question else { return String::new() };
         let is_acknowledged = |write: &OpId| trial.differs && !trial.failed.contains(write);

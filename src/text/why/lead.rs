@@ -24,7 +24,7 @@ enum Origin {
     Fault,
     MissedCopy,
     Root,
-    /// The setting that is meant to allow the result.
+    /// A setting that allows this result by design.
     Design,
 }
 

@@ -181,7 +181,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what a coordinator recorded when it refused or gave up. `filled` of its answers counted.
+    /// Says why a coordinator refused or gave up: which nodes it thought were down, or which answered in time. `filled`
+    /// is how many answers counted.
     pub(super) fn had(self, step: &Step, filled: u8) -> String {
         let who = self.ends(&step.places);
         match (step.reason(), step.places[0]) {

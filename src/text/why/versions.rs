@@ -121,7 +121,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Says why a copy has three or more siblings, if no version's context covers another version.
+    /// Explains three or more siblings by saying that none of their writes was based on another. Returns `None` if that
+    /// doesn't apply.
     pub(super) fn unrelated(self, copy: &Record) -> Option<String> {
         let all = &copy.siblings;
         let is_unrelated = |one: &Rc<Version>| {
@@ -239,7 +240,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the numbers that one coordinator gave to `write` and to `winner`, if the second skipped the first.
+    /// Returns the dots that one coordinator gave to `write` and `winner`, such as "A:1" and "A:2". Returns `None`
+    /// unless `winner` replaced `write` only through its higher counter.
     pub(super) fn skipped_numbers(self, write: OpId, winner: OpId) -> Option<[String; 2]> {
         self.ledger.get(write)?.skipped.filter(|it| it.by == winner)?;
         let number = |op| {
@@ -249,7 +251,7 @@ impl Wording<'_> {
         Some([number(write)?, number(winner)?])
     }
 
-    /// Returns the headline about a saved write that a higher number replaced.
+    /// Returns the headline for a saved write that was lost, because a write that hadn't seen it got a higher counter.
     pub(crate) fn lost_by_skip(self, write: OpId) -> Option<String> {
         let winner = self.ledger.get(self.ledger.get(write)?.skipped?.by)?;
         let [low, high] = self.skipped_numbers(write, winner.op)?;

@@ -39,13 +39,13 @@ impl App {
         true
     }
 
-    /// Opens the run that this tab or the last one had stored.
+    /// Opens the run in `text`, which this tab or the most recent other tab had stored.
     pub(super) fn open_stored_run(&mut self, text: String, context: &Context<Self>) {
         self.earlier_runs.adopt(&text);
         self.open(text, context);
     }
 
-    /// Makes an earlier run the workbench's again.
+    /// Opens an earlier run in the workbench, and stores it as the current run.
     pub(super) fn reopen(&mut self, text: &str, context: &Context<Self>) {
         self.remember(context);
         self.apply(FileMsg::OpenText(text.to_owned()), context);

@@ -85,7 +85,8 @@ impl App {
         }
     }
 
-    /// Returns `None` for an empty cluster without clients, where nothing can happen.
+    /// Returns what the figure's button does now, or `None` for an empty cluster without clients, where nothing can
+    /// happen.
     fn figure_action(&self, scene: &Scene, card: Option<&LectureCard>) -> Option<Action> {
         let position = self.model.position();
         Some(match card {

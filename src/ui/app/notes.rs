@@ -106,7 +106,7 @@ impl App {
         Some(second)
     }
 
-    /// Keeps the vote counter on in every lesson while the window is open.
+    /// Turns a lesson's vote counter on whenever the notes window is open.
     pub(super) fn follow_notes(&mut self) {
         let is_silent = || self.model.lesson().is_some_and(|lesson| !lesson.card.is_speaking);
         if self.notes.window.is_some() && is_silent() {
@@ -147,7 +147,7 @@ impl App {
         }
     }
 
-    /// Renders the step's note for the lesson's card, if the speaker wants it there.
+    /// Renders the step's speaker note inside the lesson's card, or the offer to show it there.
     pub(super) fn note_on_page(&self, card: &LessonCard) -> Option<Html> {
         let note = card.note.clone()?;
         match self.notes.on_page {

@@ -36,7 +36,8 @@ impl App {
         self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
     }
 
-    /// Applies a client's action. A request clears the stage of the floating card and of earlier news.
+    /// Applies a client's action. If it starts a request, closes the client's panel and dismisses earlier informational
+    /// notices.
     pub(super) fn apply_for_client(&mut self, msg: Msg, context: &Context<Self>) {
         let request = |app: &Self| app.model.scene().request.as_ref().map(|request| request.op);
         let before = request(self);
@@ -59,7 +60,8 @@ impl App {
         self.model.demo_panel().filter(|_| self.presents || self.model.is_in_demo())
     }
 
-    /// Returns true if the lecturer went from a lesson to the workbench, where this view has no tabs.
+    /// Returns true if the lecturer went from a lesson to the workbench in the presenter view, which has no tabs to go
+    /// back by.
     pub(super) fn has_left_lesson(&self) -> bool {
         self.presents && self.model.has_inactive_lesson() && self.demo_panel().is_none()
     }

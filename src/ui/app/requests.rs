@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// The debounce delay before storing a run.
 const REMEMBER_AFTER_MS: u32 = 400;
-/// Saved runs are typically a few kilobytes, so larger files are rejected unread.
+/// The largest file that is read. Saved runs are typically a few kilobytes, so anything larger is rejected unread.
 const FILE_LARGEST_BYTES: u64 = 8 * 1024 * 1024;
 
 /// The storage key for the playhead and drafts, and the URL fragment they belong to.
@@ -216,8 +216,8 @@ impl App {
         }
     }
 
-    /// Writes a run to storage, and warns once if that fails. A frame stores no run. `run` is `None` for a text that
-    /// is being opened.
+    /// Writes a run's `text` to storage, and warns once if that fails. Inside an iframe it stores nothing. `run` is
+    /// `None` for a text that is being opened.
     pub(super) fn store(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) {
         crash::keep_run(text);
         if browser::is_framed() {

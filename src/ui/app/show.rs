@@ -175,7 +175,7 @@ impl App {
         self.unfolded.set(fold, !was_open);
     }
 
-    /// Returns true if a node opens a short menu first, because there is no mouse or no side column.
+    /// Returns true if pressing a node opens a short menu first, because there is no mouse or no side column.
     pub(super) fn has_short_menus(&self) -> bool {
         self.presents || !screen::is(screen::DESK)
     }
@@ -210,7 +210,7 @@ impl App {
     }
 }
 
-/// Moves the focus into the actions of the opened node, or back to the closed one.
+/// Moves the focus into the actions of the `opened` node, or back to the button of the `closed` node.
 fn focus_actions(opened: Option<u16>, closed: Option<u16>) {
     browser::after_render(move || match (browser::element(NODE_ACTIONS), closed) {
         (Some(actions), _) if opened.is_some() => browser::focus_first(&actions),

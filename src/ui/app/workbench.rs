@@ -106,7 +106,8 @@ impl App {
         }
     }
 
-    /// Renders the buttons that end a fault, while there is one.
+    /// Renders the buttons that end the current faults, such as restarting all nodes, and other offers that apply right
+    /// now.
     fn remedies(&self, scene: &Scene) -> Html {
         // Elsewhere the bar has it.
         let has_heal = scene.stage.is_partitioned && self.bar_form() == BarForm::Phone;

@@ -5,7 +5,7 @@ use crate::text::page::{controls as words, labels};
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
-/// How much room the bar has. A client's panel offers what the bar leaves out.
+/// The control bar's layout, which depends on its room. A client's panel offers the controls that the bar leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum BarForm {

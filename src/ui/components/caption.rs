@@ -19,7 +19,7 @@ pub(crate) struct CaptionProps {
     pub watch: Option<Rc<str>>,
     /// Whether the playhead is in the past.
     pub in_past: bool,
-    /// What the last change did. It replaces the headline's details.
+    /// What the last edit or setting did. It replaces the headline's details.
     pub line: Option<ChangeLine>,
     /// Whether to show the buttons that go with `line`. A phone has no room for them here.
     #[prop_or_default]

@@ -49,7 +49,7 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
-/// Renders a list of these texts, which calls back with the value of the chosen one.
+/// Renders a dropdown of `options`, each a text and its value. Calls `on_choose` with the chosen value.
 pub(crate) fn choice_of<T: Clone + PartialEq + 'static>(
     label: &'static str,
     name: &str,
@@ -65,7 +65,8 @@ pub(crate) fn choice_of<T: Clone + PartialEq + 'static>(
     numbered_choice(label, name, texts, chosen, on_place)
 }
 
-/// The part of [`choice_of`] that needn't be compiled for each type.
+/// Renders a dropdown that reports the chosen index. It's the non-generic part of [`choice_of`], so it's compiled only
+/// once.
 fn numbered_choice(
     label: &'static str,
     name: &str,

@@ -18,7 +18,8 @@ pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     html! { <span class="clock" title={labels::CLOCK_TIP}>{ for entries.iter().map(entry) }</span> }
 }
 
-/// Renders a version's clock, and below it the writer's context if that skipped a number.
+/// Renders a version's clock. If its writer hadn't seen every write that the counters suggest, the writer's context
+/// goes below it.
 pub(crate) fn version_clock(shown: &VersionClock) -> Html {
     if shown.event.is_none() {
         return clock(&shown.entries);

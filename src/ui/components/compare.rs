@@ -136,8 +136,8 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
     }
 }
 
-/// Shows the measure at `lead` in large type, and the others unless they're zero.
-/// Also returns the cell's tint, which mustn't contradict the large number.
+/// Renders one setting's results: the measure at index `lead` in large type, and the others unless they're zero. Also
+/// returns the cell's tint, which mustn't contradict the large number.
 fn cell(cell: &SettingCell, lead: usize, is_dense: bool) -> (Html, u8) {
     let is_zero = cell.measures.get(lead).is_some_and(|it| it.is_zero && it.has_data);
     let promise = (is_zero && lead == STALE).then_some(if cell.is_never_stale {

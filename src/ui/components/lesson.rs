@@ -197,7 +197,7 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
     }
 }
 
-/// Returns the part's name for CSS and tests.
+/// Returns the name of a lesson step's kind, such as "asks", for CSS and tests.
 pub(crate) fn part_name(part: &LessonPart) -> &'static str {
     match part {
         LessonPart::Tells { .. } => "tells",

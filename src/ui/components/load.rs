@@ -21,7 +21,7 @@ const SLIDER: &str = "load-rate";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LoadCardProps {
     pub panel: LoadPanel,
-    /// Further things to do with the traffic.
+    /// Extra buttons for the traffic, rendered in the card's row of actions.
     pub children: Html,
 }
 

@@ -15,7 +15,7 @@ pub(crate) const MORE_MENU: &str = "more-menu";
 pub(super) struct MoreMenuProps {
     pub settings: Settings,
     pub on_change: Callback<Settings>,
-    /// Set if the header has no room for Present.
+    /// Turns the presenter view on or off. It's set only if the header has no room for its own Present button.
     pub on_present: Option<Callback<bool>>,
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,

@@ -49,7 +49,7 @@ pub(crate) fn common_actions(target: &Target<'_>, is_partitioned: bool, link: &A
     actions.into_iter().map(|action| button(target.id, action, link)).collect()
 }
 
-/// The moves that the presenter view leaves out.
+/// The node actions that the presenter view leaves out.
 const RARE: [MoveWord; 5] =
     [MoveWord::Replace, MoveWord::Wipe, MoveWord::Compact, MoveWord::Leave, MoveWord::Restore];
 

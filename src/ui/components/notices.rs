@@ -45,7 +45,8 @@ struct OneNoticeProps {
     button: Option<NoticeButton>,
 }
 
-/// Renders a notice. Errors and offers stay until dismissed, and so do warnings in a frame, which may be out of view.
+/// Renders a notice. Errors and notices with a button stay until dismissed. So do warnings in an iframe, which may be
+/// out of view.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let link = use_link();

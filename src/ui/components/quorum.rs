@@ -30,7 +30,7 @@ impl QuorumPanel {
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
-    /// How the real system differs at this W.
+    /// A note on how the real system differs from the simulation at the chosen W.
     pub caveat: Option<&'static str>,
     /// The rules that a puzzle offers.
     #[prop_or_default]
@@ -144,7 +144,8 @@ fn stepper(
     }
 }
 
-/// Renders the named levels and primary counts, expanded if any are in use. A single leader needs none.
+/// Renders the collapsible section for named levels and primary counts (PR and PW). It's expanded if any are in use,
+/// and otherwise hidden with a single leader.
 pub(super) fn counts(panel: &QuorumPanel, has_levels: bool, link: &AppLink) -> Html {
     let rows = panel.counts.iter().filter(|row| !(has_levels && is_w_or_r(row)));
     let is_open = rows.clone().any(CountRow::is_special);

@@ -64,7 +64,7 @@ pub(crate) fn RepairCard(props: &RepairCardProps) -> Html {
     }
 }
 
-/// Renders a list whose options are numbered in order.
+/// Renders a dropdown of `texts`. Choosing one sends the message at the same index in `msgs`.
 fn list(
     (label, name): (&'static str, &'static str),
     (texts, chosen): (Vec<String>, Option<usize>),

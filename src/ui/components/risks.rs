@@ -20,7 +20,7 @@ pub(crate) struct RisksProps {
     pub shown: Option<Risk>,
     /// The button that returns to the user's own run. It goes into the row of the `shown` risk.
     pub way_back: Option<Html>,
-    /// Goes below the answers.
+    /// Extra content, rendered below the answers.
     pub children: Html,
 }
 

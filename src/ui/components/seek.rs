@@ -24,7 +24,7 @@ pub(super) struct SeekProps {
 #[derive(Default)]
 struct Touch {
     swipe: Cell<Swipe>,
-    /// The position that the browser chose before the finger's direction was clear.
+    /// The slider position that the browser chose before the finger's direction was clear. It isn't applied yet.
     held_back: Cell<Option<i32>>,
 }
 

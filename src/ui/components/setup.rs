@@ -28,7 +28,7 @@ const SHOWN: [Knob; 3] = [Knob::Versioning, Knob::QuorumMode, Knob::HintedHandof
 #[derive(Properties, PartialEq)]
 pub(crate) struct SetupProps {
     pub panel: Rc<SetupPanel>,
-    /// Goes below the rows.
+    /// Extra content, rendered below the rows of settings.
     pub children: Html,
 }
 

@@ -16,7 +16,7 @@ pub(crate) const SHOP_TITLE: &str = "shop-title";
 #[derive(Properties, PartialEq)]
 pub(crate) struct ShopProps {
     pub panel: ShopPanel,
-    /// Further things to do with the traffic.
+    /// Extra buttons for the traffic, rendered in the card's row of actions.
     #[prop_or_default]
     pub children: Html,
 }

@@ -7,7 +7,7 @@ use crate::ui::folds::{Fold, Unfolded};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Where a panel's button leads.
+/// Where the button that closes a panel leads.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Exit {
     ToSteps,

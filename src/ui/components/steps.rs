@@ -134,7 +134,8 @@ pub(crate) struct ChangeOffersProps {
     pub line: ChangeLine,
 }
 
-/// Renders the buttons that go with the line about a change.
+/// Renders the buttons after the line that reports an edit's effect, such as the one for comparing both runs side by
+/// side.
 #[component]
 pub(crate) fn ChangeOffers(props: &ChangeOffersProps) -> Html {
     let link = use_link();

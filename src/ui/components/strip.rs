@@ -119,7 +119,7 @@ struct FrameProps {
     slowest: Rc<str>,
 }
 
-/// Renders the marks and the axes.
+/// Renders the strip's axes and the labels that mark commands.
 #[component]
 fn Frame(props: &FrameProps) -> Html {
     let mark = |mark: &StripMark| {

@@ -29,7 +29,7 @@ pub(crate) struct WorkbenchBar {
     pub on_reopen: Callback<Rc<str>>,
 }
 
-/// What a teacher can make their own from the Share menu.
+/// What a teacher can edit from the Share menu.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Editable {
     Run,
@@ -154,7 +154,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the run's title unless it is redundant.
+/// Renders the run's title. It's hidden if no run is on the stage or the run has no title of its own.
 fn title(props: &TopBarProps) -> Html {
     let is_said = !props.has_run || !props.has_own_title;
     html! {

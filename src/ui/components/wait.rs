@@ -23,7 +23,7 @@ pub(crate) fn WaitMenu() -> Html {
     }
 }
 
-/// Offers the same waits in the header's menu, because a phone has no room beside Play.
+/// Renders the wait buttons for the header's menu, because a phone has no room for them beside Play.
 pub(super) fn wait_row() -> Html {
     html! {
         <fieldset class="menu-group wait-row">
@@ -35,7 +35,7 @@ pub(super) fn wait_row() -> Html {
 
 #[derive(Properties, PartialEq)]
 struct WaitButtonsProps {
-    /// The menu that a choice closes.
+    /// The ID of the menu to close when a button is pressed.
     menu_id: &'static str,
     item_class: &'static str,
 }

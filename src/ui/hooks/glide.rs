@@ -6,7 +6,7 @@ use yew::prelude::*;
 #[derive(Clone, Default)]
 pub(crate) struct Glide {
     pub class: Option<&'static str>,
-    /// The offset of the last place, as CSS variables.
+    /// The offset from the card's new place to its previous one, as CSS variables.
     pub style: String,
 }
 
@@ -29,7 +29,7 @@ pub(crate) fn use_glide(card: Area, stage: Size) -> Glide {
     glide.clone()
 }
 
-/// Starts a sideways stretch from the last zoom to a new one. Resizing the stage rescales at once.
+/// Animates a horizontal stretch from the previous zoom to `zoom`. After a resize of the stage, there's no animation.
 #[hook]
 pub(crate) fn use_rescale(zoom: i32, stage: Size) -> Glide {
     let state = use_mut_ref(|| (zoom, stage, Glide::default()));

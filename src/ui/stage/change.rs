@@ -92,7 +92,8 @@ impl Arrows {
         }
     }
 
-    /// Scrolls toward an arrow, or toward the next one if there's none in sight.
+    /// Returns the message that scrolls the Sequence view to show `path`. Without a path, it scrolls half a window: to
+    /// the right if `is_later`, or else to the left.
     fn reveal(&self, path: Option<&ArrowPath>, is_later: bool) -> Option<SequenceMsg> {
         let Self::Sequence(sequence) = self else { return None };
         let window = sequence.window;

@@ -75,7 +75,7 @@ fn Flights(props: &FlightsProps) -> Html {
     html! { <g ref={&props.layer} class="flights" font-size={px(props.letters)} {onclick}>{ for flights }</g> }
 }
 
-/// Returns true if the message has its own element. Dots share a path.
+/// Returns true if the message is drawn as its own element. Messages drawn as dots share one SVG path instead.
 pub(super) fn is_apart((flight, _): &(&FlightGlyph, &Point)) -> bool {
     flight.shape != FlightShape::Dot
 }

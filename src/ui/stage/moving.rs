@@ -15,7 +15,7 @@ pub(super) struct Moving {
     pub is_crowded: bool,
 }
 
-/// A view's own moving shapes.
+/// The shapes of a view that move between events, other than the messages.
 #[derive(Default, PartialEq)]
 pub(super) struct MovingShapes {
     pub trips: Rc<[Shape]>,

@@ -16,7 +16,8 @@ pub(super) struct PiecesProps {
     pub anchor: Point,
 }
 
-/// Returns a name that stays the same for as long as a piece stands for the same thing.
+/// Returns a name for `pieces[at]` that stays the same from picture to picture, for as long as the piece stands for the
+/// same thing.
 fn identity(pieces: &[Piece], at: usize) -> String {
     let name = |piece: &Piece| match piece.subject {
         Subject::Cart { write, .. } => format!("cart-{write}"),

@@ -68,7 +68,7 @@ pub(super) fn story(sequence: &Sequence) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FollowProps {
-    /// The offset that shows the playhead.
+    /// The horizontal scroll offset that keeps the playhead in view.
     pub offset: i32,
     pub zoom: i32,
     /// The x of the window's left edge, which stays in place while the scale changes.
@@ -77,7 +77,7 @@ pub(super) struct FollowProps {
     pub children: Html,
 }
 
-/// Slides the diagram when the playhead needs more room, and lets its scale glide.
+/// Wraps the diagram, and animates its sideways scrolling and its changes of zoom.
 #[component]
 pub(super) fn Follow(props: &FollowProps) -> Html {
     let Glide { class, style } =

@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(super) enum Depth {
     Below,
     Above,
-    /// The faces of buttons.
+    /// The layer of the shapes that draw buttons.
     Buttons,
 }
 

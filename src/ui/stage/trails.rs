@@ -35,7 +35,8 @@ fn ways(moving: &Moving, role: FlightRole, is_lost: bool) -> String {
     path
 }
 
-/// Finds a message's path. Both lists are in send order, so the index `near` almost always matches.
+/// Finds the path of message `id`, trying index `near` first. Messages and paths are both in send order, so that index
+/// almost always matches.
 fn wire_of(flight_paths: &[FlightPath], id: u64, near: usize) -> Option<&FlightPath> {
     let guess = flight_paths.get(near).filter(|flight_path| flight_path.id == id);
     guess.or_else(|| flight_paths.iter().find(|flight_path| flight_path.id == id))

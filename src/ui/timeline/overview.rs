@@ -31,7 +31,7 @@ pub(crate) struct OverviewProps {
 /// The part of the handle being dragged.
 #[derive(Clone, Copy, Debug, Default)]
 enum Grip {
-    /// Holds the pointer's offset from the handle's left edge.
+    /// The whole handle is being moved. Holds the pointer's offset from the handle's left edge.
     Whole(i32),
     #[default]
     Begin,

@@ -17,7 +17,7 @@ use yew::prelude::*;
 const REACH: i32 = 60;
 /// A message's hit radius for a finger, in tenths of a pixel.
 const REACH_OF_FINGER: i32 = 140;
-/// Shorter drags count as clicks.
+/// The shortest drag, in tenths of a pixel. Anything shorter counts as a click.
 const SPAN_LEAST: i32 = 120;
 
 #[derive(Properties, PartialEq)]

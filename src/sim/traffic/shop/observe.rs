@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub(super) struct Observed {
     /// How many messages the traffic has sent, indexed by message kind.
     sent: [u64; MessageKind::ALL.len()],
-    /// The messages that were sent, and neither delivered nor lost yet.
+    /// How many of the traffic's messages were sent, and neither delivered nor lost yet.
     outstanding: u32,
     /// A hash of when and how each request ended. It stands in for the dropped events in the fingerprint.
     digest: u64,
@@ -79,8 +79,8 @@ impl Shop {
         self.observed.digest
     }
 
-    /// Returns the traffic's messages that each node received in the last whole second before `now`. Nodes at
-    /// the end are left out if they received none.
+    /// Returns how many of the traffic's messages each node received in the last whole second before `now`, by node ID.
+    /// Trailing zeros are left out.
     pub(crate) fn load(&self, now: SimTime) -> &[u32] {
         match Second::number_at(now).saturating_sub(self.observed.load_second) {
             0 => &self.observed.load[1],

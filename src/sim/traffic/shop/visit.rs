@@ -22,7 +22,7 @@ pub(super) struct Visit {
     began: SimTime,
     /// When its current request began.
     asked_at: SimTime,
-    /// The earliest visit that wrote something this one read or should have read.
+    /// The number of the earliest visit that wrote something which this visit read or should have read.
     first_visit: u32,
     put: Option<SentPut>,
 }
@@ -57,7 +57,7 @@ pub(in crate::sim) enum Next {
 }
 
 impl Shop {
-    /// Lets the next shopper in, and returns the first read.
+    /// Starts the next visit, and returns its first request, which reads the cart.
     pub(in crate::sim) fn begin_visit(&mut self, now: SimTime) -> Request {
         let (number, cart) = (self.begun, self.draw_cart());
         let (key, first_visit) = (self.carts[cart].key, self.carts[cart].last_saved);

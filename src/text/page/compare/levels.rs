@@ -65,7 +65,8 @@ pub(crate) fn stale(tally: Option<&Tally>, far: &str) -> [String; 2] {
     [value, format!("next read in {far}")]
 }
 
-/// Sums up one level. `overlaps` says if a read in `far` must meet a replica that has the write.
+/// Says how a consistency level did: whether reads in the data center `far` were stale, and whether it works in an
+/// outage. `overlaps` is true if such a read must meet a replica that has the write.
 pub(crate) fn verdict(
     level: Level,
     (tally, outage): (&Tally, &Tally),

@@ -19,7 +19,7 @@ pub(crate) fn because(answer: Option<Consistency>, right: Option<Consistency>) -
     }
 }
 
-/// Shows the working: why the next stronger model fails, and why this one holds.
+/// Explains the right answer: why the next stronger model fails, and why the model `right` holds.
 pub(crate) fn after(right: Option<Consistency>, order: &[String]) -> String {
     let order = order.join(", ");
     match right {

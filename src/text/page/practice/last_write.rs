@@ -28,7 +28,7 @@ pub(crate) fn ask(asked: &[&str]) -> String {
     format!("Bob reads with R = {}, and {} answer. What does he get?", asked.len(), list(asked))
 }
 
-/// Shows the working: what each replica that answers has kept.
+/// Explains the right answer by listing the write that each `asked` replica has kept.
 pub(crate) fn after(asked: &[&str], writes: &[Write]) -> String {
     let kept = |node: &&str| {
         let arrived = writes.iter().filter(|write| write.reached.contains(node));

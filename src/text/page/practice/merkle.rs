@@ -21,7 +21,7 @@ pub(crate) fn say(leaves: usize, differing: &[usize]) -> String {
     )
 }
 
-/// Shows the working, given the hashes above the leaves that differ.
+/// Explains how many hashes two nodes compare. `inner` has the first and last leaf under each inner hash that differs.
 pub(crate) fn after(inner: &[(usize, usize)]) -> String {
     let names = Vec::from_iter(inner.iter().map(|(first, last)| format!("{first}–{last}")));
     format!(

@@ -24,7 +24,7 @@ pub(crate) const fn ask(requests: Requests) -> &'static str {
     }
 }
 
-/// Shows the working for reads and writes, given the replicas on Alice's and on Bob's side.
+/// Explains whether Alice and Bob can read and write, given the replicas on her side and on his.
 pub(crate) fn after(replicas: &[Vec<&str>; 2], (r, w): (usize, usize)) -> String {
     let side = |client: &str, count: usize| {
         let [read, write] = [r, w].map(|needed| if count < needed { '<' } else { '≥' });

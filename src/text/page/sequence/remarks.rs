@@ -55,7 +55,8 @@ pub(crate) const fn shop(is_open: bool) -> &'static str {
     if is_open { "shop open" } else { "shop closed" }
 }
 
-/// Names one link, or several from the same sender. Others are counted.
+/// Describes a rule's effect on `links`. Names the links if they all have the same sender, and otherwise only counts
+/// them.
 pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect) -> String {
     let effect = match (effect, links.len()) {
         (LinkEffect::Delay(more), _) => format!("{} slower", log::length(*more)),

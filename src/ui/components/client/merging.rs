@@ -63,7 +63,8 @@ pub(super) fn last_reply(panel: &ClientPanel, link: &AppLink) -> Html {
     }
 }
 
-/// Says what the client last saw, unless that's a list of items.
+/// Renders the total that the client last saw, or says that it saw no items or hasn't read yet. Returns `None` if it
+/// saw a list of items.
 pub(super) fn last_seen(panel: &ClientPanel) -> Option<Html> {
     let text = match panel.form.total {
         Some(total) => words::last_total(total),
@@ -76,7 +77,7 @@ pub(super) fn last_seen(panel: &ClientPanel) -> Option<Html> {
     )
 }
 
-/// Renders the buttons, after a set's field.
+/// Renders the request buttons. For a set, the field for a new item comes first.
 pub(super) fn requests(client: u16, draft: &Draft, data_type: DataType, link: &AppLink) -> Html {
     let field = (data_type == DataType::Set).then(|| item_field(client, draft, link));
     html! { <>{ for field }{ buttons(client, data_type) }</> }

@@ -40,7 +40,7 @@ fn title(panel: &ClientPanel, draft: &Draft) -> String {
     }
 }
 
-/// Renders the button that merges carts. Other values have no union, so the user picks one.
+/// Renders the button that merges sibling carts. Other values have no union, so they get a menu for picking one.
 pub(super) fn resolve(
     panel: &ClientPanel,
     draft: &Draft,

@@ -48,7 +48,8 @@ pub(super) struct CoordinatorChoiceProps {
     pub asks_directly: bool,
 }
 
-/// Renders the coordinator selector. A node that has left appears unselected, but rewinding selects it again.
+/// Renders the coordinator selector. If the chosen node has left the cluster, it appears unselected until the user
+/// rewinds to before that.
 #[component]
 pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     let link = use_link();

@@ -37,7 +37,8 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
     }
 }
 
-/// Asks the student to leave a frame. Safari discards a frame's storage, and Chrome hides it from other tabs.
+/// Asks the student to move from an iframe to a tab of its own. Safari discards a frame's storage, and Chrome hides it
+/// from other tabs.
 fn own_tab(list: &Checklist<'_>) -> Html {
     // Only the hand-in's link takes answers along.
     let fragment = if list.items.iter().any(|item| item.done > 0) {

@@ -100,7 +100,7 @@ pub(super) fn sends_files(msg: fn(String, Vec<u8>) -> Msg, link: &AppLink) -> Ca
     })
 }
 
-/// Takes a drop's files, so that [`DropZone`] leaves them alone.
+/// Returns a drop event's files, and marks the event as handled so that [`DropZone`] ignores it.
 pub(super) fn dropped_files(event: &Event) -> Vec<File> {
     event.prevent_default();
     list(&get(&get(event, "dataTransfer"), "files")).map(JsCast::unchecked_into).collect()

@@ -13,7 +13,7 @@ use crate::ui::link::{AppLink, use_link};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The name under which the tab keeps how far the list was scrolled.
+/// The per-tab storage key for the lesson list's scroll position.
 const PLACE: &str = "quorumscope.list-place";
 const PRACTICE: &str = "list-practice";
 

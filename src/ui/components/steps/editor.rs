@@ -20,7 +20,7 @@ const FIRST_DELAY: SimDuration = SimDuration::from_ms(5);
 #[derive(Properties, PartialEq)]
 pub(super) struct EditorProps {
     pub step: Rc<OpenStep>,
-    /// Goes before the other links.
+    /// Extra links, rendered before the editor's own.
     pub children: Html,
 }
 

@@ -93,7 +93,7 @@ fn verdict(line: &VerdictLine) -> Html {
     html! { <span class="step-remark finding" data-testid="finding" data-kind={line.kind}>{ " " }{ line.remark() }</span> }
 }
 
-/// Leads from a request to its details, and to the reason for its result.
+/// Renders a request's links to its details and to the explanation of its result.
 fn request_links(row: &StepRow, link: &AppLink) -> Html {
     let Some(op) = row.request.filter(|_| row.result.is_some()) else { return Html::default() };
     // Another step may have lost the write or answered the request, so both need the run's end.

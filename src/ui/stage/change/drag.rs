@@ -62,7 +62,8 @@ impl DragProps {
         })
     }
 
-    /// Returns the place nearest to the pointer, unless the drag's start is nearer.
+    /// Returns the drop target nearest to the pointer, as (x, trace event, name). Returns `None` if the drag's start is
+    /// nearer.
     fn snap(&self, drag: &Drag) -> Option<(i32, u32, &Rc<str>)> {
         let to = drag.to?;
         let moved = (drag.from + drag.offset - self.sequence.offset - to).abs();
