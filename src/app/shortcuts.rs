@@ -112,6 +112,7 @@ pub struct KeyChoice {
 
 /// The name under which the `all_off` flag is stored.
 const ALL_OFF: &str = "all-off";
+/// The name under which the `dots_step` flag is stored.
 const DOTS_STEP: &str = "dots-step";
 
 impl KeyChoice {

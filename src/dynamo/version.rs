@@ -22,8 +22,8 @@ use std::rc::Rc;
 /// One written value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    /// The operation that wrote this version, which also serves as its ID. A merged row uses the newest
-    /// operation.
+    /// The operation that wrote this version, which also serves as its ID. A version that combines the cells of
+    /// several writes uses the write with the highest timestamp.
     pub origin: OpId,
     pub value: Value,
     /// The clock entry of the write that created this version. `None` if the policy has no clocks.
@@ -209,7 +209,7 @@ impl Record {
         self.taken.as_ref().is_some_and(|taken| taken.contains(&op))
     }
 
-    /// Returns the write that a leader applied last.
+    /// Returns the last write in this copy's list of applied writes. Only leaders add to that list.
     pub(crate) fn last_taken(&self) -> Option<OpId> {
         self.taken.as_ref()?.last().copied()
     }

@@ -49,7 +49,7 @@ pub(crate) struct StepRow {
     pub verdict: Option<VerdictLine>,
     /// Why the step doesn't apply.
     pub skipped: Option<String>,
-    /// Whether the step began while a client was waiting for a reply, or during a wait step.
+    /// Whether the step began while an earlier request was still waiting for its reply.
     pub is_during: bool,
     pub request: Option<u32>,
     /// The step's range of trace events. The last step's range is open-ended.

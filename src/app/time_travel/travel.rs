@@ -27,7 +27,7 @@ pub(in crate::app) enum Destination<'a> {
 
 impl Model {
     /// Moves the stage to `to`, pauses, and returns what is needed to go back. Returns `None` if the destination
-    /// doesn't exist, or there's no room for it.
+    /// doesn't exist, or would exceed the limit on branches or memory.
     pub(in crate::app) fn travel(&mut self, to: Destination<'_>) -> Option<Return> {
         let (position, time, root) = (self.history.position(), self.time, self.history.root());
         let drafts = self.editor.drafts().to_vec();

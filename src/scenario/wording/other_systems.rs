@@ -5,8 +5,8 @@ use crate::dynamo::quorum::level::Level;
 /// Other systems' field names, our field name, and an example value.
 type OtherFields = (&'static [&'static str], &'static str, &'static str);
 
-/// Other systems' field names and our equivalents. A row applies only to objects that accept our field, because a
-/// term's meaning depends on the object.
+/// Other systems' field names, each with the field of ours to suggest instead. We suggest a field only in a JSON object
+/// that allows it, because a term's meaning depends on the object.
 const FIELDS: &[OtherFields] = &[
     // Top level.
     (&["events", "steps", "actions"], "script", "[{\"crash\": [\"A\"]}]"),
