@@ -132,6 +132,8 @@ pub(crate) enum Role {
     ArrowRequest,
     #[strum(serialize = "hop-arrow role-reply")]
     ArrowReply,
+    #[strum(serialize = "hop-arrow is-error")]
+    ArrowError,
     #[strum(serialize = "hop-arrow role-hint")]
     ArrowHint,
     #[strum(serialize = "hop-arrow role-repair")]

@@ -154,6 +154,7 @@ fn piece_paint(role: Role, colors: &Palette) -> Option<Paint> {
         Role::QuorumSlotFilled => Paint::solid(colors.good),
         Role::ArrowRequest => arrow(FlightRole::Request),
         Role::ArrowReply => arrow(FlightRole::Reply),
+        Role::ArrowError => Paint::line(colors.tint(colors.bad, 62), 17),
         Role::ArrowHint => arrow(FlightRole::Hint),
         Role::ArrowRepair => arrow(FlightRole::Repair),
         Role::LossMark => outline(colors.bad, 17),

@@ -2,7 +2,7 @@
 //! Each pair of endpoints keeps only the one that says most.
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{Envelope, Message, Purpose};
+use crate::dynamo::message::{Envelope, Message, Outcome, Purpose};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
@@ -23,6 +23,8 @@ pub(crate) struct Hop {
     pub from: Endpoint,
     pub to: Endpoint,
     pub role: FlightRole,
+    /// Whether it's a reply that tells the client of a failure.
+    pub is_error: bool,
     pub loss: Option<Loss>,
     /// How far the message got, in thousandths of its way.
     pub gone: u16,
@@ -36,6 +38,7 @@ impl Hop {
             from: *from,
             to: *to,
             role: role(message),
+            is_error: matches!(message, Message::Reply(reply) if reply.outcome != Outcome::Ok),
             loss: None,
             gone: Flight::WHOLE_WAY,
         }
@@ -130,6 +133,7 @@ impl KeptHops {
                     from,
                     to,
                     role: FlightRole::Request,
+                    is_error: false,
                     loss,
                     gone: Flight::WHOLE_WAY,
                 });

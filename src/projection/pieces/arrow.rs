@@ -29,6 +29,7 @@ pub(in crate::projection) fn cross(layout: &Layout, at: Point) -> [Mark; 2] {
 fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     let role = match hop.role {
         FlightRole::Request | FlightRole::Gossip => Role::ArrowRequest,
+        FlightRole::Reply if hop.is_error => Role::ArrowError,
         FlightRole::Reply => Role::ArrowReply,
         FlightRole::Hint => Role::ArrowHint,
         FlightRole::Repair => Role::ArrowRepair,

@@ -1,5 +1,6 @@
 //! Writes the short status note beside a node, and the status labels on its copies.
 
+use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::typeset::Font;
 use crate::scene::{NodeState, NodeStatus, Role};
@@ -119,7 +120,10 @@ fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
         let texts = if has_own { words::hint_for } else { words::kept_for };
         Some(texts(&facts.names(&row.keeps_for)))
     } else if !row.asked_for.is_empty() && row.glyph.status != Some(NodeStatus::Down) {
-        Some(words::stands_in_for(&facts.names(&row.asked_for)))
+        let node = NodeId(row.glyph.id).into();
+        let is_unreached = facts.hops.iter().any(|hop| hop.to == node && hop.loss.is_some());
+        let texts = if is_unreached { words::tried_for } else { words::stands_in_for };
+        Some(texts(&facts.names(&row.asked_for)))
     } else if row.load.is_some() && !row.glyph.hints_for.is_empty() {
         Some(page::shop::keeps_for(&row.glyph.hints_for).into())
     } else {

@@ -167,6 +167,11 @@ pub(crate) fn stands_in_for(nodes: &[Rc<str>]) -> Texts {
     vec![format!("stands in {}", meant_for(nodes)), "stands in".to_owned()]
 }
 
+/// Labels a stand-in that the request didn't reach.
+pub(crate) fn tried_for(nodes: &[Rc<str>]) -> Texts {
+    vec![format!("tried {}", meant_for(nodes)), "tried".to_owned()]
+}
+
 pub(crate) fn errand(errand: Errand) -> Texts {
     let texts = match errand {
         Errand::Forward => ["forwarded it", "forwarded"],

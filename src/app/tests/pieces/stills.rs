@@ -3,8 +3,8 @@
 use super::{KEY, play, put, six_nodes, stage_of};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
-    CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Size, Stage, StageNeeds, StageView,
-    Subject,
+    CoordinationPanel, End, Label, Mark, Point, ReplicaAnswer, Role, Size, Stage, StageNeeds,
+    StageView, Subject,
 };
 use crate::sim::history::{Cursor, History};
 use crate::text::page::sequence::{self as words, Incident};
@@ -99,6 +99,62 @@ fn a_failed_put_has_a_reply_and_a_skipped_replica_has_a_reason() {
     assert_eq!(reasons(&run(cluster, json!([get("A"), wait()]))), [not_asked::NOT_NEEDED]);
     let script = json!([{"crash": ["C"]}, put("B", &["milk"]), wait(), get("B"), wait()]);
     assert_eq!(reasons(&six_nodes(script).0), [not_asked::SUSPECTED]);
+}
+
+#[test]
+fn only_a_failed_requests_reply_is_drawn_as_an_error() {
+    for (down, errors) in [(json!(["C"]), 0), (json!(["B", "C"]), 1)] {
+        let cluster = json!({"preset": "dynamo", "nodes": 3});
+        let history = run(cluster, json!([{"crash": down}, get("A"), {"advance": "5s"}]));
+        let stage = stage(&history, StageView::Ring, SIZES[0]);
+        let marks = stage.pieces.arrows.iter().flat_map(|it| it.marks.iter());
+        let is_error = |mark: &&Mark| matches!(mark, Mark::Path { role, .. } if *role == Role::ArrowError.class());
+        assert_eq!(marks.filter(is_error).count(), errors);
+    }
+}
+
+#[test]
+fn a_stand_in_beyond_a_partition_was_only_tried() {
+    let cut = json!({"partition": [["B", "E", "Alice"], ["A", "C", "D", "F", "Bob"]]});
+    let (mut history, _) = six_nodes(json!([cut, put("B", &["milk"]), {"advance": "1s"}]));
+    let mut tried = BTreeSet::new();
+    for step in 0..=history.edge().0 {
+        history.seek(Cursor(step));
+        let stage = stage(&history, StageView::Ring, SIZES[4]);
+        for (node, pieces) in stage.nodes.iter().zip(stage.pieces.nodes.iter()) {
+            let texts = labels(pieces.iter().flat_map(|it| it.marks.iter()));
+            let wordings = ["C", "D"].map(|it| page::pieces::tried_for(&[it.into()])).concat();
+            if texts.iter().any(|it| wordings.contains(&it.text.to_string())) {
+                tried.insert(node.name.to_string());
+            }
+        }
+    }
+    // B walks the ring past C and D: it reaches E, but neither F nor A.
+    assert_eq!(Vec::from_iter(tried), ["A", "F"]);
+}
+
+#[test]
+fn gossip_draws_no_call_to_a_dead_node() {
+    let cluster = json!({"preset": "dynamo", "nodes": 2, "gossip": {"every": "1s"}});
+    let calls = |script| {
+        let stage = stage(&run(cluster.clone(), script), StageView::Gossip, SIZES[4]);
+        let is_call =
+            |mark: &&Mark| matches!(mark, Mark::Path { role, .. } if *role == Role::Faint.class());
+        stage.drawing.marks().filter(is_call).count()
+    };
+    assert_ne!(calls(json!([{"advance": "5s"}])), 0);
+    assert_eq!(calls(json!([{"crash": ["B"]}, {"advance": "5s"}])), 0);
+}
+
+#[test]
+fn gossip_labels_each_of_up_to_eight_nodes_on_a_phone() {
+    for (nodes, size) in (3..=8).flat_map(|nodes| [SIZES[0], SIZES[1]].map(|size| (nodes, size))) {
+        let cluster = json!({"preset": "dynamo", "nodes": nodes, "gossip": {"every": "1s"}});
+        let stage = stage(&run(cluster, json!([{"crash": ["B"]}])), StageView::Gossip, size);
+        let texts = labels(stage.drawing.marks());
+        let trusting = texts.iter().filter(|it| it.text.starts_with(page::gossip::TRUSTS));
+        assert_eq!(trusting.count(), nodes - 1, "{nodes} nodes on {size:?}");
+    }
 }
 
 #[test]

@@ -151,13 +151,13 @@ impl<'a> Painter<'a> {
         Route { from: line.beside(line.from, reach, 0.0), to: line.beside(line.to, -reach, 0.0) }
     }
 
-    /// Draws a pale line for each gossip call within the last period.
+    /// Draws a pale line for each gossip call that got through within the last period.
     pub fn calls(&mut self, trace: &[TraceEvent], now: SimTime) {
         let Some(every) = period(self.world).filter(|_| self.captioned.len() <= CALLERS_MAX) else {
             return;
         };
         for event in trace.iter().rev().take_while(|event| event.at + every > now) {
-            if let TraceKind::Sent(flight) = &event.kind
+            if let TraceKind::Delivered(flight) = &event.kind
                 && flight.envelope.message.kind() == MessageKind::GossipSyn
                 && let (Endpoint::Node(from), Endpoint::Node(to)) =
                     (flight.envelope.from, flight.envelope.to)

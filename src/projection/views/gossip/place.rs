@@ -24,8 +24,8 @@ const CIRCLE_LOW: f64 = 150.0;
 const ROWS_MAX: usize = 12;
 /// The width of a caption that also names a node.
 const CAPTION: f64 = 68.0;
-/// How far a narrow circle is inset on each side, to make room for its captions.
-const INSET: f64 = 8.0;
+/// How far a narrow circle may be inset on each side, to make room for its captions.
+const INSETS: [f64; 5] = [0.0, 8.0, 14.0, 20.0, 26.0];
 const PANEL_LEAST: (f64, f64) = (140.0, 130.0);
 const PANEL_MAX: (f64, f64) = (270.0, 290.0);
 
@@ -100,8 +100,9 @@ pub(super) fn place(stage: &Layout, count: usize, has_rule: bool) -> Option<(Lay
 fn place_nodes(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
     // Any narrower, the longest word would be the only one left out.
     let word = caption_font(layout).width(words::SUSPECTS);
-    let tries = [(layout.units(CAPTION), 0), (word, 0), (word, layout.units(INSET))];
-    let with_captions = tries.iter().find_map(|sizes| captioned(layout, circle, count, *sizes));
+    let short = INSETS.map(|inset| (word, layout.units(inset)));
+    let mut tries = [(layout.units(CAPTION), 0)].into_iter().chain(short);
+    let with_captions = tries.find_map(|sizes| captioned(layout, circle, count, sizes));
     let halo = layout.units(HALO);
     let (discs, captions) = with_captions.unwrap_or_else(|| {
         (discs(circle.grown(-halo), count, DISC_MAX * layout.scale), Vec::new())
