@@ -39,7 +39,8 @@ fn report(what: &str, mut times: Vec<Duration>) -> Duration {
     worst
 }
 
-/// Few values and long requests leave the most orders to try.
+/// Generates a random history as text. It has few distinct values and long requests, because that gives a checker the most
+/// orders to try.
 fn random_history(requests: usize, seed: u64) -> String {
     let mut dice = Pcg64::seed_from_u64(seed);
     let mut below = |bound: u64| dice.next_u64() % bound;
@@ -101,7 +102,8 @@ fn time_files(files: &[String]) -> bool {
     report("files, all four models", all) <= FILE_BUDGET
 }
 
-/// Returns `None` if it runs out of time, or if the requests have no times.
+/// Checks the requests with Stateright in a child process. Returns whether they're linearizable, and how long the check
+/// took. Returns `None` if the check runs out of time, or if the requests have no start and end times.
 fn ask_stateright(requests: &serde_json::Value) -> Option<(bool, Duration)> {
     let requests = Some(requests.to_string()).filter(|it| it.contains('@'))?;
     let start = Instant::now();
@@ -118,7 +120,7 @@ fn ask_stateright(requests: &serde_json::Value) -> Option<(bool, Duration)> {
     None
 }
 
-/// Keys and values are numbered. A key that nobody has written is missing.
+/// Maps each key to its current value, both given as numbers. A key that nobody has written has no entry.
 #[derive(Clone, Default)]
 struct Registers(BTreeMap<usize, usize>);
 
@@ -148,7 +150,8 @@ impl SequentialSpec for Registers {
     }
 }
 
-/// Reads the `requests` of `quorumscope history --json`. The initial value has to be `nil`.
+/// Returns true if Stateright finds the history linearizable. `json` is the `requests` field of `quorumscope history
+/// --json`. The initial value has to be `nil`.
 fn is_linearizable(json: &str) -> bool {
     let requests: Vec<BTreeMap<String, String>> = serde_json::from_str(json).expect("requests");
     let mut names = BTreeMap::new();

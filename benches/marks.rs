@@ -22,7 +22,8 @@ fn main() -> ExitCode {
     ExitCode::from(u8::from(ratio > RATIO_MAX))
 }
 
-/// Returns the least of five times, which leaves out the machine's own pauses.
+/// Times the marking of `students` hand-ins that match nobody in the gradebook. Returns the fastest of five runs, to leave
+/// out the machine's own pauses.
 fn time(students: usize) -> Duration {
     let mut form = "Name,Link\n".to_owned();
     let mut book = "Name,Email,Mark\n".to_owned();

@@ -4,7 +4,7 @@ use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 use std::path::Path;
 use std::{fs, io};
 
-/// `NAME.md` becomes `NAME.html`, whichever folder of `docs/` has it.
+/// The names of the articles. Each `NAME.md`, in any folder of `docs/`, becomes `NAME.html`.
 pub const NAMES: [&str; 2] = ["guide", "systems"];
 
 /// The anchor of the part whose paragraphs each define a term.
@@ -13,10 +13,11 @@ const TERMS: &str = "terms";
 /// How many characters of a table fit across a phone.
 const PHONE_CHARACTERS: usize = 44;
 
-/// A page in parts, since a host's policy may forbid inline styles and scripts.
+/// A documentation page with its HTML, styles and script kept apart, since a host's policy may forbid inline styles and
+/// scripts.
 pub struct Article {
     html: String,
-    /// Needs `www/tokens.css` before it.
+    /// The page's CSS. `www/tokens.css` must be loaded before it.
     pub styles: String,
     pub script: String,
 }
@@ -157,7 +158,8 @@ fn term(block: &[Event]) -> String {
     to_html(block).replacen("<p>", &start, 1)
 }
 
-/// Makes each cell a link that `runs` lists. Each of its lines has a row's heading, a column's, and a link.
+/// Turns a table's cells into links to the runs that `runs` lists for them. Each line of `runs` has a row's heading, a
+/// column's heading and a link, separated by tabs.
 fn with_runs(html: &str, cells: &[String], columns: usize, runs: &str) -> String {
     let mut pieces = html.split("<td>");
     let mut linked = pieces.next().unwrap_or("").to_owned();

@@ -36,7 +36,8 @@ pub fn page(root: &Path, bindings: &Path) -> Result<String> {
     Ok(page)
 }
 
-/// Returns the two tags that `www/boot.js` starts the program from.
+/// Returns the two HTML tags that hold the JavaScript glue and the compressed wasm. `www/boot.js` starts the program from
+/// them.
 fn program(bindings: &Path) -> Result<String> {
     let glue = inline_module(&read(&bindings.join("quorumscope.js"))?);
     let wasm = fs::read(bindings.join("quorumscope_bg.wasm")).context("cannot read the wasm")?;
@@ -47,8 +48,9 @@ fn program(bindings: &Path) -> Result<String> {
     ))
 }
 
-/// Canvas's files may run inline scripts, but none from a data URL. An inline module can't be imported, so it leaves
-/// wasm-bindgen's entry point on its own tag.
+/// Wraps wasm-bindgen's JavaScript in an inline module, because a file hosted on Canvas may run inline scripts, but none
+/// from a data URL. An inline module can't be imported, so it stores wasm-bindgen's entry point as a property of its own
+/// `script` element.
 fn inline_module(glue: &str) -> String {
     format!(
         "<script type=\"module\" id=\"program-glue\">{glue}
@@ -91,7 +93,8 @@ fn assets(root: &Path) -> Result<String> {
     Ok(html + &blob("licenses.html", "text/html", &with_icon(root, &licenses(root)?)?))
 }
 
-/// Returns the license notices as a page. A text file can't name an icon, so a browser would ask the host for one.
+/// Returns the license notices as an HTML page. A plain text file can't name a favicon, so the browser would request one
+/// from the host.
 pub fn licenses(root: &Path) -> Result<String> {
     let font = read(&root.join("www/fonts/inter-license.txt"))?;
     let notices = escape(&format!("{}\n{font}", read(&root.join("www/licenses.txt"))?));
@@ -142,7 +145,8 @@ fn link(id: &str, address: &str) -> String {
     format!("<link id=\"{id}\" href=\"{address}\">\n")
 }
 
-/// Escapes for single quotes, since the figures have thousands of double ones.
+/// Escapes text for HTML content, or for an attribute in single quotes. Double quotes stay as they are, because the figures
+/// contain thousands of them.
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('\'', "&#39;")
 }

@@ -42,7 +42,8 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Writes the table of built-in lessons that `quorumscope marks` includes. The page fetches them instead.
+/// Generates the table of built-in lessons that is compiled into `quorumscope marks`. The page has no such table, because
+/// it fetches its lessons.
 fn list_lessons(out: &Path) -> Result<()> {
     if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
         return Ok(());
@@ -60,9 +61,9 @@ fn list_lessons(out: &Path) -> Result<()> {
     Ok(fs::write(out.join("lessons.rs"), format!("&[{}]", rows.join(",")))?)
 }
 
-/// Returns true for `cargo install` and for the `page` feature. Cargo doesn't tell a script which command
-/// is running, so this rules out the others: debug builds, use as a dependency, and work in a checkout,
-/// where `.cargo/config.toml` opts out.
+/// Returns true if the build should include the web page: for `cargo install`, and with the `page` feature. Cargo doesn't
+/// tell a build script which command is running, so this detects an install by ruling out the other cases: debug builds,
+/// use as a dependency, and work in a checkout, where `.cargo/config.toml` opts out.
 fn wants_page() -> bool {
     let is = |name, value| env::var(name).is_ok_and(|found| found == value);
     if is("CARGO_CFG_TARGET_ARCH", "wasm32") {

@@ -142,7 +142,7 @@ impl Request {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Keep {
-    /// The student's homework. Before storing it, the browser merges in what it has already stored, with
+    /// The student's homework. Before the browser stores it, the homework that is already stored is merged in with
     /// `HomeworkMsg::Recall`.
     Homework,
     Drafts,

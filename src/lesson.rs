@@ -167,7 +167,7 @@ pub struct Task {
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     pub goal: Text,
-    /// What the learner has shown by solving it.
+    /// The text shown once the puzzle is solved. It says what the learner's solution demonstrates.
     pub(crate) after: Option<Text>,
     view: Option<StageView>,
     chart: Option<Chart>,

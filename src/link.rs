@@ -460,7 +460,7 @@ impl PartReader {
     }
 }
 
-/// Shortens the ignored parts to fit a message.
+/// Shortens the list of a link's ignored parts, so that it fits in a message to the user.
 pub(crate) fn listed(parts: &[&str]) -> Vec<String> {
     let mut shown = Vec::new();
     parts.iter().for_each(|part| list(&mut shown, part));

@@ -145,7 +145,7 @@ pub(crate) fn has_setup(text: &str) -> bool {
     Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
 }
 
-/// Returns true if the text is a story and not a scenario file, even a broken one in JSON or YAML.
+/// Returns true if the text is meant as a story. Returns false for a scenario file, even a broken one in JSON or YAML.
 pub(crate) fn is_meant(text: &str) -> bool {
     const FIELDS: [&str; 5] = ["version", "cluster", "script", "lesson", "parts"];
     let is_of_file = |line: &str| {
@@ -184,8 +184,8 @@ fn values_of(steps: &[Parsed]) -> Option<ValueKind> {
         .or(has_fill.then_some(ValueKind::Carts))
 }
 
-/// Returns the story's first key, and the default key for steps that name none. The default is `x` or `cart` if a step
-/// names that, and otherwise the first key.
+/// Returns the story's first key, and the default key for steps that name none. The default is `x` or `cart` if some step
+/// uses one of these keys, and otherwise the first key.
 fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String, String) {
     let named = || steps.iter().filter_map(|it| it.key.as_deref());
     let usual = named().find(|it| {

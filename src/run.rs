@@ -142,8 +142,8 @@ impl Run {
         self.step(&json!({"restart": [node]}).to_string())
     }
 
-    /// Splits the network into sides that can't reach each other. A side lists nodes and clients, and an unlisted
-    /// one reaches every side.
+    /// Splits the network into sides that can't reach each other. Each side lists nodes and clients. A node or client that
+    /// no side lists reaches every side.
     pub fn partition(&mut self, sides: &[&[&str]]) -> Result<(), Problem> {
         self.step(&json!({"partition": sides}).to_string())
     }

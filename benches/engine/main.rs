@@ -112,7 +112,8 @@ fn check_both(latency_ms: u64) {
     assert!(simulation.elapsed().as_millis().abs_diff(expected) <= 4);
 }
 
-/// Alternates between the simulators and prints their median rates and the median ratio.
+/// Benchmarks the engine and turmoil in alternating rounds. Prints each one's median messages a second, and the median
+/// ratio between them.
 fn compare(latency_ms: u64) {
     let mut rows = Vec::new();
     for _ in 0..ROUNDS {
@@ -131,7 +132,8 @@ fn compare(latency_ms: u64) {
     );
 }
 
-/// Alternates between quorum writes and traffic, and prints their median rates and the median ratio.
+/// Benchmarks quorum writes and the shop's traffic in alternating rounds. Prints each one's median messages a second, and
+/// the median ratio between them.
 fn compare_traffic(shop: &traffic::Shop, latency_ms: u64) {
     let (name, messages) = (shop.name, shop.messages() as f64);
     let mut rows = Vec::new();

@@ -49,7 +49,7 @@ pub(crate) struct Picked {
     pub places: Vec<(u32, Rc<str>)>,
     /// The text that explains why the message can't be delayed, if `places` is empty.
     pub note: Option<&'static str>,
-    /// Where on the stage its menu is open.
+    /// Where on the stage the message's menu is open.
     pub menu: Option<Point>,
 }
 
@@ -84,8 +84,9 @@ impl Model {
         Some(ChangePanel { picked: picked.map(|(_, picked)| Rc::clone(picked)) })
     }
 
-    /// Returns the last edit, if the caption should say what it changed: the edited run has played to its ending, and
-    /// the view isn't one that may have a headline of its own.
+    /// Returns the last edit, if the caption should say what that edit changed. The caption does so once the edited run has
+    /// played to its ending, in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their
+    /// own.
     fn compared_edit(&self) -> Option<&Edit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit =

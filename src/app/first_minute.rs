@@ -17,7 +17,7 @@ const BOB: u16 = 1;
 const WAIT_STEPS_MAX: u64 = 1_000;
 
 impl Model {
-    /// Returns the first minute's text and highlights while it is active.
+    /// Returns the text and highlights of the first-minute intro, or `None` if the intro isn't showing.
     pub fn first_minute(&self) -> Option<FirstMinuteScene> {
         let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } =
             *self.first_minute.as_ref()?;
@@ -49,7 +49,7 @@ impl Model {
         Some(FirstMinuteScene { beat, headline, detail, onward, light })
     }
 
-    /// Returns true while the first minute is active.
+    /// Returns true while the first-minute intro is showing.
     pub fn is_in_first_minute(&self) -> bool {
         self.first_minute.is_some()
     }
@@ -88,7 +88,7 @@ impl Model {
         }
     }
 
-    /// Ends the first minute. Keeps and stores the run if a new visitor has interacted with it.
+    /// Ends the first-minute intro. Keeps and stores the run if a new visitor has interacted with it.
     pub(in crate::app) fn leave_first_minute(&mut self) {
         self.selection.key_alias = None;
         match self.first_minute.take() {

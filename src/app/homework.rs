@@ -178,7 +178,7 @@ impl Model {
         self.show_homework();
     }
 
-    /// Returns how many steps of the browser's Back lead from here to the checklist or the Teach page.
+    /// Returns how many presses of the browser's Back button lead from this page to the checklist or the Teach page.
     pub(crate) fn page_depth(&self) -> u8 {
         let page = self.homework.page.filter(|_| self.lessons.current.slot.is_none());
         page.map_or(0, |page| u8::from(page == Page::Draft) + u8::from(self.is_in_lesson()))

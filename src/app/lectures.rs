@@ -21,7 +21,7 @@ use state::Slot;
 use std::rc::Rc;
 
 impl Model {
-    /// Opens a part, counted from 1.
+    /// Opens the lecture's part with the number `part`, counted from 1.
     pub(in crate::app) fn open_lecture(
         &mut self,
         plan: Result<LecturePlan, String>,

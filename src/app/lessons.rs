@@ -381,8 +381,8 @@ impl Model {
         self.lessons.kept.merge(stored);
     }
 
-    /// Returns the link at which a new tab resumes the course: the open lesson's, or the lesson list's. A lesson's end
-    /// and the list both offer the next lesson.
+    /// Returns the link at which a new tab resumes the course: the link to the open lesson, or to the lesson list. Both
+    /// lead on, because a lesson's last screen and the list each offer the next lesson.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn unfinished_lesson(&self) -> Option<String> {
         if self.shows_list() && self.homework.page.is_none() && !self.lessons.progress.is_empty() {

@@ -186,7 +186,7 @@ impl Model {
         }))
     }
 
-    /// Returns the first minute's stage, without computing a scene's panels.
+    /// Returns the stage for the first-minute intro, without computing a scene's panels.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn stage(&self) -> crate::scene::Stage {
         let view = View { history: &self.history, time: self.time, selection: &self.selection };

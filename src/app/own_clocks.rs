@@ -25,7 +25,7 @@ pub(crate) struct Comparison {
     pub merged: Vec<u64>,
     /// Two texts: what a read returns, and the merged clock.
     pub summary: [String; 2],
-    /// How each version relates to the others.
+    /// Sentences that say how each version relates to the other versions.
     pub relations: Vec<String>,
 }
 

@@ -75,8 +75,8 @@ impl Model {
         }
     }
 
-    /// Returns the form's text: what the user typed, or else the current run's ring or an example. If the typed ring
-    /// was already used and a different one has been opened since, returns that one's text.
+    /// Returns the form's text: what the user typed, or else the current run's ring, or else an example. If the user has
+    /// already applied the typed ring and then opened a different ring, returns the opened ring's text.
     fn ring_text(&self) -> String {
         let (RingForm { text, used, .. }, setup) = (&self.ring_form, &self.header.setup);
         match (text, setup.names.numbered_ring()) {
@@ -89,7 +89,8 @@ impl Model {
         }
     }
 
-    /// Starts a new run with the form's ring. Keeps the run and the text if the text has a mistake.
+    /// Starts a new run with the ring typed in the form, and returns true if it did. If the text has a mistake, the current
+    /// run and the text are kept.
     pub(super) fn use_ring(&mut self) -> bool {
         if self.keeps_cluster() {
             return false;
@@ -140,8 +141,8 @@ fn next_given_node(names: &Names) -> Option<&Rc<str>> {
     given.find(|name| !names.nodes.contains(name))
 }
 
-/// Returns the quorum for a typed ring. It's the current one if N stays and neither R nor W was typed. Otherwise an R
-/// or W that wasn't typed is a majority.
+/// Returns the quorum for a ring that the user typed. Returns the current quorum, `now`, if N is unchanged and neither R
+/// nor W was typed. Otherwise a missing R or W defaults to a majority of N.
 fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
     let nodes = saturate::<u8>(typed.nodes.len());
     let n = typed.n.unwrap_or(now.n.min(nodes));

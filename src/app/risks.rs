@@ -47,7 +47,7 @@ pub(crate) struct RiskRow {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RiskPanel {
-    /// The answers found so far. There are fewer than six while the search goes on.
+    /// The answers found so far to the six "What can go wrong?" questions. Some are missing while the search goes on.
     pub rows: Vec<RiskRow>,
     pub notes: Vec<String>,
     pub is_searching: bool,
@@ -92,7 +92,7 @@ impl RiskReport {
         self
     }
 
-    /// Saves an answer's story as a scenario file.
+    /// Plays the example run of `assessment`, and returns it as a scenario file.
     pub fn file(&self, assessment: &Assessment) -> Option<crate::scenario::format::File> {
         let (run, _) = assessment.play()?;
         Some(crate::scenario::saved(&self.start.titled(words::question(assessment.risk)), &run))
@@ -108,7 +108,7 @@ struct Known {
     panel: Rc<RiskPanel>,
 }
 
-/// The last example that went on the stage.
+/// The "What can go wrong?" example that was most recently put on the stage.
 #[derive(Debug)]
 struct Shown {
     risk: Risk,
@@ -176,7 +176,8 @@ impl Model {
         self.risks.panel()
     }
 
-    /// Returns the risk whose example is on the stage, with the setup and the settings that it was made for.
+    /// Returns the risk whose example is on the stage. Returns `None` if the setup or the settings have changed since the
+    /// example was made.
     pub(crate) fn shown_risk(&self) -> Option<Risk> {
         let policy = &self.history.world().cluster().policy;
         let shown = self.risks.shown.as_ref().filter(|it| it.header.setup.policy == *policy)?;
@@ -203,7 +204,7 @@ impl Model {
             && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
     }
 
-    /// Returns true if a risk's example is on the stage, and the run that it replaced has commands.
+    /// Returns true if a "What can go wrong?" example is on the stage, and the run that the example replaced has commands.
     pub(crate) fn has_run_behind_example(&self) -> bool {
         self.is_on_risk_example() && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
     }

@@ -51,9 +51,9 @@ pub(crate) enum StoryMsg {
     /// Makes this client's clock run ahead from the start, and sets the other clients' clocks right.
     FastClock(Option<u16>),
     SideBySide,
-    /// Leaves a risk's example for the run that it replaced.
+    /// Closes the example of a risk, and returns to the user's run that the example replaced.
     BackToOwnRun,
-    /// Goes to the run's end, unless it's a demo that hasn't played that far yet.
+    /// Moves the playhead to the run's end, unless the run is a demo that hasn't played that far yet.
     ShowAllResults,
     Text(TextMsg),
 }
@@ -73,7 +73,7 @@ pub(crate) enum RowEdit {
     TypeRate(String),
     /// Moves a node or a client to a partition's next side.
     MoveAcross(Rc<str>),
-    /// Moves a setting into the setup.
+    /// Moves a step that changes a setting into the setup, so that the setting holds from the run's start.
     ToSetup,
 }
 

@@ -181,7 +181,8 @@ impl Model {
         self.desk.lesson()?.append(*longer)
     }
 
-    /// Continues the latest lesson if it was recorded from this run, and otherwise begins another.
+    /// Adds the new steps to the latest lesson draft, if that draft was recorded from this run. Otherwise begins a new
+    /// draft.
     fn begin_recording(&mut self) {
         self.notices.clear();
         if self.desk.resume_latest(DraftKind::Lesson) && self.append_steps().is_some() {

@@ -182,7 +182,7 @@ pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
     Vec::new()
 }
 
-/// Returns true if the message can change what a waiting put would write or replace.
+/// Returns true if the message can change what a put would write or replace while that put waits for the user's choice.
 fn outdates_choice(msg: &Msg) -> bool {
     !matches!(
         msg,
@@ -193,7 +193,8 @@ fn outdates_choice(msg: &Msg) -> bool {
     )
 }
 
-/// Runs `act` and stores the run if it changed. Lessons are restored from their URL instead.
+/// Runs `act`, and stores the run if `act` returns true to say that the run changed. A lesson's run isn't stored, because
+/// it's restored from its URL.
 fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) {
     if act(model) && !model.is_in_lesson() {
         model.remember();

@@ -15,7 +15,8 @@ impl Model {
         ValueKind::of_key(&self.history, key).unwrap_or_else(|| self.editor.values(key))
     }
 
-    /// Starts an empty run of the same cluster with the other kind of value. Returns true if it did.
+    /// Starts an empty run of the same cluster with values of this `kind`. Returns false if no run started, as when `kind`
+    /// is already in use.
     pub(super) fn choose_values(&mut self, kind: ValueKind) -> bool {
         if kind == self.values() {
             return false;
@@ -33,7 +34,8 @@ impl Model {
         has_begun
     }
 
-    /// Gives the clients of a new run this kind of value. They keep a key that the run has named.
+    /// Makes the clients of a new run write this kind of value. If the run already names a key of its own, they use that
+    /// key.
     pub(super) fn begin_with_values(&mut self, kind: ValueKind) {
         let named =
             self.history.edge_world().first_key().filter(|key| ***key != *kind.other().usual_key());
@@ -42,7 +44,7 @@ impl Model {
         self.assign_coordinators();
     }
 
-    /// Puts a number or a typed text. Returns true if it put.
+    /// Sends a put of `text`, a number or a text that the user typed. Returns true if the put was sent.
     pub(super) fn put_text(&mut self, client: u16, text: &str) -> bool {
         if text.len() > VALUE_BYTES_MAX as usize {
             self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));

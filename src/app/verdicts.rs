@@ -47,7 +47,7 @@ pub struct Interval {
     pub op: u32,
     pub label: String,
     pub start: usize,
-    /// `None` for a write that wasn't acknowledged when the last read ended.
+    /// Where the request's bar ends, in percent. `None` for a write that wasn't acknowledged when the last read ended.
     pub end: Option<usize>,
 }
 

@@ -175,8 +175,9 @@ impl Search<'_> {
         Some(next)
     }
 
-    /// Returns true if the search needn't try this write next. That's so if an equal write must take effect no later,
-    /// or if the write is unacknowledged and no running operation needs its value.
+    /// Returns true if the search needn't try this write next. That's the case if an equal write is running and must take
+    /// effect no later than this one. It's also the case if the write is unacknowledged and no running operation needs its
+    /// value.
     fn can_wait(&self, write: usize, placed: &[usize]) -> bool {
         let own = &self.accesses[write];
         let mut others = self.running.iter().filter(|at| **at != write && !placed.contains(at));

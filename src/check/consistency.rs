@@ -57,7 +57,8 @@ pub(crate) enum Rung {
     Undecided(Doubt),
 }
 
-/// A legal order. It leaves out the unanswered writes that it doesn't need.
+/// An order of requests that a consistency model allows. It omits any unanswered write that isn't needed to explain the
+/// results.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Order {
     /// The client that this order is for, or `None` if it works for all clients.
@@ -154,14 +155,14 @@ fn choices(requests: &[Request], steps: usize) -> Vec<Choice> {
     choices
 }
 
-/// Lists a key's initial value, and those that were written to it.
+/// Returns the values that a read of `key` could return: its initial value, and every value written to it.
 pub(crate) fn readable(requests: &[Request], key: usize) -> BTreeSet<usize> {
     let written = requests.iter().filter(|it| it.key == key).filter_map(|it| it.access.written());
     written.chain([INITIAL]).collect()
 }
 
-/// Judges each model in turn, strongest first. A model that fails gets all requests as its clash, which hasn't been
-/// shrunk yet.
+/// Judges each consistency model in turn, strongest first. If a model fails, its verdict lists all requests as clashing;
+/// this function doesn't narrow them down.
 fn climb(requests: &[Request], budgets: &mut [Budget; 4]) -> [Rung; 4] {
     let all = RequestSet::from_iter(0..requests.len()).filter(|at| requests[at].counts());
     let has_times = requests.iter().all(|it| it.span.is_some());

@@ -57,11 +57,11 @@ pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec
 /// A write that may have taken effect: it was sent or has ended, and wasn't refused.
 struct PossibleWrite<'a> {
     op: &'a OpRecord,
-    /// The trace event at which the client sent it.
+    /// The trace event at which the client sent the write.
     began: u32,
     /// The write's position in the order in which the writes were created.
     place: u32,
-    /// The trace event of its acknowledgment.
+    /// The trace event at which the write was acknowledged, if it was.
     acknowledged: Option<u32>,
 }
 

@@ -71,8 +71,8 @@ pub struct Findings {
 }
 
 impl Findings {
-    /// Returns the last few findings up to the cursor, newest first. The last of the `lost` writes is always
-    /// among them, because a write can be lost long after its reply.
+    /// Returns the last few findings up to the cursor, newest first. They always include the last of the `lost` writes,
+    /// even if it's old, because a write can be lost long after its reply.
     pub fn newest(
         &mut self,
         history: &History,

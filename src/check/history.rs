@@ -110,7 +110,7 @@ pub enum HistoryError {
     /// A context entry isn't an earlier write, or is a write that was refused.
     NotAnEarlierWrite {
         operation: OperationId,
-        /// The invalid entry.
+        /// The context entry that isn't an earlier write, or that names a refused one.
         named: OperationId,
     },
 }

@@ -80,8 +80,8 @@ pub fn try_judge(
     Ok(verdict)
 }
 
-/// Converts some of one key's requests into the checkers' input. It leaves out conditions, because the writes
-/// that met them may be missing.
+/// Converts `ops`, a subset of one key's requests, into the checkers' input. It leaves out the conditions of conditional
+/// writes, because the writes that satisfied them may not be in `ops`.
 pub(super) fn key_history(
     ledger: &Ledger,
     ops: &[&OpRecord],

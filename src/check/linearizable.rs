@@ -90,7 +90,7 @@ pub(super) enum Access {
     Read(usize),
 }
 
-/// The write that a read got its value from, as far as regularity determines it.
+/// Which write a read got its value from, as far as the rules of a regular register determine that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attribution {
     /// No write could have produced the value, so the read can't be linearized.
@@ -104,7 +104,7 @@ pub(super) enum Attribution {
 pub(super) struct Replies {
     pub in_order: Vec<Access>,
     pub attribution: Vec<Attribution>,
-    /// The number of replies before the first impossible read.
+    /// The number of replies that arrived before the first read whose value no write could have produced.
     pub possible: usize,
 }
 
@@ -134,7 +134,8 @@ impl Replies {
         Self { in_order, attribution, possible }
     }
 
-    /// Returns true if every read before the first impossible one has exactly one source.
+    /// Returns true if no read's value could have come from more than one write. Only the reads before the first impossible
+    /// read are checked.
     fn are_attributed(&self) -> bool {
         self.in_order[..self.possible].iter().all(|event| match *event {
             Access::Read(read) => self.attribution[read] != Attribution::Ambiguous,

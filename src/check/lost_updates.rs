@@ -112,7 +112,8 @@ fn drops(
     found
 }
 
-/// Returns the put that skipped a write before trace event `until`, and the items that it dropped.
+/// Returns the put that replaced the acknowledged `write` without having seen it, before trace event `until`. Also returns
+/// the items that this put dropped.
 fn skipped<'a>(
     ledger: &'a Ledger,
     write: &'a OpRecord,

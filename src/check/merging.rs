@@ -31,8 +31,8 @@ pub(crate) enum Fault {
     MissingAdd,
     /// The update removed an item, but the item is in the set again.
     ItemBack,
-    /// The update is an increment that is gone, although other attempts keep the counter's total within the allowed
-    /// bounds.
+    /// The update is an increment that was lost. Other attempted increments still keep the counter's total within the
+    /// allowed bounds.
     MissingIncrement,
     OutOfBounds {
         total: i64,
@@ -105,12 +105,13 @@ impl<'a> Updates<'a> {
         self.adds(item).rfind(|(_, run)| run.applied.effect.dot() == Some(tag))
     }
 
-    /// Returns the last remove that may have dropped the tag of an add.
+    /// Returns the last remove of `item` that may have dropped the tag of `add`.
     pub fn remove_of(self, item: &str, add: &Run) -> Option<&'a OpRecord> {
         self.removes(item).rfind(|remove| remove.runs(self.until).any(|run| saw(run, add)))
     }
 
-    /// Returns the last remove acknowledged before `by` that must have dropped the tag of an add.
+    /// Returns the last remove of `item` that must have dropped the tag of `add`, among the removes acknowledged before
+    /// trace event `by`.
     fn promised_remove(self, item: &str, add: &Run, by: u32) -> Option<OpId> {
         let mut removes = self.removes(item).filter(|remove| is_acknowledged(remove, by));
         Some(removes.rfind(|remove| remove.runs(self.until).all(|run| saw(run, add)))?.op)
@@ -195,8 +196,8 @@ impl<'a> Updates<'a> {
         }
     }
 
-    /// Lists the removes that have reached a set whose item is still in it, newest first. Each comes with a surviving
-    /// tag of the item.
+    /// Lists the removes that `state` includes, but whose item is still in the set, newest first. Each comes with a
+    /// surviving tag of the item.
     pub fn survivors(self, state: &Crdt) -> Vec<(&'a OpRecord, Dot)> {
         let mut found: Vec<(&OpRecord, Dot)> = Vec::new();
         for remove in self.all().rev() {
@@ -222,7 +223,8 @@ impl<'a> Updates<'a> {
         found
     }
 
-    /// Returns the total that a reader expects: each increment once, unless it timed out or is still unseen.
+    /// Returns the counter total that the client of `read` expects. Each increment counts once if it was acknowledged
+    /// before the read began, or if the read saw it and it hasn't failed or timed out.
     pub fn expected_total(self, read: &OpRecord) -> i64 {
         let is_expected = |op: &&OpRecord| {
             let has_failed =

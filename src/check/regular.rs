@@ -18,13 +18,13 @@ use super::table::{Read, Table};
 /// Why a read violates regularity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Irregularity {
-    /// It returned several values; a register holds one.
+    /// The read returned several values, but a register holds only one.
     Siblings,
     /// No write of the returned value began before the reply arrived.
     NeverWritten,
     /// The returned value was overwritten before the read began.
     Overwritten {
-        /// The newest write that was complete by then.
+        /// The newest write that was complete when the read began.
         by: OperationId,
     },
 }

@@ -28,8 +28,8 @@ use roles::Roles;
 use search::Search;
 use strum::{IntoStaticStr, VariantArray};
 
-/// The most steps of the simulator for one example. It takes a few hundred, and a large cluster's gossip adds a few
-/// thousand.
+/// The most simulator steps that one example may take. An example usually takes a few hundred, and a large cluster's gossip
+/// adds a few thousand.
 const STEPS_MAX: u64 = 50_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
@@ -52,10 +52,10 @@ pub(crate) enum RiskAnswer {
     Unknown,
 }
 
-/// The worst that an example does to the cluster.
+/// The most severe fault that a risk's example needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
-    /// At most, messages are slow.
+    /// No fault, or only slow messages.
     Mild,
     /// Messages are so slow that a put is still waiting.
     PutUnderWay,
@@ -90,7 +90,8 @@ pub(crate) enum Cause {
         needed: usize,
         of: usize,
     },
-    /// Any node can keep a hint, until the key's replicas have been down for longer than the hint window.
+    /// A put at level ANY only needs a hint, which any node can keep. Once the hint window has passed, no hint is kept, so
+    /// the put can fail with just `replicas` nodes down.
     NoHintHolder {
         replicas: usize,
     },
@@ -111,7 +112,7 @@ pub(crate) enum Cause {
     OtherCenter,
     FollowerBehind,
     LeaderBehind,
-    /// The second get misses the replicas that have the put.
+    /// The second get doesn't hear from any of the replicas that have the put.
     OtherReplicas,
     OlderPutWins,
     HigherTimestamp,
@@ -129,14 +130,16 @@ pub(crate) enum Cause {
 pub(crate) struct Assessment {
     pub risk: Risk,
     pub answer: RiskAnswer,
-    /// The fewest nodes down or disks lost that make the risk happen. `None` unless the example needs only that many.
+    /// The fewest nodes that must be down, or disks that must be lost, for the risk to happen. It's set only if the example
+    /// uses exactly that many.
     pub count: Option<usize>,
     /// For a Yes, a story that shows the risk. For a No, the best failed attempt to show it.
     pub story: Option<Story>,
 }
 
 impl Assessment {
-    /// Plays the story, and returns where it ends.
+    /// Plays the example's story. Returns the resulting run and the position at which the story ends, or `None` if there is
+    /// no story.
     pub fn play(&self) -> Option<(History, Stop)> {
         let (run, played) = self.story.as_ref()?.play(u64::MAX);
         let end = Stop { at: played.ends_at, cursor: run.edge() };
@@ -154,7 +157,8 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    /// Prepares the search for all six answers. `setup` needs two clients, and a network that loses nothing.
+    /// Prepares the search that answers all six questions about what can go wrong. `setup` needs two clients, and a network
+    /// that loses nothing.
     pub fn new(preset: &'static str, setup: &Setup) -> Self {
         Self { roles: Roles::new(preset, setup), search: None, assessments: Vec::new() }
     }

@@ -122,8 +122,9 @@ impl Rows {
         compare_and_set::search_among(history, &marked, step_limit, Some(&mut overlay))
     }
 
-    /// Returns the operations, with each expiry turned into removals of its put's cells, and the cells of each removal.
-    /// If another put set a cell to the same text, it may own the cell by now, so that cell is removed separately.
+    /// Returns the history's operations with each expiry turned into removals of the expired put's cells, and the cells of
+    /// each removal. A cell that another put set to the same text gets a removal of its own, because that other put may own
+    /// the cell by now.
     fn with_marked_expiries(&self, history: &KeyHistory) -> (Vec<Operation>, Vec<Row>) {
         let puts = history.operations().iter().filter_map(|put| match put.kind {
             OperationKind::Write { value } => Some((put.id, &self.values[value?.0 as usize])),

@@ -22,7 +22,7 @@ pub(crate) const SAVED_PERCENT: u32 = 99;
 pub(crate) const TRIAL_SECONDS: u32 = 5;
 /// How many carts the visits are spread over. With fewer, the busiest node's share would depend on luck.
 pub(crate) const CARTS: u16 = 1_000;
-/// The search ends once the highest rate that passed is within a 25th of the lowest that failed.
+/// The search ends once the highest rate that passed is within 1/`PRECISION` of the lowest rate that failed.
 const PRECISION: u16 = 25;
 
 /// A cluster and workload to measure. It gives one point of the scaling plot.
@@ -87,12 +87,12 @@ impl Trial {
     }
 }
 
-/// The search for one candidate's rate.
+/// The search for the most visits a second that one candidate cluster can save.
 #[derive(Debug)]
 struct Search {
-    /// The highest rate that passed, or zero.
+    /// The highest rate that passed its trial, in visits a second. Zero if none has passed.
     passed: u16,
-    /// The lowest rate that failed.
+    /// The lowest rate that failed its trial, in visits a second.
     failed: Option<u16>,
     stride: u16,
     trial: Trial,
@@ -122,7 +122,7 @@ impl Search {
     }
 }
 
-/// Measures candidates one after the other, in slices.
+/// Measures the highest visit rate of each candidate cluster, one after the other, a few simulation steps at a time.
 #[derive(Debug)]
 pub(crate) struct Scaling {
     pub candidates: Vec<Candidate>,

@@ -62,7 +62,7 @@ struct Configuration {
     link: u32,
 }
 
-/// An operation in progress.
+/// An operation that has been invoked but not yet answered, at the point in the history that the search has reached.
 #[derive(Clone, Copy, Debug)]
 struct Running {
     event: Access,
@@ -87,7 +87,8 @@ pub(super) struct Search<'table> {
     to_begin: Vec<(u64, Access)>,
     running: Vec<Running>,
     free_slots: Vec<usize>,
-    /// Placements as (previous link, operation). Entry 0 is a sentinel.
+    /// The nodes of the linked lists that hold the configurations' orders. Each is the index of the previous entry, and the
+    /// operation placed after it. Entry 0 is a sentinel.
     links: Vec<(u32, Access)>,
     configurations: Vec<Configuration>,
 }
@@ -185,7 +186,7 @@ impl<'table> Search<'table> {
         self.shown_until[content as usize] > answered
     }
 
-    /// Drops the contents and never-completing writes that no later reply depends on.
+    /// Forgets the register contents that no later read returns, and the writes of those contents that never complete.
     fn retire(&mut self, answered: usize) {
         let shown_until = &self.shown_until;
         let is_shown = |content: u32| shown_until[content as usize] > answered;
@@ -278,7 +279,8 @@ impl<'table> Search<'table> {
         Ok(next)
     }
 
-    /// Places any unread writes, then `write`, then the reads waiting for its value.
+    /// Appends to the configuration's order, in turn: the running writes that no later read returns, `write` itself, and
+    /// the running reads that return `write`'s value.
     fn overwrite(
         &mut self,
         mut configuration: Configuration,

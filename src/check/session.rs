@@ -48,9 +48,10 @@ pub struct BackwardRead {
 /// A read that shows a write but misses something the writer had already written or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DetachedWrite {
-    /// The earlier write that the read misses, or the read through which the writer had seen it.
+    /// The earlier write that `read` misses. If the client of `write` had only read that earlier write, this is the
+    /// client's read.
     pub before: OperationId,
-    /// The later write of the same session.
+    /// The write that the read shows. Its client made it after the operation `before`.
     pub write: OperationId,
     /// The offending read, which may be from any client.
     pub read: OperationId,
@@ -66,7 +67,7 @@ pub struct SessionGuarantees {
     pub writes_follow_reads: Vec<DetachedWrite>,
 }
 
-/// Checks every client's session.
+/// Checks the session guarantees, such as read your writes, for every client.
 pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionGuarantees {
     let table = Table::new(history);
     let relation = Supersession::new(history, &table, order);
@@ -98,7 +99,7 @@ struct Judge<'table> {
     relation: &'table Supersession,
     order: VersionOrder,
     deletes: Vec<usize>,
-    /// For each write, the reads with a value that could only have come from it.
+    /// For each write, the reads that returned a value which only that write could have produced.
     shown_by: BTreeMap<usize, Vec<usize>>,
 }
 

@@ -61,8 +61,9 @@ fn missed_write<Id: Copy + Ord>(
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {
     pub read: OperationId,
-    /// The newest write completed before the read began. If that alone doesn't make the read stale, the
-    /// newest write whose context covers the returned value. With siblings, the newest write that is missing.
+    /// The write that the read missed. It's the newest write completed before the read began. If that write alone doesn't
+    /// make the read stale, it's the newest write whose context covers the returned value. With siblings, it's the newest
+    /// missing write.
     pub missed: OperationId,
 }
 
@@ -134,8 +135,8 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 
-/// Returns the write that a read missed, given that it succeeded at trace event `answered`. It uses the ledger alone,
-/// not the separate rule for the shop's reads.
+/// Returns the write that `read` missed, given that the read succeeded at trace event `answered`. This check uses only the
+/// ledger, and not the separate rule for the shop's reads.
 pub(crate) fn missed_in_history(
     ledger: &Ledger,
     read: &OpRecord,
@@ -207,7 +208,8 @@ fn shown(read: &OpRecord) -> Vec<Option<&Value>> {
     shown
 }
 
-/// Returns the interval of a client's write. Only the initial value and an expiry have no id.
+/// Returns the interval of a client's write, with its ID. The ID is an `Option` only because the initial value and an
+/// expiry have none.
 fn interval(write: &OpRecord) -> Write<Option<OpId>> {
     let acknowledged = write.completed_event.filter(|_| write.outcome == Some(Outcome::Ok));
     let ended = acknowledged.map_or(NEVER, |event| position(event.into()));

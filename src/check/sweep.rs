@@ -39,7 +39,7 @@ pub(crate) struct Rate {
 }
 
 impl Rate {
-    /// Rounds to the nearest thousandth.
+    /// Returns the rate in thousandths, rounded to the nearest.
     pub fn thousandths(self) -> u32 {
         (self.count * 1_000 + self.of / 2) / self.of.max(1)
     }

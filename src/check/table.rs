@@ -73,8 +73,8 @@ impl Read<'_> {
     }
 }
 
-/// An entry in a list of writes with equal content. It holds one write, and the latest completion of any write up to it
-/// in the list.
+/// An entry in a list of the writes that wrote the same content. It holds one write's index, and the latest completion
+/// position of that write and the writes before it in the list.
 #[derive(Clone, Copy, Debug)]
 struct ReadSource {
     write: usize,
@@ -120,7 +120,8 @@ impl<'history> Table<'history> {
         Self { writes, reads, by_content, newest_by_completion }
     }
 
-    /// Returns the latest-invoked write acknowledged before `position`.
+    /// Returns the index of the latest-invoked write among those acknowledged before `position`, or `INITIAL` if there are
+    /// none.
     pub(super) fn newest_complete_before(&self, position: u64) -> usize {
         let complete =
             self.newest_by_completion.partition_point(|&(completed, _)| completed < position);
@@ -136,7 +137,8 @@ impl<'history> Table<'history> {
         self.sources_until(read.completed, content).iter().map(|source| source.write)
     }
 
-    /// Returns the sources that no acknowledged write had overwritten when the read began, newest first.
+    /// Returns the indexes of the writes of `content` that `read` could have seen, newest first. It leaves out writes that
+    /// an acknowledged write had overwritten before the read began.
     pub(super) fn current_sources(
         &self,
         read: &Read<'_>,

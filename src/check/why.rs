@@ -69,7 +69,7 @@ use ranking::Suspects;
 
 /// The most steps in an explanation.
 pub const STEPS_MAX: usize = 5;
-/// The most steps that are neither a cause nor a fault.
+/// The most background steps in an explanation. A background step is neither a cause nor a fault.
 pub const BACKGROUND_MAX: usize = 2;
 
 /// One question about a run, and its explanation. Call [`Self::explain`], then print the result or read its
@@ -111,7 +111,7 @@ impl Inquiry {
         })
     }
 
-    /// Asks, and works until the explanation is complete.
+    /// Asks `question` about the run, and runs forks until the explanation is complete.
     pub fn explain(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let mut inquiry = Self::new(history, now, question)?;
         while inquiry.judge().is_some() {
@@ -191,8 +191,8 @@ impl Inquiry {
         self.steps.is_some() && self.untried_suggestion().is_none()
     }
 
-    /// Tells the forks what each put's step in the story adds to its cart or removes. Otherwise they guess that, as
-    /// they do for a file.
+    /// Records, for use in forks, which items each put in the story adds to its cart or removes. Without this, the forks
+    /// guess those items, as they do for a scenario file.
     pub(crate) fn follow_story(&mut self, story: &PlayedStory) {
         for (step, played) in story.iter() {
             if let Some(scripted) = played.command.and_then(|it| self.evidence.script.get_mut(it)) {
@@ -249,7 +249,7 @@ impl Inquiry {
         }
     }
 
-    /// Returns true if a step tells of a partition between the coordinators of these writes.
+    /// Returns true if a step of the explanation mentions a partition between the coordinators of these two writes.
     pub(crate) fn were_separated(&self, writes: [OpId; 2]) -> bool {
         let [Some(one), Some(other)] = writes.map(|op| self.ledger().get(op)?.coordinator) else {
             return false;
@@ -272,7 +272,8 @@ impl Inquiry {
         self.suspects.duration
     }
 
-    /// Returns true if a change can fix a stale read only by luck, because its quorums still needn't overlap.
+    /// Returns true if a change can fix a stale read only by luck, because even with the change the read and write quorums
+    /// needn't overlap.
     pub(crate) fn needs_luck(&self, change: &Change) -> bool {
         self.suggestions.iter().any(|it| it.change == *change && it.needs_luck)
     }

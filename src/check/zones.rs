@@ -102,7 +102,8 @@ fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCl
     clusters
 }
 
-/// Returns true if no forward zone overlaps another or contains a backward one.
+/// Returns true if the clusters can be put in a linearizable order: no forward zone overlaps another forward zone or
+/// contains a backward zone. The module's documentation defines zones.
 fn fit(by_lower_end: &[ZoneCluster]) -> bool {
     let mut reached = 0;
     for cluster in by_lower_end {
@@ -118,7 +119,8 @@ fn fit(by_lower_end: &[ZoneCluster]) -> bool {
     true
 }
 
-/// Returns a cluster's write (unless it is the initial value), then its reads in invocation order.
+/// Returns the requests of one `ZoneCluster`: its write, unless that's the initial value, and then its reads in invocation
+/// order.
 fn events(cluster: &ZoneCluster) -> Vec<Access> {
     let mut reads = cluster.reads.clone();
     reads.order();

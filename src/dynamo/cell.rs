@@ -28,7 +28,7 @@ pub enum Content {
     Live(Value),
     /// A value with a time to live, which turns into a tombstone.
     Expiring {
-        /// Cassandra's `localDeletionTime`.
+        /// The time at which the value expires (Cassandra's `localDeletionTime`).
         expires_at: SimTime,
         value: Value,
     },
@@ -133,7 +133,8 @@ impl Row {
         row
     }
 
-    /// Makes each value expire `ttl` after it was written. Its timestamp only orders writes.
+    /// Makes each value expire `ttl` after the time it was written. A value's timestamp plays no part in this: it only
+    /// orders writes.
     #[must_use]
     pub fn with_ttl(self, ttl: SimDuration) -> Self {
         self.with_skewed_ttl(ttl, 0)
@@ -178,7 +179,8 @@ impl Row {
         self.write_lapsed(name, cell, None);
     }
 
-    /// Works like [`Self::write`] for a cell that held `lapsed` before it expired.
+    /// Works like [`Self::write`], for a cell that may have expired. `lapsed` is the content that the cell held before it
+    /// expired.
     fn write_lapsed(&mut self, name: &Rc<str>, cell: Cell, lapsed: Option<&Content>) {
         if self.deletion.is_some_and(|deletion| cell.timestamp_us <= deletion.timestamp_us) {
             return;

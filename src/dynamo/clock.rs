@@ -25,7 +25,7 @@ pub enum Actor {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
     pub actor: Actor,
-    /// Starts at 1.
+    /// The event's sequence number at its actor, starting at 1.
     pub counter: u64,
 }
 

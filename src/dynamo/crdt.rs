@@ -258,8 +258,8 @@ impl fmt::Display for Crdt {
     }
 }
 
-/// Merges two copies if either holds a set or a counter. Neither clock can rule a copy out: a remove doesn't
-/// advance a clock, and Cassandra sends one column at a time.
+/// Merges two copies if either holds a set or a counter, and otherwise returns `None`. A copy can't be discarded for having
+/// an older clock: a remove doesn't advance the clock, and Cassandra sends one column at a time.
 pub(super) fn merge(mine: &Record, theirs: &Record) -> Option<Record> {
     let state = match (&mine.crdt, &theirs.crdt) {
         (None, None) => return None,

@@ -245,9 +245,9 @@ impl MembershipView {
         others
     }
 
-    /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy. All
-    /// replicas stream to a dead node's successor, because the dead node may have acknowledged a write that only one of
-    /// them holds. They also all stream to a new replica of a key that had fewer than N.
+    /// Returns the nodes that `node` must stream `key` to, because `node` is losing the key or holds a stray copy. In two
+    /// cases, every replica streams the key. One is to a dead node's successor, because the dead node may have acknowledged
+    /// a write that only one other replica holds. The other is to a new replica of a key that had fewer than N replicas.
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
             return Vec::new();
@@ -345,7 +345,8 @@ impl MembershipView {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }
 
-    /// Returns the ring version since which writes have gone to the nodes that they go to now.
+    /// Returns the ring version at which the nodes that receive writes last changed. Both stages of a membership change
+    /// send writes to the same nodes.
     fn joint_since(&self) -> RingVersion {
         match &self.change {
             Some(Change { stage: ChangePhase::HandingOver, .. }) => {
@@ -400,7 +401,8 @@ mod tests {
         assert!(!view.refuses_write(NodeId(0), key, N, view.version));
     }
 
-    /// Adds a third node that takes ranges from both others, including the key.
+    /// Starts the join of a third node, which takes ranges from both other nodes. Returns the view before the join, the
+    /// view during it, and a key that moves to the new node.
     fn joining() -> (MembershipView, MembershipView, Key) {
         let (ring, key) = ring();
         let token = |position| Token { position: Position(position), owner: NodeId(2) };

@@ -51,7 +51,7 @@ pub enum RequestBody {
 /// Whether a write may need to read a context first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadsFirst {
-    /// A put, a delete with a context, or a deliberately blind delete.
+    /// No read is needed: the request is a put, a delete with a context, or a deliberately blind delete.
     No,
     /// A delete without a context. The coordinator reads one first if the policy requires it.
     Yes,
@@ -139,7 +139,8 @@ pub enum Purpose {
 pub enum Message {
     /// A request, sent by a client or forwarded by a node.
     Request(Rc<ClientRequest>),
-    /// The coordinator's answer. A forwarding node only receives refusals.
+    /// The coordinator's answer to a request. A node that forwarded the request receives this message only if the request
+    /// was refused.
     Reply(Rc<ClientReply>),
     /// Asks a replica to store a copy.
     ReplicaPut {
@@ -187,7 +188,7 @@ pub enum Message {
     Deposed {
         op: Option<OpId>,
         key: Key,
-        /// The later term.
+        /// The later term that the replica has promised.
         term: Term,
     },
     /// Asks whether the leader's term is still current, before the leader answers a read.
@@ -258,8 +259,8 @@ pub enum Message {
         /// The sequence number of the `FollowRequest` being answered, if any.
         asked: Option<u32>,
         copies: Vec<(Key, Rc<Record>)>,
-        /// For each key whose copy lists only its latest writes, the first copy that the receiver missed. The receiver
-        /// looks for its own writes in that one.
+        /// For each key whose copy lists only its latest writes, the first copy of that key that the receiver missed. The
+        /// receiver searches this earlier copy for its own writes.
         first_missed: Vec<(Key, Rc<Record>)>,
     },
     LeaderAnnounceAck {

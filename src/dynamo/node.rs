@@ -93,7 +93,8 @@ struct Env<'a> {
 }
 
 impl Env<'_> {
-    /// Returns true if a timer that fires now ends the wait. With manual delivery, only the script fires timers.
+    /// Returns true if a timer that fires now ends a wait that lasts until `deadline`. With manual delivery it always does,
+    /// because only the script fires timers.
     fn is_due(self, deadline: SimTime) -> bool {
         self.cluster.manual || deadline <= self.now
     }
@@ -123,8 +124,8 @@ pub struct Node {
     /// The number of times the node has started gossiping.
     generation: u32,
     clock: WallClock,
-    /// The write IDs of the requests with an intent that reached this node, so that it can ignore duplicates. This
-    /// models TCP, which delivers none, not even after a crash.
+    /// The write IDs of the conditional puts, serial reads and set or counter updates that reached this node, so that it
+    /// can ignore duplicates. This models TCP, which never delivers a duplicate, not even after a crash.
     received: OpSet,
     volatile: Volatile,
 }
@@ -165,8 +166,8 @@ impl Node {
         &self.view
     }
 
-    /// Gives a client's node the newest view, unless it has a request under way. Returns false if the node still has to
-    /// [learn](Input::Learn) the view.
+    /// Gives the newest membership view to the node that coordinates for a client, unless that node has a request under
+    /// way. Returns false if the node still has to [learn](Input::Learn) the view.
     pub(crate) fn adopt_view_if_idle(&mut self, view: &Rc<MembershipView>) -> bool {
         if self.volatile.work.is_empty() {
             self.view = Rc::clone(view);
@@ -423,8 +424,9 @@ impl Node {
         }
     }
 
-    /// Treats a message from `peer` as proof that it's up, and hands off the hints kept for it. Does nothing under the
-    /// accrual detector, which only trusts heartbeats, or until a lost connection works both ways again.
+    /// Treats a message from `peer` as proof that the peer is up, and hands off the hints kept for it. Does nothing under
+    /// the accrual detector, which only trusts heartbeats. After a lost connection, also does nothing until the connection
+    /// works both ways again.
     fn hear_from(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
         if env.judges_by_replies() && peer != self.id && !self.is_disconnected_from(peer) {
             self.sign_of_life(env, peer, effects);

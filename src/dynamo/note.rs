@@ -184,10 +184,10 @@ pub enum Note {
     /// A delete read its context. If it found no live value, there's nothing to delete.
     HasRead {
         op: OpId,
-        /// The reconciled copies.
+        /// The result of merging the copies that the delete read.
         record: Option<Rc<Record>>,
     },
-    /// A delete finished its read-back.
+    /// A delete has finished reading its own tombstone back from the replicas.
     HasReadBack {
         op: OpId,
         /// Whether every primary holds only the tombstone.
@@ -260,7 +260,7 @@ pub enum Note {
     /// The node follows `leader` and has replaced its copies with the leader's.
     Follows {
         leader: NodeId,
-        /// The number of local copies that differed.
+        /// The number of the node's own copies that differed from the leader's.
         dropped: u32,
     },
     /// The node started a term and asked the replicas for their promises and copies.
@@ -276,7 +276,7 @@ pub enum Note {
     /// The node no longer leads the key.
     Deposed {
         key: KeyId,
-        /// The later term.
+        /// The later term, which ended this node's leadership.
         term: Term,
     },
     /// The leader received a copy that it didn't know about, so it needs a new term.
@@ -311,15 +311,15 @@ pub enum Note {
     /// The two Merkle trees differ at this tree node.
     HashesDiffer {
         peer: NodeId,
-        /// 0 for the root.
+        /// The tree node's depth in the Merkle tree, with 0 for the root.
         level: u8,
-        /// The zero-based index within the level.
+        /// The tree node's zero-based index within its level of the Merkle tree.
         index: u32,
     },
     /// The tree comparison finished.
     KeysDiffer {
         peer: NodeId,
-        /// Empty if the replicas agree.
+        /// The keys whose copies differ. Empty if the replicas agree.
         keys: Rc<[KeyId]>,
     },
     /// The node also sends keys that don't differ, because they share a leaf with one that does.
@@ -351,7 +351,7 @@ pub enum Note {
     KeepsLeftover {
         key: KeyId,
     },
-    /// A range came back, so the node serves the copy that it had kept.
+    /// The node owns a key's range again, so it serves the copy that it had kept after handing the range over.
     ServesLeftover {
         key: KeyId,
     },

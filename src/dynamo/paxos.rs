@@ -147,9 +147,9 @@ impl Acceptor {
         Ok(self.past.clone())
     }
 
-    /// Accepts a proposal, unless the replica has promised a higher ballot. Returns `None`, for no answer, if it may
-    /// have accepted the same message earlier. A rejection would wrongly tell the coordinator that nobody can finish
-    /// its proposal.
+    /// Accepts a proposal, or returns the higher ballot that the replica has promised as an `Err`. Returns `None`, meaning
+    /// no answer is sent, if the replica may have accepted the same message earlier. Rejecting such a duplicate would
+    /// wrongly tell the coordinator that nobody can finish its proposal.
     pub(crate) fn propose(&mut self, op: OpId, proposal: Proposal) -> Option<Result<(), Claim>> {
         let ballot = proposal.ballot;
         let is_full = self.accepted.len() == REMEMBERED_BALLOTS;
@@ -166,7 +166,7 @@ impl Acceptor {
         Some(Ok(()))
     }
 
-    /// Forgets the promise, and keeps what it accepted and committed.
+    /// Forgets the promised ballot, but keeps the proposals that the replica has accepted and committed.
     #[cfg(test)]
     pub(crate) fn forget_promise(&mut self) {
         self.promised = None;

@@ -120,13 +120,13 @@ impl Placement {
 /// The versions that a client can expect its write to replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replacing {
-    /// The versions in the client's context.
+    /// The write replaces the versions in the client's context.
     Seen,
-    /// The versions in the context, but only if the coordinator holds no others. Otherwise all are kept.
+    /// The write replaces the versions in its context, but only if the coordinator holds no others. Otherwise all are kept.
     SeenIfNothingElse,
-    /// Every cell with an older timestamp.
+    /// The write replaces every cell with an older timestamp.
     Older,
-    /// Whatever the coordinator holds.
+    /// The write replaces whatever the coordinator holds.
     Anything,
 }
 
@@ -143,7 +143,8 @@ impl Policy {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
 
-    /// Copies the quorum and the time-outs from `other` if it has data centers, because those settings depend on them.
+    /// Copies the quorum and the time-outs from `other` if it has data centers, because these settings depend on the data
+    /// centers.
     pub(crate) fn adopt_distance(&mut self, other: &Self) {
         if other.quorum.centers.has_any() {
             self.quorum = other.quorum;

@@ -250,7 +250,8 @@ impl Store {
         self.writes_beyond_copies(|key| other.own.get(&key).map(|kept| &kept.record))
     }
 
-    /// Counts the writes in this node's own copies that the given copies lack.
+    /// Counts the writes that this node's own copies have and some other copies lack. `copy_of` returns the other copy of
+    /// each key.
     pub fn writes_beyond_copies<'a>(
         &self,
         copy_of: impl Fn(KeyId) -> Option<&'a Rc<Record>>,

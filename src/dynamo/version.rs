@@ -102,8 +102,9 @@ impl Version {
         }
     }
 
-    /// Returns true if this version's writer had seen `other` but not vice versa. With reused dots, each may seem to
-    /// have seen the other. With dots, no copy or reply contains both a version and one that supersedes it.
+    /// Returns true if this version's writer had seen `other`, but not vice versa. Both directions are checked because, if
+    /// a dot was reused, each writer may seem to have seen the other's version. If the policy uses dots, no copy or reply
+    /// contains both a version and one that supersedes it.
     pub fn supersedes(&self, other: &Self) -> bool {
         self.has_seen(other) && !other.has_seen(self)
     }
@@ -195,7 +196,7 @@ pub struct Record {
     /// The position of the copy's newest write in a single leader's log, counted from 1. It's 0 without a single
     /// leader.
     pub log_position: u64,
-    /// The state of a set or a counter. The only sibling then shows its value.
+    /// The CRDT state, if the key is a set or a counter. The record then has one sibling, which shows the CRDT's value.
     pub crdt: Option<Rc<Crdt>>,
 }
 
@@ -245,8 +246,8 @@ impl Record {
         self.taken.as_ref().map_or(0, |taken| taken.len())
     }
 
-    /// Remembers which writes this record has applied: those of `before`, its own and `ops`, in that order.
-    /// Keeps only the last [`TAKEN_MAX`].
+    /// Sets the list of writes that this record has applied. The list has the writes in `before`, then the record's own,
+    /// then `ops`. Keeps only the last [`TAKEN_MAX`].
     #[doc(alias = "remember_applied_writes")]
     pub fn take_besides(&mut self, before: Option<&Self>, ops: impl IntoIterator<Item = OpId>) {
         let mut taken: Vec<OpId> = Vec::new();

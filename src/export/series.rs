@@ -57,7 +57,7 @@ pub(crate) trait Rasterizer {
     fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded;
 }
 
-/// A file or pixels, or else the error of whichever library failed to make them.
+/// The bytes of an encoded file or of an image's pixels, or the error from the library that failed to produce them.
 pub(crate) type Encoded<T = Vec<u8>> = Result<T, Box<dyn std::error::Error>>;
 
 /// The moments to export.

@@ -16,7 +16,7 @@ use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
 
-/// How many times a slide may grow. Each time, every ninth of its height gains `GROWTH`.
+/// How many times a slide may grow. Each time, the slide's `unit`, a ninth of its height, increases by `GROWTH`.
 const GROWTHS_MAX: i32 = 12;
 const GROWTH: i32 = 300;
 /// How many times a still picture may be widened to fit its sequence diagram. Once may not be enough, because a wider
@@ -74,7 +74,7 @@ pub(super) struct Slide {
     style: SlideStyle,
     /// The slide's unit of length: a ninth of the height that the stage is laid out for.
     unit: i32,
-    /// The extra room below the stage for tall carts, which hang over its edge whatever its height.
+    /// The extra room below the stage for tall carts, which hang over the stage's bottom edge however tall the stage is.
     spare: i32,
     /// A lower bound on the picture's `unit`. It's set if the stage fits no slide, so that the picture grows around the
     /// stage instead.

@@ -39,7 +39,8 @@ pub(crate) struct Asked {
 #[derive(Debug)]
 pub(crate) struct SavedBoard {
     file: String,
-    /// How many commands set up the board. That's also the file's number of steps, since it has one for each command.
+    /// How many commands set up the puzzle before the first move. The file has the same number of steps, one for each
+    /// command.
     commands: usize,
     operations: Vec<OpId>,
 }

@@ -45,7 +45,8 @@ impl Assignment {
         serde_json::from_str(text).ok().filter(Self::is_valid)
     }
 
-    /// Reads what a teacher gives as the assignment: text that contains its link, or one lesson's link or file.
+    /// Parses what a teacher enters as the assignment: a text that contains the assignment's link, or the link or file of a
+    /// single lesson.
     pub(crate) fn meant(text: &str) -> Option<Self> {
         use TeachingPage::{Assignment, Homework, Marks, Print};
         let pages = [Assignment, Homework, Marks, Print].into_iter();
@@ -65,7 +66,8 @@ impl Assignment {
         Self { lessons, ..Self::default() }
     }
 
-    /// Returns false if it exceeds a limit, names a path, or has a kind of question that this version lacks.
+    /// Returns false if the assignment exceeds a limit, has a lesson key that could be a path, or has a kind of question
+    /// that this version lacks.
     pub(crate) fn is_valid(&self) -> bool {
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
         self.lessons.len() <= ASSIGNED_LESSONS_MAX
@@ -123,7 +125,7 @@ impl Assignment {
         self.lessons.iter().find(|set| set.has_bare_key(&bare)).map_or(key, |set| set.key.clone())
     }
 
-    /// Returns a short text that tells assignments apart.
+    /// Returns a short digest that identifies this assignment.
     pub(crate) fn id(&self) -> String {
         digest(&json::or_panic(json::compact(&self.outline())))
     }
@@ -132,7 +134,7 @@ impl Assignment {
         self.lessons.iter().filter(|lesson| lesson.own.is_none()).map(|lesson| &*lesson.key)
     }
 
-    /// Returns each kind that has questions, with their number.
+    /// Returns each kind of practice question that the assignment includes, with how many questions it sets.
     pub(crate) fn practice(&self) -> impl Iterator<Item = (PracticeKind, u8)> {
         let counted = PracticeKind::ALL.into_iter().map(|kind| (kind, self.count(kind)));
         counted.filter(|(_, count)| *count > 0)

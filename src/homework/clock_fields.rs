@@ -51,8 +51,8 @@ fn needed(prediction: &Prediction) -> BTreeSet<&str> {
     clocks.flat_map(|clock| clock.keys().map(String::as_str)).collect()
 }
 
-/// Returns the other actors, grouped by kind: former members, clients, actors named in the file, and members
-/// in later epochs.
+/// Returns the actors other than the current members, grouped by kind: former members, clients, actors named in the file,
+/// and members in later epochs.
 fn others(needed: &BTreeSet<&str>, world: &World) -> Vec<Vec<Actor>> {
     let (names, members) = (world.names(), &world.cluster().view.members);
     let numbers = |names: &[Rc<str>]| 0..narrow::<u16>(names.len());

@@ -233,8 +233,9 @@ impl Inbox {
     }
 }
 
-/// Returns the sender that a Canvas-style file name gives, unless the contents look like a whole class's and don't
-/// confirm that name. An ordinary name such as `cs_101_2026_hw1` has the same form.
+/// Returns the sender named in a Canvas-style file name. Returns `None` if the file seems to hold a whole class's work and
+/// no student's name in it matches. That check is needed because an ordinary file name, such as `cs_101_2026_hw1`, has the
+/// same form.
 fn canvas_sender(file: &str, found: &[Submission]) -> Option<Sender> {
     let sender = Sender::in_canvas(file_name(file))?;
     let names_another = |it: &Submission| match it.sender.issuer {

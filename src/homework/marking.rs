@@ -53,8 +53,8 @@ pub(crate) struct MarkedRow {
     pub student: String,
     pub file: String,
     pub sender: Sender,
-    /// The marks of each part of the assignment: lessons first, then practice. `None` for a part that isn't marked, and
-    /// empty if none is.
+    /// The marks of each part of the assignment: lessons first, then practice. A part that isn't marked is `None`. The list
+    /// is empty if no part is marked.
     pub parts: Vec<Option<MarkedPart>>,
     pub notes: Vec<String>,
 }
@@ -96,7 +96,7 @@ impl Marking {
         self.pile.listed.is_empty() && self.pile.skipped.is_empty()
     }
 
-    /// Returns how many rows there will be.
+    /// Returns the number of files to mark, which is also how many rows the finished table has.
     pub(crate) fn files(&self) -> usize {
         self.pile.listed.len()
     }
@@ -143,8 +143,8 @@ impl Marking {
         self.rows.push(row);
     }
 
-    /// Marks a file's first hand-in for this assignment into `row`. Returns the text that identifies a duplicate of it,
-    /// and the note for such a duplicate.
+    /// Marks the first of a file's hand-ins that belongs to this assignment, and writes the marks into `row`. Returns a
+    /// text that identifies the student, to detect duplicates, and a function that words the note on a duplicate.
     fn mark_hand_in(&self, hand_ins: &[HandIn], row: &mut MarkedRow) -> Option<Duplicate> {
         let ours = hand_ins.iter().find(|it| self.assignment.has_outline(&it.assignment));
         let HandIn { assignment, work } = ours.or(hand_ins.first())?;
@@ -225,17 +225,18 @@ impl Marking {
     }
 }
 
-/// A text that two files share if one duplicates the other, and a function that words the note, given the first file's
-/// name.
+/// What detects a duplicate file: an identifying text, which is equal for a file and its duplicate, and a function that
+/// words the note on the duplicate from the first file's name.
 type Duplicate = (String, fn(&str) -> String);
 
-/// Returns the key of the receipt's lesson. If the receipt includes a lesson's file, that decides, whichever name the
-/// receipt gives.
+/// Returns the key of the receipt's lesson. If the receipt includes a lesson's file, the key comes from that file, and the
+/// lesson name in the receipt is ignored.
 fn lesson_key(receipt: &Receipt, assignment: &Assignment) -> String {
     receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), |text| assignment.key_of(text))
 }
 
-/// Returns the assignment that most hand-ins name, or else the built-in lessons of the receipts.
+/// Guesses the assignment, and returns it with the source of the guess. It's the assignment that most hand-ins name.
+/// Without hand-ins, it's made up of the built-in lessons that the receipts name.
 fn guess(files: &[Submission]) -> (Assignment, Origin) {
     let (mut votes, mut lessons) = (BTreeMap::new(), BTreeSet::new());
     for file in files {

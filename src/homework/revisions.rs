@@ -52,8 +52,8 @@ const REVISIONS: &[Revision] = &[
     },
 ];
 
-/// The lesson's name and the MD5 digest of each released file that has since been reworded, but kept its steps, answers
-/// and puzzle.
+/// Released lesson files that have since been reworded without any change to their steps, answers or puzzle. Each entry is
+/// the lesson's name and the old file's MD5 digest.
 const REWORDED: &[(&str, &str)] = &[
     ("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303"),
     ("any-node", "811113fd1cf399f3845832758becc3ca"),

@@ -141,7 +141,7 @@ impl Roster {
         self.clues(row).filter(move |it| it.0 == heading).map(|it| it.2)
     }
 
-    /// Returns true if the row has the guessed id in a column with the guess's title.
+    /// Returns true if the row has the guessed id, in a column with the same title as the column that the guess came from.
     pub fn confirms(&self, row: &Row, Guess { title, id }: &Guess) -> bool {
         let mut titled = self.clues(row).filter(|it| it.1.title == *title);
         !title.is_empty() && titled.any(|it| bare_id(it.2).eq_ignore_ascii_case(id))

@@ -34,7 +34,7 @@ pub(crate) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
     words::outcome(outcome, kind, world.names().client(client)).into()
 }
 
-/// Reorders a cart's sorted items to match the cards on the stage, with new items last.
+/// Reorders a cart's sorted items into the order that the cards on the stage show. Items that no node stores go last.
 fn in_stored_order(mut value: Value, world: &World) -> Value {
     let place = |item: &String| {
         let copies = world.hosts().iter().flat_map(|host| host.node.store().own());

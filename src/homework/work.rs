@@ -168,7 +168,7 @@ impl Binder {
         }
     }
 
-    /// Takes over work from another device. Answers that were given here stay.
+    /// Merges in the work that a hand-in brings from another device. Answers that were given on this device are kept.
     pub fn adopt(&mut self, HandIn { assignment, work }: &HandIn) {
         self.set_spelling(assignment, &work.student);
         if let Some(here) = self.work_mut(assignment) {

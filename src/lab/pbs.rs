@@ -33,8 +33,8 @@ pub fn within_versions(n: u16, r: u16, w: u16, k: u16) -> Option<u64> {
     Some(ONE - power)
 }
 
-/// Returns `C(n - w, r) / C(n, r)`, the probability that the quorums don't overlap. Multiplies ratios,
-/// because the binomials would overflow.
+/// Returns `C(n - w, r) / C(n, r)`, the probability that the read and write quorums don't overlap, in fixed point with
+/// `ONE` as 1. Multiplies ratios, because the binomials would overflow.
 fn missed_one(n: u16, r: u16, w: u16) -> u64 {
     if r > n - w {
         return 0;

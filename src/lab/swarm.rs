@@ -70,16 +70,16 @@ use std::rc::Rc;
 /// How many simulator steps pass between checks that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
-/// Seeds that repeat the runs of seed 0 onward, with each crash turned into a kill. Choosing that at random would
-/// change what the pinned seeds mean.
+/// Seeds that repeat the runs of seed 0 onward, with each crash turned into a kill. They have their own range, because
+/// choosing kills at random would change the runs of the pinned seeds.
 pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 
 /// Seeds that repeat the runs of seed 0 onward, with clocks that drift.
 pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
 /// Seeds that repeat the runs of seed 0 onward, with clients that contact the replicas directly.
 pub(super) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
-/// The factor that turns a random clock offset of up to a second into a drift rate large enough to show in a run of a
-/// few seconds.
+/// The factor that converts a random clock offset into a drift rate. Offsets are at most a second, and the factor makes the
+/// drift large enough to show in a run of a few seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 
 /// A change to a run's randomly drawn commands. The range that the seed is in decides which one applies.
@@ -145,7 +145,8 @@ pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
     fingerprint(trace_of(seed, further).events())
 }
 
-/// Runs a seed and returns its trace, up to the first violation.
+/// Runs a seed and returns its trace, up to the first violated invariant. With `further`, the run may also get extra
+/// faults.
 pub fn trace_of(seed: u64, further: bool) -> Trace {
     let further = if further { Further::draw(seed) } else { None };
     play(seed, further.as_ref()).1.trace

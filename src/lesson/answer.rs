@@ -66,7 +66,7 @@ pub enum AnswerForm {
     Choice,
     /// Picks a set of nodes.
     Nodes,
-    /// Sets a counter for each node.
+    /// The learner enters a vector clock by setting a counter for each node.
     Clock,
     /// Enters a number.
     Number,

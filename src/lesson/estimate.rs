@@ -28,7 +28,7 @@ impl Estimate {
         }
     }
 
-    /// Rounds a latency to a multiple of an earlier one.
+    /// Returns `now_us` as a rounded multiple of the earlier latency `before_us`.
     pub(super) fn as_long(now_us: u64, before_us: u64) -> Self {
         let times = (2 * now_us + before_us) / (2 * before_us).max(1);
         Self::AsLong(saturate(times))

@@ -119,7 +119,8 @@ pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> A
     })
 }
 
-/// Parses a wrong answer that is an estimate. Also returns a description of a valid one, for an error message.
+/// Parses one of a lesson's wrong answers as an estimate. Returns the answer, or `None` if it's invalid, and a description
+/// of the valid form for an error message.
 pub(super) fn literal(word: KeysWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
         KeysWord::Busiest => {
@@ -190,7 +191,7 @@ impl KeysFact {
     }
 }
 
-/// Returns each member's load with its id, the busiest last.
+/// Returns a `(load, node ID)` pair for each member of the cluster, with the busiest member last.
 fn loads(placed: &Placed<'_>) -> BTreeSet<(usize, NodeId)> {
     let loads = placed.loads();
     placed.members.nodes.iter().map(|node| (loads[usize::from(node.0)], *node)).collect()

@@ -13,7 +13,7 @@ use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sort::Sorted;
 
-/// The answers to a question at one moment of a run.
+/// The possible answers to a lesson's question, right and wrong, as computed at one moment of a run.
 #[derive(Clone, Debug)]
 pub struct Prediction {
     pub form: AnswerForm,

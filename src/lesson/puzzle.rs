@@ -23,7 +23,7 @@ pub struct Judgment {
 /// An unmet expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Missing {
-    /// The checker's message.
+    /// The checker's message about why the expectation fails.
     pub found: String,
     /// The author's feedback, if any.
     pub told: Option<String>,
@@ -33,7 +33,7 @@ pub struct Missing {
     pub(crate) is_mistake: bool,
 }
 
-/// A wrong idea, and why it fails.
+/// A mistake that a learner may make in a puzzle: how to recognize it, and the feedback on why it fails.
 #[derive(Clone, Debug)]
 pub(super) struct Mistake {
     pub signs: Claims,

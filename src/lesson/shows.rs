@@ -12,9 +12,9 @@ impl Lesson {
         self.steps.iter().any(|step| step.shows.is_some())
     }
 
-    /// Returns true if the picture shows the concept `word` in the lesson's part at index `part`. Without `shows`
-    /// lists, a lesson from the catalog shows a term once its prose has used it, while a teacher's own lesson may
-    /// assume terms from class.
+    /// Returns true if the picture shows the concept `word` in the lesson's part at index `part`. If the lesson has no
+    /// `shows` lists, it depends on the lesson's source. A lesson from the catalog shows a term once its prose has used it,
+    /// while a teacher's own lesson may assume that terms are known from class.
     pub(crate) fn shows(&self, word: ShowWord, part: usize, is_in_catalog: bool) -> bool {
         if part >= self.steps.len() && self.puzzle.iter().any(|it| it.shows.contains(&word)) {
             return true;

@@ -51,7 +51,8 @@ pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str>
     (!has_both).then_some("a slowdown compares two openings of the shop; both need saved visits")
 }
 
-/// Parses a wrong answer. Also returns a description of a valid one, for an error message.
+/// Parses a wrong answer that a lesson file gives. Returns the answer if it's valid, and a description of valid answers for
+/// an error message.
 pub(super) fn literal(word: TrafficWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
         TrafficWord::PutSlowdown | TrafficWord::GetSlowdown | TrafficWord::PutP99Slowdown => {
@@ -93,7 +94,8 @@ impl TrafficFact {
         })
     }
 
-    /// Describes the latest opening of the shop, or the one `back` openings before it.
+    /// Formats this fact about the visits of one opening of the shop. `back` says which opening: 0 is the latest, 1 the one
+    /// before it, and so on.
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
         let totals = run.history().visits_of_opening(back);
         let in_ms = |latency: Option<SimDuration>| match latency {

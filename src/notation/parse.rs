@@ -167,8 +167,8 @@ impl<'a> Parser<'a> {
         Some(())
     }
 
-    /// Tries each form of `part`, and lets `go_on` match the rest. Returns the first match without a new problem, or
-    /// else the first match.
+    /// Tries each sentence pattern of `part`, and calls `go_on` to match the rest of the statement. Returns the first match
+    /// that adds no error, or else the first match.
     fn best(&self, part: Part, go_on: &dyn Fn(Self, Form) -> Option<Self>) -> Option<Self> {
         let mut flawed = None;
         for (form, pattern) in Form::patterns(part) {
@@ -267,7 +267,8 @@ pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
     Some((&tokens[..at], words::aside(&joined(&tokens[at..]))))
 }
 
-/// Adds the clients, who may be named in a split before their first request.
+/// Adds the clients of all statements to `known` in advance, because a partition may name a client before its first
+/// request.
 fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remarks) {
     for Statement { line, tokens, .. } in
         statements.iter().filter(|it| settings::read(&it.tokens).is_none())

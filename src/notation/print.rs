@@ -216,8 +216,8 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// Returns the number, from 1, of the request whose message the entry at `at` targets. Returns `None` if that's the
-    /// latest request before the entry.
+    /// Returns the number, counted from 1, of the request whose message entry `at` acts on. Returns `None` if that request
+    /// is the latest one before the entry.
     fn other_request(&self, at: usize) -> Option<usize> {
         let own = self.entries[at].step.target()?.request?;
         let is_request = |it: &&Entry<'_>| !it.is_omitted && it.step.command.request().is_some();
@@ -288,8 +288,8 @@ impl<'a> Printer<'a> {
         lines
     }
 
-    /// Returns the kind of value that the text must be read with. Numbers win over carts, because a list is read as a
-    /// cart in any story.
+    /// Returns the kind of value that the printed story needs in order to be read back. If the run has both numbers and
+    /// carts, it's numbers, because a list is read as a cart in any story.
     fn values(&self) -> Option<ValueKind> {
         let keys = self.entries.iter().filter_map(|it| it.step.command.request()).map(|it| &it.key);
         let kinds = Vec::from_iter(keys.filter_map(|key| ValueKind::of_key(self.run, key)));
@@ -324,8 +324,8 @@ impl<'a> Printer<'a> {
         true
     }
 
-    /// Switches each step whose line can't be read back to JSON, or omits it if that fails too. Returns true if there
-    /// were any such steps.
+    /// Handles each step whose printed line fails to parse: prints the step as JSON instead, or omits it if its JSON fails
+    /// too. Returns true if there were any such steps.
     fn mend_errors(&mut self, reading: &Reading, lines: &Lines) -> bool {
         let mut bad =
             Vec::from_iter(reading.remarks.errors().filter_map(|it| lines[it.line() - 1].1));
@@ -351,8 +351,8 @@ impl<'a> Printer<'a> {
         (0..count).find(|it| Self::action(self.run, *it) != Self::action(again, *it))
     }
 
-    /// Adds detail to the step whose command at `index` came out differently in the replay `again`. `culprit` is the
-    /// entry that produced a command there instead. Returns false if nothing is left to try.
+    /// Adds detail to the printed step whose command, at `index`, came out differently in the replay `again`. `culprit` is
+    /// the entry that produced the replay's command at that index. Returns false if there's no more detail to try.
     fn mend_step(
         &mut self,
         index: usize,

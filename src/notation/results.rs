@@ -17,7 +17,8 @@ pub(crate) struct StepResult {
     pub skipped: Option<String>,
 }
 
-/// Returns one entry for each step. A fault that applies has no result.
+/// Returns the result of each step. The entry is `None` for a step that isn't a request, such as a crash, unless that step
+/// was skipped.
 pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepResult>> {
     let (ledger, world) = (Ledger::of(run.whole_trace()), run.edge_world());
     let is_request = |it: &(&Step, &PlayedStep)| it.0.command.request().is_some();

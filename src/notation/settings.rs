@@ -29,7 +29,7 @@ pub(super) enum Given {
 }
 
 impl Given {
-    /// Returns true if a step can set this.
+    /// Returns true if a step of a story can change this setting, and false if only the setup can give it.
     pub fn can_change(&self) -> bool {
         let Self::Rule(name, _) = self else { return false };
         let is_fixed = knob(name).is_some_and(Knob::is_fixed);
@@ -67,8 +67,8 @@ const OTHER_NAMES: [(&str, &str); 6] = [
     ("hinted_handoff", "hints/handoff/hinted_hand_off"),
     ("quorum_mode", "sloppy_quorum"),
 ];
-/// Rules that can be set to just "on", each with Dynamo's usual value, which it then gets. A rule that is already on
-/// keeps its value.
+/// The rules that can be set to just "on", each with the value that "on" stands for: Dynamo's usual one. A rule that is
+/// already on keeps its value.
 const SWITCHES: [(Knob, &str); 3] =
     [(Knob::ReadRepair, "async"), (Knob::Gossip, "1s"), (Knob::AntiEntropy, "15s")];
 
@@ -189,7 +189,7 @@ fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
         .or_else(other)
 }
 
-/// Reads "R = W = 1" or "N = R = W = 3".
+/// Reads "R = W = 1" or "N = R = W = 3". Returns the settings, and how many tokens it used.
 fn chained(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let is_link = |pair: &&[Token; 2]| pair[0].is("n/r/w") && pair[1].is("=");
     let names = Vec::from_iter(tokens.as_chunks().0.iter().take(3).take_while(is_link));
@@ -198,7 +198,7 @@ fn chained(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     Some((all.collect(), 2 * names.len() + 1))
 }
 
-/// Reads "5 nodes" or "3 nodes (Sx, Sy, Sz)".
+/// Reads "5 nodes" or "3 nodes (Sx, Sy, Sz)". Returns the settings, and how many tokens it used.
 fn counted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     if let Some(number) =
         tokens[0].text.strip_suffix("-node").filter(|it| it.parse::<u16>().is_ok())
@@ -222,7 +222,7 @@ fn counted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     })
 }
 
-/// Reads "nodes Sx, Sy, Sz" or "Clients: Alice, Bob".
+/// Reads "nodes Sx, Sy, Sz" or "Clients: Alice, Bob". Returns the settings, and how many tokens it used.
 fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let is_of_nodes = tokens[0].is("nodes/servers");
     let has_sign = tokens.get(1)?.is(":/=/(");
@@ -295,7 +295,7 @@ fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
     })
 }
 
-/// Reads "W = 2", "read repair off" or "no hints".
+/// Reads "W = 2", "read repair off" or "no hints". Returns the settings, and how many tokens it used.
 fn named(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     if tokens[0].is("no/without") {
         let (name, _, count) = name_in(&tokens[1..])?;
@@ -361,7 +361,8 @@ pub(super) fn network(tokens: &[Token]) -> Option<Given> {
     network_fields(tokens).filter(|it| it.1 == tokens.len()).map(|it| Given::Network(it.0))
 }
 
-/// Reads "rain" or "loss = 10%, latency = 5 ms".
+/// Reads a network preset such as "rain", or fields such as "loss = 10%, latency = 5 ms". Returns the fields as JSON, and
+/// how many tokens it used.
 fn network_fields(tokens: &[Token]) -> Option<(Value, usize)> {
     let first = tokens.first()?;
     if let Some(preset) =

@@ -9,8 +9,8 @@ use crate::text::notation as words;
 /// The most tokens in a line for which similar lines are tried. A longer line gets only an example.
 const TOKENS_MAX: usize = 16;
 
-/// Returns the error for a line that matches no form, with a suggestion. Unless `has_time`, it suggests an example
-/// instead of searching for a similar line.
+/// Returns the error for a line that matches no form, with a suggested line. If `has_time` is false, it skips the search
+/// for a similar valid line and suggests an example.
 pub(super) fn unread(tokens: &[Token], known: &Known, has_time: bool) -> String {
     let works = |tokens: &Vec<Token>| parse::step(tokens, known).is_some_and(|it| it.is_ok());
     let near =
@@ -79,7 +79,7 @@ fn likest_example(tokens: &[Token]) -> &'static str {
     words::EXAMPLES.iter().rev().max_by_key(|it| score(it.1)).map_or("", |it| it.0)
 }
 
-/// Fills an example with the names that the line has.
+/// Fills an example's `{node}` and `{client}` placeholders, preferring names that occur in the typed line.
 fn with_names(example: &str, tokens: &[Token], known: &Known) -> String {
     let named = |all: &[String], usual: &str| {
         let own = all

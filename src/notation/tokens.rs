@@ -248,7 +248,8 @@ fn word(text: &str) -> (Token, &str) {
     (Token::word(&word), "")
 }
 
-/// Returns the length of the object that `text` begins with, or of the whole text if that never ends.
+/// Returns the length in bytes of the JSON object that `text` begins with, or of the whole text if the object is never
+/// closed.
 fn json_length(text: &str) -> usize {
     let (mut depth, mut is_text, mut is_escaped) = (0_usize, false, false);
     for (at, byte) in text.bytes().enumerate() {

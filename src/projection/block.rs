@@ -11,7 +11,8 @@ use taffy::{
 
 /// A preferred length so large that a block takes all the room available.
 pub(crate) const ALL: i32 = 100_000;
-/// Parts share spare room in proportion to how far each is below its preferred length. This caps that difference.
+/// Child blocks share spare room in proportion to how far each is below its preferred length. This is the largest shortfall
+/// that counts.
 const WANT_MAX: i32 = 2_000;
 
 #[derive(Clone, Copy)]

@@ -51,13 +51,13 @@ pub struct SceneCache {
     extras: Extras,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
-    /// The last complete scene. `step` records whether its panels are still current.
+    /// The last complete scene. The cache's `step` field records whether this scene's panels are still current.
     scene: Option<Scene>,
     /// The previous scene's messages, reused while only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
-/// The parts that stay valid until the next step or a change of selection.
+/// The cached parts of a scene that stay valid until the simulator's next step or a change of selection.
 #[derive(Debug)]
 struct StepPicture {
     branch: BranchId,

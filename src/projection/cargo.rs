@@ -86,7 +86,7 @@ pub(crate) fn arrow_texts(index: &TraceIndex, world: &World, envelope: &Envelope
     texts
 }
 
-/// Returns the shortest text that still tells a version from its siblings. A short cart stays whole.
+/// Returns the shortest text that still distinguishes a version from its siblings. A cart with few items isn't shortened.
 fn gist(value: &HeldValue) -> String {
     match value.telling_items() {
         items if items.len() > CART_LINES_MAX => {

@@ -38,7 +38,7 @@ pub struct ClientCards<'a> {
     pub key: KeyId,
     pub live: &'a LiveVersions,
     pub trace: &'a [TraceEvent],
-    /// Acknowledged writes of that key that no node holds anymore.
+    /// The acknowledged writes of the selected key that no node holds anymore.
     pub lost: &'a [OpId],
     pub selection: &'a Selection,
     pub(crate) focus: &'a Focus,

@@ -71,8 +71,8 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
     }
 }
 
-/// Determines what the client's next put would overwrite. A put without a context is blind, even after a
-/// read.
+/// Determines what the client's next put would overwrite. `is_blind` is true if the put will carry no context, even if the
+/// client has read the key.
 fn replaces(world: &World, client: &Client, key: KeyId, is_blind: bool) -> Replaces {
     let seen = || {
         let siblings = client.covered(key);

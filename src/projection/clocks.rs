@@ -30,8 +30,8 @@ pub(super) fn order_under(policy: &Policy) -> Order {
     }
 }
 
-/// Returns true if the version's dot must be shown separately, because the policy uses dots and plain counters would
-/// claim more than its writer saw.
+/// Returns true if the version's dot must be shown apart from its clock. That is needed when the policy uses dots, and a
+/// plain vector clock would include writes that the version's writer never saw.
 fn needs_dot(order: Order, version: &Version) -> bool {
     order == Order::Events && !version.is_contiguous()
 }

@@ -63,8 +63,8 @@ fn worst(sweep: &Sweep, rate: impl Fn(&Tally) -> Rate) -> Rate {
         .unwrap_or(Rate { count: 0, of: 0 })
 }
 
-/// Returns a sentence on why every read must find the last saved write with this setting, if that's so. Returns `None`
-/// if a fault loses data, moves it or sets a clock.
+/// Returns a sentence on why every read must find the last saved write with this setting. Returns `None` if that isn't
+/// guaranteed, or if one of the run's faults loses data, moves data or sets a clock.
 fn never_stale(plan: &Plan, setting: Setting) -> Option<String> {
     use Command::{
         Capacity, Crash, Cut, Heal, HealEnds, Kill, Link, Partition, Pause, Restart, Resume,

@@ -66,8 +66,8 @@ impl Curve {
         self.piece(part).at(part * self.steps() - self.index(part) as f64)
     }
 
-    /// Finds the first point that passes the test, and returns how far along the curve the point before it is, as a
-    /// fraction.
+    /// Finds the first point that passes `is_meant`, and returns the position of the point before it, as a fraction of the
+    /// way along the curve.
     pub fn find(&self, is_meant: &dyn Fn(Point) -> bool) -> Option<f64> {
         let at = self.0.iter().position(|point| is_meant(*point))?;
         Some(at.saturating_sub(1) as f64 / self.steps())
@@ -78,7 +78,8 @@ impl Curve {
         Self([&self.0[..=self.index(part)], &[self.at(part).point()]].concat().into())
     }
 
-    /// Returns the longest stretch whose points all pass the test, as fractions of the way along the curve.
+    /// Returns the longest stretch of the curve whose points all pass `is_clear`. Its start and end are fractions of the
+    /// way along the curve.
     pub fn longest_run(&self, is_clear: &dyn Fn(Point) -> bool) -> Option<(f64, f64)> {
         let mut longest = 0..0;
         let mut first = 0;

@@ -33,13 +33,14 @@ const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 23.0;
 const PILL_PADDING: f64 = 6.0;
 const PILL_WEIGHT: u16 = 600;
-/// The widest pill that shows values, in unscaled CSS pixels.
+/// The maximum width of a message's pill that shows values, in unscaled CSS pixels.
 const PILL_WIDTH_MAX: f64 = 200.0;
-/// A pill takes a longer text only if that stays readable over this share of the distance that the shortest text does.
+/// A message's pill gets a longer text only if that text is readable along enough of the route: at least this share of the
+/// distance over which the shortest text is readable.
 const READABLE_SHARE: f64 = 0.5;
 /// Above this many messages, pills become unreadable.
 const PILLS_MAX: usize = 80;
-/// Spacing between held messages on a link, in thousandths of the route.
+/// The spacing between held messages on a link, in thousandths of the route's length.
 const QUEUE: u16 = 130;
 /// The last position in a link's queue of held messages. Any further messages are drawn on top of each other there.
 const QUEUE_MAX: u16 = 3;
@@ -69,12 +70,12 @@ pub struct Prepared {
     is_deciding: bool,
     /// The position beside the route for a message that a lesson has paused at, if the route has no room for its pill.
     aside: Option<Point>,
-    /// Free positions on and beside the route, in the presenter view. The pill moves to one of them instead of
-    /// shrinking.
+    /// Free positions on and beside the message's route, in the presenter view. If the message's pill would overlap
+    /// something, it moves to one of them instead of shrinking.
     refuges: Rc<[Point]>,
     /// How much of the whole journey `course` covers, in thousandths. A partition can cut the journey short.
     way: u16,
-    /// The size of its pill, in tenths of a CSS pixel.
+    /// The width and height of the message's pill, in tenths of a CSS pixel.
     pill: (i32, i32),
 }
 
@@ -208,7 +209,7 @@ impl Preparing<'_> {
         }
     }
 
-    /// Returns the place nearest to the middle of a route where its pill covers nothing.
+    /// Returns the point nearest to the middle of the message's route at which the message's pill covers nothing.
     fn find_room_beside(&self, this: &Prepared) -> Option<Point> {
         let middle = this.course.at(0.5).point();
         let step = self.layout.units(ASIDE_STEP);
@@ -260,7 +261,8 @@ impl Prepared {
         self.aside.unwrap_or_else(|| self.course.at(self.part(time)).point())
     }
 
-    /// Returns the fraction of the route traveled. Held messages stop where their pill is readable.
+    /// Returns the fraction of its route that the message has traveled at `time`. A held message stops where its pill is
+    /// readable.
     fn part(&self, time: SimTime) -> f64 {
         let gone = self.flight.gone_at(time).saturating_sub(self.behind * QUEUE);
         let part = f64::from(gone.min(self.way)) / f64::from(self.way.max(1));

@@ -24,7 +24,7 @@ use crate::sim::world::Health;
 use crate::text::why::Wording;
 use crate::text::{log, page};
 
-/// A run at its cursor, with the key on the stage.
+/// What headlines are worded from: a run at its cursor, and the key that the stage shows.
 #[derive(Clone, Copy)]
 pub(crate) struct Headlines<'a> {
     pub index: &'a TraceIndex,

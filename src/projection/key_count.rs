@@ -15,7 +15,8 @@ pub(super) fn of(world: &World, host: &Host) -> Option<KeyCount> {
         .then(|| KeyCount { keys: host.node.store().own_count(), are_carts })
 }
 
-/// Returns how many keys a wiped node stores, and how many it's a replica of, until it has them all.
+/// Returns how many keys a wiped node stores, and how many keys it's a replica of. Returns `None` once it has them all
+/// again.
 pub(super) fn after_wipe(history: &History, node: NodeId) -> Option<(usize, usize)> {
     let world = Some(history.world()).filter(|world| world.names().has_many_keys())?;
     let wipes =

@@ -48,8 +48,8 @@ pub struct Layout {
     pub least_letters: f64,
     /// The discs, by node ID.
     pub nodes: Vec<Area>,
-    /// The area reserved around each disc, by node ID. In views other than the ring, a node without one is drawn as
-    /// only a disc.
+    /// The area reserved around each node's disc for its carts and its note, by node ID. In views other than the ring, a
+    /// node without such an area is drawn as only a disc.
     pub stalls: Vec<Option<Stall>>,
     /// The height reserved for messages to arc above a row of discs. With 0, they go straight from disc to disc.
     pub headroom: i32,

@@ -17,13 +17,14 @@ use crate::text::page::{self, carts};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// How many recent versions of a key are compared. It's more than any graph shows.
+/// How many of a key's recent versions a shortened value must be told apart from. No version graph shows this many.
 const ANCESTORS_MAX: usize = 32;
-/// A client's card has room for a value of this length.
+/// The length in bytes of the longest value that fits on a client's card.
 const SHORT_BYTES_MAX: usize = 16;
-/// How many of the key's latest writes are checked for a conflict. Timestamps are shown while there is one.
+/// How many of the key's latest writes are checked for a conflict. Timestamps are shown as long as those writes contain a
+/// conflict.
 const RIVALS_MAX: usize = 4;
-/// How many recent timestamps are compared. It's more than any picture shows.
+/// How many of a key's recent timestamps `has_close_stamps` compares. No picture shows this many.
 const STAMPS_MAX: usize = 64;
 
 #[derive(Debug, Default)]
@@ -113,8 +114,8 @@ impl LiveVersions {
         }
     }
 
-    /// Adds the key's recent versions to the values that a shortened value must be told apart from, if they're in the
-    /// picture.
+    /// Adds the values of the key's recent versions to `peers`, if the picture shows those versions. A value is only
+    /// shortened as far as it still differs from all `peers`.
     #[must_use]
     pub(crate) fn with_ancestors(self, source: Source<'_>) -> Self {
         let known = source.index.versions.get(&source.key).filter(|_| self.shows_clocks);
@@ -135,8 +136,8 @@ impl LiveVersions {
         Self { hides_clocks, ..self }
     }
 
-    /// Turns timestamps on if a recent write was made without seeing another client's write, or has an earlier
-    /// timestamp than the write before it.
+    /// Turns timestamps on if they decided a recent conflict. That's the case if a recent write's client hadn't seen
+    /// another client's previous write, or if a write has an earlier timestamp than the previous one.
     #[must_use]
     pub(crate) fn with_stamps(self, source: Source<'_>, is_wanted: bool) -> Self {
         let Source { index: TraceIndex { ledger, .. }, world, key } = source;
@@ -182,8 +183,8 @@ impl LiveVersions {
         (!text.is_empty()).then(|| text.into())
     }
 
-    /// Returns a copy that has only `peers`, the values to tell apart. With it, [`Self::bare`] doesn't reorder a row's
-    /// cells.
+    /// Returns a copy that keeps only `peers`, the values that a shortened value must be told apart from. On that copy,
+    /// [`Self::bare`] doesn't reorder a row's cells.
     pub(crate) fn only_peers(&self) -> Self {
         Self { peers: Rc::clone(&self.peers), ..Self::default() }
     }
@@ -193,7 +194,7 @@ impl LiveVersions {
         self.whole.as_ref()
     }
 
-    /// Returns true if another value has taken the place of this acknowledged put's.
+    /// Returns true if `put` was acknowledged, but other values have since replaced the value that it wrote.
     pub(crate) fn has_overwritten(&self, put: &OpRecord) -> bool {
         let mut values = self.whole.iter().flat_map(|whole| whole.values()).peekable();
         put.is_acknowledged()
@@ -329,8 +330,9 @@ fn has_close_stamps(index: &TraceIndex, world: &World, key: KeyId) -> bool {
     stamps.windows(2).any(|pair| carts::in_whole_ms(pair[0]) == carts::in_whole_ms(pair[1]))
 }
 
-/// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, as it is
-/// while its replacement is on a node that is down. The older one then borrows a free letter.
+/// Pairs each sibling with the letter that labels it. Two siblings can have been given the same letter if a replaced
+/// version is live again, which happens while its replacement is on a node that is down. The older sibling then borrows a
+/// free letter.
 fn lettered(
     siblings: &[Rc<Version>],
     known: &[WrittenVersion],

@@ -15,8 +15,8 @@ use std::ops::Range;
 
 /// The load bars show an average over at most this many whole seconds.
 pub(super) const SECONDS: u64 = 3;
-/// A node counts as full once it's busy for this many thousandths of its time. The lower limit below applies if it
-/// drops jobs.
+/// A node counts as full once it's busy for this many thousandths of its time. A node that drops jobs already counts as
+/// full at `FULL_IF_DROPPING`.
 const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;
 /// The shortest period that a load bar averages over. A shorter one would make the bar jump with every job.
@@ -32,8 +32,8 @@ pub(crate) fn load(history: &History) -> Load {
     during(history, seconds.clone(), (seconds.end - seconds.start) * 1_000, is_settled)
 }
 
-/// Returns the load for a lesson's chart. It's empty if the cluster has changed since the last visits, or if they
-/// belong to the lesson's previous step.
+/// Returns the load for a lesson's chart. The load is empty if the cluster has changed since the shop's last visits, or if
+/// those visits belong to the lesson's previous step.
 pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     let is_open = history.world().shop().is_some_and(Shop::is_open);
     let is_current =
@@ -48,7 +48,7 @@ pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     Load { score: (score.saved + score.failed > 0).then_some(score), ..bars }
 }
 
-/// Returns the load since the shop opened. Returns `None` once it has had a whole second of visits, or has closed.
+/// Returns the load since the shop opened. Returns `None` once the shop has had a whole second of visits, or has closed.
 fn since_opening(history: &History) -> Option<Load> {
     let now = history.world().now();
     let last = history.done().iter().rfind(|it| matches!(*it.command, Command::Traffic(_)))?;
@@ -100,7 +100,8 @@ fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> 
     load
 }
 
-/// Returns the range of the last whole seconds of traffic, and whether nothing was changed during or after them.
+/// Returns the range of seconds over which to measure the load: the traffic's last whole seconds. The flag is true if no
+/// command changed the run during or after that range.
 fn period(history: &History) -> (Range<u64>, bool) {
     let world = history.world();
     let until = world.shop().and_then(Shop::closed).map_or(world.now(), |(at, _)| at);
@@ -145,8 +146,8 @@ fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool))
     }
 }
 
-/// Returns true if nothing but a hot cart can explain full nodes: none is slow, and the cluster dropped no jobs
-/// just before the cart got hot. Retries can keep an earlier overload going.
+/// Returns true if only the hot cart can explain why nodes are at full capacity: no node is slowed, and no jobs were
+/// dropped just before the cart got hot. Dropped jobs would show an earlier overload, which retries can keep going.
 fn only_hot_key_explains_load(history: &History) -> bool {
     let world = history.world();
     let rates = history.done().iter().rev().filter_map(|logged| match *logged.command {
@@ -209,8 +210,8 @@ fn bottleneck(
     })
 }
 
-/// Returns the bottleneck if extra jobs, from retries or from handing off hints, keep the nodes full although they
-/// could serve the visits.
+/// Returns a bottleneck if the nodes have enough capacity for the visits, but extra jobs from retries or hinted handoff
+/// keep them full. `usual` is the number of jobs that a visit normally takes.
 fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
     let [visits, _, failed] = load.visits.map(u64::from);
     let mut members = load.nodes.iter().filter(|it| it.is_member);

@@ -23,7 +23,8 @@ pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     }
 }
 
-/// Builds a latency row. Delay tables only come from files, so one is offered only while it's in use.
+/// Builds the row with a route's latency settings. Its menu offers a delay table only while one is in use, because such
+/// tables only come from files.
 fn row(route: Route, latency: &Latency) -> RouteRow {
     let kind = latency.kind();
     let mut kinds = LatencyKind::PLAIN.to_vec();

@@ -81,7 +81,7 @@ pub(crate) fn period(world: &World) -> Option<SimDuration> {
     world.cluster().policy.gossip.filter(|_| !world.cluster().manual)
 }
 
-/// Returns the detector that is in force. Manual delivery has none.
+/// Returns the failure detector that is in force, or `None` under manual delivery.
 pub(crate) fn detector(world: &World) -> Option<Detector> {
     let policy = &world.cluster().policy;
     match policy.detector {

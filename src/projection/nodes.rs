@@ -118,8 +118,8 @@ pub struct NodeReader<'a> {
     pub shows_load: bool,
     /// Whether a lesson is open. Cards in a lesson don't show a count of other keys.
     pub(crate) is_lesson: bool,
-    /// Whether a question asks about the copies. Every card then shows a hidden cart, since an empty card would be a
-    /// misleading clue.
+    /// Whether the copies are hidden because a question asks about them. Every node's card then shows a hidden cart, since
+    /// an empty card would be a misleading clue.
     pub(crate) marks_hidden: bool,
 }
 
@@ -309,7 +309,7 @@ impl NodeReader<'_> {
     }
 }
 
-/// Lists a node's versions, or the cells of its only row.
+/// Lists the versions that a node holds. If its only version is a table row, lists that row's cells instead.
 fn holds(carts: &[StoredCart]) -> Vec<HeldValue> {
     match carts {
         [only] if only.is_row => only.value.items.iter().cloned().map(HeldValue::plain).collect(),

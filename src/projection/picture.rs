@@ -150,7 +150,8 @@ fn clients(layout: &Layout, facts: &Facts) -> Rc<[Rc<ClientGlyph>]> {
     facts.clients.iter().zip(&layout.clients).map(glyph).collect()
 }
 
-/// Puts a button beside each disc that has room for one. Nodes without a stall get one only if all nodes do.
+/// Puts a power button beside each disc that has room for one. Nodes without a `Stall` (a reserved area around the disc)
+/// get a button only if every node has room.
 fn power_buttons(layout: &Layout, taken: &[Area]) -> Vec<PowerButton> {
     let mut buttons = Vec::new();
     if !layout.is_desk {

@@ -10,11 +10,11 @@ pub(super) mod listing;
 pub(super) mod note;
 pub(super) mod slots;
 
-/// Two gaps: a small one between the parts of one thing, and a larger one between two things.
+/// The gap between the parts of one thing, in unscaled CSS pixels. `GAP` is the larger gap between two things.
 pub(super) const GAP_SMALL: f64 = 3.0;
 pub(super) const GAP: f64 = 6.0;
 
-/// The smallest of the pieces' font sizes. The larger ones follow.
+/// The smallest font size for the pieces that views share, such as carts and notes, in unscaled CSS pixels.
 pub(super) const TEXT_SMALL: f64 = 11.0;
 pub(super) const TEXT: f64 = 12.0;
 pub(super) const TEXT_LARGE: f64 = 13.5;

@@ -4,7 +4,7 @@ use crate::dynamo::ids::{NodeId, Position};
 use crate::sim::world::World;
 use crate::text::page::ranges::{self as words, number};
 
-/// The most ranges to list: first for a ring whose positions were given as numbers, then for a hashed ring.
+/// The most ranges to list for a ring whose positions were given as numbers. `HASHED_MAX` is the limit for a hashed ring.
 const GIVEN_MAX: usize = 16;
 const HASHED_MAX: usize = 4;
 

@@ -73,7 +73,7 @@ pub struct Coordinator {
     pub node: NodeId,
     pub client: ClientId,
     pub gauge: Gauge,
-    /// How many nodes it believed were up, if it refused because they were too few.
+    /// How many nodes the coordinator believed were up. Set only if it refused the request because too few were.
     pub seemed_up: Option<u8>,
 }
 

@@ -9,7 +9,8 @@ use crate::sim::world::World;
 /// Number of node colors in the style sheet.
 pub(super) const HUES: u16 = 8;
 
-/// Returns false with a single leader: every node stores every key, so nothing is hashed.
+/// Returns true if keys are placed on a ring. They aren't with a single leader, because every node then stores every key
+/// and nothing is hashed.
 pub fn has_ring(world: &World) -> bool {
     world.cluster().policy.topology != Topology::SingleLeader
 }

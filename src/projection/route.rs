@@ -21,7 +21,7 @@ impl Route {
         ((self.to.x - self.from.x) / length, (self.to.y - self.from.y) / length)
     }
 
-    /// Offsets a point along the route and to its right.
+    /// Returns `place` moved by `onward` in the route's direction, and by `right` to the right of that direction.
     pub fn beside(self, place: PointF, onward: f64, right: f64) -> PointF {
         let (x, y) = self.direction();
         PointF { x: place.x + x * onward - y * right, y: place.y + y * onward + x * right }

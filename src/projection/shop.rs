@@ -31,7 +31,7 @@ pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     (!is_waiting && (shop.is_busy() || shop.closed().is_some_and(is_latest))).then_some(shop)
 }
 
-/// Returns the shop if the stage is about its traffic rather than about one key.
+/// Returns the shop if the stage currently shows the shop's traffic rather than one key.
 pub(crate) fn on_stage(history: &History) -> Option<&Shop> {
     let request = history.last_done().filter(|last| matches!(*last.command, Command::Invoke(_)));
     let shows_result = request.is_some_and(|last| history.world().now() < last.at + RESULT_SHOWN);

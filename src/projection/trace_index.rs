@@ -69,7 +69,7 @@ pub struct Outage {
     pub state: NodeState,
     pub from: SimTime,
     pub to: Option<SimTime>,
-    /// The events that began and ended it.
+    /// The numbers of the trace events that began and ended the outage. The second is `None` while the outage lasts.
     pub events: (u32, Option<u32>),
 }
 
@@ -78,7 +78,8 @@ pub struct Outage {
 pub struct TraceIndex {
     branch: BranchId,
     pub(super) watch: Option<Watch>,
-    /// The number of events indexed. `whole_from` says where the unpruned part of the trace began at that time.
+    /// The number of events indexed so far. `whole_from` is where the unpruned part of the trace began when they were
+    /// indexed.
     read: u32,
     whole_from: u32,
     policy: Policy,
@@ -145,8 +146,8 @@ pub struct TraceIndex {
     mergers: BTreeSet<OpId>,
     /// The leaders that have given up on semi-synchronous replication.
     unwaiting: BTreeSet<NodeId>,
-    /// The keys whose last anti-entropy exchange found so many differences that their repairs aren't logged as separate
-    /// steps.
+    /// The keys whose repairs aren't logged as separate steps, because their last anti-entropy exchange found too many
+    /// differences.
     mended_in_bulk: BTreeSet<KeyId>,
 }
 
@@ -301,8 +302,8 @@ impl TraceIndex {
         self.open_outage(node).is_some_and(|outage| outage.state == NodeState::Down)
     }
 
-    /// Returns true unless the node is down or paused. Under manual delivery, even a node that isn't running updates
-    /// which peers it suspects.
+    /// Returns true unless the node is down or paused. Under manual delivery, even such a node updates which peers it
+    /// suspects, and the log uses this check to leave those updates out.
     fn is_running(&mut self, node: NodeId) -> bool {
         self.open_outage(node).is_none()
     }

@@ -15,10 +15,10 @@ pub struct Font {
     pub weight: u16,
 }
 
-/// Ascent and descent, in ems.
+/// A font's ascent above the baseline, in ems. `BELOW` is its descent.
 const ABOVE: f64 = 0.78;
 const BELOW: f64 = 0.24;
-/// Distance from a line's center to its baseline: half the cap height.
+/// The distance from the center of a line of text to its baseline, in ems: half the height of a capital letter.
 const TO_BASELINE: f64 = 0.36;
 
 impl Font {

@@ -25,7 +25,7 @@ const SHOWN_MAX: usize = 8;
 /// A version and its index among all versions of the key.
 pub(super) type NumberedVersion<'a> = (usize, &'a WrittenVersion);
 
-/// The inputs for a key's graph.
+/// The inputs for building a key's version graph.
 pub(super) struct Lineage<'a> {
     index: &'a TraceIndex,
     pub(super) world: &'a World,

@@ -42,7 +42,8 @@ pub(super) trait Ways: Debug {
     }
 }
 
-/// How much of the headroom above a row of discs is taken by the paths of replies, requests and links.
+/// The fraction of the free height above a row of discs that a reply's path takes. The next two constants are the same for
+/// requests and links.
 const REPLY_LANE: f64 = 0.5;
 const REQUEST_LANE: f64 = 0.72;
 const LINK_LANE: f64 = 0.98;
@@ -64,8 +65,8 @@ impl Arcs {
         f64::from(self.layout.headroom) / 10.0 - HALO * self.layout.scale
     }
 
-    /// Returns the points of an arc between two discs in a row. A longer arc is higher and steeper, so each has a lane
-    /// of its own.
+    /// Returns the points of an arc between two discs in the same row. Longer arcs are higher and steeper, so that arcs of
+    /// different lengths don't run on top of each other.
     fn above_row(&self, from: Area, to: Area, lane: f64) -> Vec<PointF> {
         let span = f64::from(to.middle().x - from.middle().x) / f64::from(self.layout.region.width);
         let reach = (0.35 + 1.3 * span.abs()).min(1.0);
@@ -104,8 +105,8 @@ impl Arcs {
         bezier([start, PointF { y, ..start }, PointF { y, ..end }, end]).collect()
     }
 
-    /// Returns a path that curves to its right, so that the answer passes on the other side. Within a column, both
-    /// directions curve to the left of it.
+    /// Returns a path that curves to the right of its direction of travel, so that a request and its answer pass on
+    /// opposite sides. If both ends are in the same column, both directions curve to the left of the column.
     fn bow(&self, from: Area, to: Area, lane: f64) -> Vec<PointF> {
         let line = Route { from: from.middle().into(), to: to.middle().into() };
         let depth = lane

@@ -221,8 +221,8 @@ fn are_same(new: &Nodes, old: &[Rc<str>]) -> bool {
     names_of(new).iter().map(String::as_str).eq(old.iter().map(Rc::as_ref))
 }
 
-/// Gives each of `nodes` one token, if the file gives ring positions and the nodes have changed. Drops that ring if it
-/// has too few positions for them.
+/// Gives each of `nodes` one token, if the file gives ring positions and the nodes differ from `old`. Drops the file's ring
+/// if it has fewer positions than there are nodes.
 fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
     if !cluster.has_given_ring() || are_same(nodes, old) {
         return;
@@ -270,7 +270,8 @@ impl Scenario {
         source
     }
 
-    /// Returns a copy to make blank runs from, in which keys keep their given positions when the nodes get new tokens.
+    /// Returns a copy of the scenario to make blank runs from. In the copy, keys keep their given ring positions when the
+    /// nodes get new tokens.
     pub(crate) fn keeping_positions(&self) -> Self {
         let mut source = self.clone();
         if let Some(cluster) = &mut source.head.cluster

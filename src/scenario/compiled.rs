@@ -62,7 +62,7 @@ impl Scenario {
         self
     }
 
-    /// Replaces the warnings, for a file that was written from a story's text.
+    /// Replaces the scenario's warnings. Used for a scenario that was generated from a story's text.
     pub(crate) fn with_warnings(self, warnings: Vec<Problem>) -> Self {
         Self { warnings, ..self }
     }

@@ -24,7 +24,7 @@ use std::fmt;
 pub(super) struct WrittenText<'a> {
     written: &'a str,
     json: Cow<'a, str>,
-    /// Maps positions in the JSON to positions in the text: see [`tidy::Tidied`].
+    /// Pairs of an offset in the JSON and the matching offset in the original text: see [`tidy::Tidied`].
     moved: Vec<(usize, usize)>,
 }
 
@@ -136,7 +136,8 @@ impl<'a> Document<'a> {
         problem.at(self.source.position(offset_of(self.text, part)))
     }
 
-    /// Follows `path` as far as possible and returns the last field name and value.
+    /// Follows `path` as far as it exists, and returns the raw JSON of the last field name and value that it reached. A
+    /// list item and the root have no name.
     fn walk(self, path: &Path) -> (Option<&'a str>, &'a str) {
         let (mut name, mut value) = (None, self.text.trim());
         for segment in &path.0 {
@@ -190,7 +191,7 @@ pub(super) fn is_named(name: &str, wanted: &str) -> bool {
     name == wanted || field_name(name) == wanted || composed(name) == wanted
 }
 
-/// An object's unparsed fields, in order.
+/// A JSON object's fields in their written order, each as its unparsed name and value.
 struct Fields<'a>(Vec<(&'a RawValue, &'a RawValue)>);
 
 impl<'de: 'a, 'a> Deserialize<'de> for Fields<'a> {

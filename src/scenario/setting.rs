@@ -7,7 +7,8 @@ use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
 use crate::limits::NODES_MAX;
 use serde_json::Value;
 
-/// The settings that aren't knobs, in the order to apply them. Each restricts the values that the later ones may have.
+/// The names of the settings that aren't a `Knob`, in the order to apply them. Each setting restricts the values that the
+/// later ones may have.
 const BASICS: [&str; 11] =
     ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
 

@@ -71,7 +71,7 @@ fn not_simulated_value(value: &Value, path: &[Segment]) -> Option<String> {
     }
 }
 
-/// Builds the message for an unknown field. `value` is its value, or the object that contains it.
+/// Builds the message for an unknown field. `value` is the field's value, or the object that contains the field.
 fn about_name(name: String, value: &Value, known: &[&str]) -> Wording {
     let value = value.get(&name).unwrap_or(value);
     if let Some(sentence) = not_simulated::of_field(&name, value, known) {
@@ -122,7 +122,7 @@ fn plain(expected: &str) -> String {
     }
 }
 
-/// Describes the value that was found.
+/// Describes a JSON value for an error message, as in "the number 5" or "an empty list".
 fn shown(value: &Value, written: &str) -> String {
     let short = |text: &str| -> String {
         let cut: String = text.chars().take(LETTERS_SHOWN).collect();

@@ -44,7 +44,8 @@ pub enum NodeStatus {
     /// Refused the inspected request.
     Refused {
         needed: u8,
-        /// How many eligible nodes it believes are up. `None` if the refusal had another cause.
+        /// How many eligible nodes the refusing node believes are up. `None` if it refused for another reason than too few
+        /// nodes.
         up: Option<u8>,
     },
     /// Coordinating this client's request.
@@ -189,9 +190,9 @@ impl VersionLetter {
 pub struct LeaderRole {
     /// Whether it believes it's the selected key's leader.
     pub leads: bool,
-    /// Whether it can be promoted.
+    /// Whether the node can be promoted to leader.
     pub may_lead: bool,
-    /// Whether it can be rebuilt from another leader.
+    /// Whether the node can be rebuilt as a follower of another leader.
     pub may_follow: bool,
     /// The number of writes that a rebuild would discard.
     pub discards: u32,

@@ -29,7 +29,8 @@ pub(crate) struct SettingCell {
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
-    /// Whether the setting rules out stale reads under the run's faults. If not, a result of "none" may be luck.
+    /// Whether the setting rules out stale reads under the run's faults. If it doesn't, a replay without stale reads may be
+    /// luck.
     pub is_never_stale: bool,
     /// How bad the results are, from 0 (nothing went wrong) to 4.
     pub badness: u8,

@@ -8,8 +8,8 @@ pub(crate) use crate::dynamo::value::seat_number;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 
-/// Returns the condition for a client's next put: that the key still matches `held`, its last reply. A seat must always
-/// be free, even if the client has seen who has it.
+/// Returns the condition for a client's next put: the key must still match `held`, the copy in the client's last reply. If
+/// the key is a seat to book, the condition is always that the seat is free, even if the client has seen who has it.
 pub(crate) fn next_condition(key: &str, held: Option<&Record>) -> Condition {
     Condition::of(held.filter(|_| seat_number(key).is_none()))
 }

@@ -41,8 +41,8 @@ pub(crate) fn curved_line(points: &[Point]) -> String {
     polyline(&kept)
 }
 
-/// The most points to skip in a row. Only the middle of a skipped stretch is checked, so a longer one could hide an
-/// S-bend.
+/// The most consecutive points that may be left out of a simplified line. Only the middle point of a skipped stretch is
+/// checked, so a longer stretch could hide an S-bend.
 const SKIPPED_MAX: usize = 8;
 
 fn is_off_line(point: Point, from: Point, to: Point) -> bool {

@@ -58,13 +58,13 @@ impl Purpose {
 /// What a lesson's step tells the stage to show or leave out. The default hides nothing and adds nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Focus {
-    /// The commands that the step has yet to issue.
+    /// The commands that the lesson step has yet to issue.
     pub upcoming: Vec<Command>,
     /// The number of requests that were sent before this lesson step and its setup began.
     pub earlier_requests: u32,
     /// The first trace event after the setup of the step or the puzzle.
     pub first_event: Option<u32>,
-    /// The earliest request that the step is about, among those that it highlights and its own.
+    /// The earliest request that the lesson step either highlights or sends itself.
     pub first_request: Option<OpId>,
     pub omitted: Omissions,
     /// The ID of the message that decides the step's result, while playback is paused at it.

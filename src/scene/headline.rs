@@ -8,7 +8,7 @@ use std::rc::Rc;
 pub struct Headline {
     /// The first sentence gives the reason, and the rest add detail.
     pub text: Rc<str>,
-    /// `Idle` unless something went wrong.
+    /// The headline's tone. `Idle` unless something went wrong.
     pub tone: CardTone,
     /// What **Why?** asks. `None` if the headline needs no explanation, such as a crash that the user caused.
     pub question: Option<Question>,

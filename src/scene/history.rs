@@ -43,7 +43,7 @@ pub(crate) struct HistoryFocus {
     pub is_editable: bool,
     /// The guarantees to show. Empty means all.
     pub rungs: Vec<Guarantee>,
-    /// The guarantees that a lesson's step introduces with its answer. They aren't shown before that.
+    /// The guarantees that a lesson's step introduces with its answer. They're hidden until the answer is shown.
     pub fresh: Vec<Guarantee>,
     /// Whether the picture includes its own caption, because the page shows no headline.
     pub has_caption: bool,

@@ -137,7 +137,8 @@ pub struct LessonScene {
     pub has_diagram: bool,
     /// The few buttons that a puzzle or a task needs. They're shown instead of the panels.
     pub(crate) pad: Option<Rc<super::Pad>>,
-    /// Whether any step shows N, R, W or a rule above its stage. The other steps then keep that line free.
+    /// Whether any step of the lesson shows a line with N, R, W or a rule above the stage. If so, the other steps leave
+    /// room for that line.
     pub(crate) has_counts: bool,
 }
 
@@ -263,7 +264,7 @@ impl LessonCard {
 pub enum LessonPart {
     /// Read and watch.
     Tells {
-        /// The takeaway. Its space is reserved while the step plays.
+        /// The sentence that sums up what the step showed. Space for it is reserved while the step plays.
         after: Option<Rc<str>>,
         /// Whether the step has finished playing.
         is_over: bool,
@@ -337,7 +338,7 @@ pub struct Reveal {
     pub is_same: bool,
     /// Feedback on the chosen answer. Its space is reserved while the step plays.
     pub because: Option<Rc<str>>,
-    /// The takeaway. Its space is reserved while the step plays.
+    /// The sentence that sums up what the step showed. Space for it is reserved while the step plays.
     pub after: Option<Rc<str>>,
     /// Whether **Why?** can explain the result.
     pub has_why: bool,
@@ -387,7 +388,8 @@ pub struct PuzzleCard {
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
-    /// The number of goals before the first unmet one. `goals` counts all the goals that the author has worded.
+    /// How many of the puzzle's goals are met, counting up to the first unmet one. The total is `goals`, which counts the
+    /// goals that the author has written a text for.
     pub(crate) met: usize,
     pub(crate) goals: usize,
     /// The title of the puzzle's test that the stage is showing, if any.

@@ -7,13 +7,13 @@ use super::Withheld;
 pub(crate) enum Omit {
     /// A view's judgment, such as which version is newer.
     Verdict,
-    /// The 99th-percentile latency of the shop's latest opening.
+    /// The 99th-percentile latency of the visits since the shop last opened.
     Tail,
     /// What merging the copies would give.
     Merge,
-    /// A view's own sentences. Screen readers still get them.
+    /// The sentences that a view writes in its picture. Screen readers still get them.
     Sentences,
-    /// The workbench's headline and cards. The picture then shows their information itself.
+    /// The workbench's headline and cards. When they're omitted, the picture itself shows their information.
     Panels,
     /// The quorum's slots in the ring's hub. The hub then names the replicas instead.
     Quorum,
@@ -27,7 +27,7 @@ pub(crate) enum Omit {
     RepairMessages,
     /// Predictions about later requests, which could give a puzzle's solution away.
     Outlook,
-    /// Requests that an earlier step has dealt with.
+    /// The requests of a lesson's earlier steps.
     EarlierRequests,
     /// The lanes of clients without a request.
     IdleClients,

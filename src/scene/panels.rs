@@ -77,19 +77,19 @@ pub struct StaleReadPanel {
 /// The versions that a client's next put would overwrite.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Replaces {
-    /// Nothing, because the put has no context.
+    /// The put replaces nothing, because it has no context.
     Nothing,
-    /// Nothing, because the last reply was empty.
+    /// The put replaces nothing, because the client's last reply was empty.
     NothingThere,
-    /// The values from the last reply.
+    /// The put replaces these values, which the client got in its last reply.
     Seen(Vec<Rc<str>>),
-    /// These values, unless the coordinator also holds a version that isn't among them.
+    /// The put replaces these values, unless the coordinator also holds a version that isn't among them.
     SeenIfNothingElse(Vec<Rc<str>>),
-    /// Anything with an older timestamp.
+    /// The put replaces anything with an older timestamp.
     Older,
-    /// Whatever the coordinator holds.
+    /// The put replaces whatever the coordinator holds.
     Anything,
-    /// Every version with a lower clock, whether the client has seen it or not.
+    /// The put replaces every version with a lower clock, whether the client has seen it or not.
     LowerClocks,
 }
 
@@ -148,7 +148,7 @@ impl QuorumPanel {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountRow {
     pub count: QuorumCount,
-    /// `None` if unset.
+    /// The level chosen for this quorum setting, or `None` if it's unset.
     pub level: Option<Level>,
     pub choices: Vec<Option<Level>>,
 }
@@ -347,7 +347,8 @@ pub enum AfterWait {
     GivesUp,
     /// Suspects the nodes that didn't respond.
     Suspects,
-    /// Stops waiting without suspecting anyone, because failure detection uses heartbeats.
+    /// The coordinator stops waiting for the silent nodes. It doesn't suspect them, because failure detection uses
+    /// heartbeats.
     AsksOthers,
     TriesAnother,
 }
@@ -369,18 +370,18 @@ pub struct ReplicaProgress {
 /// The reason a node was contacted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AskedPart {
-    /// It's the coordinator and also a replica.
+    /// The node is the coordinator, and also a replica of the key.
     OwnCopy,
-    /// It was in the preference list at the time.
+    /// The node was in the key's preference list when it was contacted.
     Replica {
         /// One-based position in the preference list.
         place: u8,
-        /// Whether it still has that position.
+        /// Whether the node still has position `place` in the preference list.
         still: bool,
     },
-    /// It's gaining or losing the key in a membership change.
+    /// The node is gaining or losing the key in a membership change.
     Change,
-    /// It's a stand-in for this replica.
+    /// The node is a stand-in for the named replica.
     StandsInFor(Rc<str>),
 }
 
@@ -395,14 +396,14 @@ pub enum ReplicaAnswer {
     Unheard(super::pieces::Unheard),
     Awaited,
     Stored(u64),
-    /// It already had the same version or a newer one.
+    /// The replica already had the same version or a newer one. Holds its response time in microseconds.
     KeptItsOwn(u64),
     Digest(u64),
-    /// It returned this many siblings (0 if not found).
+    /// The replica returned a copy. Holds the number of siblings (0 if not found), and the response time in microseconds.
     Sent(u32, u64),
-    /// It didn't respond in time.
+    /// The replica didn't respond in time.
     Silent,
-    /// It refused or failed.
+    /// The replica refused the request, or failed.
     Refused,
 }
 
@@ -469,7 +470,7 @@ pub struct NodePanel {
     pub has_log: bool,
     /// False with a single leader, where every node stores every key.
     pub has_ring: bool,
-    /// Its current ring version.
+    /// The version of the ring that the node currently has.
     pub ring: u16,
     pub ring_is_old: bool,
     /// Suspicion level for each peer known through gossip: phi times log10(e), in thousandths.
@@ -481,9 +482,9 @@ pub struct NodePanel {
     pub leader: Option<Rc<str>>,
     /// Whether its menu offers a cleanup.
     pub(crate) can_clean_up: bool,
-    /// Clients that can send it requests. Empty once it has left.
+    /// The clients that can send requests to the node, as (ID, name). Empty once the node has left.
     pub clients: Vec<(u16, Rc<str>)>,
-    /// Anti-entropy peers: the nodes it shares a range with.
+    /// The node's anti-entropy peers, as (ID, name): the nodes that it shares a range with.
     pub fellows: Vec<(u16, Rc<str>)>,
     /// Its current or most recent anti-entropy exchange. Always `None` on wasm32.
     pub tree: Option<TreePanel>,

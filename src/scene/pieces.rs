@@ -50,7 +50,7 @@ pub(crate) enum Subject {
     },
 }
 
-/// The row number for slots that belong to a request other than the shown one.
+/// The row number given to quorum slots that don't belong to the request being shown.
 pub(crate) const OTHER_REQUESTS_ROW: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ pub(crate) enum NodeLook {
 /// A stage's pieces.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StagePieces {
-    /// Each node's pieces, indexed by node ID. A node's glyph has the same marks, in one list.
+    /// Each node's pieces, indexed by node ID. The node's glyph holds the same marks as one flat list.
     pub nodes: Vec<Rc<[Piece]>>,
     pub arrows: Rc<[Piece]>,
     /// The hub and its slots. The hub's text is in the stage's `middle` field.

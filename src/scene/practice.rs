@@ -3,20 +3,20 @@
 /// A topic of practice questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PracticeKind {
-    /// Which nodes store a key.
+    /// A question on which nodes store a key.
     #[default]
     Ring,
-    /// How two vector clocks compare.
+    /// A question on how two vector clocks compare.
     Clocks,
-    /// What N, R and W allow.
+    /// A question on what N, R and W allow.
     Quorum,
-    /// Which side of a partition can read or write.
+    /// A question on which side of a partition can read or write.
     Partition,
-    /// Which hashes two Merkle trees compare.
+    /// A question on which hashes two Merkle trees compare.
     Merkle,
-    /// What a read returns under last write wins.
+    /// A question on what a read returns under last write wins.
     LastWrite,
-    /// The strongest consistency model that a history meets.
+    /// A question on the strongest consistency model that a history meets.
     Consistency,
 }
 
@@ -62,21 +62,21 @@ pub struct PracticeCard {
     pub right: usize,
 }
 
-/// What an open practice question asks for.
+/// What the stage must hide, because an open practice question asks for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Withheld {
-    /// The key's replicas.
+    /// The stage hides which nodes are the key's replicas.
     Replicas,
-    /// The order of two versions, or of a history's requests.
+    /// The stage hides the order of two versions, or of a history's requests.
     Order,
     R,
     W,
-    /// How many replicas can be down.
+    /// The stage hides how many replicas can be down.
     Failures,
-    /// Which sides of a partition have a quorum.
+    /// The stage hides which sides of a partition have a quorum.
     Sides,
-    /// The hashes that anti-entropy compares.
+    /// The stage hides the hashes that anti-entropy compares.
     Hashes,
-    /// The value that a read returns.
+    /// The stage hides the value that a read returns.
     Value,
 }

@@ -34,7 +34,7 @@ pub struct ShownTrees {
     /// The hashes drawn for each replica, level by level.
     pub places: Vec<TreePlace>,
     pub pinned: Option<TreePlace>,
-    /// The key to change: one below the pinned hash, or else any that the replicas share.
+    /// The key that the user can change: a key that the pinned hash covers, or else any key that both replicas share.
     pub key: Option<Rc<str>>,
     /// Whether the right replica stores `key`.
     pub right_has_key: bool,

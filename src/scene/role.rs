@@ -38,7 +38,7 @@ pub(crate) enum Role {
     /// Text in the page's color.
     Ink,
     Muted,
-    /// Text in the hue.
+    /// Text in the color of its shape's hue.
     Hued,
     /// Text on a `Solid` box.
     OnSolid,

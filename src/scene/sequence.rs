@@ -65,7 +65,7 @@ impl Sequence {
     /// Returns the part of the window that shows these trace events. It has no width if none is in sight.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn area_of(&self, events: &Range<u32>) -> Area {
-        /// A request's bar begins a little before its column.
+        /// How far left of its column a request's bar begins.
         const OVERHANG: i32 = 80;
         let (first, last) = (self.window.left, self.window.left + self.window.width);
         let x = |event: u32| match self.columns.iter().find(|it| it.0 >= event) {

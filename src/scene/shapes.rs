@@ -75,7 +75,7 @@ pub enum Hue {
     Bad,
 }
 
-/// An area of the picture that a pointer can use as a shortcut. Its target also has a button.
+/// An area of the picture that can be clicked as a shortcut. The same target can also be reached through a button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     pub area: Area,
@@ -102,7 +102,7 @@ pub struct StageButton {
     /// The shapes that show the button, on the page but not in exports. Empty if the picture under the button already
     /// shows it.
     pub face: Vec<Shape>,
-    /// `None` unless the button toggles.
+    /// Whether a toggle button is pressed. `None` if the button doesn't toggle.
     pub is_pressed: Option<bool>,
     pub is_enabled: bool,
     pub action: StageAction,

@@ -9,9 +9,9 @@ use crate::time::SimTime;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stroke {
     pub id: u64,
-    /// Where and when it was sent.
+    /// Where the stroke starts: the point for the message's sender and its send time.
     pub from: Point,
-    /// Where and when it arrives or was lost.
+    /// Where the stroke ends: the point at which the message arrives or was lost.
     pub to: Point,
     pub role: FlightRole,
     pub kind: MessageKind,

@@ -52,6 +52,6 @@ pub struct KnobRow {
     pub is_changed: bool,
     /// The preset's value.
     pub usual: KnobValue,
-    /// Whether changing it starts a new run.
+    /// Whether changing this setting starts a new run.
     pub begins_anew: bool,
 }

@@ -96,7 +96,7 @@ pub struct Lane {
     /// `None` for a client.
     pub color: Option<NodeColor>,
     pub y: i32,
-    /// Periods when it was down or paused, as (left, right, state) in tenths of a pixel.
+    /// Periods when the lane's node was down or paused, as (left, right, state) in tenths of a pixel.
     pub outages: Vec<(i32, i32, NodeState)>,
     /// A histogram of its traffic, used when there are too many messages to draw.
     pub bars: Vec<Bar>,

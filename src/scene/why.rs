@@ -64,8 +64,9 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Returns the row to show with the two pictures, which is usually the last whose answers differ. A replay on
-    /// another system uses the first such row if it has traffic totals, or hasn't passed its first difference.
+    /// Returns the row to show with the two pictures, which is usually the last row whose answers differ. For a replay on
+    /// another system, it's the first such row if the replay has traffic totals, or if the time shown isn't past the runs'
+    /// first difference.
     pub(crate) fn deciding_row<'a>(
         &'a self,
         replay: Option<&'a SystemReplay>,

@@ -66,7 +66,7 @@ impl TraceEvent {
         }
     }
 
-    /// Returns the time-out or last gossip message that led to this suspicion.
+    /// Returns the time-out, or the last gossip message, that led `node` to suspect `peer` in this event.
     fn silence<'a>(&self, past: &'a [Self], node: NodeId, peer: NodeId) -> Option<&'a Self> {
         let trigger = find(past, self.cause?)?;
         if trigger.kind == TraceKind::Fired(node, Timer::Gossip) {

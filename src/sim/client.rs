@@ -67,7 +67,8 @@ pub struct Pending {
     pub tried: Vec<NodeId>,
     /// Whether the command named the coordinator. If so, the client tries no other node.
     pub is_named: bool,
-    /// Whether the command named only the first node to try. The others follow in ring order.
+    /// Whether the node that the command named is only the first one to try. If the client can't connect to it, the client
+    /// tries the other nodes in ring order.
     pub(crate) fails_over: bool,
     /// Whether any attempt was sent. A sent request may take effect even without a reply.
     pub has_sent: bool,
@@ -94,8 +95,8 @@ pub struct Client {
     pub pending: BTreeMap<OpId, Pending>,
     /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
-    /// The next put's context, for each key whose last reply came from a put and had siblings that the client never
-    /// read.
+    /// The context for the next put, by key. A key has an entry only if its last reply answered a put and contained
+    /// siblings that the client never read.
     narrowed: BTreeMap<KeyId, VectorClock>,
     /// The client's own writes. Shoppers record none, because they always read first.
     pub(super) written: OpSet,
@@ -149,7 +150,8 @@ impl Client {
         self.held.get(&key).map(|record| record.clock.clone()).unwrap_or_default()
     }
 
-    /// Returns the versions in the last reply that the next put's context covers.
+    /// Returns those versions from the key's last reply that the client's next put will replace, because its context covers
+    /// them.
     pub(crate) fn covered(&self, key: KeyId) -> impl Iterator<Item = &Rc<Version>> {
         let siblings = self.held.get(&key).into_iter().flat_map(|held| &held.siblings);
         let narrowed = self.narrowed.get(&key);

@@ -79,7 +79,7 @@ impl LinkEffect {
 }
 
 impl LinkConditions {
-    /// Returns the fields that `later` doesn't override, or `None` if none remain.
+    /// Returns these conditions without the fields that `later` overrides, or `None` if no field remains.
     fn without(&self, later: &Self) -> Option<Self> {
         let left = Self {
             latency: self.latency.clone().filter(|_| later.latency.is_none()),

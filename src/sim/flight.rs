@@ -69,7 +69,8 @@ pub struct Flight {
     pub sent_at: SimTime,
     /// When the message arrives or is lost. `None` while it's held.
     pub ends_at: Option<SimTime>,
-    /// The original `ends_at` of an individually held message.
+    /// When the message would have arrived or been lost, had it not been held. Set only for a message that is held
+    /// individually.
     pub due_at: Option<SimTime>,
     /// When the message was last held, released or delayed, and its progress at that time in thousandths.
     pub resumed: Option<(SimTime, u16)>,
@@ -101,7 +102,8 @@ impl Flight {
     /// The full distance from sender to receiver, in thousandths.
     pub const WHOLE_WAY: u16 = 1_000;
     const HALF_WAY: u16 = 500;
-    /// The display position of a message that was held as soon as it was sent, chosen to keep it visible.
+    /// Where a message is drawn if it was held as soon as it was sent, in thousandths of the way to its receiver. The value
+    /// keeps the message visible.
     const HELD: u16 = 420;
 
     /// Returns how far the message travels before it arrives or is lost, in thousandths.

@@ -18,9 +18,9 @@ pub struct Job {
     pub(crate) work: Work,
     pub(crate) kind: JobKind,
     pub(crate) arrived: SimTime,
-    /// The jobs that were waiting when it arrived, besides the one being served.
+    /// How many jobs were waiting when this one arrived, not counting the job being served.
     pub(crate) waiting: u32,
-    /// The trace event of its arrival.
+    /// The trace event at which the job arrived at its node.
     pub(crate) event: u32,
 }
 
@@ -38,7 +38,7 @@ pub enum JobStep {
     /// The queue had no room.
     Dropped,
     Served,
-    /// Its node crashed.
+    /// The job was lost because its node crashed.
     Wiped,
 }
 
@@ -83,8 +83,8 @@ pub(crate) struct JobQueue {
     jobs: VecDeque<Job>,
     /// When the first job ends, or would have ended if the node hadn't been paused.
     pub(super) ends_at: SimTime,
-    /// The time lost by rounding earlier jobs' lengths down, in microseconds times the capacity. It carries over to the
-    /// next job.
+    /// The time lost by rounding earlier jobs' durations down, in microseconds multiplied by the node's capacity. It
+    /// carries over to the next job.
     remainder: u32,
 }
 
@@ -106,8 +106,8 @@ impl JobQueue {
         self.jobs.front()
     }
 
-    /// Returns the kind of job that a message becomes in this queue, if any. The data for a rebuilt follower waits
-    /// behind queued log entries, which would otherwise bring back writes that the leader has lost.
+    /// Returns the kind of job that a message becomes in this queue, if any. The leader's data for a rebuilt follower must
+    /// wait behind queued log entries. If those entries ran later, they would bring back writes that the leader has lost.
     pub(super) fn kind_of(&self, message: &Message) -> Option<JobKind> {
         match message {
             Message::LeaderAnnounce { asked: Some(_), .. } => {

@@ -27,7 +27,8 @@ pub(crate) struct KeyTypes {
     written: BTreeMap<Rc<str>, DataType>,
     /// Every item that an add or a remove has named, by key.
     items: BTreeMap<Rc<str>, BTreeSet<Rc<str>>>,
-    /// The most carts that any fill has stored. `shop_carts` is the most that the shop has had.
+    /// The most carts that any fill command has stored. The next field, `shop_carts`, is the most carts that the shop has
+    /// had.
     filled: u16,
     shop_carts: u16,
 }

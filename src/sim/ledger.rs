@@ -50,9 +50,9 @@ pub struct OpRecord {
     pub dot: Option<Dot>,
     /// The write's version, once a coordinator has created it.
     pub written: Option<Rc<Version>>,
-    /// The time and trace event at which a coordinator created the version. This determines which versions it replaces.
-    /// If it was created more than once, the first time counts. With leaders, the last time counts instead, up to when
-    /// the write reached a quorum or another write built on it.
+    /// The time and trace event at which a coordinator created the write's version. That moment determines which versions
+    /// the write replaces. If the version was created more than once, the first time counts. With leaders, the last time
+    /// counts instead, but only until the write reaches a quorum or another write builds on it.
     pub made: Option<(SimTime, u32)>,
     /// The writes that this write's leader accepted before it. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
@@ -74,7 +74,7 @@ pub struct OpRecord {
     /// When the client got its reply or gave up.
     pub completed_at: Option<SimTime>,
     pub completed_event: Option<u32>,
-    /// `None` while the client is waiting.
+    /// How the operation ended. `None` while the client is waiting.
     pub outcome: Option<Outcome>,
     /// The result of a get, or the coordinator's copy after a put.
     pub record: Option<Rc<Record>>,
@@ -98,7 +98,7 @@ pub struct OpRecord {
     pub(crate) ttl: Option<SimDuration>,
     /// Whether the limit on a clock's entries dropped part of the context that the client sent.
     pub(crate) is_truncated: bool,
-    /// The write that replaced this one although its client hadn't seen this one.
+    /// A write that replaced this write, although its client had never seen this write.
     pub(crate) skipped: Option<Skip>,
     /// Each time that a node's copy gained the write, in order.
     pub(crate) stores: Vec<Store>,
@@ -117,7 +117,8 @@ pub struct OpRecord {
 pub(crate) struct Store {
     pub node: NodeId,
     pub event: u32,
-    /// False if the write came by a hint, a repair, a transfer or along with another write.
+    /// Whether the write reached the node directly. False if it came in a hint, a repair or a transfer, or along with
+    /// another write.
     pub is_direct: bool,
 }
 
@@ -229,7 +230,7 @@ impl OpRecord {
         self.context = version.context.clone();
     }
 
-    /// Sets the coordinator and switches `answered` to the answers it received.
+    /// Makes `node` the request's coordinator, and sets `answered` to the replicas that have answered `node`.
     fn coordinate(&mut self, node: NodeId) {
         if self.coordinator != Some(node) {
             self.coordinator = Some(node);

@@ -56,9 +56,9 @@ fn to_nfc(name: &str) -> Cow<'_, str> {
 /// All names in a run. Keys are added on first use.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// Indexed by node ID.
+    /// The nodes' names, indexed by node ID.
     pub nodes: Vec<Rc<str>>,
-    /// Indexed by client ID.
+    /// The clients' names, indexed by client ID.
     pub clients: Vec<Rc<str>>,
     /// Vector clock actors that are neither nodes nor clients.
     pub actors: Vec<Rc<str>>,
@@ -70,7 +70,7 @@ pub struct Names {
     pub(crate) given_keys: Option<Rc<GivenRing>>,
     /// Where the nodes and clients are, if the cluster has data centers.
     pub(crate) data_centers: Option<Rc<DataCenters>>,
-    /// Empty until the shop opens.
+    /// The shoppers' names. Empty until the shop opens.
     shoppers: Rc<[Rc<str>]>,
     /// The placeholder for unknown IDs.
     unknown: Rc<str>,
@@ -107,7 +107,7 @@ impl Names {
             .any(|it| it.eq_ignore_ascii_case(name))
     }
 
-    /// Removes leaving nodes from their racks, which makes room for new ones.
+    /// Removes the leaving `nodes` from their racks, which makes room there for new nodes.
     pub(crate) fn vacate(&mut self, nodes: &[NodeId]) {
         if let Some(centers) = &mut self.data_centers {
             nodes.iter().for_each(|node| Rc::make_mut(centers).remove(*node));

@@ -76,7 +76,7 @@ pub(crate) struct Members {
 }
 
 impl Members {
-    /// Returns the cluster as it will be once its current change is over.
+    /// Returns the ring and its members as they will be once the current membership change is over.
     pub(crate) fn of(world: &World) -> Self {
         let view = &world.cluster().view;
         let (mut ring, mut nodes) = (&view.ring, view.members.to_vec());
@@ -221,7 +221,8 @@ impl<'a> Placed<'a> {
         node.map_or(0, |node| node.leftovers(self.world.cluster().policy.quorum.n).count())
     }
 
-    /// Returns true if any of the replicas that the view counts lacks the key at this index.
+    /// Returns true if a replica of the key at index `at` has no copy of it. If the Keys view counts only first replicas,
+    /// the others are ignored.
     pub(crate) fn lacks_copy(&self, at: usize) -> bool {
         self.spread.replicas(at, self.choice.copies).iter().any(|node| !self.is_stored(at, *node))
     }
@@ -265,8 +266,8 @@ impl<'a> Placed<'a> {
         self.world.hosts().get(usize::from(node.0)).is_some_and(|host| host.health != Health::Up)
     }
 
-    /// Returns true if the key at this index has too few of its own replicas up, for the clients of any data
-    /// center. Stand-ins don't count.
+    /// Returns true if the key at index `at` has too few replicas up for a read or a write. With data centers, it's enough
+    /// that the clients of one data center lack a quorum. Stand-ins don't count.
     pub(crate) fn lacks_quorum(&self, at: usize) -> bool {
         let replicas = self.transferring_from().unwrap_or(&self.spread).replicas(at, Copies::All);
         let up = || replicas.iter().copied().filter(|node| !self.is_down(*node));

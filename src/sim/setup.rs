@@ -63,7 +63,7 @@ pub struct Setup {
     pub leader: Option<NodeId>,
     /// Explicit preference lists, each for one key or (with `None`) for all keys.
     pub preference: Vec<(Option<Rc<str>>, Vec<NodeId>)>,
-    /// `None` selects manual delivery.
+    /// The network conditions. `None` selects manual delivery.
     pub network: Option<Network>,
 }
 

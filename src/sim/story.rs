@@ -83,8 +83,8 @@ pub(crate) struct Origin {
     pub basis: Basis,
     /// Whether the step is a conditional put whose expected value was the one that its client last saw.
     pub expects_last_seen: bool,
-    /// Whether something already blocked the step when it was recorded. That's then part of the story, so a replay
-    /// doesn't skip or reroute the step.
+    /// Whether something already blocked the step when it was recorded. If so, being blocked is part of the story, and a
+    /// replay doesn't skip or reroute the step.
     pub was_blocked: bool,
 }
 
@@ -95,11 +95,12 @@ pub(crate) enum Basis {
     /// The items that a put adds and removes. The whole cart is computed when the step plays. A put without this writes
     /// exactly its value.
     Cart(CartChange),
-    /// The clients' own carts, which a fill stores first unless they exist by then.
+    /// The initial values of the clients' own carts. A fill step stores them first, unless they already exist when it
+    /// plays.
     OwnCarts(Vec<Seed>),
     /// The network settings before the step. The step applies only the fields that it changed.
     Network(Box<Network>),
-    /// A get named nodes that couldn't serve it even when it was recorded.
+    /// Marks a get that named nodes which couldn't serve it, even when the step was recorded.
     UnfitContact,
     /// For a merge, how many versions its client held.
     Versions(usize),
@@ -118,11 +119,11 @@ pub(crate) struct Target {
     pub op: Option<OpId>,
     /// The step that made the request which this message belongs to.
     pub request: Option<StepId>,
-    /// Whether a replay may act on the message before the step's turn. That's safe if it wasn't held, and no earlier
-    /// message could be mistaken for it.
+    /// Whether a replay may act on the message before it reaches this step. That's safe if the message wasn't held, and no
+    /// earlier message could be mistaken for it.
     pub can_catch_early: bool,
-    /// Which of the message's ends the step names. Set if the step was typed as text, and so means any message that
-    /// fits.
+    /// Whether the step names the message's sender, receiver or both. Set only if the step was typed as text, in which case
+    /// it applies to any message that fits.
     pub typed: Option<NamedEnds>,
 }
 
@@ -154,7 +155,7 @@ pub(crate) struct PlayedStory {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct PlayedStep {
-    /// Its index among the run's commands, unless it was skipped.
+    /// The step's index among the run's commands. `None` if the step was skipped.
     pub command: Option<usize>,
     pub op: Option<OpId>,
     pub blocker: Option<Blocker>,

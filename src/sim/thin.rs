@@ -56,8 +56,8 @@ impl Trace {
     }
 }
 
-/// Returns whether to keep each of `events`, which are complete except for the traffic's events. `before` is the
-/// earlier trace, already thinned.
+/// Returns, for each of `events`, whether thinning keeps it. Only the traffic's events may be missing from `events`.
+/// `before` is the earlier trace, already thinned.
 fn stays(before: &[TraceEvent], events: &[TraceEvent]) -> Vec<bool> {
     let from = events.first().map_or(0, |first| first.number);
     let place_of = |number: u32| {

@@ -63,8 +63,8 @@ pub(crate) enum Phase {
     Reload,
 }
 
-/// The first operation ID of the range reserved for visits. With their own range, a request keeps its ID in a fork, and
-/// the named clients' requests are numbered as they would be without traffic.
+/// The first operation ID of the range reserved for the shop's visits. Because visits have their own range, a request keeps
+/// its ID in a fork, and the named clients' requests are numbered as they would be without traffic.
 const FIRST_OP: u32 = 1 << 31;
 const _: () = assert!(VISITS_MAX < FIRST_OP / 4);
 
@@ -74,7 +74,8 @@ impl Phase {
     }
 }
 
-/// Returns the visit that a request belongs to, counted from 0, unless a named client made the request.
+/// Returns the number of the shop visit (from 0) that a request belongs to, and which of the visit's requests it is.
+/// Returns `None` if a named client made the request.
 pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
     let number = op.0.checked_sub(FIRST_OP)?;
     let phase = [Phase::Read, Phase::Save, Phase::Reload].get(number as usize % 4)?;

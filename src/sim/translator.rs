@@ -32,7 +32,7 @@ pub(crate) enum Incompatibility {
     Count(QuorumCount, Level),
     /// The step promotes or rebuilds a node, but the other run has no single leader.
     NoSingleLeader,
-    /// A write that names a follower as its coordinator.
+    /// The step is a write that names a follower as its coordinator.
     NotLeader,
     NoSiblings,
     /// The sibling that a merge kept isn't among those that were read.
@@ -164,8 +164,8 @@ impl Translator {
         Ok(command)
     }
 
-    /// Returns the policy of `world` with the changes that the step made to its original policy. `after` is the policy
-    /// that the step set.
+    /// Returns the policy of `world`, after applying the same changes that `step` made to the policy of its original run.
+    /// `after` is the policy that the step set in that run.
     fn settings(
         &self,
         step: &Step,
@@ -189,8 +189,8 @@ impl Translator {
         }
     }
 
-    /// Returns the other run's ID for the request `op`, which `step` made. A shopper's request has the same ID in every
-    /// run.
+    /// Returns the ID that the request `op` has in the other run. `step` is the step that made the request. A shopper's
+    /// request has the same ID in every run.
     fn request_of(&self, op: OpId, step: Option<StepId>) -> Option<OpId> {
         visit_of(op).map(|_| op).or_else(|| self.op(step?))
     }

@@ -19,7 +19,7 @@ pub(crate) struct NodeUsage {
     pub hot: u32,
     /// How many of `jobs` found the queue full.
     pub dropped: u32,
-    /// How many of `jobs` were hints or a leader's log, sent again.
+    /// How many of `jobs` were handoffs: hints, or entries that a leader resent from its log.
     pub handoffs: u32,
     /// How many jobs were already waiting when each of `jobs` arrived, summed over all arrivals.
     pub met_waiting: u64,
@@ -61,8 +61,8 @@ impl Usage {
         self.0.is_empty()
     }
 
-    /// Returns the total work in these seconds for each of the first `nodes` nodes. A job's whole time counts once it
-    /// begins.
+    /// Returns the total work in these seconds for each of the first `nodes` nodes. A job's whole duration is counted as
+    /// soon as the job begins.
     pub(crate) fn during(&self, seconds: Range<u64>, nodes: usize) -> Vec<NodeUsage> {
         let mut sums = vec![NodeUsage::default(); nodes];
         let first = self.0.partition_point(|second| second.number < seconds.start);

@@ -116,14 +116,14 @@ enum Event {
     Visit {
         opening: u32,
     },
-    /// A shopper's pause ends.
+    /// A shopper's pause ends, and the shopper reloads the cart.
     Reload {
         visit: u32,
         event: u32,
     },
     /// A node has served the first job in its queue.
     JobDone(NodeId),
-    /// The timers that a long wait set aside must run again.
+    /// The timers that were set aside during a long wait must start running again.
     Wake,
     WaitEnds,
 }

@@ -77,8 +77,9 @@ impl<'a> Excerpt<'a> {
         found.unwrap_or(self.pieces.len() - 1)
     }
 
-    /// Returns an excerpt that can't be mistaken for any of `others`, or `None` if none fits. It adds one piece at a
-    /// time, at the point where the most similar remaining text begins to differ.
+    /// Returns an excerpt of `text` that can't be mistaken for any of `others`, or `None` if no such excerpt fits. It adds
+    /// one word or letter at a time, at the point where `text` begins to differ from the most similar of the texts that
+    /// still match.
     fn telling(
         mut self,
         text: &str,

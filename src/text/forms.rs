@@ -41,7 +41,7 @@ pub(crate) enum Slot {
     /// A length of time that counts as negative, for a clock that is behind.
     Behind,
     Offset,
-    /// What a clock gains, such as "4 s a day".
+    /// How much time a drifting clock gains, such as "4 s a day".
     Gain,
     Loss,
     /// How long after its usual start a step begins.
@@ -65,7 +65,8 @@ pub(crate) enum Part {
     Detail,
     /// Any step but a request.
     Step,
-    /// A step that has words only as a row of Steps. A story's text writes it as JSON, or leaves it out.
+    /// A step that has a wording only for its row in the Steps list. A story's text writes such a step as JSON, or leaves
+    /// it out.
     Row,
 }
 

@@ -23,7 +23,7 @@ fn quoted(value: &str) -> String {
     if notation::needs_quotes(value) { format!("\"{value}\"") } else { value.to_owned() }
 }
 
-/// Writes a request in the notation, without its times.
+/// Writes a request in the notation for typed histories, without its times.
 pub(crate) fn access(history: &TypedHistory, request: &Request) -> String {
     let key = &history.keys[request.key];
     let value = |it| quoted(history.value(request.key, it));
@@ -39,7 +39,7 @@ pub(crate) fn access(history: &TypedHistory, request: &Request) -> String {
     }
 }
 
-/// Writes a request in the notation.
+/// Writes a request in the notation for typed histories.
 pub(crate) fn request(history: &TypedHistory, request: &Request) -> String {
     let access = access(history, request);
     match request.span {
@@ -82,7 +82,8 @@ pub(crate) fn named(history: &TypedHistory, at: usize) -> String {
     format!("{} {}", client(history, own.client), request(history, own))
 }
 
-/// Writes some of the requests in the notation, with a line for each client.
+/// Writes the requests whose index `is_shown` accepts, in the notation for typed histories. Returns one line for each
+/// client that has such a request.
 pub(crate) fn lanes(history: &TypedHistory, is_shown: &dyn Fn(usize) -> bool) -> Vec<String> {
     let lane = |number| {
         let all = history.requests.iter().enumerate();

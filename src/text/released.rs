@@ -155,7 +155,7 @@ pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
     }
 }
 
-/// Mentions versions that haven't been replaced but aren't on any running node.
+/// Returns a sentence saying that `count` more versions haven't been replaced, but aren't on any running node.
 pub fn versions_astray(count: u32) -> String {
     match count {
         1 => " One more isn't on any running node.".to_string(),

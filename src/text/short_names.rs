@@ -46,7 +46,7 @@ impl ShortNames {
         at.map_or(&[], |at| &self.forms.get_or_init(|| all_forms(&self.names))[at])
     }
 
-    /// Returns a name in a few letters.
+    /// Returns the most informative short form of `name` that fits on a node's disc, or else its last short form.
     pub fn brief<'a>(&'a self, name: &'a str) -> &'a str {
         let forms = self.forms(name);
         forms.iter().find(|it| letters(it) <= DISC_LETTERS).or(forms.last()).map_or(name, |it| it)

@@ -11,7 +11,7 @@ pub(crate) struct Terms {
     pub backlog: &'static str,
     /// The words that follow "kept the write", such as "as a hint".
     pub kept_as: &'static str,
-    /// The nouns for the message that delivers a kept write, and for its acknowledgement.
+    /// The nouns for the message that delivers a hint or another missed write, and for that message's acknowledgement.
     handoff: [&'static str; 2],
     /// The noun for several versions of one key, such as "siblings".
     pub versions: &'static str,

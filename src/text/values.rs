@@ -18,7 +18,7 @@ impl ValueKind {
         self.reworded(text, ["value", "Value"])
     }
 
-    /// Adapts a text in which "cart" means a key to this kind of value.
+    /// Adapts a text in which "cart" means a key. If the values aren't carts, the word becomes "key".
     pub(crate) fn about_keys(self, text: &'static str) -> String {
         self.reworded(text, ["key", "Key"])
     }

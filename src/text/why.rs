@@ -33,7 +33,7 @@ use std::rc::Rc;
 
 pub const WHY: &str = "Why?";
 
-/// A longer list of nodes ends in "and 12 more".
+/// The most nodes that a list names in full. A longer list ends in "and 12 more", for example.
 const NAMES_MAX: usize = 8;
 
 pub const BACKGROUND_TIP: &str = "Steps with an outlined number only give context.";

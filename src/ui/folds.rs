@@ -11,9 +11,9 @@ pub(crate) enum Fold {
     Replicas,
     Log,
     Timeline,
-    /// A phone's sheet shows the side column.
+    /// The side column, which a phone shows in a sheet.
     Sheet,
-    /// The presenter view shows the side column.
+    /// The side column of the presenter view.
     Details,
 }
 

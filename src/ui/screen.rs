@@ -2,7 +2,7 @@
 
 use super::browser;
 
-/// Matches screens with a mouse and a side column. Elsewhere a node opens a short menu.
+/// The media query for screens with a mouse and a side column. On other screens, clicking a node opens a short menu.
 pub(crate) const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
 /// Matches phones, upright or sideways.
 const PHONE: &str = "(width < 37rem), (width < 75rem) and (height < 30rem)";
@@ -18,13 +18,13 @@ pub(crate) const QUERIES: [&str; 5] = [PHONE, TINY, NARROW, WIDE, LOW];
 pub(crate) struct Screen {
     pub is_phone: bool,
     pub views: ViewsPlace,
-    /// Whether the header has room for Present.
+    /// Whether the header has room for the **Present** button.
     pub has_present: bool,
     /// Whether an embedded figure has room for the control bar.
     pub fits_bar: bool,
 }
 
-/// Where the switch of views is.
+/// Where the control that switches between the stage's views is placed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ViewsPlace {
     /// Beside the headline, with a button for each main view.

@@ -13,7 +13,7 @@ const PROJECTOR: &str = "projector";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
     pub theme: Theme,
-    /// Larger text and thicker lines.
+    /// Whether to use larger text and thicker lines, as for a projector.
     pub is_projected: bool,
 }
 

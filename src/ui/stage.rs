@@ -200,8 +200,8 @@ fn in_room(room: NodeRef, stage: &scene::Stage, drawn: Html) -> Html {
     html! { <div ref={room} class={classes!("stage-room", is_outgrown.then_some("is-outgrown"))} tabindex={is_outgrown.then_some("0")}>{ drawn }</div> }
 }
 
-/// Returns the CSS variable for how much taller a stage is than its container. Whole pixels keep the container's size
-/// exact.
+/// Returns the CSS variable for how much taller a stage is than its container. The value is rounded to whole pixels, which
+/// keeps the container's size exact.
 pub(crate) fn overflow_style(stage: &scene::Stage) -> String {
     format!("--overflow:{}px", (stage.overflow + 5) / 10)
 }

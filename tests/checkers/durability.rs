@@ -138,7 +138,8 @@ fn overlapping() -> impl Strategy<Value = KeyHistory> {
     })
 }
 
-/// Applies the definition directly, by computing the transitive closure of "replaces".
+/// Returns the lost writes by applying their definition directly: it computes the transitive closure of the relation
+/// "replaces".
 fn lost_by_definition(
     history: &KeyHistory,
     surviving: &BTreeSet<OperationId>,
@@ -180,7 +181,8 @@ fn lost_by_definition(
 }
 
 proptest! {
-    /// The property holds regardless of how the writes overlap or when their versions were created.
+    /// The checker finds the same lost writes as the definition, regardless of how the writes overlap or when their
+    /// versions were created.
     #[test]
     fn lost_writes_match_the_definition(history in overlapping(), held in any::<u8>()) {
         let surviving = (0..8).filter(|name| held >> name & 1 == 1).map(OperationId).collect();
@@ -209,7 +211,7 @@ fn more_writes_than_a_word_has_bits() {
     }
 }
 
-/// The delete, the read, the resurrected value, and any earlier read that saw the delete.
+/// A deleted value that came back, as (the delete, the read, the resurrected value, any earlier read that saw the delete).
 type Found = (u32, u32, u32, Option<u32>);
 
 const RESURRECTED: &[(&str, VersionOrder, &str, &[Found])] = &[

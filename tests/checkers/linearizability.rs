@@ -66,7 +66,7 @@ fn published(case: &Value) -> KeyHistory {
     KeyHistory::new(initial, operations).expect("a well-formed history")
 }
 
-/// Name, initial value, history, expected order, and the first operation that can't be linearized.
+/// A test case: (name, initial value, history, expected order, first operation that can't be linearized).
 type Case = (&'static str, Option<u32>, &'static str, &'static [u32], Option<u32>);
 
 const CASES: &[Case] = &[

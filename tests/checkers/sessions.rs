@@ -8,7 +8,8 @@ use crate::notation::history;
 /// Violations as pairs of a write and a read, or an earlier and a later read.
 type Pairs = &'static [(u32, u32)];
 
-/// Violations as an earlier operation, a write, and a read that sees the write without its predecessor.
+/// A list of violations, each as three operations: an earlier operation, a write that follows it, and a read that sees the
+/// write but not the earlier operation.
 type Triples = &'static [(u32, u32, u32)];
 
 struct Case {

@@ -118,7 +118,7 @@ fn a_file_too_large_to_open_is_told_its_own_limit() {
     assert!(ended.output.contains("500 MB"), "{ended:?}");
 }
 
-/// Only Linux counts all of a program's allocations toward `ulimit -d`.
+/// Runs only on Linux, because no other system counts all of a program's allocations toward `ulimit -d`.
 #[cfg(target_os = "linux")]
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]

@@ -22,7 +22,7 @@ fn requests(history: &History) -> usize {
     history.commands().iter().filter(|it| matches!(*it.command, Command::Invoke(_))).count()
 }
 
-/// Returns true if a word stands on a node's lane, or in a note that names the node.
+/// Returns true if one of `words` appears on the lane of the node `name`, or in a note that names that node.
 fn is_said_of(still: &Still, name: &str, words: &[&str]) -> bool {
     let heads = still.texts.iter().filter(|it| it.words == name);
     let head = heads.min_by(|one, other| one.x.total_cmp(&other.x));
@@ -84,7 +84,7 @@ fn each_short_example_with_one_key_exports_all_its_requests_and_faults() {
     assert!(checked >= 15, "{checked}");
 }
 
-/// Draws up to twelve requests, with faults between them that begin and end.
+/// Generates a random scenario of up to twelve requests. Between the requests, faults begin and are healed.
 fn random_run(preset: &str, seed: u64) -> String {
     let mut random = Pcg32::seed_from_u64(seed);
     let mut below = |end: usize| random.next_u32() as usize % end;

@@ -5,13 +5,13 @@ use crate::{quorumscope, written};
 use serde_json::json;
 use std::process::Command;
 
-/// Laid out as Moodle's `mod/assign/feedback/offline/importgradeslib.php` reads it.
+/// A Moodle gradebook, laid out as Moodle's `mod/assign/feedback/offline/importgradeslib.php` reads it.
 const MOODLE: &str = "\u{feff}Identifier,\"Full name\",\"ID number\",Grade,\"Maximum Grade\",\"Last modified (grade)\"\n\
     \"Participant 51\",\"Ann Lee\",52,§,100.00,\"Monday, 5 October 2026, 9:15 AM\"\n\
     \"Participant 52\",\"Ann Lee\",51,,100.00,-\n\
     \"Participant 54\",\"Bo Li\",53,,100.00,-\n";
 
-/// Laid out as Canvas's `lib/gradebook_importer.rb` reads it.
+/// A Canvas gradebook, laid out as Canvas's `lib/gradebook_importer.rb` reads it.
 const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (811),Week 3 (812)\r\n\
     ,,,,,Manual Posting,\r\n    Points Possible,,,,,10.00,7.00\r\n\
     \"Lee, Ann\",61,0062,alee,=A1,09.50,§\r\n\
@@ -21,7 +21,8 @@ const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (811),W
 const BLACKBOARD: &str = "\u{feff}\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Week 3 [Total Pts: 7 Score] |9\"\r\n\
     \"Ray\"\t\"Di\"\t\"dray\"\t\"§\"\r\n\"Ünal\"\t\"Zoë\"\t\"zu\"\t\"§\"\r\n";
 
-/// Checks every byte of the result, and returns what the program said.
+/// Runs `marks` on the hand-ins `files` to fill the gradebook `sheet`. Asserts that the output equals `sheet` byte for
+/// byte, with a mark of 4 at each `§`. Returns the program's standard error.
 fn fill(
     name: &str,
     sheet: &str,

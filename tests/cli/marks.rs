@@ -60,7 +60,7 @@ fn assignment(title: &str) -> Value {
     json!({"title": title, "lessons": [{"key": "quorum"}], "practice": {"quorum": 2}})
 }
 
-/// Returns a hand-in with three right answers of four, a solved puzzle and no practice: 4 of 7.
+/// Returns the link of a hand-in that scores 4 of 7: three right answers of four, a solved puzzle and no practice.
 pub fn hand_in(title: &str, student: &str) -> String {
     let done = receipt("quorum");
     let lesson =

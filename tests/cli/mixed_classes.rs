@@ -21,28 +21,29 @@ const NAMES: [(&str, &str); 9] = [
     ("علي كريمي", "علی کریمی"),
     ("王伟", "Wang Wei"),
 ];
-/// Student number `n` earns `n` marks, so a mark tells whose it is.
+/// The number of students in the class. Student number `n` earns `n` marks, so a score identifies its student.
 const STUDENTS: usize = 5;
-/// The released receipt has a solved puzzle, three right answers, and a wrong one here.
+/// The number of the lesson step that the released receipt answers wrongly. The receipt also has three right answers and a
+/// solved puzzle.
 const WRONG_STEP: &str = "3";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Route {
     Moodle,
-    /// The group has a classmate's participant number.
+    /// The student hands in through a Moodle group, whose id equals a classmate's participant number.
     Group,
-    /// Canvas's id is a classmate's participant number.
+    /// The student hands in through Canvas, with a Canvas id that equals a classmate's participant number.
     Canvas,
     Blackboard,
     Brightspace,
     Form,
-    /// The form has the student's address, but a classmate's number.
+    /// The student hands in through a form, with their own email address but a classmate's id number.
     MistypedForm,
-    /// The form has a partner's address, and the student's own number.
+    /// The student hands in through a form, which has a partner's email address and the student's own id number.
     PairWithId,
-    /// The form has only a partner's address.
+    /// The student hands in through a form, which has a partner's email address and no id number.
     Pair,
-    /// The form has only a partner's number, under an unknown title.
+    /// The student hands in through a form whose only id number is a partner's, in a column with an unknown title.
     ForeignPair,
     Workbook,
     Mailbox,
@@ -58,11 +59,11 @@ const BY_NAME: [Route; 7] = [Pair, ForeignPair, Canvas, Brightspace, MistypedFor
 struct Student {
     number: usize,
     name: &'static str,
-    /// What the student types, in the hand-in and in a form.
+    /// The name that the student types, both in the hand-in and in a form.
     typed: &'static str,
     partner: usize,
     route: Route,
-    /// How many letters of a cut link are left.
+    /// If the student's link is cut short, how many of its letters remain.
     cut: Option<usize>,
 }
 
@@ -85,7 +86,7 @@ impl Student {
         link
     }
 
-    /// Returns the file's path, and what the student adds to it.
+    /// Returns the path of the file that holds this student's hand-in, and the text that the student adds to that file.
     fn hand_in(&self) -> (String, String) {
         let Self { number, name, typed, partner, route, .. } = self;
         let classmate = (number + 1) % STUDENTS;

@@ -56,7 +56,7 @@ impl Desk {
         }
     }
 
-    /// Has the scenario on standard input.
+    /// Runs the program with the arguments `words`, and with the scenario on standard input.
     fn run(&self, words: &str) -> Ended {
         let input = Stdio::from(fs::File::open(self.0.join("run.json")).expect("a file"));
         self.ended(Command::new(PROGRAM).args(words.split(' ')).stdin(input))

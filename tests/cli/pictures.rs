@@ -58,7 +58,7 @@ impl Still {
         Vec::from_iter(lines.map(|it| it.words.as_str())).join(" ")
     }
 
-    /// Returns true if the right of that band has this text.
+    /// Returns true if the right half of the band below the stage contains the text `part`.
     pub fn is_marked(&self, part: &str) -> bool {
         self.band().any(|it| it.x > self.width / 2.0 && it.words.contains(part))
     }

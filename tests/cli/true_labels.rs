@@ -13,7 +13,8 @@ fn scene_of(text: &str, view: StageView) -> Scene {
     scene(&View { history: &history, time: history.world().now(), selection: &selection })
 }
 
-/// Alice and then Bob put with one timestamp, on all replicas, and Bob reads.
+/// Returns a scenario in which Alice and then Bob put with the same timestamp on all replicas, and then Bob reads. `puts`
+/// has each put's value and time to live.
 fn tie(puts: [(&str, Option<&str>); 2]) -> String {
     let put = |client: &str, (value, ttl): (&str, Option<&str>)| {
         let mut put = json!({"client": client, "key": "x", "value": value, "timestamp": 7_000});
@@ -75,7 +76,8 @@ fn a_shortened_row_never_gives_one_cell_anothers_value() {
     }
 }
 
-/// A put reaches only B. Then one get asks B, and another asks `second`.
+/// Returns a scenario in which a put reaches only B. Then the client `reader` gets from B, and Bob gets from the node
+/// `second`.
 fn two_reads(reader: &str, second: &str) -> String {
     let cluster = json!({"nodes": 3, "versioning": "last-write-wins", "read_repair": "none",
         "quorum": {"n": 3, "r": 1, "w": 3}});

@@ -26,7 +26,8 @@ fn a_title_keeps_its_direction_controls_to_itself() {
     }
 }
 
-/// A lesson in a spelling that saving corrects. `^` is a control in prose, and `~` one elsewhere.
+/// A lesson file whose spelling is corrected when it's saved. `^` marks where a control character goes in prose, and `~`
+/// marks where one goes in any other text.
 const LESSON: &str = r#"{"version": 1, "Title": "^Shop", "clients": ["~Al"], "lesson": {
     "question": "^Why?", "minutes": 1, "steps": [
     {"say": "^N is {^N}.", "do": [{"comment": "^First", "put": {"key": "k", "value": ["~jam", "tea"]}},

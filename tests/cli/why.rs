@@ -7,10 +7,11 @@ use serde_json::{Map, Value, json};
 #[derive(Deserialize)]
 struct Case {
     name: String,
-    /// The kinds of the question and the verdicts.
+    /// The kind of question that the report must name. `verdicts` has the expected kinds of its verdicts.
     question: String,
     verdicts: Vec<String>,
-    /// Steps that the explanation must have, each as its kind and its places.
+    /// The steps that the explanation must have. Each is written as the step's kind, followed by the nodes or clients that
+    /// it's about.
     steps: Vec<String>,
     /// How many of the listed changes give another answer.
     differing: usize,

@@ -87,7 +87,8 @@ fn is_task(task: &str, arguments: &[&str]) -> bool {
     })
 }
 
-/// Checks Cargo's arguments. A test filter must be the start of a module or function in `target`.
+/// Returns true if the targets and test filters in Cargo's `arguments` exist. A test filter must be the start of the name
+/// of a module or function in `target`.
 fn targets_exist(arguments: &[&str], target: &str) -> bool {
     let (target, rest) = match arguments {
         [] | ["--", ..] => return true,

@@ -24,7 +24,7 @@ pub struct Page {
     pub text: String,
     pub links: Vec<String>,
     pub anchors: Vec<String>,
-    /// Inline code, each with the text since the previous span.
+    /// The page's inline code spans, each with the text between the previous span and it.
     pub spans: Vec<Span>,
     pub blocks: Vec<Block>,
 }

@@ -41,7 +41,7 @@ pub fn card(model: &Model) -> Rc<LessonCard> {
     Rc::clone(&model.lesson().expect("a lesson on the stage").card)
 }
 
-/// Advances time until playback stops, and plays on wherever it holds.
+/// Advances time until playback stops. Whenever the lesson pauses and offers to play on, it plays on.
 pub fn watch(model: &mut Model) {
     for _ in 0..FRAMES_MAX {
         play_on(model);

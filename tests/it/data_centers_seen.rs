@@ -141,8 +141,8 @@ fn a_promised_overlap_happens_for_every_pair_of_levels() {
     }
 }
 
-/// Returns true if puts of several keys succeed for each client that has a node left, once that node
-/// knows of the crash.
+/// Returns true if puts of several keys still succeed after the nodes in `down` crash. Each client writes through a
+/// surviving node of its own data center, which knows of the crash. A client without such a node is skipped.
 fn survives(centers: &Value, level: &str, down: &[&str]) -> bool {
     let mut script = vec![json!({"crash": down})];
     for (client, own) in [("Alice", FRANKFURT), ("Bob", VIRGINIA)] {
@@ -201,7 +201,7 @@ fn levels_survive_as_many_racks_and_data_centers_as_the_page_says() {
     }
 }
 
-/// Explains the last request, and records the text.
+/// Explains the last request's reply, and compares the explanation's text with its snapshot.
 fn explained(name: &str, history: &History) -> Inquiry {
     let (world, last) =
         (history.world(), Ledger::of(history.trace()).iter().next_back().map(|it| it.op));

@@ -76,7 +76,8 @@ const CASES: &[Case] = &[
     ),
 ];
 
-/// Builds a script with the read just before the first expectation.
+/// Builds a script that seeds the key and then runs `steps`. The read `GET` is inserted just before the first expectation,
+/// or at the end.
 fn script(steps: &str) -> String {
     let (before, expected) = match steps.find(r#"{"expect""#) {
         Some(at) => steps.split_at(at),

@@ -4,7 +4,7 @@ use crate::snapshot;
 use crate::wording::hold_values;
 use quorumscope::scenario;
 
-/// Runs a script on a small cluster with 4 ms latency. Returns each expectation's result and message.
+/// Runs a script on a small cluster with 4 ms latency. Returns, for each expectation, whether it held and its message.
 fn found(cluster: &str, steps: &str) -> Vec<(bool, String)> {
     let text = format!(
         r#"{{"version": 1, "cluster": {{"nodes": ["A", "B", "C", "D"],

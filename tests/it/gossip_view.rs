@@ -20,7 +20,7 @@ fn opened(link: &str) -> Model {
     model
 }
 
-/// Returns the two numbers of the text that begins like "3 of 8".
+/// Finds the label on the stage that begins like "3 of 8", and returns its two numbers.
 fn count(model: &Model) -> Option<(usize, usize)> {
     let drawing = model.scene().stage.drawing.clone();
     drawing.below.iter().flat_map(|shape| texts(&shape.marks)).find_map(|label| {
@@ -116,7 +116,8 @@ fn routine_gossip_has_no_labels() {
     assert!(!shapes.is_empty() && !shapes.contains(&FlightShape::Pill));
 }
 
-/// Returns the lesson at the end of a step, on each of its stages and on that of a 360 x 560 phone.
+/// Returns the gossip lesson at the end of `step`, once for each stage size that lessons are tested at, and once for the
+/// stage of a 360 x 560 phone.
 fn lesson_after(step: u32) -> impl Iterator<Item = (Model, Size)> {
     let small = (Size { width: 3_600, height: 2_350 }, false, StageNeeds::default());
     stages(|row| vec![row.lesson[0]]).into_iter().chain([small]).map(

@@ -67,7 +67,8 @@ fn read(say: &str) -> Vec<Request> {
 
 type Pairs = BTreeSet<(usize, usize)>;
 
-/// Returns true if `order` can go on with all of `left`, legally and against none of the pairs.
+/// Returns true if the requests in `left` can follow `order` in some sequence in which each read returns the last write,
+/// and every pair in `before` keeps its order.
 fn can_order(all: &[Request], before: &Pairs, order: &[usize], left: &[usize]) -> bool {
     let fits = |next: usize| {
         let last = order.iter().rfind(|at| all[**at].is_write && all[**at].key == all[next].key);

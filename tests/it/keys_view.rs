@@ -29,7 +29,8 @@ fn drawing(history: &History, keys: KeysChoice) -> Rc<Drawing> {
     scene(&View { history, time: history.world().now(), selection: &selection }).stage.drawing
 }
 
-/// Reads each key's holders from the disks. Its first replica is the owner of the nearest token clockwise.
+/// Returns the nodes that store each key, read from their disks. Unless `copies` is `All`, only a key's first replica
+/// counts: the owner of the nearest token clockwise.
 fn holders(history: &History, copies: Copies) -> BTreeMap<Rc<str>, BTreeSet<NodeId>> {
     let world = history.world();
     let mut holders: BTreeMap<Rc<str>, BTreeSet<NodeId>> = BTreeMap::new();
@@ -293,7 +294,8 @@ fn many_keys_have_room_at_every_size() {
     }
 }
 
-/// The page matches shapes by position, and rebuilds those that shift.
+/// Checks that moving the tokens slider keeps every shape at its position in the list. The page matches shapes by position,
+/// and rebuilds those that shift.
 #[test]
 fn the_tokens_slider_shifts_no_shape() {
     let history = played(&file(42, &json!({"nodes": 4}), &[json!({"fill": 400})]));

@@ -35,7 +35,7 @@ fn the_headline_says_so_only_if_a_crash_lost_what_the_node_was_sending() {
     }
 }
 
-/// The compiler doesn't notice a `match` that knows only one of the two.
+/// Catches a `match` that handles only kills or only crashes, which the compiler wouldn't notice.
 #[test]
 fn an_idle_node_looks_the_same_after_a_kill_and_after_a_crash() {
     for preset in ["dynamo", "cassandra", "mysql"] {

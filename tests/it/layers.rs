@@ -111,7 +111,7 @@ const NEVER: [(&str, &[&str]); 5] = [
 /// The engine's types don't define the file format, so these layers don't use serde.
 const WITHOUT_SERDE: [&str; 3] = ["dynamo", "sim", "check"];
 
-/// The exceptions: files spell outcomes and policy choices as the engine does.
+/// The engine's files that may use serde, because scenario files spell outcomes and policy choices as the engine does.
 const NAMES_IN_FILES: [&str; 3] =
     ["dynamo/message/outcome.rs", "dynamo/policy/fields.rs", "dynamo/policy/text.rs"];
 
@@ -157,7 +157,8 @@ fn used<'a>(words: &[&'a str], depth: usize) -> Vec<&'a str> {
     words.iter().filter_map(behind).collect()
 }
 
-/// Returns what a file does against the table. Its path is relative to `src`.
+/// Returns a message for each dependency in the file that `LAYERS` or the other layer rules forbid. `file` is relative to
+/// `src`.
 fn faults(file: &Path, text: &str) -> Vec<String> {
     let first = file.iter().next().expect("a name").to_string_lossy();
     let layer = first.trim_end_matches(".rs");
@@ -255,7 +256,8 @@ fn parts_of_the_model_do_not_depend_on_the_model() {
     }
 }
 
-/// Returns true if the code gives `Model` methods, or borrows one mutably, as a wrapper's field would too.
+/// Returns true if the source code `text` implements methods on `Model`, or borrows a `Model` mutably. That includes a
+/// wrapper type with a `&mut Model` field.
 fn can_change_model(text: &str) -> bool {
     let mut words = words(text);
     words.retain(|word| !word.is_empty());

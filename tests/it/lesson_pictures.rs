@@ -268,7 +268,7 @@ impl Recipes {
         )
     }
 
-    /// Draws the History view's lanes and bars, without its sentence and its ladder.
+    /// Draws the History view's lanes and bars, without its sentence and its ladder of consistency models.
     fn history(&self, stage: &Stage) -> (Area, String) {
         let bars = stage.drawing.buttons.iter().filter(|it| it.is_pressed.is_none());
         let edge = |of: fn(Area) -> i32| bars.clone().map(|it| of(it.area)).max().expect("a bar");
@@ -293,7 +293,7 @@ impl Recipes {
         (lanes, shapes.flatten().collect())
     }
 
-    /// Draws the Gossip view's news, without its heading and its small texts.
+    /// Draws how far the news has spread in the Gossip view, without the view's heading and small texts.
     fn gossip(&self, stage: &Stage) -> (Area, String) {
         let news = stage.drawing.below.iter().filter(|shape| shape.hue == Hue::Accent);
         let mut marks: Vec<Mark> = news.flat_map(|shape| shape.marks.clone()).collect();

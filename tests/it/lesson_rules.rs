@@ -12,7 +12,7 @@ use quorumscope::scene::{
     Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
 };
 
-/// Returns the messages that open each of the other panels.
+/// Returns, for each panel other than the lesson's, the `ViewMsg`s that open it.
 fn elsewhere() -> Vec<Vec<ViewMsg>> {
     let panels = [Panel::Rules, Panel::Network, Panel::Cards, Panel::Client(1)];
     let panels = panels.map(|panel| vec![ViewMsg::OpenPanel(panel)]);

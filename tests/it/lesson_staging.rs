@@ -28,7 +28,8 @@ fn opened(file: &Value) -> Model {
     model
 }
 
-/// Returns each part's view. It must be the same when walking there, going back and following a link.
+/// Returns the view that each part of a lesson shows. Asserts that the view is the same whether the learner steps forward
+/// to the part, steps back to it, or follows a link.
 fn views(file: &Value) -> Vec<StageView> {
     let mut model = opened(file);
     let mut views = vec![model.scene().stage.view];

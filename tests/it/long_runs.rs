@@ -73,8 +73,8 @@ fn run_to(history: &mut History, until: SimTime) {
     while history.next_at().is_some_and(|next| next <= until) && history.step() {}
 }
 
-/// Plays a run in a `History` and in a bare `World`. Returns the history, the full trace, and a snapshot
-/// every `apart` steps.
+/// Plays the same run twice: in a `History` and in a bare `World`. Returns the history, the world's full trace, and a
+/// snapshot of the world every `apart` steps.
 fn twice(text: &str, until_s: u64, apart: u64) -> (History, Trace, Vec<World>) {
     let scenario = parsed(text);
     let mut history = History::new(scenario.setup()).within(BYTES_FEW);

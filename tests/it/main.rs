@@ -100,7 +100,8 @@ mod waiting;
 mod why_cases;
 mod wording;
 
-/// Returns the scenario files without traffic. Only their traces and stages hold every message and version.
+/// Returns the scenario files without shop traffic. Only for these files do the trace and the stage hold every message and
+/// version.
 fn traced_files() -> impl Iterator<Item = std::path::PathBuf> {
     scenarios::files().filter(|path| !scenarios::read(path).contains(r#""traffic":"#))
 }

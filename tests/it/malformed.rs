@@ -4,7 +4,8 @@ use crate::snapshot;
 use crate::wording::place;
 use quorumscope::scenario;
 
-/// Description and file. `malformed.txt` pins the error locations.
+/// Malformed scenario files, each as a description and the file's text. `malformed.txt` records where their errors must be
+/// reported.
 const CASES: &[(&str, &str)] = &[
     ("not JSON", "{"),
     ("more than one object", r#"{"version": 1} {}"#),

@@ -17,7 +17,7 @@ fn counts(model: &Model) -> Vec<usize> {
     nodes.iter().filter_map(|node| Some(node.key_count?.keys)).collect()
 }
 
-/// Sends `beat` until playback stops, and returns how often.
+/// Sends the message `beat` until playback stops, and returns how many times it was sent.
 fn beats(model: &mut Model, beat: fn() -> TimeMsg) -> usize {
     (0..10_000)
         .take_while(|_| {

@@ -168,7 +168,8 @@ pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Parsing wraps the operand of each `all` in a list, so only the expanded form exceeds the depth limit.
+/// Nests `all` so that the text is within the depth limit, but its parsed form isn't: parsing wraps the operand of each
+/// `all` in a list.
 #[test]
 fn short_forms_that_nest_too_deep_get_the_same_error_as_deep_text() {
     let refusal = |depth: usize| {

@@ -50,7 +50,7 @@ pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Scripts in the same format as in `mistakes.rs`.
+/// Scripts with mistakes, as (name, steps). They have the same format as the scripts in `mistakes.rs`.
 pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
     (
         "traffic in other words",

@@ -299,7 +299,7 @@ fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &s
     assert!(wait.until.is_none_or(|until| until <= work.deadline), "{place}: {name}");
 }
 
-/// Checks that a request's route starts at its client and follows its messages.
+/// Checks that the route shown for a request starts at its client, and matches the messages in the trace.
 fn compare_path(history: &History, request: &RequestPanel, place: &str) {
     let world = history.world();
     let mut sent = BTreeSet::new();

@@ -41,14 +41,15 @@ pub fn numbers(text: &str) -> Vec<i64> {
     words.filter_map(|word| word.parse().ok()).collect()
 }
 
-/// Shows the answer without giving one, and returns it.
+/// Reveals the correct answer without answering the question, and returns that answer.
 pub fn look_up(model: &mut Model) -> String {
     update(model, LessonMsg::Onward);
     update(model, LessonMsg::Onward);
     reveal(model).was.expect("an answer").to_string()
 }
 
-/// Returns the answer and the features that the question has.
+/// A function that solves a practice question, given its setting and the question itself. It returns the answer and the
+/// question's features.
 type Solver = fn(&str, &str) -> (String, Vec<String>);
 
 fn solve_ring(say: &str, ask: &str) -> (String, Vec<String>) {
@@ -103,7 +104,9 @@ fn solve_quorum(say: &str, ask: &str) -> (String, Vec<String>) {
     (answer.to_string(), vec![feature.to_owned()])
 }
 
-/// Solves the questions, and asserts that there are `features` features, each in at least `least` of them.
+/// Asserts that `solve` and the page give the same answer to each question of this `kind`. A full-size run also asserts
+/// that the questions show `features` distinct features, each at least `least` times, and that at least `different`
+/// questions are distinct.
 pub fn assert_agrees(kind: &str, solve: Solver, (features, least): (usize, u32), different: usize) {
     let (mut seen, mut counts) = (BTreeSet::new(), BTreeMap::<String, u32>::new());
     let mut model = question(kind, 0);

@@ -85,7 +85,7 @@ fn every_wrong_option_is_explained() {
     }
 }
 
-/// The generators write the working, so it has to match the engine's answer.
+/// The question generators write the worked solution themselves, so this test checks that it leads to the engine's answer.
 #[test]
 fn the_working_leads_to_the_answer() {
     let kinds = ["ring", "quorum", "partition", "merkle", "lww"];

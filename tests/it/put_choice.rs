@@ -15,7 +15,8 @@ fn act(model: &mut Model, client: u16, msg: ClientMsg) {
     update(model, TimeMsg::JumpToEnd);
 }
 
-/// Alice puts milk and Bob bread. Bob reads both carts, and adds tea to his own.
+/// Returns a model in which Bob has read two siblings. Alice puts milk and Bob puts bread. Bob then reads both carts, and
+/// adds tea to his own.
 fn bob_holds_siblings(preset: &'static str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset(preset));

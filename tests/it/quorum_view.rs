@@ -43,7 +43,7 @@ pub fn each_step(
     }
 }
 
-/// Returns the nodes whose discs lie inside the outline of the write's band and of the read's.
+/// Returns two sets of nodes: those whose discs lie inside the write's band, and those inside the read's band.
 pub fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
     let mut found = [BTreeSet::new(), BTreeSet::new()];
     for mark in stage.drawing.marks() {
@@ -75,8 +75,8 @@ pub fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
     found
 }
 
-/// Returns the last count that the coordinator reported up to its decision. Returns `None` if a second
-/// coordinator or a blocking repair has a count of its own.
+/// Returns how many answers the coordinator last reported for the request, up to when it succeeded or failed. Returns
+/// `None` if a second coordinator or a blocking read repair counts answers too.
 fn reported(trace: &[TraceEvent], record: &OpRecord) -> Option<usize> {
     let (mut count, mut coordinators) = (0, 0);
     for event in trace {
@@ -179,7 +179,8 @@ fn has_gap(stage: &Stage, band: &BTreeSet<u16>) -> bool {
     })
 }
 
-/// The workbench's stages with steppers, and an embed's without.
+/// Returns the selections to test: the workbench's stage sizes, which have steppers for settings, and two sizes of an
+/// embedded figure, which have none.
 pub fn selections(history: &History) -> Vec<Selection> {
     let workbench = STAGES.iter().map(|&(stage, is_large, needs)| Selection {
         stage,
@@ -279,7 +280,7 @@ fn an_inspected_request_takes_the_place_of_the_last() {
     assert_eq!(written(Some(0))[0], BTreeSet::from([0]));
 }
 
-/// Returns the hue and the description at the end of a scenario.
+/// Plays the named scenario to its end. Returns the hue of the Quorum view's verdict, and the view's description.
 fn verdict_of(name: &str) -> (Option<Hue>, String) {
     let path = files().find(|path| path.ends_with(format!("{name}.json"))).expect("a scenario");
     let history = play(&read(&path));

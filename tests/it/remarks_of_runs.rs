@@ -61,7 +61,8 @@ fn useless_and_missing_waits_get_warnings() {
     );
 }
 
-/// A write's context is available once its coordinator has stored it. Last-write-wins doesn't need it.
+/// A put that takes its context from an earlier write gets a warning only if that write's coordinator hasn't stored it yet.
+/// Last write wins needs no context, so it gets no warning.
 #[test]
 fn a_missing_context_gets_a_warning_only_if_it_matters() {
     for (preset, after, is_replaced) in [

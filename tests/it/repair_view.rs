@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const SHAPES: [&str; 6] =
     ["four-way-16", "binary-4", "binary-8", "binary-16", "binary-1024", "binary-million"];
-/// Wide enough for the digits of 16 leaves.
+/// A stage size that is wide enough to show the hash digits of a Merkle tree with 16 leaves.
 const WIDE: Size = Size { width: 20_000, height: 8_000 };
 
 /// Returns the left and the right tree's text at each place, read off the picture.
@@ -49,7 +49,7 @@ fn counts(stage: &Stage) -> Vec<usize> {
 #[derive(Default)]
 struct Said {
     hashes: BTreeMap<(u8, u32), u64>,
-    /// The places that A has gone on to open.
+    /// The hashes of the Merkle tree, as (level, index), that A has gone on to look below.
     opened: BTreeSet<(u8, u32)>,
     carts: BTreeSet<u32>,
 }
@@ -84,7 +84,8 @@ fn said(history: &History, width: u32, depth: u8) -> Said {
     said
 }
 
-/// Returns a run in which A compares with B after some carts were wiped or changed. `then` happens meanwhile.
+/// Returns a run in which A compares its Merkle tree with B's, after some carts were wiped or changed. `then` is a step to
+/// run 25 ms into the comparison.
 fn compared(shape: &str, carts: u16, damage: &[(u16, u8)], then: Option<Value>) -> History {
     let mut script = vec![json!({"fill": carts})];
     script.extend(damage.iter().map(|(cart, how)| {

@@ -17,7 +17,8 @@ fn stage_at_end(text: &str) -> Stage {
     projection::scene(&View { history: &history, time: world.now(), selection: &selection }).stage
 }
 
-/// Returns a run that writes the key `k` once.
+/// Returns the stage at the end of a run that writes the key `k` once. `position` is the key's place on a ring with these
+/// `tokens`.
 fn on_ring(tokens: &str, position: i32) -> Stage {
     stage_at_end(&format!(
         r#"{{"version": 1, "clients": ["Alice"],

@@ -3,7 +3,7 @@
 use quorumscope::scenario;
 use serde_json::{Value, json};
 
-/// Returns a put, with the seed as its context if the preset uses contexts.
+/// Returns a put step for a script. If the preset uses contexts, the put's context is the seeded version's clock.
 fn put(preset: &str, timestamp: Option<i64>) -> Value {
     let mut put = json!({"id": "w", "client": "Ann", "key": "x", "value": "a", "via": "A"});
     match (preset, timestamp) {

@@ -53,11 +53,11 @@ pub fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNe
 #[derive(serde::Deserialize)]
 pub struct StageRow {
     window: [i32; 2],
-    /// In the workbench.
+    /// The stage's width and height in the workbench.
     stage: [i32; 2],
-    /// In the workbench, with traffic.
+    /// The stage's width and height in the workbench, above the traffic strip.
     pub above_strip: [i32; 2],
-    /// In a lesson, without a panel and with one.
+    /// The stage's width and height in a lesson: first without a panel, then with one.
     pub lesson: Vec<[i32; 2]>,
     presents: bool,
 }
@@ -218,8 +218,9 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     faults
 }
 
-/// Most steps only move gossip, which the first view hides. Such a step is drawn on one in this many stages, in
-/// turn. It has no factor in common with the number of views.
+/// The sampling interval for simulator steps that only move gossip, which the first view hides. Most steps are like that,
+/// so each is drawn on only one in this many stages, in rotation. The number has no factor in common with the number of
+/// views.
 const QUIET_SAMPLE: usize = 11;
 
 /// Returns a run's layout errors, each with the first step that shows it.
@@ -315,7 +316,8 @@ fn seven_replicas_and_five_siblings_have_room() {
     }
 }
 
-/// Returns a run on a given ring that writes the key `row`, and lets `n5` join.
+/// Returns a run that writes the key `row` at ring position `key`, and then lets `n5` join. The ring spans `range`, and
+/// `tokens` has each node's tokens.
 fn on_given_ring(range: [i64; 2], tokens: &[&[i64]], key: i64) -> History {
     let names = ["n1", "n2", "n3", "n4", "n5"];
     let nodes = &names[..tokens.len().min(4)];

@@ -22,7 +22,7 @@ fn plain(width: u32, height: u32) -> Room {
     (Size { width, height }, false, StageNeeds::default())
 }
 
-/// Adds a lesson's stage in a window of 360 x 560, and random larger ones.
+/// Adds more stage sizes to `rooms`: that of a lesson in a 360 x 560 window, and some random larger ones.
 fn with_odd(mut rooms: Vec<Room>, dice: &mut Pcg32) -> Vec<Room> {
     rooms.push(plain(360, 213));
     let odd = |_| plain(360 + dice.next_u32() % 800, 213 + dice.next_u32() % 500);
@@ -39,7 +39,8 @@ fn value_lines(node: &NodeGlyph) -> Vec<&str> {
     texts(&node.marks).filter(|it| it.role == "value").map(|it| &*it.text).collect()
 }
 
-/// Returns true unless a card cuts a value of at most three items. A sibling may list how it differs.
+/// Returns true unless the node's card leaves out an item of a value that has at most three items. A sibling may instead
+/// show only how it differs, with + and −.
 fn is_whole(node: &NodeGlyph) -> bool {
     let shown = value_lines(node).join(" ");
     let mut named = node.holds.iter().take(if node.holds.len() > 2 { 1 } else { 2 });
@@ -49,7 +50,8 @@ fn is_whole(node: &NodeGlyph) -> bool {
     })
 }
 
-/// Returns true if a running node's lane has the items of its first value, or counts them.
+/// Returns true if the node's lane shows the items of its first value, or some of them and a count of the rest. Also true
+/// if the node isn't running or holds nothing.
 fn is_on_lane(node: &NodeGlyph, picture: &[&Label]) -> bool {
     let mut lane = picture
         .iter()
@@ -115,7 +117,7 @@ pub fn is_inside(path: &str, point: Point) -> bool {
     crossed.count() % 2 == 1
 }
 
-/// Returns true if every disc of a side stands on that side's ground, and on no other.
+/// Returns true if every node's disc stands on the tinted area of its own side of the partition, and on no other side's.
 fn has_grounds(stage: &Stage) -> bool {
     let place = |node: &NodeGlyph| match stage.view {
         // The present is at the right end of a lane, and every replica has one.
@@ -181,7 +183,8 @@ fn losses(scene: &Scene) -> Vec<String> {
     found
 }
 
-/// Adds each loss on these stages, with a place that shows it.
+/// Draws the scene at each stage size in `rooms`, and records every drawing problem in `found`, with a description of where
+/// it occurs.
 fn check(model: &mut Model, rooms: Vec<Room>, name: &str, found: &mut BTreeMap<String, String>) {
     for room in rooms {
         resize(model, room);
@@ -213,7 +216,8 @@ fn every_step_of_every_lesson_keeps_its_data() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
-/// On these stages, a client's card and the partition's border leave a stand-in no room outside the ring.
+/// Checks that siblings still show their items at stage sizes where a client's card and the partition's border leave a
+/// stand-in no room outside the ring.
 #[test]
 fn a_cornered_sibling_keeps_its_items() {
     let mut found = BTreeMap::new();

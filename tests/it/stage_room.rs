@@ -31,7 +31,7 @@ fn the_ring_is_wider_than_a_card_with_the_shop_or_the_timeline_open() {
     }
 }
 
-/// Returns true if a straight line has each side's cards on one side of it.
+/// Returns true if some straight line separates the cards of the partition's two sides.
 fn has_clean_cut(stage: &Stage) -> bool {
     let nodes = stage.nodes.iter().map(|it| (it.area, it.group));
     let cards: Vec<_> = nodes.chain(stage.clients.iter().map(|it| (it.area, it.group))).collect();

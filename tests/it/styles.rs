@@ -11,8 +11,8 @@ fn sheets() -> impl Iterator<Item = (PathBuf, String)> {
         .map(|path| (path.clone(), fs::read_to_string(path).unwrap()))
 }
 
-/// Chromium restyles the subjects of all `:has()` rules together. If one subject has no name, every step of a run
-/// restyles the whole page.
+/// Chromium restyles the subjects of all `:has()` rules together. If one rule's subject matches any element, as `*` does,
+/// every step of a run restyles the whole page.
 #[test]
 fn a_rule_with_has_names_its_subject() {
     let mut unnamed = Vec::new();
@@ -50,7 +50,8 @@ fn no_mark_depends_on_a_filter() {
     }
 }
 
-/// Before Firefox 128 and Safari 17.4, alternative text makes the declaration invalid.
+/// Before Firefox 128 and Safari 17.4, a CSS `content` declaration with alternative text is invalid, so it needs a plain
+/// fallback.
 #[test]
 fn content_with_alternative_text_follows_a_plain_one() {
     for (path, styles) in sheets() {
@@ -63,7 +64,7 @@ fn content_with_alternative_text_follows_a_plain_one() {
     }
 }
 
-/// Before Safari 17.2, such a rule needs a leading `&`.
+/// Before Safari 17.2, a nested CSS rule that starts with an element name needs a leading `&`.
 #[test]
 fn no_nested_rule_starts_with_an_element() {
     for (path, styles) in sheets() {

@@ -153,8 +153,8 @@ fn only_the_visible_operations_are_drawn() {
     assert!(told < 240 && whole.landmarks.iter().map(|one| one.count).sum::<usize>() >= 3_000);
 }
 
-/// The playhead and the messages are positioned separately. They must agree even at the end of a run, where
-/// idle time takes no space.
+/// Checks that the playhead and the messages, which are positioned separately, agree on the time scale. They must agree
+/// even at the end of a run, where idle time takes no space.
 #[test]
 fn messages_and_the_playhead_use_the_same_scale() {
     for count in [1, 2, 9, 60] {

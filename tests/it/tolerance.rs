@@ -7,7 +7,7 @@ use quorumscope::dynamo::quorum::level::Level;
 use quorumscope::scene::{LeaderRisk, QuorumVerdict, RequestOutcome};
 use quorumscope::time::SimDuration;
 
-/// Returns a cluster of six that stores a cart.
+/// Returns a model of a six-node cluster that stores one cart, with N = 3 and both R and W set to `count`.
 fn cluster(preset: &'static str, count: u8, is_sloppy: bool) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset(preset));
@@ -59,7 +59,7 @@ fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// Cuts all other nodes off from the coordinator, which keeps its clients.
+/// Cuts the coordinator off from all other nodes, but not from its clients.
 #[test]
 fn a_saved_cart_is_on_more_disks_than_the_page_says_it_can_lose() {
     for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {

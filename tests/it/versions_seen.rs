@@ -256,7 +256,8 @@ impl Moment<'_> {
         }
     }
 
-    /// Returns what a node's clock has gained since its rate was set, in whole milliseconds.
+    /// Returns how many microseconds a node's clock has gained since its drift rate was set, rounded to a whole
+    /// millisecond.
     fn drifted_us(&self, node: NodeId) -> i64 {
         let latest = self.history.done().iter().rev().find_map(|it| match *it.command {
             Command::Drift(of, us_per_day) if of == node.into() => Some((it.at, us_per_day)),
@@ -314,7 +315,8 @@ impl Moment<'_> {
     }
 }
 
-/// Files call the writers of initial data "seed" and "fill". The page has one name for both.
+/// Returns an actor's name as the page shows it. Files call the writers of initial data "seed" and "fill", but the page has
+/// one name for both.
 fn shown_name(names: &Names, actor: quorumscope::dynamo::clock::Actor) -> Rc<str> {
     let name = names.actor(actor);
     if ["seed", "fill"].contains(&&*name) {

@@ -17,11 +17,11 @@ struct Case {
     name: String,
     /// The kind of question, and the node that it's about.
     ask: String,
-    /// The kind of fact or obstacle, and its places.
+    /// The expected cause: the kind of fact or obstacle, followed by the names of the nodes or clients where it happened.
     cause: String,
     /// False for a cause that only the trace shows, such as a wait.
     has_proof: Option<bool>,
-    /// A kind of fact that must not be told.
+    /// A kind of fact that the explanation must not contain.
     without: Option<String>,
     cluster: Map<String, Value>,
     script: Value,
@@ -152,8 +152,8 @@ fn durations_name_their_longest_wait() {
     check("waits");
 }
 
-/// Each file in `tests/explained` lists the kinds of step that its last request must get, in its `about`. A kind
-/// can follow "no", "cause" or "background".
+/// Checks the explanation of the last request in each file in `tests/explained`. The file's `about` field lists the kinds
+/// of step that the explanation must have. The prefix "no" forbids a kind, and "cause" or "background" requires that role.
 #[test]
 fn a_client_hears_about_what_it_expected() {
     let mut wrong = Vec::new();
@@ -185,7 +185,8 @@ fn a_client_hears_about_what_it_expected() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Carol's put shifts the draws on every link from A, and so decides whether Bob's read is stale.
+/// Carol's put to another key shifts the random draws on every link from A, which can decide whether Bob's read is stale.
+/// The explanation still mustn't name her put as a cause.
 #[test]
 fn a_shifted_random_draw_is_no_cause() {
     let explain = |seed: u64, has_bystander: bool| {

@@ -13,7 +13,8 @@ pub fn count_lines(lines: &[LogLine], template: &str) -> usize {
     lines.iter().filter(matches).count()
 }
 
-/// Compares `texts` with the snapshot. Each must also contain its row of `values`, in any order.
+/// Compares `texts` with the snapshot. Each text must also contain the space-separated words at the same index of `values`,
+/// in any order.
 #[track_caller]
 pub fn hold_values(id: &str, texts: &[impl AsRef<str>], values: &[&str]) {
     let texts: Vec<&str> = texts.iter().map(AsRef::as_ref).collect();

@@ -12,7 +12,7 @@ const NAMES: [(&str, &str); 5] = [
     ("👩 \u{5d0}\u{5b7}", "👩 \u{5d0}\u{5b7}"),
 ];
 
-/// Asserts that both forms of each name normalize to the composed one.
+/// Asserts that each test name normalizes to its composed Unicode form, whether it starts out composed or decomposed.
 pub fn assert_composed() {
     for (apart, expected) in NAMES {
         assert_eq!(composed(apart), expected, "{apart}");

@@ -11,12 +11,14 @@ pub fn is_thorough() -> bool {
     is_set("QUORUMSCOPE_THOROUGH")
 }
 
-/// A small sample checks each of its cases in full, but needn't meet every kind of case.
+/// Returns true if sweeps take only a small sample. Each sampled case is still checked in full, but the sample may miss
+/// some kinds of case.
 pub fn is_small() -> bool {
     !is_set("QUORUMSCOPE_LARGE_SAMPLES") && !is_thorough()
 }
 
-/// Returns a number of cases, or the least that they must find.
+/// Returns `small` if the tests take a small sample, and otherwise `large`. Use it for a number of cases, or for the least
+/// that those cases must find.
 pub fn small_or<T>(small: T, large: T) -> T {
     if is_small() { small } else { large }
 }
@@ -26,13 +28,13 @@ pub fn thinned<T>(cases: impl IntoIterator<Item = T>, one_in: usize) -> impl Ite
     cases.into_iter().step_by(small_or(one_in, 1))
 }
 
-/// A long sweep runs one case in this many.
+/// Returns n, where a long sweep runs every nth case: 1 in a thorough run, and otherwise 10.
 pub fn stride() -> usize {
     if is_thorough() { 1 } else { 10 }
 }
 
-/// Returns one case in `one_in`, or all of them in a thorough run. In a matrix, give each row its own `turn`, so that
-/// the rows take different columns.
+/// Returns one case in every `one_in`, or all cases in a thorough run. `turn` chooses the first case. When sampling a
+/// matrix row by row, give each row its own `turn`, so that the rows test different columns.
 pub fn sample<T>(
     cases: impl IntoIterator<Item = T>,
     one_in: usize,

@@ -7,7 +7,7 @@ use std::hint::black_box;
 
 pub const FEW: u16 = 400;
 pub const MANY: u16 = 4_000;
-/// The most that [`MANY`] keys may cost, as a multiple of [`FEW`].
+/// The most that a run with [`MANY`] keys may cost, as a multiple of the cost with [`FEW`] keys.
 pub const RATIO_MAX: u32 = 15;
 
 /// Each workload's name and its steps after the fill.

@@ -31,9 +31,9 @@ pub struct Scope {
 /// Which context the second write sends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sends {
-    /// None: both writes are blind.
+    /// No context: both writes are blind.
     Nothing,
-    /// The context of a read that precedes the second write.
+    /// A client's second write sends the context of a read that the client made before it.
     WhatItRead,
 }
 

@@ -22,16 +22,17 @@ use quorumscope::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Later than every time-out, but before any unpicked message arrives.
+/// A time that is later than every time-out, but earlier than the arrival of any message that the exploration hasn't chosen
+/// to deliver.
 const TIMEOUTS_END: SimTime = SimTime(1_800_000_000);
 const W: usize = 2;
 
 /// When time-outs may fire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// This many may fire at any point, the rest only with no message in flight. No node fails.
+    /// Up to this many time-outs may fire at any point. The others fire only when no message is in flight. No node fails.
     Early(u8),
-    /// Only with no message in flight.
+    /// Time-outs fire only when no message is in flight.
     Prompt,
 }
 
@@ -42,11 +43,11 @@ pub struct Found {
     pub states: u64,
     /// Final states in which the put was acknowledged.
     pub ok: u64,
-    /// Final states in which its outcome is unknown.
+    /// The number of final states in which the put's outcome is unknown.
     pub unknown: u64,
-    /// Final states in which it was refused.
+    /// The number of final states in which the put was refused.
     pub unavailable: u64,
-    /// Final states in which more than one node coordinated it.
+    /// The number of final states in which more than one node coordinated the put.
     pub twice: u64,
 }
 

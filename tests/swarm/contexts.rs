@@ -46,7 +46,7 @@ fn writes_in(copy: Option<&Record>) -> Writes {
 struct Knowledge {
     /// The writes that it had read or written, and those that their writers had seen.
     seen: Writes,
-    /// The result of its preceding get.
+    /// The writes that the client's previous get returned.
     last_read: Writes,
 }
 

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 const CLIENTS: [&str; 2] = ["Alice", "Bob"];
-/// The swarm's first seed with clients that ask the replicas.
+/// The first of the swarm's seeds in which clients ask the replicas directly, without a coordinator.
 const FIRST_SEED: u64 = 30_000_000_000;
 const VIEWS: [StageView; 9] = {
     use StageView::*;
@@ -133,7 +133,7 @@ fn what_does_not_go_with_it_is_refused() {
     }
 }
 
-/// Returns a file, and its R and W.
+/// Returns a random scenario file, and the `[R, W]` that it uses.
 fn random_run(seed: u64) -> (String, [usize; 2]) {
     let mut stream = Stream::new(seed, StreamPurpose::Tokens);
     let mut below = |limit: usize| stream.below(limit as u64) as usize;

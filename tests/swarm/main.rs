@@ -26,8 +26,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The number of seeds in a thorough run. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 2_000;
-/// The number of seeds with extra faults. They start after the regular seeds, so no run is repeated even if
-/// it gets no extra fault.
+/// The number of seeds that are run with extra faults. They're numbered after the regular seeds, so a seed that happens to
+/// get no extra fault doesn't repeat a regular run.
 const FURTHER_SEEDS: u64 = 2_000;
 
 /// The seeds with racks and data centers.
@@ -142,7 +142,8 @@ fn every_seed_that_mixes_features_keeps_every_promise() {
     hold(5_000_000_000..5_000_000_000 + how_many(2_000), swarm::run_further);
 }
 
-/// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.
+/// Compares the first seeds' traces with stored fingerprints, ten seeds to a line. A seed must give the same run on every
+/// machine, so that a failure on one can be replayed on another.
 #[test]
 fn a_seed_is_the_same_run_everywhere() {
     let line = |number: u64| {

@@ -66,7 +66,8 @@ fn a_follower_keeps_what_its_leader_lacks_however_many_writes_it_missed() {
     }
 }
 
-/// Expects that no node ever has `line` without `order`, and that `nodes` end up with both.
+/// Returns expectations that none of `nodes` ever has the key `line` without the key `order`, and that all end up with
+/// both.
 fn expect_log_order(nodes: &[&str]) -> Vec<Value> {
     let has = |node, key| json!({"node": node, "key": key, "values": [key]});
     let in_order = |node| {

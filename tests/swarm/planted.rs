@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 const SEEDS: u64 = 5_000;
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
-/// A step or a cluster field, and the phrases that would name it.
+/// A step or a cluster field that the test plants in a scenario, and the phrases by which an explanation could name it.
 struct Planted {
     json: Value,
     names: Vec<String>,
@@ -94,7 +94,7 @@ impl Dice {
     }
 }
 
-/// Returns a file without the planted part, the file with it, and that part.
+/// Returns (a random scenario file, the same file with one step or setting planted in it, the planted part).
 fn files(seed: u64) -> (Value, Value, Planted) {
     let mut dice = Dice { stream: Stream::new(seed, StreamPurpose::Practice), nodes: 0 };
     dice.nodes = 3 + dice.below(3);
@@ -136,7 +136,8 @@ fn play(file: &Value) -> Option<(Played, Question, Answer)> {
     Some((played, question, answer))
 }
 
-/// Returns true if a cause is a fault that no fork confirms. One that only made the request slow needs no proof.
+/// Returns true if `step` names a fault as a cause, although no fork confirms it. A fault that only made the request slow
+/// needs no confirmation.
 fn is_refuted(step: &Step, all: &[Step]) -> bool {
     let is_about_time = |step: &Step| ["waited", "extra-rounds"].contains(&(&step.fact).into());
     let is_fault = matches!(
@@ -151,7 +152,8 @@ fn is_refuted(step: &Step, all: &[Step]) -> bool {
         && !all.iter().any(is_about_time)
 }
 
-/// A question about siblings asks for their number.
+/// Returns true if the two answers differ. If `answer` has several siblings, only the number of values is compared, because
+/// that's what a question about siblings asks for.
 fn differs(answer: &Answer, other: &Answer) -> bool {
     match (answer, other) {
         (Answer::Values(all), Answer::Values(others)) if all.len() > 1 => all.len() != others.len(),

@@ -25,7 +25,8 @@ impl Dice {
         all[self.below(all.len() as u32) as usize]
     }
 
-    /// Returns a pause that lets requests overlap, follow each other, or outlast a tombstone.
+    /// Returns a random pause between two requests. It may let them overlap, run one after the other, or be further apart
+    /// than a tombstone lasts.
     fn pause(&mut self) -> String {
         let longest_us = self.pick(&[5_000, 60_000, 60_000, 400_000, 6_000_000]);
         format!("{}us", 1 + self.below(longest_us))

@@ -37,11 +37,13 @@ impl Claims {
         self.check(foreign.unwrap_or("own words"), foreign.is_none(), place, text);
     }
 
-    /// Headlines are read by their wording, so a rewording must not turn a check off unnoticed.
+    /// Asserts that none of the checked claims was false.
     pub fn assert_all_are_true(&self) {
         assert!(self.false_ones.is_empty(), "{}", self.false_ones.join("\n"));
     }
 
+    /// Asserts that every kind of headline was checked at least once. Headlines are recognized by their wording, so
+    /// rewording one could otherwise turn its check off unnoticed.
     pub fn assert_every_kind_was_met(&self) {
         let unchecked = |kind: &&&str| !self.checked.contains_key(**kind);
         assert_eq!(headlines::KINDS.iter().find(unchecked), None, "{:?}", self.checked);

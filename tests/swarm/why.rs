@@ -55,7 +55,8 @@ pub fn replay(history: &History, trial: &Trial) -> Answer {
     trial.question.map_or(Answer::Absent, |question| question.answer(&ledger, &world, trial.end))
 }
 
-/// Checks every headline, and in an ordinary run one explanation in `one_in`.
+/// Checks every headline of the run, and its explanations. An ordinary test run checks only one in every `one_in`
+/// explanations.
 fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
     let world = history.world();
     truth::check_headlines(name, history, &mut tally.claims);
@@ -99,7 +100,8 @@ fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
     }
 }
 
-/// Background steps are allowed, but must not be the way that explanations pass.
+/// Checks that every claim in the explanations is true and, in a full test run, that more than four in five questions got a
+/// cause. An explanation with only background steps is allowed, but must be the exception.
 fn assert_mostly_confirmed(tally: &Tally) {
     tally.claims.assert_all_are_true();
     if effort::is_small() {

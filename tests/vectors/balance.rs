@@ -83,7 +83,8 @@ fn check(x: u64, found: f64, expected: f64) {
     assert!((found - expected).abs() <= TOLERANCE, "{found} instead of {expected} at {x}");
 }
 
-/// Compares with the values read off the figure, and with a model's values if the case has them.
+/// Compares the rings' measured efficiency with the values read off the paper's figure 8, and with a model's values if the
+/// test case has them.
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn fig8() {
@@ -108,8 +109,8 @@ fn fig8() {
     });
 }
 
-/// The vectors omit strategy 2, because the paper doesn't give its partition count. A fixed 1024, which the
-/// engine uses for up to 1024 tokens, reproduces the curve.
+/// Checks the curve for strategy 2 in figure 8. The test vectors omit it, because the paper doesn't give that strategy's
+/// partition count. A fixed count of 1024, which the engine uses for up to 1024 tokens, reproduces the curve.
 #[test]
 fn fig8_of_strategy_2() {
     let curve = [0.53, 0.61, 0.70, 0.76, 0.82, 0.85, 0.88, 0.87, 0.85, 0.84];

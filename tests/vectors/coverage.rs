@@ -2,7 +2,7 @@
 
 use crate::data::{list, suites, text};
 
-/// The source files that contain those tests.
+/// The source code of the test files that run the test vectors.
 const TESTS: [&str; 10] = [
     include_str!("balance.rs"),
     include_str!("clocks.rs"),

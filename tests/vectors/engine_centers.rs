@@ -62,8 +62,8 @@ pub fn quorum(copies: &[u16]) -> Quorum {
     parsed(&cluster(copies, 0)).setup().policy.quorum
 }
 
-/// Checks that a write and a read succeed, or are refused, with only `alive` nodes up in each data center.
-/// The client's own data center needs a node to coordinate.
+/// Checks that a write and a read both succeed (if `expected`) or are both refused, with only `alive` nodes up in each data
+/// center. The client's data center, `local`, must have a node up to coordinate.
 pub fn assert_available(level: &str, copies: &[u16], alive: &[u16], local: usize, expected: bool) {
     let dead = copies.iter().zip(alive).enumerate();
     let dead = dead.flat_map(|(center, (n, up))| (*up..*n).map(move |number| node(center, number)));

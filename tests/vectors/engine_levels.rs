@@ -67,8 +67,8 @@ fn the_engine_has_the_published_consistency_levels() {
     assert!(judged.get() >= 39, "only {} cases judged the engine", judged.get());
 }
 
-/// Builds a put in this state. Replicas that stored come first (primaries before stand-ins), then failed
-/// ones, then pending ones.
+/// Builds a put's quorum from a test vector's `state`. The replicas that stored the put come first (primaries before
+/// stand-ins), then those that failed, then those yet to answer.
 fn put(state: &Value) -> PutQuorum {
     let number = |field: &str| small_or_zero(&state[field]);
     let small = |field: &str| u8::try_from(number(field)).expect("a small number");

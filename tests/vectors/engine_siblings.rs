@@ -33,7 +33,7 @@ fn vector(entries: &Value) -> VectorClock {
     VectorClock::from_entries(list(entries).iter().map(entry))
 }
 
-/// Converts a set to a record.
+/// Converts a test vector's version set, given as JSON, to a record.
 fn record(set: &Value) -> Record {
     assert!(list(&set["anon"]).is_empty(), "values without a dot: {set}");
     let mut record = Record { clock: vector(&set["entries"]), ..Record::default() };

@@ -73,7 +73,7 @@ fn bytes(hex: &str) -> Vec<u8> {
     digits.chunks(2).map(|pair| pair[0] * 16 + pair[1]).collect()
 }
 
-/// Builds a ring for cases in which the owners don't matter.
+/// Builds a ring in which one node owns every partition, for test cases in which the owners don't matter.
 fn bare_ring(case: &Case) -> RiakRing<u16> {
     RiakRing::round_robin(case.small("q"), &[0]).unwrap()
 }
@@ -149,7 +149,7 @@ fn riak_apl() {
     });
 }
 
-/// Returns the partition start and node of each replica that the engine contacts on the same ring.
+/// Returns the replicas that the engine contacts on a ring equal to `ring`, each as (the start of its partition, its node).
 fn asked_of_the_engine<'a>(case: &Case, ring: &RiakRing<&'a str>) -> Vec<(String, &'a str)> {
     let number_of = numbered(ring.owners().iter().copied());
     let owners: Vec<u16> = ring.owners().iter().map(|owner| number_of[owner]).collect();

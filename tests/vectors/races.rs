@@ -74,7 +74,7 @@ fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Tra
     op
 }
 
-/// Returns the fraction of reads that see a write when they start `after` its commit.
+/// Returns the fraction of reads that see a write, if each read starts the duration `after` later than the write's commit.
 fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     let (mut world, mut trace) = (world(quorum, fit), Trace::muted());
     let key = world.names().as_ref().clone().add_key("x");

@@ -35,7 +35,8 @@ fn clock(entries: &Value) -> VectorClock {
     }))
 }
 
-/// Riak also prunes by age, and the engine only by size. Both must drop the same entries first.
+/// Checks that the engine prunes a clock's entries in the same order as Riak. Only the order is compared, because Riak also
+/// prunes by age and the engine only by size.
 fn prune(case: &Case) {
     let (mut pruned, expected) = (clock(case.get("clock")), clock(case.get("expect")));
     let (before, left) = (pruned.entries().len(), expected.entries().len());

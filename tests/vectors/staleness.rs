@@ -31,7 +31,8 @@ fn pbs_k() {
 const RACES: u32 = 300_000;
 const SEED: u64 = 2012;
 
-/// Tolerances for the published values. The authors drew their own samples and don't state their resolution.
+/// The tolerances for comparing with the paper's published values. Its authors drew their own random samples, and don't
+/// state how precise their values are.
 const LATENCY_TOLERANCE: f64 = 0.07;
 const PROBABILITY_TOLERANCE: f64 = 0.02;
 const TIME_TOLERANCE: f64 = 0.25;
@@ -127,7 +128,8 @@ fn ns(delay: SimDuration) -> u64 {
     delay.as_us() * 1_000
 }
 
-/// Samples one write and one read. Each starts near one replica, and the others are remote.
+/// Samples the latencies of one write and one read. Each request starts near one random replica, and its messages to and
+/// from the other replicas take `abroad` longer.
 fn run(
     [write_latency, other]: &[Latency; 2],
     abroad: SimDuration,

@@ -11,7 +11,8 @@ use std::rc::Rc;
 
 use crate::data::{each, has_only, number, smalls, text};
 
-/// Converts a case to an engine cell. The published rule ignores a live cell's local write time.
+/// Converts a cell of a published test case to the engine's `Cell`. A live cell gets a local write time of zero, because
+/// the published rule ignores that time.
 fn cell(value: &Value) -> Cell {
     has_only(value, &["kind", "ldt", "ts", "value"]);
     let stored = || Stored::Text(Rc::from(text(&value["value"])));

@@ -11,18 +11,19 @@ use std::path::Path;
 /// connection, every 20,000 bytes add 0.1 s.
 const FIRST_PART: usize = 560_000;
 
-/// The same for the part that a lesson's first step needs besides.
+/// The size budget in compressed bytes for the extra wasm that a lesson's first step needs, on top of `FIRST_PART`.
 const LESSON_PART: usize = 720_000;
 
-/// The same for the part that a link to a scene or a run needs.
+/// The size budget in compressed bytes for the wasm that a link to a scene or a run needs.
 const WORKBENCH_PART: usize = 1_420_000;
 
-/// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
-/// since only a lesson link loads one, and the program in two parts, which a visit takes instead of the three.
-/// The app never loads the guide or the systems page, so they don't count either.
+/// The size budget in compressed bytes for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons'
+/// cards, since only a lesson link loads one. It also leaves out the two-part build of the program, which a visit loads
+/// instead of the three-part build. The app never loads the guide or the systems page, so they don't count either.
 const TOTAL: usize = 2_550_000;
 
-/// The single file's size on disk. Mail and course systems refuse large attachments.
+/// The size budget in bytes for the page as one HTML file, measured on disk. Mail and course systems refuse large
+/// attachments.
 const SINGLE_FILE: usize = 5_700_000;
 
 /// File extensions that count toward the budget.
@@ -121,11 +122,11 @@ fn measure(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<Measur
     Ok(files)
 }
 
-/// Node's default is quality 11.
+/// Brotli compression at quality 11, the default in Node.js.
 pub const BROTLI: Encoding =
     Encoding { name: "br", compress: |content| compress("createBrotliCompress", content) };
 
-/// What GitHub Pages sends. Node's default is level 6.
+/// Gzip compression, which GitHub Pages uses. It runs at level 6, the default in Node.js.
 pub const GZIP: Encoding =
     Encoding { name: "gzip", compress: |content| compress("createGzip", content) };
 

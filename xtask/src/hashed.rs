@@ -14,7 +14,7 @@ pub fn write(folder: &Path, stem: &str, ending: &str, content: &[u8]) -> Result<
     Ok(name)
 }
 
-/// Returns true if this module or Trunk has named the file.
+/// Returns true if the file's name ends in a content hash, as the names from this module and from Trunk do.
 pub fn has_hash(file: &Path) -> bool {
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
     let hash = name.trim_end_matches("_bg").rsplit('-').next().unwrap_or_default();

@@ -15,7 +15,7 @@ const WORKER: &str = "service-worker.js";
 struct Files {
     hashed: Vec<String>,
     unhashed: Vec<String>,
-    /// Covers the contents of every file, so that any change gives the list a new name.
+    /// A hash of the contents of every file, so that any change gives the file list a new name.
     digest: String,
 }
 

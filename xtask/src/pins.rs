@@ -1,7 +1,7 @@
 //! Pinned versions of external tools, tested to work together. The tests below check that Cargo.lock and
 //! package.json agree with them.
 
-/// Later releases need a newer compiler than this project does.
+/// The version of Trunk. Later releases need a newer compiler than this project does.
 pub const TRUNK: &str = "0.21.14";
 
 /// The wasm-bindgen CLI. Must match the version in Cargo.lock.

@@ -25,7 +25,8 @@ pub fn run() -> Result<bool> {
     Ok(has_passed)
 }
 
-/// Builds the page first if a stage needs it and the fix has changed it.
+/// Returns `stages` with the page's build put first, if a stage needs the page and the built page is out of date
+/// (`is_fresh` is false).
 fn with_page(mut stages: Vec<(Stage, Vec<String>)>, is_fresh: bool) -> Vec<(Stage, Vec<String>)> {
     const BUILD: [Stage; 2] = [Stage::Page, Stage::Schema];
     if !is_fresh && stages.iter().any(|(stage, _)| stage.needs_page()) {

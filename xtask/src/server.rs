@@ -108,7 +108,8 @@ const HEAD_MAX: u64 = 64 * 1024;
 
 struct Host {
     site: Site,
-    /// Maximum quality takes seconds, which a benchmark must not measure twice.
+    /// The compressed contents of each file served so far. They're cached because compressing at maximum quality takes
+    /// seconds, which a benchmark must not measure twice.
     compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
 }
 

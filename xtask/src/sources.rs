@@ -85,7 +85,8 @@ fn is_fresh(root: &Path, folder: &Path) -> Result<bool> {
     Ok(fs::read_to_string(folder.join(STAMP)).ok() == Some(hash(root)?))
 }
 
-/// Hashes names and contents. Times would call a page stale after switching branches and back.
+/// Hashes the names and contents of the source files. Modification times would make a built page look stale after switching
+/// to another branch and back.
 fn hash(root: &Path) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     for file in files(root) {

@@ -17,10 +17,12 @@ use binaryen::Binaryen;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The parts share one function table, so each has to declare its final size.
+/// The `wasm-split` option that sets the function table's size. The parts of the split binary share one table, so each has
+/// to declare the table's final size.
 const TABLE: &str = "--initial-table=12000";
 
-/// Code that runs only once a collection reaches some size, which no rehearsal can do for every collection.
+/// The name prefixes of functions that run only once a collection reaches some size. No rehearsal can grow every collection
+/// that far.
 const COLLECTION_INTERNALS: [&str; 5] = [
     "alloc::collections::btree::fix::",
     "alloc::collections::btree::node::",
@@ -29,7 +31,7 @@ const COLLECTION_INTERNALS: [&str; 5] = [
     "hashbrown::raw::",
 ];
 
-/// Returns those among the functions of a placeholder map, whose lines are `SLOT:NAME`.
+/// Returns the functions in a placeholder map that match `COLLECTION_INTERNALS`. The map's lines have the form `SLOT:NAME`.
 fn collection_internals(placeholders: &str) -> impl Iterator<Item = &str> {
     let names = placeholders.lines().filter_map(|line| Some(line.split_once(':')?.1));
     names.filter(|name| COLLECTION_INTERNALS.iter().any(|start| name.starts_with(start)))
@@ -97,8 +99,8 @@ impl Splitter {
         page::add_pictures(&dist, &self.folder)
     }
 
-    /// Runs a script against `dist/`, with an instrumented `whole` in place of `served`. The functions that ran go
-    /// to `called`, and the others to `rest`.
+    /// Splits the Wasm file `whole` by what a browser script runs. The script runs against `dist/`, with an instrumented
+    /// `whole` in place of the file `served`. The functions that ran go to the file `called`, and the others to `rest`.
     fn split_by(
         &self,
         script: &str,
@@ -120,7 +122,7 @@ impl Splitter {
         self.wasm_split(&[whole, &profile, TABLE, "--placeholdermap", "-o1", called, "-o2", rest])
     }
 
-    /// Repeats the split until `called` has all of [`COLLECTION_INTERNALS`] that it calls.
+    /// Repeats the split until the file `called` contains every function of [`COLLECTION_INTERNALS`] that its code calls.
     fn keep_collections_whole(&self, [whole, called, rest]: [&str; 3]) -> Result<()> {
         let print = [whole, &format!("--print-profile={called}.merged")];
         let profile = self.binaryen.command("wasm-split", &self.folder, &print).read()?;

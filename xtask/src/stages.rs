@@ -13,19 +13,20 @@ use anyhow::{Context, Result};
 use duct::{Expression, cmd};
 use serde::{Deserialize, Serialize};
 
-/// Makes sampled tests run in full. `tests/shared/effort.rs` and `tests/e2e/effort.mjs` read it.
+/// The environment variable that makes sampled tests run all their cases. `tests/shared/effort.rs` and
+/// `tests/e2e/effort.mjs` read it.
 pub const THOROUGH: &str = "QUORUMSCOPE_THOROUGH";
 
-/// Without it, sweeps take a small sample.
+/// The environment variable that makes sweeps take a large sample of their cases instead of a small one.
 pub const LARGE_SAMPLES: &str = "QUORUMSCOPE_LARGE_SAMPLES";
 
-/// Optimization makes the sweeps five times faster. `.ci/run` sets the same variables, which also reach a Cargo
-/// that a test starts.
+/// The environment variables for a test run of normal effort. Optimization makes the sweeps five times faster. `.ci/run`
+/// sets the same variables. A Cargo process that a test starts inherits them too.
 const NORMAL_SETTINGS: [(&str, &str); 2] =
     [(LARGE_SAMPLES, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "1")];
 
-/// A thorough run's sweeps take far longer than compiling. Unlike "off", "false" lets small functions be inlined
-/// across codegen units.
+/// The environment variables for a thorough test run. It optimizes more, because its sweeps take far longer than compiling.
+/// LTO is "false" rather than "off", which lets small functions be inlined across codegen units.
 const THOROUGH_SETTINGS: [(&str, &str); 3] =
     [(THOROUGH, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "2"), ("CARGO_PROFILE_TEST_LTO", "false")];
 
@@ -57,7 +58,7 @@ pub enum Stage {
     ClippyWasm,
     JavaScript,
     PublicPaths,
-    /// All of `cargo test`. The next three are parts of it.
+    /// All of `cargo test`. `UnitTests`, `IntegrationTests` and `Manual` each run a part of it.
     NativeTests,
     UnitTests,
     IntegrationTests,
@@ -67,10 +68,10 @@ pub enum Stage {
     /// Builds `dist/` incrementally and barely optimized.
     Preview,
     PageSize,
-    /// Adds what the native program contributes to `dist/`.
+    /// Writes the files in `dist/` that the native program generates: the scenario schema and the posters.
     Schema,
     EndToEnd,
-    /// A short visit in WebKit, whose faults Chromium can't show.
+    /// A short tour of the page in WebKit, to catch bugs that don't occur in Chromium.
     Tour,
     WasmTests,
     Installed,

@@ -5,7 +5,8 @@ use crate::pins::NODE_MAJOR;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum System {
     Debian,
-    /// Its Chromium is a snap, which can't read the tests' files, and its Node can be too old.
+    /// Ubuntu differs from Debian: its Chromium is a snap, which can't read the tests' files, and its Node.js can be too
+    /// old.
     Ubuntu,
     Fedora,
     Arch,
@@ -23,7 +24,8 @@ impl System {
         }
     }
 
-    /// Reads os-release(5). A distribution's own id counts before those of its ancestors.
+    /// Identifies the distribution from the text of os-release(5). Its own `ID` takes priority over the related
+    /// distributions in `ID_LIKE`.
     fn of_release(text: &str) -> Self {
         let field =
             |name| text.lines().find_map(|line| line.strip_prefix(name)).unwrap_or_default();

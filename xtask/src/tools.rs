@@ -12,11 +12,11 @@ use std::time::Duration;
 /// Where a tool comes from if it can't be downloaded with cargo-binstall.
 #[derive(Clone, Copy)]
 enum Source {
-    /// `cargo install`.
+    /// The tool is compiled with `cargo install`.
     Crate,
     /// conda-forge's package of the same name, or else the crate.
     CondaForge,
-    /// Our packer has the part of it that we use (`build/bindgen.rs`).
+    /// Our own packer is compiled instead. It contains the part of the tool that we use (`build/bindgen.rs`).
     Packer,
 }
 
@@ -149,7 +149,8 @@ impl Tool {
         self.runs_in(&root.join("bin"))
     }
 
-    /// Returns true if conda-forge's build runs here.
+    /// Installs conda-forge's build of the tool under `root`. Returns true if that succeeded and the tool runs on this
+    /// machine.
     fn copy_from_conda_forge(&self, root: &Path) -> bool {
         let folder = conda::install(root, &format!("{}={}", self.package, self.version));
         folder.is_ok_and(|folder| self.copy_programs(&folder, root).is_ok())

@@ -298,8 +298,8 @@ impl Model {
         self.set_health(node, self.kill_command(), |health| health != Health::Down)
     }
 
-    /// Returns the constructor of the command that the **Kill** button sends. In a lesson that's the plain `Crash`,
-    /// because puzzles and their marks depend on it.
+    /// Returns the constructor of the command that the **Kill** button sends. In a lesson that's the plain `Crash`, because
+    /// puzzles and their marks depend on how `Crash` behaves.
     pub(super) fn kill_command(&self) -> fn(Vec<NodeId>) -> Command {
         if self.is_in_lesson() { Command::Crash } else { Command::Kill }
     }

@@ -17,7 +17,7 @@ impl Model {
         }
     }
 
-    /// Returns the client's last reply for its draft's key.
+    /// Returns the copy in the last reply that the client received for the key that its draft names.
     fn held(&self, client: u16) -> Option<&Record> {
         let world = self.history.world();
         let key = world.names().find_key(&self.editor.draft(client)?.key)?;

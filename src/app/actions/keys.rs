@@ -42,8 +42,8 @@ pub(crate) struct TokenSlider {
 }
 
 impl Model {
-    /// Returns the slider for the tokens per node. A ring that the scenario specifies gets an extra first stop, so that
-    /// the first step away from it changes only how tokens are picked.
+    /// Returns the slider for the tokens per node. If the scenario specifies its own ring, the slider gets an extra first
+    /// stop for that ring. Moving to the second stop then changes only how tokens are picked.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(in crate::app) fn token_slider(&self) -> TokenSlider {
         /// The slider's token counts. They're densest at the low end, where one more token makes the most difference.
@@ -108,8 +108,9 @@ impl Model {
         self.act(Command::Fill(count))
     }
 
-    /// Returns the commands that store the clients' own carts before a `Fill`. Without them, a client's first put would
-    /// conflict with a stranger's cart. Every system gets them, because the story may be replayed on any.
+    /// Returns the commands that store the clients' own carts before a `Fill`. Without these commands, a client's first put
+    /// would conflict with the cart that `Fill` stores under the same key. They're added under every preset, because the
+    /// story may be replayed on any of them.
     pub(in crate::app) fn own_carts(&self, command: &Command) -> Vec<Command> {
         let (Command::Fill(count), false) = (command, self.is_in_lesson()) else {
             return Vec::new();

@@ -85,8 +85,8 @@ impl Model {
         false
     }
 
-    /// Returns the item that the bar's Put button would add to the client's cart. Adding one keeps two puts from
-    /// looking alike.
+    /// Returns the item that the bar's Put button would add to the client's cart. The button adds an item so that two puts
+    /// don't write the same value.
     pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
         let world = self.history.world();
         let draft = self.editor.draft(client).filter(|_| !self.is_in_lesson())?;
@@ -110,7 +110,7 @@ impl Model {
         self.selection.blind_clients.retain(|other| *other != client);
     }
 
-    /// Sends or cancels the waiting put. Returns true if it put.
+    /// Sends or cancels the put that waits for the user's choice about siblings. Returns true if the put was sent.
     pub(in crate::app) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
         let Some(put) = self.editor.waiting_put.take_if(|put| put.choice.client == client) else {
             return false;

@@ -186,8 +186,8 @@ impl Model {
         Some(TaskStatus { hint, warning, is_last })
     }
 
-    /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. An
-    /// action in the run could change or reveal the right answer.
+    /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. During
+    /// that time, an action in the run could change or reveal the right answer.
     pub(in crate::app) fn awaits_first_answer(&self) -> bool {
         self.task().is_some_and(|(task, open)| {
             matches!((open.part(), &open.script_state), (Part::Step(step), ScriptState::Ready) if is_question(step))

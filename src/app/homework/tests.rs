@@ -138,7 +138,7 @@ impl Browser {
     }
 }
 
-/// Returns the code of an assignment.
+/// Creates an assignment from `parts` as a teacher would, and returns the code in its link.
 fn set(parts: impl IntoIterator<Item = HomeworkMsg>) -> String {
     let mut teacher = Browser::at("homework");
     for part in parts {

@@ -23,8 +23,8 @@ use std::rc::Rc;
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
-/// How far an edit can move the question, in cues, when its cue is looked up again. Each candidate cue costs quadratic
-/// time.
+/// How many cues a part's question may move when the part's run is edited and the matching cue is searched for. The limit
+/// is needed because trying each cue takes quadratic time.
 const MOVE_MAX: usize = 32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -56,9 +56,9 @@ pub(crate) struct PlanPart {
 #[derive(Clone, Debug, Default)]
 struct Cues {
     labels: Vec<Rc<str>>,
-    /// The first cue that follows a write.
+    /// The index of the first cue that comes after a write.
     first_with_data: Option<usize>,
-    /// Whether a cue has several requests. The question can't go between those requests.
+    /// Whether some cue plays several requests. The teacher's question can't go between the requests of one cue.
     has_overlap: bool,
 }
 
@@ -130,7 +130,8 @@ pub(crate) enum PartEdit {
 }
 
 impl PlanPart {
-    /// Creates a part. A run's question goes after its first write, so that the part doesn't open on an empty cluster.
+    /// Creates a part of a lecture. If the part plays a run, its question goes after the run's first write, so that the
+    /// part doesn't open on an empty cluster.
     pub fn new(plays: Source, title: &str) -> Self {
         let cues = Cues::of(&plays).unwrap_or_default();
         Self {

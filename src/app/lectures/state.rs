@@ -72,7 +72,8 @@ pub(in crate::app) struct OpenDemo {
     /// The demo's header as written, without the lecturer's changes.
     pub written: Rc<Header>,
     pub written_stops: Vec<Stop>,
-    /// The demo's story with the lecturer's changes, which `script` then comes from. `None` until they change it.
+    /// The demo's story with the lecturer's changes, or `None` until the lecturer changes something. Once it's set,
+    /// `script` comes from this story.
     pub varied: Option<PlayedStory>,
     /// Whether the script has played to its end, so that its result is no longer a surprise.
     pub has_ended: bool,
@@ -87,9 +88,11 @@ pub(in crate::app) struct OpenDemo {
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,
-    /// A sentence about a result that the new rule changed before the question is asked, if any.
+    /// A sentence about a result that the lecturer's new rule has already changed by the time the demo asks its question,
+    /// if any.
     pub earlier_change: Option<String>,
-    /// A sentence about a step of the demo that sets the same rule again, if any.
+    /// A sentence that warns if one of the demo's own steps sets the rule that the lecturer changed, and so overrides the
+    /// change.
     pub overridden: Option<String>,
 }
 

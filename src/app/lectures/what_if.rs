@@ -16,8 +16,8 @@ use crate::text::page::{contrast, lecture as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Returns the moment before the first write whose client or coordinator is in `clocks`, and so may have given it a
-/// timestamp.
+/// Returns the position just before the first write that one of `clocks` may have timestamped: a write whose client or
+/// coordinator is in that list.
 fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
     let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
         clocks.contains(&Endpoint::Client(write.client))
@@ -31,8 +31,8 @@ fn is_rule(logged: &Logged) -> bool {
     matches!(*logged.command, Command::Set(_))
 }
 
-/// Returns true if `contrast` is about a request that the `varied` story sends before the demo's question, which is its
-/// first stop.
+/// Returns true if `contrast` is about a request that the `varied` story sends before its first stop, where the demo asks
+/// its question.
 fn precedes_question(
     contrast: &Contrast,
     before: &Ending<'_>,
@@ -45,8 +45,8 @@ fn precedes_question(
 }
 
 impl Model {
-    /// Replays the demo as soon as the lecturer changes a rule, unless they have also sent requests, which the replay
-    /// would drop.
+    /// Replays the demo as soon as the lecturer changes a rule. Does nothing if the lecturer has also sent requests,
+    /// because the replay would drop them.
     pub(in crate::app) fn follow_demo_rule(&mut self) {
         let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
         let is_due =
@@ -75,10 +75,10 @@ impl Model {
         Some(Rc::new(self.header.with(scenario))).filter(|it| it.setup != self.header.setup)
     }
 
-    /// Replays the story with the lecturer's changes, and goes to the cue in which they were made. Returns false if
-    /// there's no change. It goes to the question instead if the last cue is over, or if a rule or a clock changed, so
-    /// that old results aren't mistaken for new ones. After a clock change, it also replays the first write that this
-    /// clock stamped.
+    /// Replays the demo with the lecturer's changes, and moves the playhead to the cue in which they were made. If the last
+    /// cue is over, or a rule or a clock changed, the playhead goes to the demo's question instead, so that old results
+    /// aren't mistaken for new ones. After a clock change, the first write that this clock stamped is replayed too. Returns
+    /// false if nothing changed.
     fn vary_demo(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);

@@ -19,8 +19,8 @@ pub struct Listed {
     /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
-    /// Whether links number this lesson by the previous one plus a letter, as in `3a`. This applies only in a host's
-    /// own list of lessons.
+    /// Whether this lesson's number in links is the previous lesson's number plus a letter, as in `3a`. This applies only
+    /// in a host's own list of lessons.
     #[serde(default)]
     pub is_inserted: bool,
     /// The title of the chapter that begins with this lesson. It lasts until another begins.
@@ -121,8 +121,9 @@ impl Catalog {
         text.and_then(|text| serde_json::from_str(text).ok()).map_or(Self::Failed, Self::There)
     }
 
-    /// Looks up what a link's author meant: a name in any letter case, or a lesson's number. Returns `None`
-    /// until the list has loaded, and an error that suggests the closest name.
+    /// Returns the name of the lesson that a link's author meant by `name`, which is a name in any letter case or a
+    /// lesson's number. If no lesson matches, the error suggests the closest name. Returns `None` until the list has
+    /// loaded.
     pub(in crate::app) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
         let Self::There(listed) = self else { return None };
         let is_meant = |(one, number): &(&Listed, String)| {
@@ -233,7 +234,8 @@ impl Progress {
         }
     }
 
-    /// Returns the lesson after the furthest finished one, or, at the end of the path, the first unfinished one.
+    /// Returns the lesson to take next: the one after the furthest finished lesson in `path`. If the last lesson is
+    /// finished, returns the first unfinished one.
     fn next<'a>(&self, path: &[&'a str]) -> Option<&'a str> {
         let is_done = |name: &&str| self.of(name) == LessonProgress::Done;
         let furthest = path.iter().rposition(is_done).unwrap_or(0);

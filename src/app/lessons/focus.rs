@@ -138,8 +138,8 @@ impl OpenLesson {
         self.lesson.lists_shown() && !self.shows(ShowWord::Repair)
     }
 
-    /// Counts the requests before the step's script that the stage should show with it, namely those of the step's
-    /// setup. A step that changes nothing also counts those of the last step that changed something.
+    /// Counts the earlier requests that the stage shows together with the step's script. These are the requests of the
+    /// step's setup. If the step changes nothing, the requests of the last step that changed something count too.
     fn own_requests(&self) -> usize {
         let requests = |script: Option<&Script>| {
             script.iter().flat_map(|it| it.commands()).filter(|it| it.request().is_some()).count()

@@ -26,8 +26,8 @@ impl OpenLesson {
         }
     }
 
-    /// Fills in the receipt's answer for this part, or marks it outdated if it doesn't fit. The final part
-    /// also lists answers to steps that were removed.
+    /// Fills in the answer that the student's receipt gives for this part of the lesson, or marks the answer as outdated if
+    /// it doesn't fit the question. The lesson's final part also lists answers to steps that were removed.
     pub(super) fn fill_in_received(&mut self, world: &World) {
         let Some(receipt) = &self.receipt else { return };
         let number = self.at + 1;

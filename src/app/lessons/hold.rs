@@ -37,15 +37,15 @@ impl OpenLesson {
     }
 }
 
-/// Returns true if the message sends a write to a replica. A read repair doesn't count: it's what the learner's get was
-/// for, so they should see it land.
+/// Returns true if the message sends a write to a replica. A read repair doesn't count, because the learner sent their get
+/// to cause that repair and should see it arrive.
 fn is_copy(message: &Message) -> bool {
     matches!(message, Message::ReplicaPut { purpose, .. } if *purpose != Purpose::Repair)
 }
 
-/// Returns true if a puzzle should pause: a client has got its reply since `first_event`, and copies are still in
-/// flight. A puzzle whose solution needs a timed move pauses instead whenever some messages have arrived and others are
-/// on their way.
+/// Returns true if a puzzle's playback should pause, because a client has got its reply since `first_event` while copies
+/// are still in flight. If the puzzle's solution needs a timed move, returns true instead whenever some messages have
+/// arrived and others are still in flight.
 pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
     let Some(open) = model.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
     else {

@@ -71,7 +71,8 @@ impl OpenLesson {
         self.lesson.shows(word, self.at, !self.name.is_empty())
     }
 
-    /// Offers the allowed moves, and the terms that the lesson has introduced.
+    /// Sets which controls the lesson's current part offers: the moves that it allows, and those for terms that the lesson
+    /// has introduced.
     pub(super) fn choose_offer(&mut self) {
         let is_about_counts = self.lesson.view(self.at) == StageView::Quorum;
         let bits = |words: &[MoveWord]| words.iter().fold(0, |all, word| all | bit(*word));

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// The maximum real time spent playing an idle stretch.
 const IDLE_US_MAX: u64 = 1_200_000;
-/// A lone slow message is sped up to look as if it had this latency.
+/// The latency that a lone slow message appears to have, once playback has sped it up.
 const HOP: SimDuration = SimDuration::from_ms(15);
 /// The shortest stretch that gets a "time passes" caption.
 const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
@@ -23,7 +23,7 @@ const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
 /// The extra speed multiplier during a puzzle's test, which only repeats what the steps have already shown slowly.
 const TEST_PACE: u64 = 3;
-/// The look-ahead limit, in simulation steps.
+/// The most simulator steps to run ahead when looking for the next visible event.
 const LOOK_AHEAD_MAX: u32 = 50_000;
 
 impl Stretch {
@@ -31,7 +31,7 @@ impl Stretch {
         self.until.since(self.from)
     }
 
-    /// Measures the stretch from the playhead to the next visible event.
+    /// Measures the stretch of time from the playhead to the next visible event, and picks the speed at which to play it.
     pub(super) fn ahead(model: &Model, usual: u64) -> Self {
         let Model { lessons, history, time, .. } = model;
         let until = next_seen(model);
@@ -70,7 +70,7 @@ impl Pace {
 }
 
 impl Lessons {
-    /// Resets the speed-up after a user action.
+    /// Resets the speed-up that playback builds up over many idle stretches. Called after a user action.
     pub(in crate::app) fn reset_pace(&mut self) {
         self.pace.stretches = 0;
     }
@@ -89,7 +89,7 @@ impl Lessons {
     }
 }
 
-/// Returns the speed multiplier up to the next visible event.
+/// Returns the speed multiplier to use from the playhead to `until`, the time of the next visible event.
 fn pace_until(model: &Model, until: SimTime, usual: u64) -> u64 {
     let length = until.since(model.time).as_us();
     if !model.is_waiting() {

@@ -135,8 +135,8 @@ impl Lessons {
         }
     }
 
-    /// Changes the client's cart if an equal one was written before, because two equal carts would look like one
-    /// version. The learner can't do that, since a pad of buttons has no field for items.
+    /// Changes the client's draft cart if an equal cart was written before, because two equal carts would look like one
+    /// version. The learner can't change the cart, since the lesson's pad of buttons has no field for items.
     pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
         let Some(open) = self.shown().filter(|open| open.pad.is_some()) else { return };
         let solution = open.script().map(|it| it.commands()).unwrap_or_default();

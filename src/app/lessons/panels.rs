@@ -10,7 +10,8 @@ use crate::sim::world::World;
 use crate::sort::Sorted;
 
 impl OpenLesson {
-    /// Finds the panels the current part needs and opens one. `trial` is a disposable copy of the run.
+    /// Finds the panels that the current part of the lesson needs, and opens one of them. `trial` is a disposable copy of
+    /// the run, on which the lesson's solution is played to see which controls it uses.
     pub(super) fn choose_panels(&mut self, mut trial: LessonRun) {
         let world = std::rc::Rc::clone(trial.history.world());
         let looks = |step: &Step| -> Vec<LessonPanel> {

@@ -62,7 +62,8 @@ impl OpenLesson {
         self.lesson.moment(history, time, &self.operations)
     }
 
-    /// Returns the run as the step's text describes it, unless a script is playing or the learner has acted.
+    /// Returns the run as the lesson step's text describes it. Returns `None` while a script is playing, or once the
+    /// learner has acted.
     pub(super) fn described(&self, history: &History) -> Option<&LessonRun> {
         let is_playing = matches!(self.script_state, ScriptState::Plays(..));
         let commands = history.commands().len();
@@ -71,7 +72,8 @@ impl OpenLesson {
             .filter(|run| !is_playing && run.history.commands().len() == commands)
     }
 
-    /// Returns the moment for the step's text and question. Moving in time doesn't change it.
+    /// Returns the moment of the run that the lesson step's text and question refer to. It stays the same when the learner
+    /// moves the playhead.
     pub(super) fn described_moment<'a>(
         &'a self,
         history: &'a History,

@@ -14,7 +14,7 @@ use crate::sim::command::Command;
 use crate::time::SimTime;
 
 impl Model {
-    /// Starts the part's script at the live edge.
+    /// Starts the script of the current lesson part, at the run's latest moment.
     pub(in crate::app) fn perform(&mut self) {
         self.pause();
         self.return_to_step_end();
@@ -161,7 +161,8 @@ impl Model {
         }
     }
 
-    /// Pauses a puzzle if the events since `first_event` give the learner a chance to act.
+    /// Pauses a puzzle if the trace events since `first_event` give the learner a chance to act, such as a reply that
+    /// arrives while copies are still in flight.
     pub(in crate::app) fn hold_at_reply(&mut self, first_event: u32) {
         if super::hold::is_due(self, first_event) {
             self.playback.hold();
@@ -298,8 +299,8 @@ impl Model {
         self.lesson_changed();
     }
 
-    /// Continues a puzzle's test once a script has ended: starts the test after a shown solution, or ends the test case
-    /// that has played. Returns false unless the part is a puzzle with tests.
+    /// Continues a puzzle's test once a script has ended. If the script was a test case, ends that case. If it was the
+    /// shown solution, starts the test. Returns false unless the lesson part is a puzzle with tests.
     fn continue_test(&mut self) -> bool {
         let Some(open) = self.lessons.open_mut() else { return false };
         if !matches!(open.part(), Part::Puzzle(puzzle) if puzzle.has_tests()) {

@@ -9,7 +9,8 @@ use crate::text::page::lesson_list as words;
 use std::rc::Rc;
 
 impl OpenLesson {
-    /// Returns the receipt's summary, and its answers that fit no question.
+    /// Returns a summary of the student's receipt, and the receipt's answers that match none of the lesson's current
+    /// questions.
     pub(super) fn summarize_receipt(&self) -> Option<(LessonReview, Vec<Answer>)> {
         let receipt = self.receipt.as_ref()?;
         let key = AnswerKey::of(Rc::clone(&self.lesson));

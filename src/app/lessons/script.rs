@@ -50,7 +50,7 @@ impl OpenLesson {
         Some(is_over)
     }
 
-    /// Records the learner's answer and the actual result.
+    /// Marks the step's script as over. If the step asks a question, records the learner's answer and the actual result.
     pub(super) fn end_script(&mut self, history: &History, time: SimTime) {
         self.described = Some(self.snapshot(history, time));
         if let Part::Step(Step { act: Act::Ask(question), .. }) = self.part()

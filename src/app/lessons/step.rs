@@ -367,7 +367,7 @@ impl Model {
         }
     }
 
-    /// Handles a message that works differently in practice. Returns false for all others.
+    /// Handles a lesson message that works differently in a practice question. Returns false if it didn't handle `msg`.
     fn update_practice_step(&mut self, msg: &LessonMsg) -> bool {
         let Some((open, exercise)) = self.lessons.shown_exercise() else { return false };
         let Exercise { kind, seed, .. } = exercise;

@@ -53,7 +53,7 @@ pub enum BrowserFailure {
     Storage,
     /// Clipboard access is blocked. The link is still in the address bar.
     Clipboard,
-    /// Clipboard access is blocked in a frame, which has no address bar.
+    /// Clipboard access is blocked, and the page is in an iframe, so there's no address bar to copy the link from.
     ClipboardInFrame,
     /// The file could not be read.
     File,

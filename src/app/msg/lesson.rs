@@ -56,7 +56,7 @@ pub enum LessonMsg {
     CopyReceipt,
     Record(RecordMsg),
     Practice(PracticeMsg),
-    /// An action of homework.
+    /// A user action on homework.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(HomeworkMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
@@ -70,7 +70,7 @@ pub(crate) enum StepsMsg {
     Revisit(usize),
 }
 
-/// An action in practice.
+/// A user action on a practice question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PracticeMsg {
     /// Supplies the random number that picks the question if a link has no seed.

@@ -4,7 +4,7 @@ use super::Msg;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayMsg {
-    /// Plays the run's commands under this preset, next to the run.
+    /// Replays the run's commands under the preset with this name, and shows the replay beside the run.
     On(&'static str),
     /// Makes the replay the current run.
     Continue,

@@ -16,7 +16,7 @@ pub(crate) enum TeachMsg {
     Restore,
     TypeTitle(String),
     EditPart(usize, PartEdit),
-    /// Opens a part's run in the workbench.
+    /// Opens the run of the lecture part with this index in the workbench.
     EditSteps(usize),
     /// Saves the run on the stage to the lecture part that it was opened from.
     SaveToPart,

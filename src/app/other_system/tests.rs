@@ -71,7 +71,7 @@ fn get(at_ms: u32, id: &str) -> Value {
     json!({"at": format!("{at_ms}ms"), "get": {"id": id, "client": "Alice", "key": "cart"}})
 }
 
-/// The clusters that the page creates, written out by hand.
+/// Returns the JSON of the cluster that the page creates for `preset`. The values are written out by hand.
 fn cluster(preset: &str) -> Value {
     match preset {
         "dynamo" => json!({"gossip": {"every": "1s"}, "anti_entropy": {"every": "15s"}}),

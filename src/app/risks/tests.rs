@@ -25,7 +25,7 @@ use strum::VariantArray;
 const PRESENTED: [Size; 2] =
     [Size { width: 12_800, height: 5_770 }, Size { width: 8_730, height: 5_770 }];
 
-/// The stage at 390 x 664, above the panel.
+/// The stage's size above the panel on a 390 x 664 phone screen, in tenths of a pixel.
 const PHONE: Size = Size { width: 3_900, height: 3_560 };
 
 fn page(link: &str) -> Model {

@@ -45,7 +45,7 @@ pub(crate) struct EarlierRuns {
     /// The earlier runs, newest first.
     runs: Vec<EarlierRun>,
     own: Option<OwnRun>,
-    /// How many of the newest `runs` are about to be overwritten elsewhere, so that this list has their only copy.
+    /// How many of the newest `runs` are about to be overwritten in storage, which leaves this list with their only copy.
     displaced: usize,
 }
 
@@ -71,9 +71,9 @@ impl EarlierRuns {
         self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
-    /// Saves the runs that `text` is about to overwrite as earlier runs: `stored`, and this tab's previous run unless
-    /// it's a demo or an older state of `run`. `run` is `None` if `text` is being opened. Returns true if a run was
-    /// displaced and the user may not expect that.
+    /// Adds to the earlier runs whatever storing `text` would overwrite: the `stored` run, and this tab's previous run. The
+    /// previous run is skipped if it's a demo or an older state of `run`. `run` is `None` if `text` is being opened.
+    /// Returns true if a run was displaced and the user may not expect that.
     pub(crate) fn make_room(
         &mut self,
         run: Option<&Snapshot>,

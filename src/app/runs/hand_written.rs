@@ -10,7 +10,7 @@ use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
 
-/// A link, with a sentence of advice for the parts that it left out.
+/// A parsed link, with advice for the user about any parts of the link that were ignored.
 pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
@@ -20,7 +20,7 @@ pub(crate) struct ReadLink {
     pub story: Option<(String, Remarks)>,
 }
 
-/// Splits a link that ends in `story=` into its options and that text.
+/// Splits a link whose last part is `story=TEXT` into the options before that part, and `TEXT`.
 fn split_story(text: &str) -> Option<(&str, &str)> {
     let text = text.trim().trim_start_matches('#');
     let starts = [0].into_iter().chain(text.match_indices('&').map(|it| it.0 + 1));

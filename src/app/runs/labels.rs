@@ -4,8 +4,9 @@ use crate::scenario::Scenario;
 use crate::text::forms::{Context, Style};
 use crate::text::page::{setup, workbench as words};
 
-/// Returns `label` if no other run has it. Otherwise adds what sets `run` apart from a run with a similar label, or
-/// else a number. Each of `others` is a label and a text, which `read` parses as a run.
+/// Returns a label for `run` that no other run has. That is `label` itself if it's free. Otherwise a detail is appended:
+/// how `run` differs from a run with a similar label, or else a number. Each of `others` is another run's label and text,
+/// and `read` parses that text.
 pub(in crate::app) fn distinct_label(
     label: &str,
     run: &Scenario,
@@ -20,7 +21,8 @@ pub(in crate::app) fn distinct_label(
     std::iter::once(label.to_owned()).chain(detailed).find(is_free).unwrap_or_default()
 }
 
-/// Names a setting of `run` that `other` doesn't have, or else the first such step.
+/// Names a setting in which `run` differs from `other`. If their setups are the same, names the first step of `run` that
+/// differs.
 fn difference(other: &Scenario, run: &Scenario) -> Option<String> {
     let [old, new] = [other, run].map(|it| (it.preset(), it.setup()));
     if old != new {

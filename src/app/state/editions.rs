@@ -19,13 +19,13 @@ use std::rc::Rc;
 pub(in crate::app) struct Return {
     pub position: TakenBack,
     pub time: SimTime,
-    /// Two drafts for each client: the one that it had at this position, and the one that it had right after leaving
-    /// it.
+    /// Two drafts for each client: its draft at `position`, and its draft right after Undo or Redo moved away from
+    /// `position`.
     pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
-/// A story, with the commands of the run that it describes. If a run has only the first of these commands, only the
-/// story's start applies to it.
+/// A story, with the commands of the run that it describes. If a run has only the first few of these commands, only the
+/// story's first steps apply to that run.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct KeptStory {
     pub played: Rc<PlayedStory>,
@@ -76,7 +76,7 @@ pub(in crate::app) struct Summary {
 }
 
 impl Summary {
-    /// Returns the summary of an edit that the page doesn't compare with the run before it.
+    /// Returns a summary without a comparison, for an edit whose results the page doesn't compare with the earlier run's.
     pub fn unspoken(name: Rc<str>, ends_at: SimTime) -> Self {
         Self {
             sides: setup::sides(None, &name, false).map(Into::into),
@@ -104,7 +104,7 @@ struct Edition {
 pub(in crate::app) struct Editions {
     /// The run's editions. Empty until the first edit.
     all: Vec<Edition>,
-    /// The story and the commands that the run had when it came on the stage.
+    /// The story and the commands that the run had when it was opened.
     pub opened: Option<KeptStory>,
     /// How many commands the run had at its last edit before a reload. The run before that edit is gone.
     pub edited_before_reload: Option<usize>,
@@ -146,7 +146,8 @@ impl Editions {
         }
     }
 
-    /// Returns the edit whose replay the current branch begins with.
+    /// Returns the latest edit of the story, if the current branch still begins with the commands that replaying the edit
+    /// produced.
     pub fn latest(&self, run: &History) -> Option<&Rc<Edit>> {
         let edit = self.of(run.root())?.edit.as_ref()?;
         let Some(last) = edit.story.commands.last() else { return Some(edit) };
@@ -162,7 +163,7 @@ impl Editions {
         }
     }
 
-    /// Returns the latest edit, unless the playhead is past a later action.
+    /// Returns the latest edit, unless the playhead is past a command that was added after that edit.
     pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
         self.latest(run).filter(|it| run.done().len() <= it.story.played.commands)
     }

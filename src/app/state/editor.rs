@@ -122,7 +122,7 @@ impl Editor {
         selection.key = key;
     }
 
-    /// Makes the clients that always write without a context forget theirs again.
+    /// Marks each client that always writes without a context as blind again, so that it forgets any context it has gained.
     pub fn keep_blind(&self, selection: &mut Selection) {
         for (draft, client) in self.drafts.iter().zip(0..) {
             if draft.is_blind && !selection.blind_clients.contains(&client) {
@@ -200,8 +200,8 @@ impl Editor {
         }
     }
 
-    /// Forgets the reads that got their reply, and then a later one, before the drafts were updated. Returns true if
-    /// there were any.
+    /// Forgets each pending read whose reply was overtaken by a later reply before it was copied into the client's draft.
+    /// Returns true if there was such a read.
     pub fn drop_overtaken_reads(&mut self, world: &World) -> bool {
         let mut has_dropped = false;
         for (reading, client) in self.readings.iter_mut().zip(world.clients()) {
@@ -324,8 +324,8 @@ fn first_cart(client: usize) -> Vec<Rc<str>> {
     vec![Rc::from(FIRST_ITEMS[client % FIRST_ITEMS.len()])]
 }
 
-/// Returns the cart's items if the client holds exactly one version of the key and it is a cart. The reply to
-/// a put that lost to another version doesn't show the client that version.
+/// Returns the cart's items if the client holds exactly one version of the key and that version is a cart. Returns `None`
+/// if the client's last put lost to another version, because a put's reply doesn't show the client the winner.
 fn one_cart(client: &Client, key: KeyId) -> Option<Vec<Rc<str>>> {
     let held = client.held.get(&key)?;
     let put =

@@ -28,7 +28,8 @@ pub(in crate::app) struct Header {
     pub is_quorum_example: bool,
     /// True if the run came from a link, a file or storage, and not from starting anew.
     pub is_opened: bool,
-    /// The file in the link or the stored text that the run came from, if all of it was played.
+    /// The text of the scenario file that the run was loaded from, whether from a link or from storage. `None` if the run
+    /// hit a limit before the file's end, or didn't come from a file.
     pub loaded_from: Option<Rc<str>>,
     pub preset: &'static str,
     pub setup: Setup,

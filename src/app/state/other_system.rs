@@ -15,7 +15,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 const SLICE_STEPS: u32 = 500;
-/// How many simulation steps it counts as to translate one command for the other system. Translating can replay the
+/// The cost of translating one command for the other system, counted in simulation steps. Translating can replay the
 /// original run from a checkpoint.
 const COMMAND_STEPS: u32 = 20;
 
@@ -23,13 +23,13 @@ const COMMAND_STEPS: u32 = 20;
 pub(in crate::app) struct OtherSystem {
     /// The preset of the current run, then the preset that it's replayed on.
     pub presets: [&'static str; 2],
-    /// The other system's empty run.
+    /// The scenario that sets up the other system, without any steps.
     pub scenario: Scenario,
     /// The branch that is replayed, and its number of commands. If either changes, the replay ends.
     pub run: (BranchId, usize),
     pub command_feed: CommandFeed,
     pub sides: SideBySide,
-    /// The notes about the replay. These and `skipped` are empty until both runs are complete.
+    /// The notes about the replay on the other system. `notes` and `skipped` are empty until both runs are complete.
     pub notes: Rc<[Rc<str>]>,
     pub skipped: Rc<[SkippedStep]>,
 }
@@ -68,7 +68,8 @@ impl OtherSystem {
         })
     }
 
-    /// Plays a slice of each run, and draws them once both are complete.
+    /// Plays a little more of the original run and of its replay on the other system. Once both are complete, prepares
+    /// their comparison.
     pub fn build(&mut self, run: &History) {
         let is_built = self.sides.runs[0].build(self.sides.end, SLICE_STEPS);
         if !(self.build_other(run) && is_built) {

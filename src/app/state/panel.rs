@@ -2,7 +2,7 @@
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {
-    /// The default: the cards, or on a phone a folded sheet.
+    /// The default panel. It shows the cards, or a folded sheet on a phone.
     #[default]
     Home,
     /// The non-empty cards: request, versions, and the selected node or message.

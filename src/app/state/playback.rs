@@ -102,8 +102,8 @@ impl PlaybackState {
         whole
     }
 
-    /// Returns true if playback should wait for the user to deliver a held message. Pressing Play overrides
-    /// this until something else can happen.
+    /// Returns true if playback should wait for the user to deliver a held message. If the user has pressed Play, returns
+    /// false until `awaits_delivery` has been false once.
     pub fn pauses_for_delivery(&mut self, awaits_delivery: bool) -> bool {
         self.ignores_held &= awaits_delivery;
         awaits_delivery && !self.ignores_held

@@ -8,7 +8,7 @@ use std::rc::Rc;
 pub(in crate::app) struct WaitingPut {
     /// The coordinator chosen for this one request.
     pub via: Option<NodeId>,
-    /// Whether asking interrupted playback.
+    /// Whether playback was running when the page asked the user how to put.
     pub was_playing: bool,
     pub choice: Rc<PutChoice>,
 }
@@ -29,7 +29,7 @@ pub struct PutOption {
     pub label: &'static str,
     /// The cart that it writes.
     pub items: Vec<Rc<str>>,
-    /// The other siblings' items that the cart lacks.
+    /// The items that other siblings have, but that this option's cart lacks.
     pub dropped: Vec<Rc<str>>,
     /// A sentence that names the `items`.
     pub saves: String,

@@ -31,7 +31,7 @@ pub(in crate::app) struct InactiveRun {
 #[derive(Debug)]
 pub(in crate::app) struct ReplacedRun {
     pub run: Box<InactiveRun>,
-    /// The initial command count of the run that replaced it.
+    /// How many commands the new run had when it replaced this one.
     pub begun_with: usize,
 }
 

@@ -13,8 +13,8 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The steps that each run takes in a frame while it has traffic. They cost about 3 µs each in the page,
-/// because they leave nothing to index.
+/// The simulator steps that each run takes in one frame while it has traffic. Such a step costs only about 3 µs in the
+/// page, because it leaves no trace events to index.
 const TRAFFIC_SLICE_STEPS: u32 = 2_500;
 
 #[derive(Debug)]
@@ -54,13 +54,14 @@ impl Replay {
         Self { history, script, cache: SceneCache::default() }
     }
 
-    /// Returns the commands of `run` up to `until`, to be played in the empty run `history`.
+    /// Creates a replay that will apply the commands of `run`, up to the time `until`, to the empty run `history`.
     pub fn of(run: &History, until: SimTime, history: History) -> Self {
         let script = run.commands().iter().take_while(|logged| logged.at <= until);
         Self::new(history, script.map(|logged| (logged.at, Rc::clone(&logged.command))).collect())
     }
 
-    /// Returns how many steps to take in a frame. `steps` is the number without traffic.
+    /// Returns how many simulator steps to take in one frame: `steps`, or at least `TRAFFIC_SLICE_STEPS` if the shop's
+    /// traffic is shown.
     pub fn slice(&self, steps: u32) -> u32 {
         if self.has_traffic() { TRAFFIC_SLICE_STEPS.max(steps) } else { steps }
     }
@@ -76,7 +77,7 @@ impl Replay {
             .is_some_and(|(at, command)| self.history.act(at, Rc::unwrap_or_clone(command)))
     }
 
-    /// Plays one slice. Returns true if the run has reached `end`.
+    /// Plays one frame's worth of simulator steps. Returns true if the run has reached `end`.
     pub fn build(&mut self, end: SimTime, steps: u32) -> bool {
         let is_built = !(0..self.slice(steps)).all(|_| self.step(end));
         // Indexes the new events now, so that the first picture doesn't index them all.
@@ -137,8 +138,8 @@ impl SideBySide {
         }
     }
 
-    /// Starts or stops the shared clock. At the end, it restarts from the last command before the two runs first
-    /// differ.
+    /// Starts or stops the shared clock. If the clock has reached the end, it first goes back to the last command before
+    /// the two runs first differ.
     pub fn toggle(&mut self) {
         self.is_playing = !self.is_playing;
         if self.now >= self.end {
@@ -148,8 +149,8 @@ impl SideBySide {
         }
     }
 
-    /// Advances the shared playhead by one frame: by `real` under traffic, and otherwise by `slow`. Skips ahead while
-    /// no message is on its way in either run.
+    /// Advances the shared playhead by one frame: by `real` if the shop's traffic is shown, and otherwise by `slow`.
+    /// Without traffic, skips ahead while no message is in flight in either run.
     pub fn pass(&mut self, slow: SimDuration, real: SimDuration) {
         let mut flights = self.runs.iter().flat_map(|run| run.history.world().flights());
         self.now = if self.has_traffic() {
@@ -161,7 +162,8 @@ impl SideBySide {
         };
     }
 
-    /// Returns the time of the next message, or the next second under traffic.
+    /// Returns the time of the next message event in either run. If the shop's traffic is shown, returns the time one
+    /// second from now instead.
     pub fn next_event(&self) -> SimTime {
         if self.has_traffic() {
             return self.now + Second::LENGTH;

@@ -27,7 +27,7 @@ const RECENT_EVENTS: usize = 256;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StepList {
     pub rows: Rc<[Rc<StepRow>]>,
-    /// How many of the rows have begun at the playhead.
+    /// How many of the listed steps have begun at the playhead.
     pub begun: usize,
     /// How many steps of a long run aren't listed: first those before the rows, then those after them.
     pub unlisted: [usize; 2],
@@ -193,12 +193,12 @@ impl Steps {
         Self { is_on: cfg!(test), ..Self::default() }
     }
 
-    /// Clears what was built from the trace.
+    /// Clears the cached rows, verdicts and side-by-side comparison, which were built from the trace.
     pub fn forget_rows(&mut self) {
         (self.sides, self.rows, self.verdicts) = Default::default();
     }
 
-    /// Forgets all that belongs to one run.
+    /// Clears all state that belongs to the current run. Only `is_on` is kept.
     pub fn reset(&mut self) {
         *self = Self { is_on: self.is_on, ..Self::default() };
     }

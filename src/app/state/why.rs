@@ -22,7 +22,7 @@ pub(in crate::app) struct Why {
 pub(in crate::app) struct Comparison {
     change: Rc<str>,
     trial: Trial,
-    /// The run, then its fork.
+    /// The two runs that are shown side by side: first the original, then its fork.
     pub sides: SideBySide,
 }
 
@@ -42,7 +42,7 @@ impl Comparison {
         Self { change, trial, sides }
     }
 
-    /// Plays a slice of each run, and draws them once both are complete.
+    /// Advances the replays of the run and of its fork by up to `steps` steps each. Draws them once both are complete.
     pub fn build(&mut self, inquiry: &Inquiry, steps: u32) {
         let SideBySide { runs, end, summary, .. } = &mut self.sides;
         if runs.each_mut().map(|run| run.build(*end, steps)) == [true; 2] {

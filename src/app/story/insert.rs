@@ -24,7 +24,8 @@ fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
     *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
 }
 
-/// Returns true if `command` changes the quorum, a clock or the network again, right after the last command did.
+/// Returns true if `command` changes the same thing as the last command, at the same moment. That can be the quorum, one
+/// clock or the network.
 fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
     let Some(last) = run.last_done().filter(|it| it.at == now) else { return false };
     match (&*last.command, command) {
@@ -53,8 +54,8 @@ pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool 
 }
 
 impl Model {
-    /// Inserts the command as a step, and returns whether the run changed. Returns `None` if the caller should apply it
-    /// as usual: it goes at the run's end, or begins a part that can't be replayed.
+    /// Inserts the command as a step, and returns whether the run changed. Returns `None` if the caller should apply the
+    /// command as usual, because the command goes at the run's end, or begins a part of the run that can't be replayed.
     pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
         if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
             return None;
@@ -78,8 +79,8 @@ impl Model {
         None
     }
 
-    /// Counts the steps before the playhead. If the open row is a skipped step right at the playhead, the count
-    /// includes it and the skipped steps before it.
+    /// Counts the steps before the playhead. If the user has opened a skipped step right at the playhead, the count
+    /// includes that step and the skipped steps before it.
     pub(super) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
         let done = played.steps_before(self.history.done().len());
         let open =
@@ -140,7 +141,7 @@ impl Model {
         Some(())
     }
 
-    /// Plays up to the command at this index, or else to the run's end.
+    /// Plays until just before the command at `index`, or to the run's end if `index` is `None`.
     pub(super) fn play_until_command(&mut self, index: Option<usize>) {
         let next = index.map(|it| Stop::before(&self.history.commands()[it]));
         self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));

@@ -36,9 +36,9 @@ pub(in crate::app) struct Original {
 pub(in crate::app) struct Description {
     /// The edit's name, used for Undo and for the new branch.
     name: String,
-    /// Names what the setup had before the edit.
+    /// The name of the setup's value that the edit replaced.
     pub was: Option<String>,
-    /// The setup's rules before the edit, if the system stays.
+    /// The setup's rules before the edit. `None` if the edit switches to another system.
     pub old_rules: Option<Policy>,
     /// Whether the edit changes the setup. The line that reports it then begins with `name`.
     pub is_of_setup: bool,
@@ -97,7 +97,8 @@ impl Model {
         Some(Original { run, played })
     }
 
-    /// Plays `story` with the setup of `header`. Returns `None` if the run stays as it is.
+    /// Plays `story` with the setup of `header`, and shows the new run. Returns `None` if the current run is kept, because
+    /// nothing changed or the replay is too long.
     pub(in crate::app) fn replay_story(
         &mut self,
         original: &Original,
@@ -216,7 +217,7 @@ struct Side<'a> {
 }
 
 impl Side<'_> {
-    /// Returns the result in a request's row, unless the story lacks the step.
+    /// Returns the result to show in the row of request step `id`, or `None` if the story has no such step.
     fn result_of(&self, id: StepId) -> Option<String> {
         Some(
             self.played

@@ -21,7 +21,7 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A long run lists two pages of this many steps around the playhead.
+/// The number of steps in one page of the list of steps. A long run lists only the two pages around the playhead.
 const PAGE: usize = 20;
 
 /// A run and its story, with the state that the rows' results are read from.

@@ -23,13 +23,14 @@ use crate::sim::world::World;
 use crate::text::page::setup as words;
 use std::rc::Rc;
 
-/// A fast clock is ahead by a multiple of this.
+/// A fast clock is ahead by a multiple of this many microseconds.
 const LEAD_US: u64 = 60_000_000;
 
 const SWITCHES: [Knob; 3] = [Knob::ReadRepair, Knob::HintedHandoff, Knob::AntiEntropy];
 
-/// Returns a rule's switch: the rule, whether it's on, and the value that a press sets. "On" is the system's own value,
-/// or else Dynamo's. Returns `None` if the system has no such rule.
+/// Returns the state of a rule's on/off switch: the rule, whether it's on, and the value that pressing the switch sets.
+/// Switching on sets the preset's value, or Dynamo's if the preset has the rule off. Returns `None` if the system has no
+/// such rule.
 fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
     let off = words::off(knob);
     let usual = [preset, System::Dynamo.name()].map(|it| knob.value(&Policy::of_new_cluster(it)));
@@ -198,8 +199,8 @@ impl Model {
         self.replay_with_setup(&original, story, header).is_some()
     }
 
-    /// Applies a setting to an empty copy of the run, and returns the resulting setup. That way, a setting is refused
-    /// for the same reasons as anywhere else.
+    /// Applies a change of setting to an empty copy of the run, and returns the resulting setup. The change goes through
+    /// the usual message handling, so the usual checks can refuse it.
     fn after_setting(&mut self, msg: Msg) -> Option<Scenario> {
         let mut empty = Self::new();
         (empty.header, empty.history) = (Rc::clone(&self.header), History::new(&self.header.setup));
@@ -231,8 +232,8 @@ impl Model {
         scenario.map_err(|it| self.notify(Tone::Error, refusal(&it))).ok()
     }
 
-    /// Returns the header for the same ring under another system, or `None` if that needs a new run. Repeated switches
-    /// all start from the first system, so that switching back restores the settings that the others lack.
+    /// Returns the run's header for the same ring under another preset, or `None` if that needs a new run. Every switch
+    /// converts from the run's first preset, so that switching back restores any settings that the other presets lack.
     fn on_system(&self, preset: &str) -> Option<Rc<Header>> {
         let preset = System::named(preset)?.name();
         let first = self.header.first_system.as_ref().unwrap_or(&self.header);
@@ -268,7 +269,8 @@ impl Model {
         self.replay_story(original, story, header, description)
     }
 
-    /// Returns the setup with the same fields changed that `setting` changed when it was applied to the world `then`.
+    /// Returns the run's setup with the change of the command `setting` applied from the start. `then` is the world that
+    /// the command was applied to. Only the fields that it changed there are copied.
     pub(in crate::app) fn setup_with_change(
         &mut self,
         then: &World,

@@ -34,7 +34,7 @@ impl Model {
         Some(Revision::Sides(sides))
     }
 
-    /// Makes `partition` the only one. Returns true if the run changed.
+    /// Replaces all current network partitions with `partition`. Returns true if the run changed.
     pub(in crate::app) fn replace_partitions(&mut self, partition: Command) -> bool {
         if self.history.world().faults().cuts.is_empty() || self.is_in_lesson() {
             return self.act(partition);

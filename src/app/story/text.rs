@@ -20,7 +20,7 @@ pub(crate) enum TextMsg {
     Type(Rc<str>),
     /// Typing has paused.
     Pause,
-    /// Types under "Add a step".
+    /// Sets the text typed under **Add a step**.
     TypeSteps(Rc<str>),
     AddSteps,
     ClearSteps,
@@ -36,12 +36,14 @@ impl Model {
         self.steps.text.as_ref().is_some_and(|it| it.is_open)
     }
 
-    /// Returns the text that a reload would lose.
+    /// Returns the **Text** panel's text if the panel is open or the text is unfinished, so that it can be kept across a
+    /// reload.
     pub(crate) fn text_to_keep(&self) -> Option<&str> {
         self.steps.text.as_ref().filter(|it| it.is_open || it.is_unfinished()).map(|it| &*it.text)
     }
 
-    /// Returns why the text is read-only. A story that was typed too long stays editable, so that it can be shortened.
+    /// Returns why the **Text** panel is read-only, if it is. A story that the user typed stays editable even if it's too
+    /// long, so that they can shorten it.
     fn text_lock(&self) -> Option<Lock> {
         let is_typed =
             self.steps.text.as_ref().is_some_and(|it| it.edition == Some(self.history.root()));
@@ -87,7 +89,7 @@ impl Model {
         }
     }
 
-    /// Returns the run's text, and the rows that it lacks.
+    /// Returns the run written as text, and the rows that this text leaves out.
     fn printed(&self) -> (String, Vec<String>) {
         let scenario = self.header.scenario();
         let story = match self.lock() {
@@ -122,8 +124,8 @@ impl Model {
         self.steps.text = Some(Box::new(own));
     }
 
-    /// Keeps the text that a link or a file has opened, and shows it if a line is bad. The presenter view and a
-    /// figure open without panels, so they get a notice.
+    /// Keeps the text that a link or a file has opened, and shows it in the **Text** panel if a line has an error. The
+    /// presenter view and an embedded figure have no panels, so they show a notice instead.
     pub(in crate::app) fn keep_opened_text(
         &mut self,
         text: String,
@@ -177,7 +179,7 @@ impl Model {
         commands(&notation::read(text).play().0) == commands(&self.history)
     }
 
-    /// Reads what has been typed, and shows it up to its first bad line. Returns true if the run changed.
+    /// Parses the typed text, and plays the story up to its first invalid line. Returns true if the run changed.
     fn replay_text(&mut self) -> bool {
         let Some(mut own) = self.steps.text.take_if(|it| it.text != it.read) else { return false };
         let mut reading = notation::read(&own.text);
@@ -205,7 +207,7 @@ impl Model {
         is_new
     }
 
-    /// Puts a whole typed story on the stage, as an edit.
+    /// Shows the run of a typed story on the stage, as an edit of the current story.
     pub(super) fn show_reading(
         &mut self,
         reading: &Reading,

@@ -15,7 +15,8 @@ impl Model {
         &self.steps.typed
     }
 
-    /// Returns true if the text has its own setup, and the run has no steps that it would replace.
+    /// Returns true if the typed text can replace the whole story: the text has its own setup, and the run has no steps
+    /// yet.
     fn is_whole_story(&self, text: &str) -> bool {
         !self.has_steps() && notation::has_setup(text)
     }
@@ -125,7 +126,7 @@ impl Model {
         Some(())
     }
 
-    /// Gives every client this key, and the cart that it has at the playhead.
+    /// Switches every client to this key, and gives each client the cart that it holds at the playhead.
     pub(in crate::app) fn use_key(&mut self, values: ValueKind, key: &Rc<str>) {
         self.editor.use_values(values, Rc::clone(key), &mut self.selection);
         self.assign_coordinators();

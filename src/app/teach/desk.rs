@@ -160,7 +160,8 @@ impl Desk {
         }
     }
 
-    /// Returns the index that the open lecture's removed part had, while the removal can be undone.
+    /// Returns the former index of the part that was last removed from the open lecture. Returns `None` unless that removal
+    /// can still be undone.
     pub(in crate::app) fn removed_part(&self) -> Option<usize> {
         (self.removed.as_ref()?.id == self.open.as_ref()?.0).then_some(self.removed_at)
     }

@@ -29,7 +29,7 @@ impl LecturePlan {
 }
 
 impl Model {
-    /// Returns the title of the lecture's part that the run was opened from.
+    /// Returns the title of the lecture part that the current run was opened from, if any.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn edited_part(&self) -> Option<Rc<str>> {
         self.header.part.as_ref().map(|it| it.title.as_str().into())

@@ -103,7 +103,7 @@ fn drop_copy(model: &mut Model, op: u32, replica: usize) {
     update(model, ChangeMsg::Drop(message));
 }
 
-/// Returns true if a get lacks a put that was saved before it began. Only Alice puts, one after the other.
+/// Returns true if a get missed a put that was saved before the get began. Assumes that only Alice puts, one put at a time.
 fn has_stale_read(model: &Model) -> bool {
     let ledger = Ledger::of(model.history.trace());
     let done = || ledger.iter().filter(|it| it.is_acknowledged());
@@ -120,7 +120,7 @@ fn assert_link_replays(model: &Model) {
     assert_eq!(other.history.fingerprint(), model.history.fingerprint(), "{}", model.saved_run());
 }
 
-/// Returns true if the run changed. Not every message can be dropped or delayed.
+/// Drops or delays a random message. Returns true if the run changed, since not every message can be dropped or delayed.
 fn change_at_random(model: &mut Model, random: &mut Stream) -> bool {
     let message = random.below(model.history.world().next_flight().0.max(1));
     let Some(picked) = pick(model, message) else { return false };

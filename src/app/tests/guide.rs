@@ -20,7 +20,7 @@ const WIDTH: i32 = 3600;
 const LEAST_LETTERS: i32 = 120;
 const TERMS_HEADING: &str = "\n## Terms\n";
 
-/// An entry in `docs/guide/figures.json`. It shows the end of the run that has its name.
+/// An entry in `docs/guide/figures.json`. The figure shows the end of the run with the same name.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct GuideFigure {
@@ -140,7 +140,8 @@ fn the_guide_shows_only_those_figures_and_ends_with_the_revision_sheets_terms() 
     );
 }
 
-/// Links to the section that introduces the term, in bold.
+/// Returns a sentence that links to the section of `story` where `term` first appears in bold, or `None` if there's no such
+/// section.
 fn link_to_part(story: &str, term: &str) -> Option<String> {
     let term = term.split(',').next()?.to_lowercase();
     let introduces = |part: &&str| {

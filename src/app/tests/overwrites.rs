@@ -65,7 +65,7 @@ fn played(system: &str, seed: u64, rounds: &[Vec<Value>]) -> Model {
     model
 }
 
-/// Returns the puts that Steps shows as lost, and checks that no other verdict is given.
+/// Returns the request numbers of the puts that the Steps list shows as lost. Panics if the list shows any other verdict.
 fn shown_as_lost(model: &Model) -> BTreeSet<usize> {
     let rows = model.step_list().rows;
     let lost = rows.iter().filter_map(|it| it.verdict.as_ref()).map(|it| match it.question {

@@ -87,7 +87,7 @@ fn placement(history: &History, stage: &Stage) -> impl PartialEq + use<> {
     )
 }
 
-/// The faults of many runs, and how often each kind of moment was checked.
+/// The results of checking many runs' pictures: the defects found, and how often each kind of moment was checked.
 #[derive(Default)]
 struct Survey {
     faults: BTreeMap<String, Vec<String>>,

@@ -106,7 +106,7 @@ impl Learner {
         client.unwrap_or_else(|| panic!("{}: no client {name}", self.place)).id
     }
 
-    /// Records the card's status. A verdict must not change without another move.
+    /// Records the puzzle card's status. Asserts that a verdict doesn't change unless the learner has made another move.
     fn look(&mut self) {
         let now = verdict(&puzzle(&self.model));
         let last = self.said.last().copied();

@@ -19,7 +19,7 @@ const ACTIONS: usize = 24;
 const CLIENTS: usize = 2;
 /// The most tries that a request may need, if it times out while its coordinator discovers dead nodes.
 const TRIES: usize = 3;
-/// The largest ring in which Dynamo discovers all dead nodes within one request's time-out.
+/// The largest number of nodes at which Dynamo still discovers all dead nodes within one request's time-out.
 const SMALL_RING: usize = 8;
 
 /// The ways in which a request may differ from the textbook.
@@ -141,7 +141,8 @@ impl Demo {
         request(&mut self.model, narrow(client), msg.clone())
     }
 
-    /// Sends a request, and panics unless it follows the textbook or an exception that the headline names.
+    /// Sends a request, and panics unless its outcome follows the textbook or an exception that the headline names. Returns
+    /// that exception, if any.
     fn judge(&mut self, client: usize, msg: &ClientMsg) -> Option<Exception> {
         let is_get = *msg == ClientMsg::Get;
         let reached = self.within_reach(client);
@@ -181,7 +182,7 @@ fn pick(dice: &mut Stream, count: usize) -> usize {
     narrow(dice.below(narrow(count)))
 }
 
-/// Plays the demos, and prints how many requests met each exception.
+/// Plays random demos on `system`, and prints how many requests fell under each `Exception` to the textbook.
 fn play(system: System) {
     let mut counts = BTreeMap::<Option<Exception>, u32>::new();
     for seed in effort::thinned(effort::sample(0..DEMOS, STRIDE, 0), 8) {

@@ -15,7 +15,7 @@ use crate::text::page::switched_off;
 
 const STRICT: &str = "preset=dynamo&nodes=6&n=3&r=2&w=2&sloppy=off";
 
-/// Kills two replicas, and has the third fail a put.
+/// Returns a model in which two of the key's three replicas have crashed, and a put has then failed.
 fn without_quorum(link: &str) -> Model {
     let mut model = workbench(link);
     request(&mut model, ALICE, ClientMsg::Put);

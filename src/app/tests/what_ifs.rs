@@ -23,7 +23,8 @@ fn changed(name: &str, change: ClusterMsg) -> Model {
     model
 }
 
-/// Plays the demo with its change, and returns the difference that the card ends with.
+/// Plays a changed demo to its end, and returns how its result differs from the original's. Asserts that the demo's card
+/// ends by saying so.
 fn ending(mut model: Model) -> Contrast {
     while model.demo_panel().expect("a demo").state != DemoState::Over {
         update(&mut model, TimeMsg::Cue);

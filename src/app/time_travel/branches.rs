@@ -45,8 +45,8 @@ impl Model {
         self.history.name_of(edit.before.position.branch()).filter(|_| is_newest).map(|_| edit)
     }
 
-    /// Returns the command that Undo would take back. With the list of steps, that's the run's last one, wherever the
-    /// playhead is. Otherwise it's the last one before the playhead.
+    /// Returns the command that Undo would take back. While the user's actions go into the list of steps, that's the run's
+    /// last command, wherever the playhead is. Otherwise it's the last command before the playhead.
     fn command_to_undo(&self) -> Option<&Logged> {
         match self.adds_steps() && !self.has_replaced_run() {
             true => self.history.commands().last().filter(|_| !self.ends_with_lost_edit()),

@@ -12,7 +12,7 @@ use crate::sim::world::World;
 /// The most real time, in seconds, that a transfer or an exchange should take at the default speed.
 const SECONDS: u64 = 12;
 
-/// The size of a transfer or exchange, including the part that is done.
+/// The size of a transfer of keys or a Merkle tree exchange, including the part that is already done.
 pub(super) struct Bulk {
     /// The longest chain of messages.
     hops: u64,
@@ -58,7 +58,8 @@ impl Bulk {
         (messages > 2 * KEYS_NAMED_MAX).then_some(bulk)
     }
 
-    /// Returns the speed multiplier.
+    /// Returns the speed multiplier that makes the transfer or exchange take at most `SECONDS` of real time at the default
+    /// speed.
     pub(super) fn pace(&self) -> u64 {
         self.hops.saturating_mul(self.hop_us).div_ceil(SECONDS * Speed::COMMON_US_A_SECOND).max(1)
     }

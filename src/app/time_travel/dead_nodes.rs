@@ -15,7 +15,7 @@ const TIMING_OUT: u64 = 3 * WAITING;
 /// The number of connection attempts between speed-ups of playback. A large ring can take dozens of attempts.
 const FASTER_EVERY: u64 = 4;
 
-/// What the newest request does after it has run into a dead node.
+/// What the newest request is doing to find live nodes, after it has run into a dead one.
 #[derive(Clone, Copy)]
 pub(super) enum Search {
     Connecting { attempts: u64 },

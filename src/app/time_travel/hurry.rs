@@ -49,8 +49,8 @@ impl Model {
         }
     }
 
-    /// Keeps playback going until the nodes' suspicions have expired, since a story's next step would wait for that
-    /// too.
+    /// Keeps playback going until the nodes' suspicions have expired, because a story's next step wouldn't start before
+    /// then either.
     fn await_trust(&mut self) {
         let world = self.history.world();
         let Some(since) = self.history.done().last().map(|it| it.at) else { return };

@@ -20,7 +20,7 @@ pub(in crate::app) fn event_of(history: &History, logged: &Logged) -> Option<usi
     Some(from + trace[from..].iter().position(|event| is_it(&event.kind))?)
 }
 
-/// Returns the message a command acted on, taken from the next trace event.
+/// Returns the message that a command acted on. It's read from the trace event that follows the command's own.
 pub(in crate::app) fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
     match &history.whole_trace().get(event_of(history, logged)? + 1)?.kind {
         TraceKind::Delivered(flight)

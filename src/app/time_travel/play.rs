@@ -17,7 +17,7 @@ use crate::time::{SimDuration, SimTime};
 pub(in crate::app) const WAITING: u64 = 20;
 /// The speed multiplier while a request's messages are in flight, in a view that doesn't draw them.
 const UNSEEN: u64 = 3;
-/// Twice the default speed, so that the first minute fits in a minute.
+/// The playback speed of the introduction: twice the default, so that the introduction fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 /// The real time between two ticks under reduced motion.
 const BEAT_US: u64 = 1_000_000;
@@ -91,7 +91,7 @@ impl Model {
         true
     }
 
-    /// Returns the speed multiplier while no traffic sets the pace.
+    /// Returns the playback speed multiplier to use when the shop's traffic doesn't set the speed.
     fn pace(&mut self) -> u64 {
         if let Some(pace) = self.rounds_pace() {
             return pace;

@@ -39,7 +39,7 @@ impl Model {
         Some((round.as_us() / (Speed::COMMON_US_A_SECOND * ms / 1_000)).max(1))
     }
 
-    /// Returns true while the Gossip view shows nodes that will change their minds about a peer.
+    /// Returns true while the Gossip view shows nodes that have yet to change their view of whether a peer is up.
     pub(super) fn is_deciding(&self) -> bool {
         self.selection.view == StageView::Gossip
             && matches!(Topic::of(&self.history), Topic::Failure(node)

@@ -89,8 +89,8 @@ impl Model {
         Some(())
     }
 
-    /// Switches to the new edition's first key, if that has changed and the selected key is gone. A typed story can
-    /// bring its own key.
+    /// Selects the new edition's first key, if it differs from the previous first key, `before`, and the selected key no
+    /// longer exists. This can happen when a typed story uses a key of its own.
     fn follow_first_key(&mut self, before: Option<Rc<str>>) {
         let world = self.history.edge_world();
         let is_gone = world.names().find_key(&self.selection.key).is_none();
@@ -105,8 +105,8 @@ impl Model {
         }
     }
 
-    /// Fits the header, the selection, the drafts and the caches to another edition. It may have a different cluster,
-    /// and numbers its requests and messages anew.
+    /// Updates the header, the selection, the drafts and the caches after a switch to another edition of the story. That
+    /// edition may have a different cluster, and has its own numbers for requests and messages.
     fn enter_edition(&mut self) {
         if let Some(header) = self.editions.header(self.history.root()) {
             self.header = Rc::clone(header);

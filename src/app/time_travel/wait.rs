@@ -4,7 +4,8 @@ use crate::app::model::Model;
 use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 
-/// The most steps of a wait that run at once. Under random loss or traffic, the rest take more frames.
+/// The most simulation steps of a wait that run in one go. A wait with random message loss or traffic can need more, and
+/// then continues in later frames.
 const AT_ONCE: u64 = 50_000;
 
 impl Model {

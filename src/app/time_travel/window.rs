@@ -67,7 +67,7 @@ impl Model {
         }
     }
 
-    /// Switches the axis, keeping the same messages in view.
+    /// Switches the timeline's axis between time and event order, keeping the same messages in view.
     pub(in crate::app) fn order_by_event(&mut self, is_by_event: bool) {
         if self.selection.is_by_event != is_by_event {
             self.fill_window();
@@ -81,8 +81,8 @@ impl Model {
         self.cache.get_mut().times_of(&self.history, request)
     }
 
-    /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback,
-    /// `moved_from` is the previous position, and the timeline follows only if that was visible.
+    /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback, `moved_from` is the
+    /// playhead's previous time, and the timeline follows the playhead only if that time was in view.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
         if matches!(self.selection.window, TimeWindow::Whole | TimeWindow::Page(_)) {
             return;

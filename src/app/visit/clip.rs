@@ -94,7 +94,7 @@ impl Clip {
     }
 }
 
-/// Returns when the chain of causes began that leads to the last event at or before `end`. It follows causes back for
+/// Returns the start time of the chain of causes behind the last event at or before `end`. It follows the causes back for
 /// at most `LEAD_MAX`.
 fn lead_up(events: &[TraceEvent], end: SimTime) -> SimTime {
     let last = events.iter().rfind(|event| event.at <= end);

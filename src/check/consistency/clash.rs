@@ -5,8 +5,9 @@ use super::{Consistency, Request, RequestSet, find_orders};
 use crate::sort::Sorted;
 use std::cmp::Reverse;
 
-/// Returns a few requests of `clash` that still violate `model`, or more than needed if the steps run out. A read keeps
-/// every write that it may have seen, or else any history would shrink to one read of an unwritten value.
+/// Shrinks `clash` to a few requests that still violate `model`, and returns their indexes. If the budget of `steps` runs
+/// out, more requests remain than needed. Every write that a remaining read may have seen stays too, or else any history
+/// would shrink to one read of an unwritten value.
 pub(super) fn shrink(
     requests: &[Request],
     model: Consistency,

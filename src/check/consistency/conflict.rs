@@ -25,8 +25,8 @@ pub(crate) enum Conflict {
     Missed {
         write: usize,
         links: Vec<(Link, usize)>,
-        /// Why the returned value is older, if that's because the client of `write` had read it: first the older
-        /// value's write, then that read.
+        /// Set if the returned value is older than `write` because the client of `write` had read that value. Holds `[the
+        /// write of the older value, the read that saw it]`.
         cause: Option<[usize; 2]>,
     },
     /// A read has to come before the only write of its value.

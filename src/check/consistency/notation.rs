@@ -21,7 +21,7 @@ pub(crate) use error::{Mistake, NotationError};
 use line::Draft;
 pub(crate) use start::Start;
 
-/// The key of a history that names none.
+/// The key's name in a typed history that doesn't name any key.
 const REGISTER: &str = "x";
 
 /// A parsed history: its requests, and the names of the clients, keys and values that they refer to by number.

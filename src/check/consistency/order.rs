@@ -101,8 +101,8 @@ struct Search<'a> {
     /// For each request, the writes that it could see.
     sources: Vec<RequestSet>,
     budget: &'a mut Budget,
-    /// The states already tried. Maps the required requests that were left, and the keys' values, to each full set of
-    /// requests that was left then.
+    /// The search states already tried. A map key is the required requests that were still unordered, and the value of each
+    /// stored key. Its entry lists each full set of unordered requests, required or not, that was tried with it.
     tried: BTreeMap<(RequestSet, Vec<usize>), Vec<RequestSet>>,
 }
 

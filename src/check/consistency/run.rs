@@ -12,7 +12,7 @@ use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sort::Sorted;
 
-/// Why the four models don't apply.
+/// Why the four consistency models (linearizable, sequential, causal and PRAM) don't apply to a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Unfit {
     Siblings,
@@ -21,7 +21,8 @@ pub(crate) enum Unfit {
     /// Puts change different cells of a row.
     Cells,
     Expiry,
-    /// A read is stale, although its value fits an order. It missed a sibling, or a write of the same value.
+    /// A read is stale, although the value that it returned fits a valid order. The read missed a sibling, or another write
+    /// of the same value.
     HiddenWrite,
     TooLong,
 }
@@ -34,8 +35,8 @@ pub(crate) struct RunHistory {
     /// The checkers' form of each record in `ops`. A request that had no effect or result becomes an unanswered read.
     pub requests: Vec<Request>,
     pub rungs: Result<[Rung; 4], Unfit>,
-    /// The first violation of read your writes, and then of monotonic reads, if any. Each is a pair of the earlier
-    /// request and the read. `None` if the guarantees don't apply.
+    /// The first violation of read your writes (index 0) and of monotonic reads (index 1), if any. Each is a pair of
+    /// request indexes: the earlier request and the read. `None` if the guarantees don't apply.
     pub sessions: Option<[Option<[usize; 2]>; 2]>,
     /// Whether only one key's requests were judged, because the models don't apply to the whole run.
     pub is_narrowed: bool,

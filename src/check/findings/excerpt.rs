@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 /// How many recent reads, and how many recent writes, an excerpt includes at first.
 const RECENT: usize = 12;
-/// A read that needs more writes than this is only checked for staleness.
+/// The most writes in an excerpt. A read that needs more writes than this is only checked for staleness.
 const WRITES_MAX: usize = 64;
 const SEARCH_STEPS: u32 = 1_000;
 

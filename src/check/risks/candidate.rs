@@ -112,8 +112,9 @@ impl Candidate {
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
     }
 
-    /// Returns false if the run doesn't show what the candidate intends: a put that should still be waiting has ended,
-    /// or a slow message has arrived. Arriving during the last request, that message would seem to matter.
+    /// Returns true if the run shows what the candidate intends. It doesn't if a put that should still be waiting has
+    /// ended, or if a slowed message has arrived. A slowed message that arrived during the last request would wrongly seem
+    /// to affect the result.
     pub fn is_faithful(&self, run: &History, ledger: &Ledger) -> bool {
         let (Some(first), Some(last)) = (ledger.iter().next(), ledger.iter().next_back()) else {
             return false;
@@ -129,8 +130,8 @@ impl Candidate {
         !ends_early && !run.trace().iter().any(|it| is_slow_arrival(&it.kind))
     }
 
-    /// Slows the links on which the put reached a node outside `insiders` in this run. Returns false if there are no
-    /// new ones.
+    /// Slows each link over which the first put reached a node outside `insiders` in `run`. Returns true if any such link
+    /// wasn't slow already.
     pub fn stop_leaks(&mut self, run: &History, ledger: &Ledger) -> bool {
         let known = self.slow_links.len();
         let Some(last) = self.secret_for.checked_sub(1).and_then(|at| ledger.iter().nth(at)) else {

@@ -22,7 +22,7 @@ pub(crate) struct Margins {
     pub causes: [Cause; 2],
 }
 
-/// How many nodes a request can do without, and the rule that fails it with one more down.
+/// How many nodes can be down while a request still succeeds, and the reason why it fails if one more is down.
 pub(super) type Spare = (usize, Cause);
 
 /// Returns true if a put succeeds once any node has a hint for it.
@@ -60,7 +60,7 @@ fn tighter(first: Spare, second: Option<Spare>) -> Spare {
     second.filter(|it| it.0 < first.0).unwrap_or(first)
 }
 
-/// Returns how many answers of "not found" end a get, if they don't count toward R.
+/// Returns how many "not found" answers end a get, or `None` if such answers count toward R.
 fn not_found_limit(policy: &Policy) -> Option<u8> {
     let quorum = policy.quorum;
     let needed = quorum.reads().max(quorum.pr.map_or(0, |it| it.of(quorum.n)));
@@ -69,7 +69,7 @@ fn not_found_limit(policy: &Policy) -> Option<u8> {
     (!policy.notfound_ok).then_some(limit.min(most))
 }
 
-/// Returns how many nodes a put and a get can do without.
+/// Returns how many nodes can be down while a request still succeeds, as `[for puts, for gets]`.
 fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
     if members <= 1 {
         return [(0, Cause::OnlyNode); 2];
@@ -121,7 +121,7 @@ fn stand_ins(policy: &Policy, members: usize) -> usize {
     }
 }
 
-/// Returns the fewest of the key's own replicas in a put's quorum, and in a get's.
+/// Returns the fewest of the key's own replicas (not stand-ins) that a quorum can contain, as `[for puts, for gets]`.
 pub(super) fn least_replicas(policy: &Policy, members: usize) -> [usize; 2] {
     let (quorum, stand_ins) = (policy.quorum, stand_ins(policy, members));
     let least = |needed: u8, stand_ins: usize, primaries: Option<Level>| {

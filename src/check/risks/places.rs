@@ -16,7 +16,7 @@ pub struct Outages {
     /// How many data centers can fail, or `None` unless there are several. A failed data center's own clients fail with
     /// it.
     pub data_centers: Option<usize>,
-    /// Whether the level needs more replicas than there are nodes for.
+    /// Whether the consistency level needs more replicas than the cluster has nodes to hold them.
     pub lacks_nodes: bool,
 }
 
@@ -35,8 +35,8 @@ fn take_largest(numbers: &mut Vec<usize>) -> Option<usize> {
     Some(numbers.swap_remove(at))
 }
 
-/// Returns the replicas of one key in each rack of a data center, if they are as uneven as they can be.
-/// Every rack gets one before any gets two.
+/// Returns how many of a key's replicas each rack of a data center holds, in the most uneven placement possible. `sizes`
+/// has each rack's number of nodes. Every rack gets one replica before any rack gets two.
 fn worst_spread(mut sizes: Vec<usize>, replicas: usize) -> Vec<usize> {
     let (mut repeats, mut spread) = (replicas.saturating_sub(sizes.len()), Vec::new());
     while let Some(size) = take_largest(&mut sizes).filter(|_| spread.len() < replicas) {
@@ -47,7 +47,8 @@ fn worst_spread(mut sizes: Vec<usize>, replicas: usize) -> Vec<usize> {
     spread
 }
 
-/// Returns how many nodes requests at this level can do without, and how many whole racks and data centers.
+/// Returns how many nodes can be down while requests at `level` still succeed, and how many whole racks and data centers
+/// can fail.
 pub(super) fn spare(
     all: &DataCenters,
     members: &[NodeId],

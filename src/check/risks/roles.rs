@@ -81,7 +81,8 @@ impl Roles {
         policy.quorum.centers.ids().map(starting_in).collect()
     }
 
-    /// Lists each of `replica_orders` with a count. That many replicas at its front are enough to save a put.
+    /// Returns each order from `replica_orders`, paired with how many replicas at the front of that order are enough to
+    /// save a put.
     pub fn write_orders(&self) -> Vec<(Vec<NodeId>, usize)> {
         let quorum = self.policy().quorum;
         let all = self.first.cluster().data_centers.as_ref();

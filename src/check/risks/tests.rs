@@ -30,7 +30,7 @@ fn assess(preset: &'static str, setup: &Setup) -> Vec<Assessment> {
     survey.assessments
 }
 
-/// Writes each answer as the table in the guide does.
+/// Returns the answer to each risk, in the short form that the guide's table uses.
 fn answers(preset: &'static str, setup: &Setup) -> Vec<String> {
     let short = |it: Assessment| match (it.answer, it.count) {
         (_, Some(count)) => count.to_string(),

@@ -10,9 +10,10 @@ use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A run with fewer visits goes on until it has this many.
+/// The fewest visits in a replay. If the run has fewer, the replay continues until it has this many.
 pub(super) const VISITS_LEAST: u32 = 1_000;
-/// How many visits a trial gets while the last data center is down. Nearly always, all of them end the same way.
+/// How many visits a trial gets while the last data center is down. Few are needed, because they nearly always all end the
+/// same way.
 pub(crate) const OUTAGE_VISITS: u32 = 200;
 /// The most visits that count. A longer run counts only its latest, in whole seconds. This and `SECONDS_MOST` bound the
 /// work.
@@ -23,13 +24,13 @@ const SECONDS_MOST: u64 = 600;
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub settings: Vec<Setting>,
-    /// Visits count from this second on. The replays begin there.
+    /// The second of the run at which the replays begin. Visits are counted from then on.
     pub first_second: u64,
     /// How many of the run's visits count: those from `first_second` on.
     pub own_visits: u32,
     /// How many of the run's visits came before `first_second`.
     pub earlier_visits: u32,
-    /// The run just before `first_second`.
+    /// The world just before `first_second`, where the replays begin.
     pub(super) start: Rc<World>,
     /// The world at the run's latest moment, wherever the playhead is. A link to the run also goes that far.
     pub end: Rc<World>,
@@ -81,7 +82,7 @@ impl Plan {
         self.start.names().several_centers()
     }
 
-    /// Returns the number of visits that each setting gets.
+    /// Returns the number of visits that are replayed under each of the compared settings.
     pub fn visits(&self) -> u32 {
         self.own_visits.max(VISITS_LEAST)
     }
@@ -91,7 +92,7 @@ impl Plan {
         self.end.shop().map(Shop::traffic).unwrap_or_default()
     }
 
-    /// Returns true if a fault is in force at the start, or a later command may be one.
+    /// Returns true if a fault is in force when the replays start, or if a later command may cause one.
     pub fn has_faults(&self) -> bool {
         **self.start.faults() != Faults::default()
             || self.start.hosts().iter().any(|host| host.health != Health::Up)
@@ -120,7 +121,8 @@ impl Plan {
             || self.commands.iter().any(|logged| matches!(*logged.command, Command::Link(_)))
     }
 
-    /// Returns true if the network differs from the final one while visits count.
+    /// Returns true if the network conditions differ from the run's final ones at some time during the visits that are
+    /// counted.
     pub fn changes_network(&self) -> bool {
         self.changes_under_traffic(|command| matches!(command, Command::Network(_)))
     }
@@ -148,7 +150,8 @@ impl Plan {
         })
     }
 
-    /// Returns true if the run acts on single messages, which only some replays can repeat.
+    /// Returns true if the run has commands that act on single messages. A replay skips those commands once it differs from
+    /// the run.
     pub fn names_messages(&self) -> bool {
         self.commands.iter().any(|logged| names_a_message(&logged.command))
     }

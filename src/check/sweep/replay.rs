@@ -21,13 +21,13 @@ const STEPS_MAX: u64 = 3_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// Repeats the run, up to its end.
+    /// The replay repeats the original run, up to its end.
     Run,
-    /// Waits until this time, when the nodes have noticed an outage.
+    /// The replay waits until this time, by which the nodes have noticed an outage.
     Detects(SimTime),
-    /// Adds visits until there are enough.
+    /// The replay keeps the shop open until it has had enough visits.
     MoreVisits,
-    /// Lets the visits under way finish.
+    /// The shop is closed, and the replay lets the visits under way finish.
     Closed,
 }
 
@@ -60,8 +60,8 @@ impl Replay {
         replay
     }
 
-    /// Starts a trial under the run's final rules and network. With `is_outage`, the last data center crashes, and the
-    /// shop waits until the nodes notice. Otherwise that data center serves the reloads.
+    /// Starts a trial under the run's final rules and network. With `is_outage`, the last data center crashes, and the shop
+    /// waits until the nodes notice. Without it, shoppers reload their carts through the last data center.
     fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
         let now = self.world.now();
         self.stage = Stage::MoreVisits;
@@ -106,7 +106,7 @@ impl Replay {
         true
     }
 
-    /// Returns the number of visits that count and have begun.
+    /// Returns how many visits have begun, not counting the plan's `earlier_visits`.
     pub fn visits(&self, plan: &Plan) -> u32 {
         self.world.shop().map_or(0, Shop::begun) - plan.earlier_visits
     }
@@ -147,8 +147,8 @@ impl Replay {
         }
     }
 
-    /// Backs up this replay's disks for the later commands that restore from `as_of`. The run's own backups would hold
-    /// other versions.
+    /// Backs up this replay's disks for the later commands that restore from `as_of`. The original run's backups can't be
+    /// used, because they would hold different versions.
     fn back_up(&mut self, as_of: SimTime) {
         for Logged { command, .. } in &mut self.commands {
             if let Command::Restore(disks) = &**command

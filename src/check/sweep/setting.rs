@@ -4,9 +4,9 @@ use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::limits::REPLICAS_MAX;
 
-/// Up to this N, every number is compared. A larger table is slow and hard to read.
+/// Up to this N, the table compares every value of R and W. A larger table would be slow and hard to read.
 const EVERY_NUMBER_UP_TO: u8 = 5;
-/// A single leader rarely waits for more than two followers.
+/// The largest W to compare under a single leader, which rarely waits for more than two followers.
 const SEMI_SYNC_UP_TO: u8 = 3;
 
 /// One R and one W. Each is a number, unless no number can express it: `leader`, `any`, and all levels
@@ -40,7 +40,8 @@ impl Setting {
         all
     }
 
-    /// Lists the settings row by row, R first. The policy's own is always among them.
+    /// Lists the pairs of R and W to compare, with one row of the table for each R. The policy's current pair is always
+    /// included.
     pub(super) fn choices(policy: &Policy) -> Vec<Self> {
         let (own, n) = (Self::of(policy.quorum), policy.quorum.n.min(REPLICAS_MAX));
         let up_to = |most: u8| (1..=most).map(Level::Count).collect();

@@ -38,7 +38,7 @@ fn finish_visits(history: &mut History) {
     }
 }
 
-/// Replays only one setting.
+/// Replays the run with N = 3 and only this R and W, and returns the tally.
 fn tally(history: &History, r: u8, w: u8) -> Tally {
     let mut sweep = Sweep::new(history).unwrap();
     sweep.plan.settings = vec![Setting::of(Quorum::of(3, r, w))];

@@ -20,8 +20,8 @@ pub(crate) struct Action {
     /// The nodes or clients at which the explanation shows the action. Never empty.
     pub places: Vec<Endpoint>,
     pub kind: ActionKind,
-    /// The silent nodes that this action's request met, each as (coordinator, silent node). Empty unless the request in
-    /// question was refused.
+    /// The nodes that didn't answer this action's request, each as (coordinator, silent node). Empty unless the request
+    /// that is being explained was refused.
     pub silences: Vec<(NodeId, NodeId)>,
 }
 
@@ -36,8 +36,8 @@ pub(crate) enum ActionKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Undo {
     pub actions: Vec<Rc<Action>>,
-    /// Whether the fork repeats the run's random draws. That takes extra commands, so a fork that people
-    /// watch doesn't.
+    /// Whether the fork repeats the original run's random draws. Repeating them takes extra commands, so it's off for a
+    /// fork that the user watches.
     pub keeps_draws: bool,
 }
 
@@ -87,7 +87,8 @@ impl Action {
         self.scripted().map_or(Role::Setting, |it| Role::of(&it.command))
     }
 
-    /// Returns true if people may want to see the run without this action, and no other what-if shows that.
+    /// Returns true if the explanation should offer a what-if that replays the run without this action. Changes to R, W or
+    /// the versioning get none, because other what-ifs cover them.
     pub(super) fn needs_what_if(&self) -> bool {
         let parameter = self.adjustment().map(|it| it.parameter);
         self.role() < Role::Work
@@ -127,8 +128,8 @@ impl Action {
         }
     }
 
-    /// Returns true if this action is why a step's message was dropped, late, held or never sent, or is the
-    /// crash that a restore needs.
+    /// Returns true if this action began the fault that an explanation's `step` is about. Either it caused the step's
+    /// message to be dropped, late, held or never sent, or it's the crash before the step's restore.
     pub(super) fn begins(&self, step: &Step) -> bool {
         let Some(scripted) = self.scripted().filter(|_| self.event < step.event) else {
             return false;
@@ -241,7 +242,7 @@ impl Role {
     }
 }
 
-/// Returns the nodes or the client that a command acts on, unless it acts on the whole cluster.
+/// Returns the nodes or the client that a command acts on. The list is empty for a command that acts on the whole cluster.
 pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
     let ends = |nodes: &[NodeId]| nodes.iter().copied().map(Endpoint::Node).collect();
     match &*scripted.command {

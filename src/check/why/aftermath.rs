@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Default)]
 pub(super) struct Aftermath {
     skipped: BTreeSet<u32>,
-    /// Maps each request that was meant for the leader to the fork's leader. With `None`, the client finds the leader
-    /// itself.
+    /// Maps the trace event of each request that was meant for the leader to the node that leads in the fork. With `None`,
+    /// the client finds the leader itself.
     detours: BTreeMap<u32, Option<NodeId>>,
 }
 
@@ -49,8 +49,8 @@ impl Aftermath {
         aftermath
     }
 
-    /// If the first command promotes a node, reroutes the requests for that node to the fork's leader, until the next
-    /// promotion.
+    /// If `script` begins by promoting a node other than the fork's leader, reroutes the requests for that node to the
+    /// fork's leader, until the next promotion.
     fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
         let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
             return;
@@ -118,7 +118,8 @@ impl Aftermath {
     }
 }
 
-/// Lets a read ask any replicas if the fork's N, R or ring rules out the ones that it names.
+/// Clears a read's list of replicas to contact if the fork's N, R or ring makes that list invalid. The read may then ask
+/// any replicas.
 pub(super) fn fit_contact(read: &mut Invocation, world: &World) {
     let ClientOp::Get { contact, .. } = &mut read.operation else { return };
     let (cluster, key) = (world.cluster(), world.names().key_or_unused(&read.key));

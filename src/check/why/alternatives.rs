@@ -15,10 +15,12 @@ use crate::time::SimDuration;
 const TRIED_MAX: usize = 8;
 /// The most alternatives that are shown. More wouldn't fit on a projector.
 const LISTED_MAX: usize = 4;
-/// Anti-entropy runs about this many times in a fork, or more if only the run's end is free of faults.
+/// About how many times anti-entropy runs in a fork. It runs more often if faults leave only a short quiet time at the
+/// run's end.
 const ROUNDS: u64 = 20;
 const ROUNDS_MAX: u64 = 200;
-/// The intervals to try in a long run, so that their labels are round.
+/// The anti-entropy intervals to try in a long run, in seconds. They're round lengths of time, so that their labels are
+/// easy to read.
 const ROUND_LENGTHS_S: [u64; 11] = [1, 5, 15, 60, 300, 900, 3_600, 10_800, 43_200, 86_400, 604_800];
 const SHORTEST_ROUND_MS: u64 = 200;
 
@@ -103,7 +105,7 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
     shown.into_iter().enumerate().filter(fits).map(|(_, (trial, _))| trial).collect()
 }
 
-/// Returns true if a fact names the rule that kept a hint, a repair or a replacement from happening.
+/// Returns true if the fact names a rule that prevented a hint, a repair or the replacement of a version.
 fn is_prevention(fact: &Fact) -> bool {
     matches!(
         fact,
@@ -114,8 +116,8 @@ fn is_prevention(fact: &Fact) -> bool {
 }
 
 impl Candidates<'_> {
-    /// Returns the anti-entropy rule to try in a fork. After a long outage, its interval is short enough for it to run
-    /// in the time since the outage.
+    /// Returns the anti-entropy rule to try in a fork. If the run had a long outage, the rule's interval is short enough
+    /// for anti-entropy to run between the outage and now.
     pub fn anti_entropy(&self) -> Rule {
         let ms = |length: SimDuration| length.as_us() / 1_000;
         let whole = self.run.now.as_us() / 1_000;
@@ -162,8 +164,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns true if a change combines two puts when only one may win: one has a condition, or they book a seat.
-    /// Its fork still proves that the unseen put mattered, but it's bad advice.
+    /// Returns true if `change` would merge two puts of which only one may win, because one is conditional or they book a
+    /// seat. A fork with that change still proves that the unseen put mattered, but the change is bad advice.
     fn merges_rivals(&self, change: &Change) -> bool {
         let Change::ReadFirst { write, other, .. } = *change else { return false };
         [write, other].into_iter().filter_map(|op| self.ledger.get(op)).any(|put| {
@@ -171,7 +173,8 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns true if `change` sets R or W, but the stale read's quorum and the missed write's still needn't overlap.
+    /// Returns true if `change` sets R or W, but too low to guarantee that the stale read's quorum overlaps the missed
+    /// write's quorum.
     fn leaves_gap(&self, change: &Change) -> bool {
         let (Change::Quorum(op, count), Some(write), Some(read)) =
             (change, self.missed, self.request())
@@ -183,7 +186,7 @@ impl Candidates<'_> {
             && other.is_some_and(|other| count.saturating_add(other) <= self.policy.quorum.n)
     }
 
-    /// Returns the request whose reply is the question.
+    /// Returns the request whose reply is being explained, or `None` if the question isn't about a reply.
     pub fn request(&self) -> Option<&OpRecord> {
         let Question::Reply(op) = self.run.question else { return None };
         self.ledger.get(op)
@@ -253,7 +256,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns the changes that would prevent a candidate's step, if a user could make them.
+    /// Returns the changes that would prevent the explanation step in `candidate`. Returns none if a user couldn't make
+    /// such a change.
     fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
         let is_offered = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {
@@ -298,8 +302,8 @@ impl Candidates<'_> {
         rules.into_iter().map(Change::Rule).collect()
     }
 
-    /// Returns the changes that make a request wait for one more answer, and for all. Where there are
-    /// leaders, a read asks the leader instead.
+    /// Returns the changes that raise a request's quorum: to one more answer, and to all N. For a read in a system with
+    /// leaders, the change is to ask the leader instead.
     pub fn larger(&self, request: &OpRecord) -> Vec<Change> {
         if self.ignores_quorum(request) {
             return Vec::new();
@@ -329,7 +333,7 @@ impl Candidates<'_> {
         counts.map(|count| Change::Quorum(request.op, count)).collect()
     }
 
-    /// Returns the changes that make a request wait for one answer less, and for only one.
+    /// Returns the changes that lower a request's quorum: to one answer fewer, and to a single answer.
     pub fn smaller(&self, request: &OpRecord) -> Vec<Change> {
         if self.ignores_quorum(request) {
             return Vec::new();

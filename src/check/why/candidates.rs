@@ -26,7 +26,7 @@ const CANDIDATES_MAX: usize = 10;
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub step: Step,
-    /// The changes that would prevent the step in a fork, the smallest first.
+    /// The changes to try in a fork, the smallest first. Each would prevent this candidate's step of the explanation.
     pub tests: Vec<Change>,
     pub relevance: Relevance,
 }
@@ -220,8 +220,8 @@ impl<'a> Candidates<'a> {
         });
     }
 
-    /// Adds a step saying that several faults overlapped, if one was a lost message. A random loss has no user action
-    /// that could be named instead.
+    /// Adds a step to the explanation saying that several faults overlapped, if one of them was a randomly lost message. No
+    /// user action caused such a loss, so the explanation can't name an action instead.
     fn add_overlap(&mut self) {
         if !self.has(|fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Lost, .. })) {
             return;

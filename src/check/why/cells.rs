@@ -10,7 +10,7 @@ use crate::sim::ledger::OpRecord;
 use std::rc::Rc;
 
 impl Candidates<'_> {
-    /// Adds why a row shows some cells of a write, but not others.
+    /// Adds why the row in `copy` shows some cells of `write` but not others: another write's cells have later timestamps.
     pub fn add_outranked_cells(&mut self, write: &OpRecord, copy: &Record) -> Option<()> {
         let written = write.written.as_ref()?.row.as_ref()?;
         let row = copy.to_row();

@@ -15,16 +15,16 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     Skip(Vec<u32>),
-    /// Each pair is the event of a crash or pause, and a node that it no longer hits. What followed from that fault
-    /// doesn't happen either.
+    /// Keeps nodes up. Each pair is the trace event of a crash or pause, and a node that this fault now spares. The fault's
+    /// consequences don't happen either.
     KeepUp(Vec<(u32, NodeId)>),
-    /// Lost messages arrive after their usual latency, late and held ones at once.
+    /// Delivers these messages. A lost message arrives after its usual latency, and a late or held one arrives at once.
     Deliver(Vec<Rc<Flight>>),
     Drop(Rc<Flight>),
-    /// One request has this R or W. Commands that came after its reply still wait for it.
+    /// Gives one request this R or W. Commands that originally came after the request's reply still wait for that reply.
     Quorum(OpId, u8),
     Via(OpId, NodeId),
-    /// A writer has seen another version, and applies its edit to that.
+    /// The client of `write` has first seen the version that `other` wrote, and applies its edit to that version.
     ReadFirst {
         write: OpId,
         other: OpId,
@@ -44,7 +44,8 @@ pub enum Change {
     Promote(OpId, NodeId),
     /// The promotion at this event picks this node, and fences the old leader.
     PromoteInstead(u32, NodeId),
-    /// One request has this consistency level. Commands that came after its reply still wait for it.
+    /// Gives one request this consistency level. Commands that originally came after the request's reply still wait for
+    /// that reply.
     Level(OpId, Level),
     /// Takes back some of the user's actions or settings.
     #[expect(private_interfaces, reason = "new changes are no promise")]
@@ -86,8 +87,8 @@ impl Rule {
 }
 
 impl Change {
-    /// Merges `other` into this change if they are of the same kind. It's for an explanation's step that happened at
-    /// several places.
+    /// Merges `other` into this change if they are of the same kind. This is needed when one step of an explanation covers
+    /// several nodes, each with its own change.
     pub(super) fn merge(&mut self, other: Self) {
         fn add<T: PartialEq>(all: &mut Vec<T>, mut more: Vec<T>) {
             more.retain(|one| !all.contains(one));
@@ -116,7 +117,7 @@ impl Change {
         }
     }
 
-    /// Returns the change that keeps only one node up, if this one keeps several up.
+    /// If this change keeps several nodes up, returns a change that keeps only the one with the lowest ID up.
     pub(super) fn for_one_node(&self) -> Option<Self> {
         let Self::KeepUp(spared) = self else { return None };
         let first = spared.iter().map(|(_, node)| *node).min()?;
@@ -138,8 +139,8 @@ impl Change {
         if let Self::Internal(undo) = self { Some(undo) } else { None }
     }
 
-    /// Returns whether the fork rebuilds each put's cart from what its client has seen there. A fork that tests a cause
-    /// doesn't, or every earlier put would be a cause of its items.
+    /// Returns true if the fork rebuilds each put's cart from what the put's client has seen in the fork. A fork that tests
+    /// a cause keeps the original carts. Otherwise every earlier put would count as a cause of the items in a later one.
     pub(super) fn adapts_carts(&self) -> bool {
         !matches!(self, Self::Skip(_)) && self.undo().is_none_or(|it| !it.keeps_draws)
     }

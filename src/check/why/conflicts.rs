@@ -140,7 +140,7 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Lists the versions that a write's client had written or read before it.
+    /// Lists the versions of the key that `write`'s client had written or read before it sent `write`.
     fn known_versions(&self, write: &OpRecord) -> impl Iterator<Item = &Rc<Version>> {
         let own = self.ledger.before(write.op).filter(|op| {
             (op.client, op.key) == (write.client, write.key)
@@ -153,7 +153,8 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns the change in which a writer has seen `earlier`, and applies its edit to that.
+    /// Returns the change for a fork in which `write`'s client had read `earlier` first, and made its edit on top of that
+    /// version.
     pub fn read_first(&self, write: &OpRecord, earlier: &Version, context: VectorClock) -> Change {
         // A client knows its own earlier write, so only the context changes.
         let is_own = self.ledger.get(earlier.origin).is_some_and(|it| it.client == write.client);
@@ -176,8 +177,8 @@ impl Candidates<'_> {
         Change::ReadFirst { write: write.op, other: earlier.origin, context, value }
     }
 
-    /// Adds why the client of `write` didn't know `other`: a stale read, or a partition that kept the earlier
-    /// write from the later one's coordinator.
+    /// Adds the facts that explain why the client of `write` didn't know about `other`: a stale read, or a partition that
+    /// kept the earlier write from reaching the later write's coordinator.
     pub fn add_separation(&mut self, write: &OpRecord, other: &OpRecord) {
         if self.add_stale_basis(write, other).is_some() {
             return;

@@ -46,7 +46,8 @@ impl Candidates<'_> {
         local.zip(all).is_none_or(|(it, all)| all.center_of(node) == it.local)
     }
 
-    /// Returns the changes to a stronger or a weaker level, the nearest first.
+    /// Returns a change for each consistency level that is stronger than the request's own, or weaker if `is_stronger` is
+    /// false. The level closest to the request's own comes first.
     pub fn other_levels(&self, request: &OpRecord, is_stronger: bool) -> Option<Vec<Change>> {
         let own = self.counting(request.op)?;
         // QUORUM and EACH_QUORUM can need the same number, but EACH_QUORUM has less choice.
@@ -66,8 +67,8 @@ impl Candidates<'_> {
         Some(changes)
     }
 
-    /// Returns whether the quorums of a stale read and of the write that it missed must overlap, if `request` (one of
-    /// the two) had this level. A level without overlap can only help by luck.
+    /// Returns whether a stale read's quorum must overlap that of the write it missed, if `request` used `level`. `request`
+    /// is either the read or the write. A level that doesn't force an overlap could only prevent the stale read by luck.
     fn overlaps(&self, request: &OpRecord, level: Level) -> Option<bool> {
         let (write, read) =
             (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);
@@ -75,7 +76,8 @@ impl Candidates<'_> {
         Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
     }
 
-    /// Adds a fact if `flight` didn't arrive and was the only copy sent for several replicas of a data center.
+    /// Adds a step to the explanation if the message `flight` didn't arrive, and was the only copy sent for several
+    /// replicas in one data center.
     pub fn add_failed_relay(&mut self, flight: &Rc<Flight>, until: u32) {
         if matches!(&flight.envelope.message, Message::Relay(relayed) if !relayed.others.is_empty())
             && self.undelivered(flight, Cargo::Copy, until).is_some()
@@ -85,8 +87,9 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds why the one copy of a write for a node's data center didn't get there. Returns `None` if it did,
-    /// if none was sent, or if the node couldn't have got it anyway.
+    /// Adds steps that explain why `write` didn't reach the data center of `node`. Only one copy of a write is sent to each
+    /// remote data center. Returns `None` if that copy arrived, if none was sent, or if `node` couldn't have received it
+    /// anyway.
     pub fn add_crossing(
         &mut self,
         node: NodeId,

@@ -23,8 +23,8 @@ impl Deciding {
 }
 
 impl<'a> Candidates<'a> {
-    /// Returns true if no R or W could change the result of a conditional put or serial read, because only its commit
-    /// counts toward W.
+    /// Returns true if no R or W could change the result of a conditional put or serial read. W applies only to the commit
+    /// phase, so this holds if the request wrote nothing and didn't fail in that phase.
     pub(super) fn ignores_quorum(&self, request: &OpRecord) -> bool {
         let lacks_commit = |note: &Note| matches!(note, Note::QuorumFailed { op, shortfall: Shortfall::Commit, .. } if *op == request.op);
         request.intent.is_some()
@@ -131,7 +131,7 @@ impl<'a> Candidates<'a> {
         self.add_deciding(event, node, step);
     }
 
-    /// Adds why a put that timed out can still take effect, or already has.
+    /// Adds the facts that explain why a conditional put that timed out can still take effect, or already has.
     pub(super) fn add_fate_of_proposal(&mut self, put: &OpRecord) {
         if put.condition().is_none() {
             return;

@@ -25,9 +25,10 @@ type Identity = (Endpoint, Endpoint, MessageKind, Result<OpId, SimTime>);
 pub(super) struct Draws {
     /// The run's messages that the fork hasn't sent yet, in order.
     unsent: BTreeMap<Identity, VecDeque<Rc<Flight>>>,
-    /// Maps a request's number in the fork to its number in the run, where the two differ.
+    /// Maps a request's ID in the fork to its ID in the original run, where the two differ.
     requests: BTreeMap<OpId, OpId>,
-    /// The commands that drop or delay the fork's newest messages, so that they fare as they did in the run.
+    /// The commands that drop or delay the fork's newest messages, so that each is lost or arrives as it did in the
+    /// original run.
     pub corrections: VecDeque<Command>,
 }
 
@@ -69,7 +70,8 @@ impl Draws {
     }
 }
 
-/// Lists the messages whose draws are repeated. Gossip is too plentiful, and rarely decides an answer.
+/// Lists the messages sent in `events` whose random delay or loss a fork repeats. Background messages such as gossip are
+/// left out: there are too many, and they rarely decide an answer.
 fn sent(events: &[TraceEvent]) -> impl Iterator<Item = &Rc<Flight>> {
     events.iter().filter_map(|event| match &event.kind {
         TraceKind::Sent(flight) if !flight.envelope.message.kind().is_background() => Some(flight),
@@ -82,8 +84,8 @@ fn identity(flight: &Flight, in_run: impl Fn(OpId) -> OpId) -> Identity {
     (envelope.from, envelope.to, message.kind(), message.op().map(in_run).ok_or(flight.sent_at))
 }
 
-/// Returns the command that drops or delays `flight` to match `original`. Returns `None` if they already match, or if a
-/// fault rather than chance decided for either.
+/// Returns the command that drops or delays the fork's message `flight`, so that it ends as `original` did in the run.
+/// Returns `None` if the two already match, or if a fault rather than chance dropped either one.
 fn correction(flight: &Flight, original: &Flight) -> Option<Command> {
     let due = flight.sent_at + original.ends_at?.since(original.sent_at);
     let is_off = flight.ends_at? != due;
@@ -109,7 +111,8 @@ fn has_chance(history: &History, run: &Evidence) -> bool {
         })
 }
 
-/// Sends a request to the node that its client drew in the run, if the fork's client could reach it at once.
+/// Sends a fork's request to the node that its client picked at random in the original run, if the client could reach that
+/// node at once in the fork.
 pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World, at: SimTime) {
     let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
     let (client, end) = (Endpoint::Client(request.client), Endpoint::from(*node));

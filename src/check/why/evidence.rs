@@ -29,7 +29,8 @@ pub(super) struct Evidence {
     pub ledger: Ledger,
     pub script: Vec<Scripted>,
     pub answer: Answer,
-    /// The answer after all events due at `now`. The cursor can stop between them, but a fork can't.
+    /// The question's answer after all events due at `now`. The run's cursor can stop between events of the same time, but
+    /// a fork can't.
     final_answer: Answer,
     /// The items that the merge in question brought back, or that outlived a remove.
     restored: Vec<Rc<str>>,
@@ -221,7 +222,7 @@ pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool
     writers.any(|op| op == write.op || ledger.get(op).is_some_and(replaces))
 }
 
-/// Returns the last reply for the key that a writer had received when it wrote.
+/// Returns the copy in the last reply for the key that the client of `write` had received before it wrote.
 pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<Record>> {
     last_reply(ledger, write)?.record.as_ref()
 }
@@ -234,8 +235,8 @@ fn last_reply<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a OpRecord> 
     ledger.iter().rfind(is_basis)
 }
 
-/// Returns the versions in an earlier reply that the client of `write` knew. A put's reply also lists other
-/// clients' siblings, and only a merge reads those.
+/// Returns the versions in the earlier `reply` that the client of `write` knew about. A put's reply also lists other
+/// clients' siblings, but the client reads those siblings only if it merges them.
 fn known_in<'a>(
     ledger: &'a Ledger,
     reply: &'a OpRecord,
@@ -249,7 +250,7 @@ fn known_in<'a>(
     reply.record.iter().flat_map(|copy| &copy.siblings).filter(is_known)
 }
 
-/// Returns the last read of the key that a request's client had finished before it.
+/// Returns the last successful read of the same key that the client of `request` had finished before sending `request`.
 pub(super) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'a OpRecord> {
     ledger.before(request.op).rfind(|op| {
         (op.client, op.key) == (request.client, request.key)

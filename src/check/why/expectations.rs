@@ -58,7 +58,8 @@ impl<'a> Candidates<'a> {
             .rfind(|op| (op.client, op.key) == (request.client, request.key) && op.is_write())
     }
 
-    /// Adds the key's last write and the client's own, if they failed before any node made a version.
+    /// Adds the key's last write before `request`, or else the client's own last write, if that write failed before any
+    /// node made a version of it.
     pub fn add_failed_writes(&mut self, request: &OpRecord) {
         let last =
             self.ledger.before(request.op).rfind(|op| op.key == request.key && op.is_write());
@@ -71,7 +72,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds the client's own last write if a later one has replaced it, and no step says so.
+    /// Adds the reading client's own last write, if it was acknowledged and no step mentions it yet, as happens when a
+    /// later write has replaced it. Skips updates of a set or a counter.
     pub fn add_own_write(&mut self, read: &OpRecord) {
         let own = self.own_write(read).filter(|it| it.is_acknowledged() && it.update().is_none());
         if let Some(own) = own.filter(|own| !self.has(|fact| fact.names_request(own.op))) {
@@ -79,8 +81,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds facts that say that a writer's last read had missed the earlier write `unseen`, and why. Returns `None` if
-    /// it hadn't.
+    /// Adds that the client of `request` missed the earlier write `unseen` in its last read, and why. Returns `None` if
+    /// that read didn't miss the write.
     pub fn add_stale_basis(&mut self, request: &OpRecord, unseen: &OpRecord) -> Option<()> {
         let read = last_read(self.ledger, request)
             .filter(|read| unseen.made_event() < read.invoked_event && !read.is_partial)?;
@@ -99,7 +101,7 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds where the client of a failed condition got the value that it expected.
+    /// For a put whose condition failed, adds the read from which its client got the value that it expected.
     pub fn add_basis_of_condition(&mut self, put: &OpRecord, found: Option<&Record>) -> Option<()> {
         let (read, condition) = (last_read(self.ledger, put)?, put.condition()?);
         let writer = found.and_then(|copy| self.ledger.get(copy.siblings.last()?.origin));

@@ -85,7 +85,8 @@ impl Candidates<'_> {
         self.list.retain(|it| !(repeats(&it.step.fact) && it.step.places == leader));
     }
 
-    /// Returns false if a node's answer wouldn't have counted, or if another data center was the one short of answers.
+    /// Returns true if an answer from `node` could have helped `request`. It couldn't if it wouldn't have counted, or if
+    /// the answers were missing in another data center.
     fn could_help(&self, request: &OpRecord, node: NodeId) -> bool {
         let Some(all) = self.run.world.names().several_centers() else { return true };
         match self.decision(request) {
@@ -96,7 +97,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns true if a read that picks its own replicas timed out on silent ones.
+    /// Returns true if `request` is a read that contacts only as many replicas as it needs, and a contacted replica didn't
+    /// answer in time. It's false if the script chose the replicas.
     fn ran_out_of_retries(&self, request: &OpRecord) -> bool {
         let is_silent = |note: &Note| matches!(note, Note::Silent { op, .. } if *op == request.op);
         let command = self.run.command_of(request.op).map(|one| &*one.command);

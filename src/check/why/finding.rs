@@ -16,74 +16,78 @@ use std::rc::Rc;
 pub(crate) enum Finding {
     /// The run ends differently without this action.
     Action(Rc<Action>, ForkResult),
-    /// The run ends differently without any one of these actions. They share a step for lack of room, the most
-    /// important first.
+    /// Leaving out any one of these actions makes the run end differently. They share one step of the explanation for lack
+    /// of room, and the most important comes first.
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only if all of these actions are left out together.
     OverlappingFaults(Vec<Rc<Action>>),
     /// The longest wait on the way to the reply.
     Waited { wait: Wait, length: SimDuration },
-    /// The step's node coordinated a read that fetched full copies or repaired replicas before it replied.
+    /// The node that this fact is about coordinated a read, and fetched full copies or repaired replicas before it replied.
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
-    /// The step's node gave this write a vector clock count that an earlier write already had.
+    /// The node that this fact is about gave this write a vector clock counter that an earlier write already had.
     ReusedCount(OpId),
-    /// The clock of the step's node had drifted to this offset when it stamped the write. `wait` is the longest wait
-    /// during the drift.
+    /// The clock of the node that this fact is about had drifted to `offset_us` when the node stamped `write`. `wait` is
+    /// the longest wait during the drift.
     Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
-    /// The step's nodes kept a copy when they lost its range, and served it when the range came back.
+    /// The nodes that this fact is about kept a copy when they gave up its key's range, and served it when they got the
+    /// range back.
     Leftover,
-    /// This write's TTL had run out by the clock of the step's node, in a run whose clocks differ.
+    /// This write's TTL had run out by the clock of the node that this fact is about. Used only in a run whose clocks
+    /// differ.
     ExpiredByClock(OpId),
     /// This write's TTL had run out, but the store deletes expired values only later.
     ExpiredButKept(OpId),
-    /// The step's node answered a read with `older`, which lost to a write that had expired.
+    /// The node that this fact is about answered a read with `older`, which lost to a write that had expired.
     HiddenByExpired { older: OpId, expired: OpId },
-    /// This write had expired on the step's nodes, and its grace period was over too, so it no longer hid older values.
+    /// This write had expired on the nodes that this fact is about. Its grace period was over too, so it no longer hid
+    /// older values.
     GraceOver { write: OpId, is_purged: bool },
     /// A refused put's context didn't cover this many siblings.
     Unmerged { put: OpId, siblings: usize, has_context: bool },
     /// A row shows only the `kept` cells of `write`. In the `lost` ones, `winner` has a later timestamp.
     CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
-    /// The step's nodes answered "not found", which didn't count, and the read ended short of R.
+    /// The nodes that this fact is about answered "not found". Those answers didn't count, so the read ended short of R.
     Uncounted {
         needed: u8,
         /// Whether `basic_quorum` ended the read early, while enough replicas could still have answered.
         is_early: bool,
     },
-    /// The step's node acknowledged a write at level ANY that no replica had confirmed.
+    /// The node that this fact is about acknowledged a write at level ANY that no replica had confirmed.
     HintCounted,
-    /// The step's node read the key before a delete, and found no value.
+    /// The node that this fact is about read the key before a delete, and found no value.
     NothingToDelete,
-    /// The step's nodes could have answered a read, but it had no speculative retry left to ask them.
+    /// The nodes that this fact is about could have answered a read, but the read had no speculative retry left to ask
+    /// them.
     NotAsked,
     /// A read had its answers, and timed out waiting for a blocking repair.
     Unrepaired { filled: u8, needed: u8 },
-    /// A change of members raised the number of confirmations that a write needed to this.
+    /// A change of members raised the number of confirmations that a write needed. Holds the new number.
     PendingReplica(u8),
-    /// The step's node answered a read that missed nothing, and isn't the leader.
+    /// The node that this fact is about answered a read, and isn't the leader. The read missed no write.
     FromFollower,
-    /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
+    /// The client of `write` had seen the write `other`, but clock truncation dropped `other` from the client's context.
     Truncated { write: OpId, other: OpId },
-    /// The step's node answered a read with a write that this leader doesn't have.
+    /// The node that this fact is about answered a read with a write that the given leader doesn't have.
     AheadOfLeader(NodeId),
-    /// The step's node has writes that this leader lacks, so it follows nobody until it's rebuilt.
+    /// The node that this fact is about has writes that the given leader lacks, so it follows nobody until it's rebuilt.
     Detached(NodeId),
-    /// The step's node won an election without having this write.
+    /// The node that this fact is about won an election without having this write.
     ElectedWithout(OpId),
     /// The client's last read before its own write didn't show this earlier write.
     ReadMissed { read: OpId, write: OpId },
-    /// This read repaired the copy that the step's node held as a stand-in for `primary`.
+    /// This read repaired the copy that a stand-in held for `primary`. The fact is about the stand-in.
     RepairedStandIn { read: OpId, primary: NodeId },
-    /// This command had brought the step's nodes back, and `by` still suspected them.
+    /// The command `recovery` had brought back the nodes that this fact is about, but `by` still suspected them.
     Unnoticed { by: NodeId, recovery: Rc<Command> },
-    /// The step's nodes were becoming replicas of the key, but a read couldn't use them yet. The change of members
-    /// waited for the `down` nodes.
+    /// The nodes that this fact is about were becoming replicas of the key, but a read couldn't use them yet. The change of
+    /// members waited for the `down` nodes.
     NotServing { has_copy: bool, down: Vec<NodeId> },
     #[strum(transparent)]
     Merging(super::MergingFact),
-    /// The step's node was deciding a conditional put or a serial read.
+    /// The node that this fact is about was deciding a conditional put or a serial read.
     Decided(Deciding),
-    /// A job of this kind found `waiting` other jobs in the queue of the step's node.
+    /// A job of this kind found `waiting` other jobs in the queue of the node that this fact is about.
     Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
 }
 
@@ -115,14 +119,15 @@ pub(crate) enum Deciding {
         phase: Phase,
         needed: u8,
     },
-    /// The step's nodes accepted this put's proposal.
+    /// The nodes that this fact is about accepted this put's proposal.
     Accepted(OpId),
     /// Another request committed a put's proposal.
     FinishedBy {
         put: OpId,
         by: OpId,
     },
-    /// A phase needed this many votes, and waited for the step's node, which is in another data center.
+    /// A Paxos phase needed `needed` votes, and waited for the node that this fact is about, which is in another data
+    /// center.
     FarVote {
         needed: u8,
         one_way: SimDuration,
@@ -133,9 +138,9 @@ pub(crate) enum Deciding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum QueueEffect {
     Dropped,
-    /// It was still in the queue when the answer was decided.
+    /// The job was still in the queue when the answer was decided.
     Unserved,
-    /// It was served, this long after it arrived.
+    /// The job was served, this long after it arrived in the queue.
     Took(SimDuration),
 }
 

@@ -27,18 +27,20 @@ use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A fork gives up after twice the run's steps plus this many, because a change can start retries that never end.
+/// A fork gives up after twice as many simulator steps as the original run took, plus this many. The limit is needed
+/// because a change can start retries that never end.
 const EXTRA_STEPS_MAX: u64 = 50_000;
 /// The most events that a fork replays of a run with traffic. That's about two minutes at 50 visits a second.
 const TRAFFIC_EVENTS_MAX: u32 = 600_000;
-/// Reading an event into the ledger costs about a tenth of a step.
+/// How many trace events the ledger can read in about the time of one simulator step. Used to count reading toward a fork's
+/// work.
 pub(super) const EVENTS_PER_STEP: u32 = 10;
 
 /// A finished fork.
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub change: Change,
-    /// `None` if the fork gave up.
+    /// The answer that the question has in the fork, or `None` if the fork gave up.
     pub answer: Option<Answer>,
     pub differs: bool,
     /// The question, with the IDs that its subject has in the fork. `None` if the subject doesn't exist there.
@@ -46,24 +48,25 @@ pub struct Trial {
     /// The fork's whole script. Played from the start until `end`, it gives `answer`.
     pub commands: Vec<(SimTime, Rc<Command>)>,
     pub end: SimTime,
-    /// The fork's number for each request of the run.
+    /// Maps each request's ID in the original run to its ID in the fork.
     pub ops: BTreeMap<OpId, OpId>,
     /// The requests that had succeeded by `end` in the run, but not in the fork.
     pub failed: Vec<OpId>,
-    /// How much longer the request in question took in the fork, if the change is about its quorum or
-    /// undoes an action.
+    /// How much longer the request being explained took in the fork than in the original run. Measured only if the fork
+    /// changes that request's quorum or undoes an action.
     pub(crate) slower_by: SimDuration,
-    /// How much sooner the request in question ended in the fork.
+    /// How much sooner the request being explained ended in the fork than in the original run.
     pub(crate) faster_by: SimDuration,
-    /// The leader that the request in question went to, instead of the node that it named.
+    /// The leader that the fork sent the request being explained to, in place of the node that the request named.
     pub(crate) rerouted_to: Option<NodeId>,
     /// The earlier request that the change made slower, if later commands had to wait for it.
     pub(crate) awaited: Option<OpId>,
-    /// How much later than in the run the last command came, after waiting for slower requests.
+    /// How much later the last command was issued in the fork than in the original run, because the fork waited for slower
+    /// requests.
     pub(crate) delay: SimDuration,
-    /// Whether the request in question is a shopper's read, and stale in the fork.
+    /// Whether the request being explained is a shopper's read that is stale in the fork.
     pub(crate) is_stale: bool,
-    /// Whether the client of the request in question reached no node.
+    /// Whether the client of the request being explained reached no node in the fork.
     pub(crate) is_unsent: bool,
 }
 
@@ -80,10 +83,10 @@ enum Move<'a> {
     Step,
     /// Delivers a message that the script would have delivered if the run had needed it.
     Deliver(FlightId),
-    /// Delivers or drops the fork's counterpart of the awaited message with this index.
+    /// Delivers or drops a message of the fork. Holds the index of its original in `Fork::awaited`, and the fork's message.
     Handle(usize, Rc<Flight>),
     Replay(&'a Scripted),
-    /// Gives a message the fate that it drew in the run.
+    /// Drops or delays a message, so that it's lost or arrives as it did in the original run.
     RepeatDraw,
 }
 
@@ -92,7 +95,7 @@ pub(super) struct Fork {
     change: Change,
     aftermath: Aftermath,
     absentees: Absentees,
-    /// `None` if the fork draws afresh.
+    /// The original run's random delays and losses, for the fork to repeat. `None` if the fork draws its own.
     draws: Option<Draws>,
     world: World,
     ledger: Ledger,
@@ -103,11 +106,12 @@ pub(super) struct Fork {
     is_hopeless: bool,
     /// The events shared with the original run that the fork's ledger hasn't read yet.
     unread: std::ops::Range<u32>,
-    /// The place of the next command in the run's script.
+    /// The index of the next command to replay in the original run's script.
     next: usize,
     commands: Vec<(SimTime, Rc<Command>)>,
     ops: BTreeMap<OpId, OpId>,
-    /// How much later than in the run commands come, after waiting for a slower request.
+    /// How much later the fork's commands are issued than in the original run, because the fork has waited for a slower
+    /// request.
     delay: SimDuration,
     /// The messages that the change has yet to deliver or drop.
     awaited: Vec<Rc<Flight>>,
@@ -220,7 +224,8 @@ impl Fork {
         Progress::Running
     }
 
-    /// Returns the next move. If it makes a command wait, also returns when that command was due in the run.
+    /// Returns the fork's next move, or `None` if it's finished. If the move makes a command wait, the second value is the
+    /// time at which that command was due in the original run.
     fn next_move<'a>(&self, run: &'a Evidence) -> (Option<Move<'a>>, Option<SimTime>) {
         if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
             return (Some(now), None);
@@ -261,8 +266,8 @@ impl Fork {
         }
     }
 
-    /// Returns the next move toward an idle fork, if the run was idle too. A question about a suspicion gets none,
-    /// because suspicions expire.
+    /// Returns the next move that lets the fork run until it's idle, if the original run ended idle too. Returns `None` for
+    /// a question about a suspicion, because the suspicion would expire meanwhile.
     fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
         if let Some(visit) = run.visit() {
             return self.move_through_visit(visit);

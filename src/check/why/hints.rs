@@ -11,7 +11,7 @@ use crate::sim::ledger::OpRecord;
 use std::rc::Rc;
 
 impl Candidates<'_> {
-    /// Adds why neither a write's copy nor a hint reached a node.
+    /// Adds the facts that explain why `node` received `write` neither directly nor through a hint.
     pub fn explain_non_delivery(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         self.explain_first_copy(node, write, until);
         // A leader's log says nothing new about a write that is simply slow.
@@ -75,7 +75,8 @@ impl Candidates<'_> {
         self.run.key.is_some_and(|key| hint(&world, holder, target, key).is_some())
     }
 
-    /// Returns when and where a write left a hint for a node, or was refused one.
+    /// Finds the hint that `write` left for `node`, or that was refused. Returns the trace event, the node that kept or
+    /// refused the hint, and the hint's fate.
     pub fn hint_for(
         &self,
         node: NodeId,
@@ -111,7 +112,8 @@ impl Candidates<'_> {
         added.step.unhinted = window.map(|window| (window, vec![target]));
     }
 
-    /// Adds why a failed write at level ANY left no hint, which would have saved it.
+    /// Adds the facts that explain why a failed write at level ANY left no hint. One hint would have made the write
+    /// succeed.
     pub fn add_missing_hints(&mut self, write: &OpRecord, coordinator: NodeId, until: u32) {
         self.followed = Some(write.op);
         for node in self.replicas(until) {

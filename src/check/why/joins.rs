@@ -9,13 +9,14 @@ use crate::sim::history::History;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// Returns the numbers of the nodes that a command added.
+/// Returns the IDs of the nodes that a command added to the cluster.
 pub(super) fn added_by(history: &History, one: &Scripted) -> Range<u16> {
     let count = |event| narrow::<u16>(history.world_with_events(event).hosts().len());
     count(one.event)..count(one.event + 1)
 }
 
-/// The run's nodes that never join in a fork. Nodes that join after them get lower numbers there.
+/// The IDs of the nodes that join in the original run but never in a fork. Nodes that join after them get lower IDs in the
+/// fork.
 #[derive(Debug, Default)]
 pub(super) struct Absentees(BTreeSet<u16>);
 
@@ -50,7 +51,8 @@ impl Absentees {
         if let Endpoint::Node(node) = end { self.keeps(node) } else { true }
     }
 
-    /// Returns a command with the fork's node numbers, unless it's about an absent node.
+    /// Converts the node IDs in a command to the fork's IDs. Returns `None` if the command is only about nodes that never
+    /// join in the fork.
     pub fn edit(&self, mut command: Command) -> Option<Command> {
         if self.0.is_empty() {
             return Some(command);
@@ -120,7 +122,8 @@ impl Absentees {
         stays.then_some(command)
     }
 
-    /// Returns a question with the fork's node numbers, unless it's about an absent node.
+    /// Converts the node IDs in a question to the fork's IDs. Returns `None` if the question is about a node that never
+    /// joins in the fork.
     pub fn question(&self, mut question: Question) -> Option<Question> {
         let stays = match &mut question {
             Question::Copy { node, .. }
@@ -133,7 +136,7 @@ impl Absentees {
         stays.then_some(question)
     }
 
-    /// Returns a fork's answer with the run's node numbers.
+    /// Converts the node IDs in a fork's answer to the IDs that those nodes have in the original run.
     pub fn answer(&self, mut answer: Answer) -> Answer {
         if let Answer::Nodes(nodes) = &mut answer {
             for absent in &self.0 {

@@ -29,7 +29,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns when and where the key got a leader, before event `until`.
+    /// Lists each time a node became the key's leader before event `until`, as (trace event, node).
     fn elections(&self, until: u32) -> impl DoubleEndedIterator<Item = (u32, NodeId)> {
         let of = self.run.key.map(|key| key.id);
         self.notes(0..until).filter_map(move |(event, node, note)| {
@@ -56,7 +56,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds the promotion or election before `until` whose winner didn't have a write.
+    /// Adds a fact for an election or promotion, before event `until`, whose new leader didn't have `write`.
     pub fn add_leaders_without(&mut self, write: &OpRecord, until: u32) {
         if !self.policy.has_leaders() || self.has(|fact| matches!(fact, Fact::PromotedWithout(_))) {
             return;
@@ -87,7 +87,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns true if a node leads the key after `event`, although it doesn't have a write.
+    /// Returns true if `leader` leads the key just after `event`, but doesn't have the earlier `write`.
     fn lacks(&self, leader: NodeId, write: &OpRecord, event: u32) -> bool {
         let world = self.history.world_with_events(event + 1);
         world
@@ -138,7 +138,8 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Returns when and where replication became asynchronous, if it still was when a write was decided.
+    /// Returns the trace event at which the coordinator of `write` fell back to asynchronous replication, and that node.
+    /// Returns `None` unless semi-sync was still off when the write was decided.
     pub fn fallback(&self, write: &OpRecord) -> Option<(u32, NodeId)> {
         if !self.policy.has_leaders() {
             return None;
@@ -168,8 +169,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds why the leader lacks a write that a follower's answer had, and returns the fact that the follower was
-    /// ahead. Returns `None` in any other case.
+    /// Checks if a follower answered `read` with a write that the leader lacks. If so, adds the reason why the leader lacks
+    /// it, and returns the fact that the follower was ahead. Otherwise returns `None`.
     pub fn explain_lead(&mut self, read: &OpRecord) -> Option<Fact> {
         let Fact::FromFollower { leader } = self.role_in_read(read)? else { return None };
         let write = self.ledger.get(read.record.as_ref()?.siblings.last()?.origin)?;
@@ -181,7 +182,8 @@ impl Candidates<'_> {
         Some(Finding::AheadOfLeader(leader).into())
     }
 
-    /// Says whether the one node that answered a read was the leader.
+    /// Returns a fact that says whether the node that answered `read` was the leader or a follower. Returns `None` unless
+    /// the key had a leader and exactly one node answered.
     pub fn role_in_read(&self, read: &OpRecord) -> Option<Fact> {
         let ([only], leaders) = (&read.told_by[..], self.leaders(self.decided_at(read))) else {
             return None;

@@ -80,7 +80,7 @@ impl<'a> Candidates<'a> {
         Some(Updates { ledger: self.ledger, key: self.run.key?.id, until: self.end })
     }
 
-    /// Adds the updates that a set or a counter consists of, the surprising ones first.
+    /// Adds explanation steps for the updates that make up a set or a counter, the surprising ones first.
     pub fn add_updates(&mut self, state: &Rc<Crdt>) -> Option<()> {
         let updates = self.updates()?;
         let included =

@@ -24,14 +24,15 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds why a node missed a write, and how it got it after all.
+    /// Adds steps that explain why a node missed a write, and how the write reached the node later.
     pub fn explain_catch_up(&mut self, node: NodeId, write: &OpRecord) {
         let Some(store) = write.last_store_on(node, self.end) else { return };
         self.add_write(write.op);
         self.add_lateness(node, write, store);
     }
 
-    /// Adds how a write came to a node before event `until`, unless it came straight from its coordinator.
+    /// Adds steps that explain how a write reached a node before event `until`. Adds nothing if the write came straight
+    /// from its coordinator.
     pub fn add_detour(&mut self, node: NodeId, write: OpId, until: u32) {
         let Some(write) = self.ledger.get(write) else { return self.add_arrival(node, 0..until) };
         if let Some(store) = write.last_store_on(node, until).filter(|store| !store.is_direct) {
@@ -54,7 +55,7 @@ impl<'a> Candidates<'a> {
         self.add_arrival(node, store.event..store.event + 1);
     }
 
-    /// Adds why a node doesn't have a write at event `until`.
+    /// Adds steps that explain why a node doesn't have a write at event `until`.
     pub fn explain_absence(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         self.followed = Some(write.op);
         self.add_leaders_without(write, until);
@@ -113,7 +114,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds the nodes that purged a delete's tombstone, and so can't spread the delete anymore.
+    /// Adds steps about the nodes that purged a delete's tombstone, and so can't spread the delete anymore.
     pub fn add_purges(&mut self, delete: &OpRecord) {
         for (event, node, note) in self.notes(delete.invoked_event..self.end) {
             if matches!(note, Note::Purged { key } | Note::Reaped { key, .. } if *key == delete.key)
@@ -292,7 +293,7 @@ impl<'a> Candidates<'a> {
         )
     }
 
-    /// Adds that a node didn't keep a write, if `event` is that write's arrival.
+    /// Adds a step saying that `node` didn't keep `write`, if `event` is that write's arrival.
     pub fn add_ignored(&mut self, node: NodeId, write: &OpRecord, event: u32) {
         let is_arrival = |it: &TraceEvent| match &it.kind {
             TraceKind::Delivered(flight) => flight.envelope.message.op() == Some(write.op),
@@ -305,7 +306,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds why a node didn't keep a write that reached it at `event`.
+    /// Adds steps that explain why a node didn't keep a write that reached it at `event`.
     fn explain_rejection(&mut self, node: NodeId, write: &OpRecord, event: u32) {
         let world = self.history.world_with_events(event + 1);
         match world.node(node).and_then(|it| it.store().get(write.key, Replica::own(node))) {

@@ -87,7 +87,8 @@ impl<'a> Candidates<'a> {
         self.add(event, node, Fact::Suspected(peer), []);
     }
 
-    /// Returns the event at which `node` began to suspect `peer`, unless it trusted it again since.
+    /// Returns the event at which `node` began to suspect `peer`, or `None` if `node` doesn't suspect `peer` just before
+    /// event `until`.
     fn suspected_at(&self, node: NodeId, peer: NodeId, until: u32) -> Option<u32> {
         let (event, _, note) = self.notes(0..until).rfind(|(_, by, note)| {
             *by == node && matches!(note, Note::Suspects(of) | Note::Trusts(of) if *of == peer)
@@ -183,8 +184,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the fault that stood between `peer` and `place` at an event. A request needs the link to work in both
-    /// directions, but a copy only toward `place`.
+    /// Returns the fault that kept `peer` from reaching `place` at `event`, if any. A request needs the link to work in
+    /// both directions, but a copy needs only the direction toward `place`.
     pub fn fault(
         &self,
         peer: Endpoint,
@@ -223,7 +224,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Returns whether a node was down or paused at an event, and the change that keeps it up.
+    /// Checks if the node `end` was down or paused at `event`. If so, returns which of the two, and the change that would
+    /// keep the node running in a fork.
     pub fn outage(&self, end: Endpoint, event: u32) -> Option<(Obstacle, Change)> {
         let Endpoint::Node(node) = end else { return None };
         let (mut state, mut causes) = (None, Vec::new());
@@ -251,7 +253,8 @@ impl<'a> Candidates<'a> {
         Some((state?, Change::KeepUp(causes)))
     }
 
-    /// Returns the commands that separate two ends at an event, in either direction.
+    /// Returns the trace events of the commands that block messages between `one` and `other` at `event`, in either
+    /// direction.
     fn partitions(&self, one: Endpoint, other: Endpoint, event: u32) -> Vec<u32> {
         let (mut all, mut back) = (self.cuts(one, other, event), self.cuts(other, one, event));
         back.retain(|cut| !all.contains(cut));
@@ -259,7 +262,7 @@ impl<'a> Candidates<'a> {
         all
     }
 
-    /// Returns the commands that block messages from one end to the other at an event.
+    /// Returns the trace events of the commands that block messages from `one` to `other` at `event`.
     pub fn cuts(&self, one: Endpoint, other: Endpoint, event: u32) -> Vec<u32> {
         let mut found = Vec::new();
         for scripted in self.run.commands_until(event) {

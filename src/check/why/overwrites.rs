@@ -73,7 +73,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds that a leader's put dropped the cells that it didn't name.
+    /// If `put` dropped cells that the previous write had set and `put` didn't name, adds that fact. It applies to a put
+    /// through a leader.
     fn add_replaced_cells(&mut self, put: &OpRecord) {
         let cells = |write: &OpRecord| match &write.value {
             Some(Value::Row(cells)) => Some(Rc::clone(cells)),
@@ -89,7 +90,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds that a node preferred the copy `kept` to a write.
+    /// Adds why `node` has the copy `kept` instead of `write`.
     pub fn add_outranking(&mut self, node: NodeId, write: &OpRecord, kept: &Record, event: u32) {
         let Some(last) = kept.siblings.last().map(|version| version.origin) else { return };
         let is_kept = |op: &OpId| kept.siblings.iter().any(|version| version.origin == *op);
@@ -133,7 +134,8 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Adds the last lost update whose items a read still lacks, even if other puts followed it.
+    /// Adds the last lost update whose items are still missing from `copy`, the result of `read`. Other puts may have
+    /// followed that lost update.
     pub fn add_earlier_lost_update(&mut self, read: &OpRecord, copy: &Record) {
         let is_gone = |item: &Rc<str>| !copy.values().any(|value| value.items().contains(item));
         let mut updates = recent_lost_updates(self.ledger, read.key, 0..read.invoked_event);
@@ -145,8 +147,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds where a write's timestamp came from, unless that was a correct clock. `matters` says whether a clock's
-    /// offset is certainly relevant. If not, a fork has to show that.
+    /// Adds where a write's timestamp came from, unless it came from a correct clock. `matters` returns true if a clock's
+    /// offset is certainly relevant. Otherwise a fork has to show that the offset is relevant.
     pub fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
         let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
         if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)

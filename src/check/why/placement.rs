@@ -44,7 +44,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds what a change of members, begun at event `since`, has done to the key so far.
+    /// Adds facts on how far a membership change has moved the key so far. The change began at trace event `since`.
     fn add_progress(&mut self, since: u32) {
         let (world, last) = (&self.run.world, self.end - 1);
         for (event, from, note) in self.notes(since..self.end) {

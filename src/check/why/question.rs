@@ -45,8 +45,8 @@ pub enum Question {
     CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
     Replica { node: NodeId, key: Key },
-    /// Why did this request take so long? [`Self::Reply`] also explains a wait, but only if it has few other causes to
-    /// list.
+    /// Why did this request take so long? [`Self::Reply`] also explains a wait, but only if that explanation has few other
+    /// causes to list.
     Delay(OpId),
 }
 

@@ -9,7 +9,7 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::time::SimDuration;
 
-/// An event, the node with the queue, and what the queue did.
+/// A delay in a node's queue: the number of a trace event, the node, and what its queue did to the job.
 pub(super) type Delay = (u32, NodeId, Finding);
 
 fn delay(job: &Job, effect: QueueEffect) -> Delay {
@@ -40,7 +40,8 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns the queue that dropped a message, or still had it at `until`.
+    /// Returns the delay in a node's queue, if the queue dropped the message `flight` or still held it at the trace event
+    /// `until`.
     pub fn queue_of(&self, flight: &Flight, until: u32) -> Option<Delay> {
         let is_its = |job: &Job| job.flight().is_some_and(|it| it.id == flight.id);
         let (job, step) = self.last_job(flight.event, until, is_its)?;
@@ -58,8 +59,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns the delay in a node's queue, if it made up at least half of a wait of `length` that ended in `event`. A
-    /// job that found the queue empty counts only if `was_slow` is true.
+    /// Returns the time that a job spent in a node's queue, if that was at least half of a wait. The wait lasted `length`
+    /// and ended with `event`. A job that found the queue empty counts only if `was_slow` is true.
     pub fn queue_behind(
         &self,
         event: &TraceEvent,

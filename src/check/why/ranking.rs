@@ -52,8 +52,8 @@ struct Culprit {
 }
 
 impl Suspects {
-    /// Returns the explanation's steps in time order. If a fork is still missing from `trials`, returns its change as
-    /// the error.
+    /// Returns the explanation's steps in time order. If a fork that it needs isn't in `trials` yet, the error is the
+    /// change that this fork must make.
     pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
         let facts = self.facts.iter().map(|fact| self.test(fact.clone(), trials));
         let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
@@ -97,8 +97,8 @@ impl Suspects {
         Ok(most_telling(facts, culprits, self.question))
     }
 
-    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a fork is still missing, returns its change as
-    /// the error.
+    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a fork that it needs hasn't been played yet, the
+    /// error is the change that this fork must make.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
         let mut is_refuted = self.can_refute
             && fact.step.fact.contribution() != Contribution::Decision
@@ -119,8 +119,8 @@ impl Suspects {
         Ok(fact)
     }
 
-    /// Returns true if a fork confirms this fact only by reading other values, not by making the read fail. Any R fails
-    /// once it's too large, so a failure counts only if it stops a read from missing a write.
+    /// Returns true if a fork confirms this fact only when its read returns other values, not when its read fails. Any read
+    /// fails once R is too large, so a failure is evidence only if the original read missed a write.
     fn needs_values(&self, fact: &Candidate) -> bool {
         let is_missed = |it: &Candidate| {
             matches!(it.step.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
@@ -156,7 +156,7 @@ impl Suspects {
     }
 }
 
-/// Marks a fact that names the action as a cause. It prefers a fact that is a cause already.
+/// Finds a fact that mentions `action`, and marks that fact as a cause. It prefers a fact that is a cause already.
 fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change>) {
     let tellers = facts.iter_mut().filter(|it| it.tells(action));
     if let Some(teller) = tellers.min_by_key(|it| it.step.is_background()) {
@@ -264,7 +264,7 @@ fn most_telling(
     steps
 }
 
-/// Returns true for background that goes without saying, or that another step implies.
+/// Returns true if `step` is only background, and either goes without saying or is implied by another step in `all`.
 fn is_filler(step: &Step, all: &[Step]) -> bool {
     let is_implied_by = |other: &Step| match (&step.fact, &other.fact) {
         (Fact::Answered { behind, .. }, _) => behind.is_empty(),

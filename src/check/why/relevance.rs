@@ -5,15 +5,15 @@ use super::{Deciding, Fact, Finding, Obstacle};
 /// What a fact contributes to an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Contribution {
-    /// A node's recorded decision that produced the answer. It's always a cause: forks only look for a change that
-    /// would have helped.
+    /// A node's recorded decision that produced the answer. It always counts as a cause. Forks don't test it, and only look
+    /// for a change that would have helped.
     Decision,
     /// A recorded event that made, moved or removed the data in question, or held the request up. It's a cause
     /// unless its forks refute it.
     Link,
     /// A state or an action. It counts as a cause only if a fork confirms it, and is otherwise shown as background.
     Circumstance,
-    /// Background like `Circumstance`, but the first to be dropped when there are too many steps.
+    /// Background information, like `Circumstance`. These steps are dropped first when an explanation is too long.
     Context,
 }
 

@@ -138,7 +138,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns false if a node confirmed a write without keeping it, as it does for an older timestamp.
+    /// Returns true if every node that confirmed `write` also stored it. A node may confirm a write without storing it, for
+    /// example if the write's timestamp is older than that of the node's copy.
     fn is_all_stored(&self, write: &OpRecord) -> bool {
         write.told_by.iter().all(|replica| write.was_stored_on(replica.holder, self.end))
     }
@@ -205,8 +206,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds that a read ended with fewer than R answers, because "not found" didn't count toward R. Returns true if it
-    /// added a step.
+    /// Adds the fact that a read ended with fewer than R answers, because "not found" didn't count toward R. Returns true
+    /// if it added the fact.
     fn add_uncounted(&mut self, read: &OpRecord, needed: u8) -> bool {
         let event = self.decided_at(read);
         let is_short =
@@ -299,8 +300,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Says why the quorums of a read and a write had no node in common, if they hadn't. Also returns the
-    /// changes that would make them overlap.
+    /// If the quorums of `read` and `write` had no node in common, returns the fact that says why, and the changes that
+    /// would make the quorums overlap.
     fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<(Fact, Vec<Change>)> {
         let (w, n) = (self.needed(write)?, self.policy.quorum.n);
         let confirmed = |node| write.told_by.iter().any(|replica| replica.holder == node);
@@ -363,7 +364,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns the event at which a node looked up its copy for a read.
+    /// Returns the number of the trace event at which `node` looked up its copy for `read`.
     pub fn read_at(&self, read: &OpRecord, node: NodeId) -> u32 {
         let mut events = self.events(read.invoked_event..self.decided_at(read)).iter();
         let asked = events.rfind(|event| match &event.kind {

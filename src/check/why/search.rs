@@ -19,12 +19,14 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// A run with at most this many actions gets the larger budget for forks. A person's run usually has this few and may
-/// be long, while a script's has more.
+/// A run with at most this many actions gets the larger budget for forks, `FEW_EVENTS_MAX`. A run made by hand usually has
+/// this few actions but may be long, while a scripted run has more actions.
 const FEW_ACTIONS: usize = 16;
-/// The trace events that the forks of a run with few actions may replay together.
+/// The most trace events that all forks of one explanation may replay in total, if the run has at most `FEW_ACTIONS`
+/// actions.
 const FEW_EVENTS_MAX: u64 = 80_000;
-/// The trace events that the forks of a run with more than `FEW_ACTIONS` actions may replay together.
+/// The most trace events that all forks of one explanation may replay in total, if the run has more than `FEW_ACTIONS`
+/// actions.
 const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
 /// The most faults that are undone together.
@@ -62,7 +64,7 @@ pub(super) fn overlapping(
 }
 
 impl Action {
-    /// Returns true for a fault or a changed setting.
+    /// Returns true if the action is a fault, or a setting that was changed from the preset's value.
     pub(super) fn can_overlap(&self) -> bool {
         self.role() == Role::Fault
             || self.adjustment().is_some_and(|it| it.origin != Origin::Preset)
@@ -144,8 +146,8 @@ impl Candidates<'_> {
         is_join.then(|| super::joins::added_by(self.history, one)).into_iter().flatten()
     }
 
-    /// Creates an action. One that affects the whole cluster has no `places`, so it's shown at the node or client of
-    /// the latest step.
+    /// Creates an action. `places` is empty for an action that affects the whole cluster. Such an action is shown at the
+    /// node or client of the explanation's latest step.
     fn action(
         &self,
         event: u32,

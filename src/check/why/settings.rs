@@ -58,14 +58,15 @@ impl Parameter {
         }
     }
 
-    /// Returns true if only a new cluster can have another value, so that no fork can.
+    /// Returns true if the parameter can only be set when a cluster is created. A fork can't change such a parameter.
     pub(super) fn is_fixed(self) -> bool {
         matches!(self, Self::Knob(knob) if knob.is_fixed())
     }
 }
 
 impl Adjustment {
-    /// Restores the earlier value, and lowers the counts that this would leave above N.
+    /// Restores the parameter's earlier value in `policy`. Lowers any quorum count, such as R or W, that would then exceed
+    /// N.
     pub(super) fn put_back(&self, policy: &mut Policy) {
         let n = policy.quorum.n;
         match self.parameter {
@@ -84,8 +85,8 @@ impl Adjustment {
         }
     }
 
-    /// Returns true if `fact`'s sentence already gives this setting's value. A count that was changed during the run
-    /// still gets its own step.
+    /// Returns true if the sentence for `fact` already states this setting's value, so that the setting needs no step of
+    /// its own. An N, R or W that was changed during the run still gets its own step.
     pub(super) fn is_told_by(&self, fact: &Fact) -> bool {
         use QuorumCount::{R, W};
         match (self.parameter, fact) {

@@ -39,7 +39,7 @@ impl Evidence {
         Some(visit_of(self.question.op()?)?.0)
     }
 
-    /// Returns the time just before the shopper's request that `change` affects, when a fork must apply it. Returns
+    /// Returns the time at which a fork must apply `change`: just before the shopper's request that it affects. Returns
     /// `None` if it affects no shopper's request.
     pub fn prelude_time(&self, change: &Change) -> Option<SimTime> {
         let op = match *change {
@@ -54,7 +54,7 @@ impl Evidence {
         Some(SimTime(request.invoked_at.as_us().saturating_sub(1)))
     }
 
-    /// Returns the command that makes the change at [`Self::prelude_time`].
+    /// Returns the command that applies `change` in a fork. It's meant to run at [`Self::prelude_time`].
     pub fn prelude(&self, change: &Change, policy: &Policy) -> Command {
         let mut policy = policy.clone();
         match *change {
@@ -73,8 +73,9 @@ impl Evidence {
         Command::Set(Box::new(policy))
     }
 
-    /// Returns whether a shopper's request ended better or worse in a fork. Other items in the cart don't count as a
-    /// difference, and neither does a request that the fork's visit never sent.
+    /// Returns true if a shopper's request ended better or worse in a fork. Other items in the cart don't count as a
+    /// difference, and neither does a request that the fork's visit never sent. Returns `None` if this check doesn't apply
+    /// to the question.
     pub fn differs_for_shopper(&self, answer: &Answer, fork: &Ledger) -> Option<bool> {
         let op = self.visit().and(self.question.op())?;
         match (self.question, answer) {
@@ -104,8 +105,8 @@ impl Candidates<'_> {
         self.has(|fact| matches!(*fact, Fact::Unreached { obstacle, .. } if fits(obstacle)))
     }
 
-    /// Drops the facts that only a fork could confirm. After a fault, it keeps "no sloppy quorum", because stand-ins do
-    /// help against a fault.
+    /// Drops the facts that only a fork could confirm. If the run had a fault, the fact "no sloppy quorum" stays, because
+    /// stand-ins are known to help against faults.
     pub fn remove_guesses(&mut self) {
         let has_fault = self.has_obstacle(|obstacle| !is_chance(obstacle));
         self.list.retain(|it| {

@@ -52,7 +52,7 @@ pub(crate) enum Counted {
     Any,
     /// The write waited for DW confirmations, because DW is larger than W.
     Dw,
-    /// Semi-synchronous replication had timed out.
+    /// The leader acknowledged the write alone, because semi-synchronous replication had timed out.
     LeaderAlone,
     /// A change of members added this many nodes to W.
     Pending(u8),
@@ -63,7 +63,7 @@ pub(crate) enum Counted {
 pub(super) enum Standing {
     /// A fork without the step's cause gives another answer, or a much faster one.
     Confirmed,
-    /// No fork can prevent it, so it's neither confirmed nor refuted.
+    /// No fork can prevent the step, so it's neither confirmed nor refuted.
     Open,
     /// A fork without the step's cause gives the same answer.
     Refuted,
@@ -90,8 +90,8 @@ impl Step {
         }
     }
 
-    /// Returns true if the step covers a period that begins at its time. Up to 100 ms counts as one moment, because
-    /// copies that are sent together arrive within that.
+    /// Returns true if the step describes a period of time, not a single moment. A span of up to 100 ms counts as one
+    /// moment, because copies that are sent together arrive within 100 ms of each other.
     pub(crate) fn is_lasting(&self) -> bool {
         self.fact.is_lasting() || self.until.since(self.at).as_us() > 100_000
     }
@@ -161,7 +161,8 @@ impl Fact {
         matches!(self, Self::Acknowledged { .. } | Self::Unacknowledged(_))
     }
 
-    /// Returns true if a partition lay between the coordinators of conflicting writes.
+    /// Returns true if the fact is a network partition or a cut link, such as one between the coordinators of conflicting
+    /// writes.
     pub(crate) fn is_separation(&self) -> bool {
         matches!(self, Self::Commanded(it) if matches!(**it, Command::Partition(_) | Command::Cut(..)))
     }
@@ -215,7 +216,8 @@ impl Fact {
         }
     }
 
-    /// Returns true if both facts would read the same. A node that is down is down for every peer.
+    /// Returns true if both facts would be worded the same. Two facts about a node that is down or paused can match even if
+    /// their peers differ, because no peer can reach that node.
     pub(super) fn says_same_as(&self, other: &Self) -> bool {
         let outage = |fact: &Self| match *fact {
             Self::Unreached {
@@ -244,7 +246,7 @@ pub enum Fact {
     Stored {
         needed: u8,
     },
-    /// The step's nodes answered a read. Those in `behind` lacked what it returned.
+    /// The step's nodes answered a read. The nodes in `behind` lacked the data that the read returned.
     Answered {
         needed: u8,
         behind: Vec<NodeId>,
@@ -364,7 +366,7 @@ pub enum Fact {
     PromotedWithout(OpId),
     /// The leader had given up on semi-synchronous replication.
     StoppedWaiting,
-    /// The step's nodes got a write from before a purge, which `from` had kept for them.
+    /// The step's nodes received a write that is older than a purge. `from` had kept that write for them.
     OldHint {
         from: Endpoint,
         write: OpId,
@@ -421,7 +423,7 @@ pub enum Fact {
         op: OpId,
         one_way: SimDuration,
     },
-    /// One copy of a write left for the data center of the step's node, and didn't get there.
+    /// The single copy of a write that was sent to the data center of the step's node didn't arrive there.
     Relayed {
         relay: Endpoint,
         /// The copy's travel time between the data centers, or `None` if it's lost or held.

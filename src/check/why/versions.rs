@@ -20,7 +20,7 @@ use std::rc::Rc;
 pub(super) const WRITERS_MAX: usize = 3;
 
 impl<'a> Candidates<'a> {
-    /// Adds the write or the initial value behind a version.
+    /// Adds a step to the explanation for the write, or the initial value, that created a version.
     pub fn add_write(&mut self, op: OpId) {
         let scripted = self.run.command_of(op);
         if let Some(write) = self.ledger.get(op) {
@@ -39,7 +39,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Takes out the step about a write, because another step tells it in passing.
+    /// Removes the step about a write from the explanation, because another step already mentions that write.
     pub fn remove_write(&mut self, op: OpId) {
         self.list.retain(|known| known.step.fact != Fact::Wrote(op));
     }
@@ -97,7 +97,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds the writes that a write's context came from, and the coordinator that extended it.
+    /// Adds steps that explain a write's clock: the earlier writes that its context came from, and the coordinator that
+    /// added its own entry.
     pub fn explain_clock(&mut self, write: &OpRecord) {
         let Some((node, version)) = write.coordinator.zip(write.written.as_ref()) else { return };
         let other = self.replicas(write.made_event()).into_iter().find(|other| *other != node);
@@ -152,7 +153,7 @@ impl<'a> Candidates<'a> {
         self.add(event, node, fact, flight.map(|flight| Change::Drop(Rc::clone(flight))));
     }
 
-    /// Returns true if the steps so far tell of a wipe of the node's disk.
+    /// Returns true if the explanation already has a step in which the node's disk is wiped.
     fn was_wiped(&self, node: NodeId) -> bool {
         self.has(|fact| {
             matches!(fact, Fact::Commanded(command)
@@ -160,7 +161,7 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Adds the writes that a copy consists of, and why they are what is left.
+    /// Adds steps that name the writes in `copy`, and explain why those writes are the ones that survived.
     pub fn add_origins(&mut self, copy: &Record) {
         if let Some(state) = &copy.crdt {
             self.add_updates(state);
@@ -198,7 +199,7 @@ impl<'a> Candidates<'a> {
         self.add_overwrite(write, Some(&writers));
     }
 
-    /// Adds that a read returned a value whose TTL had run out.
+    /// Adds a step to the explanation if the read returned a value whose TTL had already run out.
     fn add_overdue(&mut self, write: &OpRecord, copy: &Record) -> Option<()> {
         let read = self.request().filter(|it| !it.is_write() && !copy.is_deleted())?;
         if self.policy.expiry_delay > SimDuration::ZERO
@@ -210,7 +211,7 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds that a write's cells in a copy have expired, if any have.
+    /// Adds a step to the explanation if any of the cells that `write` wrote have expired in `copy`.
     pub fn add_expiry(&mut self, write: &OpRecord, copy: &Record) {
         self.add_overdue(write, copy);
         let Some((_, event)) = write.expired.filter(|(_, event)| *event < self.end) else { return };

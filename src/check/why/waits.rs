@@ -13,12 +13,12 @@ use crate::time::SimDuration;
 
 /// A message is slow if it takes more than this many times its link's mean latency.
 const SLOW: u64 = 3;
-/// An explanation of a reply also explains the request's wait only if it has at most this many other causes.
+/// The most other causes that a reply's explanation may have and still explain why the request had to wait.
 const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
-    /// Adds the longest wait of a successful request, unless that was an ordinary message. Another failed
-    /// connection that took as long is added too.
+    /// Adds a successful request's longest wait to the explanation, unless it was a wait for a message of ordinary speed.
+    /// Any other failed connection that took equally long is added too.
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
@@ -53,8 +53,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the request in question if it was slow and no fact says why. For a lost update, the put that dropped the
-    /// items is checked first.
+    /// Returns the request being explained, if it was slow and no fact in the explanation says why. For a lost update, the
+    /// put that dropped the items is checked first.
     pub fn untold_delay(&mut self) -> Option<OpId> {
         let (Question::Reply(op)
         | Question::LostUpdate(op)
@@ -89,7 +89,7 @@ impl<'a> Candidates<'a> {
         self.run.is_about_delay || self.missed.is_none() && told.count() <= OTHER_CAUSES_MAX
     }
 
-    /// Returns true if a message between nodes that took this long would be slow.
+    /// Returns true if `took` counts as slow for a message between nodes: more than `SLOW` times the mean latency.
     fn is_long(&self, took: SimDuration) -> bool {
         let usual = self.history.beginning().network().map(|network| network.latency.mean());
         usual.is_some_and(|usual| took.as_us() > usual.as_us().saturating_mul(SLOW))
@@ -159,7 +159,7 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the nodes that a timer found silent.
+    /// Returns the nodes that hadn't answered when a timer fired. `fired` is that timer's trace event.
     fn silent_at(&self, fired: &TraceEvent) -> Vec<NodeId> {
         let effects = self.events(fired.number + 1..self.end).iter();
         let effects = effects.take_while(|event| event.at == fired.at);
@@ -192,7 +192,7 @@ impl<'a> Candidates<'a> {
         true
     }
 
-    /// Returns how long the request in question took, if a step says that it had to wait.
+    /// Returns how long the request being explained took, if a step of the explanation says that it had to wait.
     pub fn long_duration(&self) -> Option<SimDuration> {
         let Question::Reply(op) = self.run.question else { return None };
         let request =

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Row {
-    /// Merges `cell` into the row, comparing expired cells by their content before expiry (`lapsed`). That way, no
-    /// node's clock changes the winner.
+    /// Merges `cell` into the row. An expired cell is compared by the content that it had before it expired, which is
+    /// `lapsed` for `cell`. That way, the winner doesn't depend on any node's clock.
     pub(super) fn write_as_on_disk(
         &mut self,
         name: &Rc<str>,

@@ -26,13 +26,14 @@ pub(crate) enum CounterRule {
     Leader,
 }
 
-/// What one actor has counted. In the derived order, the newer copy is greater.
+/// One actor's share of a counter. The derived `Ord` ranks the newer of two copies of a column higher.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Column {
     /// The column's version in Cassandra: the node's clock at its last increment, or the previous version plus one if
     /// that's higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
     pub clock_us: i64,
-    /// The number of increments, which pictures show. It orders copies as `clock_us` does, until a restore.
+    /// The number of increments in this column, which the page shows. It orders the column's copies as `clock_us` does,
+    /// unless a node was restored from a backup.
     pub version: u64,
     pub up: u64,
     pub down: u64,
@@ -108,7 +109,8 @@ impl Counter {
         self.recent(dot.actor).iter().nth_back(saturate(later)).is_none_or(|it| it.write == write)
     }
 
-    /// Undoes the increments that a leader applied after `write`. Returns `None` if it knows of none.
+    /// Returns the counter without the increments that a leader applied after `write`. Returns `None` if this copy records
+    /// no such increments.
     pub fn rewound_to(&self, write: OpId) -> Option<Self> {
         let own = self.recent.values().flat_map(|all| all.iter()).find(|it| it.write == write)?;
         let mut earlier = self.clone();
@@ -122,14 +124,14 @@ impl Counter {
         (earlier != *self).then_some(earlier)
     }
 
-    /// Estimates the memory in entries: the columns, plus the recent increments of one column. A copy shares the other
-    /// columns' increments with its predecessor.
+    /// Estimates the counter's memory use, in entries: one per column, plus the longest list of recent increments. Only one
+    /// list counts, because a copy shares the other lists with the copy that it was made from.
     pub fn size(&self) -> usize {
         self.columns.len() + self.recent.values().map(|it| it.len()).max().unwrap_or(0)
     }
 
-    /// Keeps the newer copy of each column. The rules differ only if an actor has forgotten its column,
-    /// as after a restore from a backup.
+    /// Merges two copies of a counter, keeping the newer version of each column. Every `CounterRule` gives the same result,
+    /// unless an actor has forgotten its column, as after a restore from a backup.
     #[must_use]
     pub fn merged(&self, other: &Self) -> Self {
         let mut merged = Self { rule: self.rule.max(other.rule), ..self.clone() };

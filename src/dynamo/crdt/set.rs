@@ -21,7 +21,7 @@ pub(crate) struct AddWinsSet {
 }
 
 impl AddWinsSet {
-    /// Gives the item one new tag, which replaces the tags that it has here.
+    /// Adds the item with one new tag, which replaces any tags that the item has in this copy. Returns the new tag.
     pub fn add(&mut self, item: &Rc<str>, actor: Actor) -> Dot {
         let tag = self.clock.increment(actor, SimTime::ZERO);
         self.items.insert(Rc::clone(item), vec![tag]);
@@ -73,7 +73,7 @@ impl AddWinsSet {
         removes.into_iter().for_each(|(item, seen)| self.remove(&item, &seen));
     }
 
-    /// Returns true if this remove would change nothing here.
+    /// Returns true if removing `item` with the context `seen` would change nothing in this copy.
     pub fn has_removed(&self, item: &str, seen: &VectorClock) -> bool {
         let mut known = self.waiting.get(item).cloned().unwrap_or_default();
         known.merge(&self.clock);

@@ -80,7 +80,7 @@ message_kinds! {
     /// A node starts a term and asks for a promise.
     TakeOver: Request, "take-over", "new term";
     Promise: Reply, "promise", "promise";
-    /// A later term was promised.
+    /// A node tells a leader that it has promised a later term.
     Deposed: Reply, "deposed", "term rejection", "deposed";
     /// A leader checks that its term is still current.
     Confirm: Request, "confirm", "leader check", "still leader?";

@@ -52,7 +52,8 @@ impl ClientRequest {
         matches!(self.intent.as_deref(), Some(Intent::If(_) | Intent::Serial))
     }
 
-    /// Returns true for a Paxos put at ANY. It succeeds once a majority has accepted (`commitPaxos`).
+    /// Returns true for a Paxos put at level ANY. Such a put succeeds once a majority has accepted it, without waiting for
+    /// the commit (Cassandra's `commitPaxos`).
     pub(crate) fn skips_commit_wait(&self, policy: &Policy) -> bool {
         self.condition().is_some() && !policy.has_leaders() && self.required(policy).hint_is_enough
     }

@@ -13,8 +13,8 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// Records a write that the leader is about to store as open, which hides it until it's acknowledged. It's visible
-    /// at once if the leader's copy is enough and no earlier write is open.
+    /// Records a write that the leader is about to store as an open write, which stays hidden from reads until it's
+    /// acknowledged. The write is visible at once if the leader's own copy is enough and no earlier write is open.
     pub(super) fn open_write(
         &mut self,
         env: Env<'_>,
@@ -64,8 +64,8 @@ impl Node {
         self.note_visible(key, shown, effects);
     }
 
-    /// Logs that the write `shown` became visible to reads. Skips a write whose client is still waiting, because that
-    /// one logs its quorum instead.
+    /// Logs that the write `shown` became visible to reads. Skips a write whose client is still waiting, because such a
+    /// write is logged when it reaches its quorum.
     pub(super) fn note_visible(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
         let Some(op) = shown else { return };
         let waits = self.volatile.work.get(&op).is_some_and(|work| {

@@ -11,7 +11,7 @@ impl Node {
         self.view.ring.primaries(key, n).contains(&self.id)
     }
 
-    /// Returns the keys that the node has handed over and doesn't serve.
+    /// Returns the keys that the node has handed over to other nodes, and of which it's no longer a replica.
     pub(crate) fn leftovers(&self, n: u8) -> impl Iterator<Item = Key> {
         self.store.handed_over().filter(move |key| !self.is_replica(*key, n))
     }
@@ -20,8 +20,8 @@ impl Node {
         self.store.handed_over_key(key).is_some_and(|key| !self.is_replica(key, n))
     }
 
-    /// Serves handed-over keys again if this node has become their replica again. A node that has left the cluster
-    /// drops them all.
+    /// Reviews the keys that this node has handed over. It serves a key again if it has become that key's replica again,
+    /// and drops them all if it has left the cluster.
     pub(super) fn review_leftovers(&mut self, env: Env<'_>, effects: &mut Effects) {
         for key in self.store.handed_over().collect::<Vec<Key>>() {
             if self.has_left() {

@@ -48,8 +48,8 @@ impl Node {
         holds
     }
 
-    /// Tells the client that its put's condition failed, and returns the current value. That is a read, so a leader
-    /// with a term must first confirm that it still leads.
+    /// Tells the client that its put's condition failed, and sends it the current value. Sending the value counts as a
+    /// read, so a leader with a term must first confirm that it still leads.
     fn report_failed_condition(
         &mut self,
         env: Env<'_>,

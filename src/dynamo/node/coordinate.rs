@@ -17,8 +17,9 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Pins the current N, R and W on a request, unless a forwarding node already did. Local levels refer to this node's
-/// data center. A single leader pins them again for a put that has waited, because W is that server's setting.
+/// Records the cluster's current N, R and W in a request, unless a forwarding node already did. Levels such as
+/// `LOCAL_QUORUM` then refer to the data center of `node`. A single leader records N, R and W again for a put that has
+/// waited, because W is the leader's own setting.
 fn pin_quorum(
     request: &Rc<ClientRequest>,
     cluster: &super::Cluster,
@@ -71,9 +72,9 @@ impl Node {
         plan
     }
 
-    /// Returns this node's record of failed peers if one of the request's stand-ins has already failed, so that the
-    /// request avoids them. A node remembers a failed peer until it hears from it (section 4.8.3). Retrying them all
-    /// would let a long row of dead nodes use up every request's time-out.
+    /// Returns this node's record of failed peers, for a request to avoid, or `None` until one of the request's stand-ins
+    /// has failed. A node remembers a failed peer until it hears from that peer (section 4.8.3). If requests retried all
+    /// such peers, a long row of dead nodes would use up every request's time-out.
     fn avoided(&self, has_lost_stand_in: bool) -> Option<&Beliefs> {
         has_lost_stand_in.then_some(&self.volatile.failure_detector)
     }

@@ -101,7 +101,7 @@ impl Node {
         (required.with_more(more).answers, refusal.filter(|shortfall| !may_wait(shortfall)))
     }
 
-    /// Returns a write's N and quorum, and whether stand-ins count toward it.
+    /// Returns (the write's N, the acknowledgements that it requires, whether stand-ins count toward those).
     #[inline]
     fn quorum_of_write(&self, request: &ClientRequest, policy: &Policy) -> (u8, Required, bool) {
         let mut required = self.required_now(request.required(policy));
@@ -214,8 +214,8 @@ impl Node {
         }
     }
 
-    /// Overwrites the local copy. Merging again could resurrect superseded versions if the clock was
-    /// truncated.
+    /// Overwrites the local copy with `record`, without merging the two. A merge could resurrect superseded versions if the
+    /// record's clock was truncated.
     fn replace(
         &mut self,
         env: Env<'_>,

@@ -12,8 +12,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Returns the copy with exactly those values expired whose TTL has run out at `clock_us`. That time can be negative on
-/// a slow clock.
+/// Returns the copy as it is at the wall-clock time `clock_us`: a value is expired if and only if its TTL has run out by
+/// then. `clock_us` can be negative on a slow clock.
 pub(super) fn as_of(record: &Rc<Record>, clock_us: i64) -> Rc<Record> {
     let record = record.revived(clock_us);
     let expired = u64::try_from(clock_us).ok().and_then(|us| record.expired(SimTime(us)));

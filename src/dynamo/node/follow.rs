@@ -246,7 +246,7 @@ impl Node {
         true
     }
 
-    /// Counts the local copies that differ from the sender's.
+    /// Counts this node's copies that differ from those in the leader announcement `word`.
     fn replaced_by(&self, word: &LeaderAnnouncement<'_>) -> u32 {
         let is_other = |(key, record): &(Key, &Rc<Record>)| {
             !word.copy_of(key.id).is_some_and(|copy| copy.same_as(record))

@@ -138,8 +138,8 @@ impl Node {
         }
     }
 
-    /// Relays a refusal to the client, unless it comes from an earlier target or another node may have
-    /// started the request.
+    /// Passes on to the client the refusal of a request that this node forwarded. Doesn't do so if the refusal comes from a
+    /// node that was tried earlier, or if another node may have started the request.
     pub(super) fn on_forward_refused(
         &mut self,
         from: Endpoint,

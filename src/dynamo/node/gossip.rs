@@ -38,7 +38,7 @@ pub struct Gossip {
     /// Each list of members that this node has seen, and when it first saw it. A peer that never sent a heartbeat
     /// counts as silent since the first list that has it.
     awaited: Vec<(SimTime, Rc<[NodeId]>)>,
-    /// The time between a peer's heartbeats to assume until one is measured.
+    /// The interval to assume between a peer's heartbeats, until a real interval has been measured.
     longest: SimDuration,
 }
 
@@ -138,8 +138,8 @@ impl Node {
         }));
     }
 
-    /// Skips `length` of gossip that began at `from`, as if its rounds had run. A peer that wasn't convicted at `from`
-    /// counts as heard from throughout.
+    /// Skips the gossip rounds in the period that starts at `from` and lasts `length`, as if they had run. A peer that
+    /// wasn't convicted at `from` counts as having sent heartbeats throughout.
     pub(crate) fn skip_gossip(&mut self, from: SimTime, length: SimDuration, now: SimTime) {
         let Some(gossip) = &mut self.volatile.gossip else { return };
         let gossip = Rc::make_mut(gossip);
@@ -149,8 +149,8 @@ impl Node {
         }
     }
 
-    /// Switches to lazy failure detection. Convicted peers get a retry time, or they would stay suspected
-    /// until they sent a message.
+    /// Switches to lazy failure detection. Each convicted peer gets a time at which to try it again. Otherwise it would
+    /// stay suspected until it sent a message.
     pub fn judge_by_silence(&mut self, now: SimTime, policy: &Policy) {
         self.volatile.failure_detector.reconsider(now + policy.suspicion);
     }

@@ -74,8 +74,8 @@ impl Node {
         self.replay_hints(env, primary, effects);
     }
 
-    /// Sends the hints for one primary on command. If it's no longer a replica, they go to the current
-    /// replicas.
+    /// Sends the hints for `primary` because a command asked for it. If `primary` is no longer a replica, the hints go to
+    /// the current replicas.
     pub(super) fn hand_off_manually(
         &mut self,
         env: Env<'_>,

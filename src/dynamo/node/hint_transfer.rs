@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Node {
-    /// Sends all hints to the first trusted member. Suspects the previous target if it didn't answer in time.
+    /// Sends the hints of a node that has left the cluster to the first member that it doesn't suspect. If the previous
+    /// receiver didn't answer in time, suspects that receiver first.
     pub(super) fn transfer_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         // Followers fetch missed writes from their leader.
         if !self.has_left() || env.cluster.policy.has_leaders() || !self.store.has_hints() {

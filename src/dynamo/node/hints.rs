@@ -17,7 +17,7 @@ use std::rc::Rc;
 /// for the answers.
 const PACED_HINTS: usize = 64;
 
-/// Returns how many of a target's oldest hints may be in flight.
+/// Returns how many hints for `target` may be in flight at once. The oldest hints go first.
 fn hints_at_once(env: Env<'_>, target: NodeId) -> usize {
     match env.cluster.hint_throttle(target) {
         Some(most) => most.min(PACED_HINTS),
@@ -204,7 +204,8 @@ impl Node {
         is_late
     }
 
-    /// Drops a hint that its target has acknowledged. While hints are paced, that makes room for the next.
+    /// Drops a hint that its target has acknowledged. If only a few hints may be in flight at once, also sends the next
+    /// ones.
     pub(super) fn drop_delivered_hint(
         &mut self,
         env: Env<'_>,

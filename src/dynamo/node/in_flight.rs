@@ -24,7 +24,8 @@ pub struct RequestInFlight {
     pub view: Rc<MembershipView>,
 }
 
-/// Returns the quorum for one phase of a request. A delete's reads ignore its write overrides.
+/// Returns the quorum for one phase of a request. The reads that a delete makes ignore the write quorum that the request
+/// sets for itself.
 pub(super) fn required_of(request: &ClientRequest, part: Part, policy: &Policy) -> Required {
     let quorum = request.counts_by(policy);
     match part {

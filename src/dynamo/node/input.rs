@@ -105,7 +105,7 @@ pub enum Input<'a> {
     StepDown(NodeId),
     /// Makes the node follow this peer and replace its data with the peer's.
     Follow(NodeId),
-    /// It's now the turn of a write that the node queued with [`Effect::Queue`].
+    /// A write that the node queued with [`Effect::Queue`] has reached the front of the queue and been served.
     Served(&'a OwnWrite),
     /// The cluster's policy may have changed since the node last ran.
     Reconfigured,

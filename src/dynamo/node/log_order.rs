@@ -71,7 +71,8 @@ impl Node {
             && self.store.hints().of(follower).next().is_some()
     }
 
-    /// Applies a write from the leader's log and any that were waiting for it, or keeps it if it's early.
+    /// Applies a write from the leader's log, and then any writes that were waiting for it. If an earlier write is still
+    /// missing, keeps this one for later instead.
     pub(super) fn apply_in_order(
         &mut self,
         env: Env<'_>,
@@ -96,8 +97,8 @@ impl Node {
         }
     }
 
-    /// Removes and returns the first write that arrived out of order, if its turn has come. `applied` is the log
-    /// position that the follower has reached.
+    /// Removes and returns the first of the writes that arrived out of order, with its log position and purpose, if the
+    /// follower can now apply it. `applied` is the log position that the follower has reached.
     fn take_next_write(
         &mut self,
         leader: NodeId,

@@ -60,7 +60,7 @@ impl Node {
         self.stream_next_keys(env, effects);
     }
 
-    /// Announces that this node has finished its part of the change.
+    /// Tells the other nodes that this node has finished its share of the current membership change.
     pub(super) fn announce(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let Some(view) = self.view.without(self.id, n) else { return };
@@ -104,8 +104,8 @@ impl Node {
         effects.send(self.id, from, Message::Gossip(Rc::new(news)));
     }
 
-    /// Retries a refused request with the current ring. Ignores the refusal if the request already uses a
-    /// ring at least that new.
+    /// Retries a request with the current ring after a replica refused it. `version` is the ring version in the refusal.
+    /// Ignores the refusal if the request already uses that version or a newer one.
     pub(super) fn refused(
         &mut self,
         env: Env<'_>,

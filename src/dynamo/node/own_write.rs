@@ -16,8 +16,8 @@ pub struct OwnWrite {
 }
 
 impl Node {
-    /// Puts a write that this node is about to check or store into the node's own queue. Returns false if it needn't
-    /// wait there.
+    /// Adds a write to this node's own job queue, before the node checks or stores it. Returns false if the write needn't
+    /// wait in the queue.
     pub(super) fn queue_own_write(
         &mut self,
         env: Env<'_>,

@@ -10,7 +10,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::put::Asked;
 
 impl Node {
-    /// Returns a reason that records which of `nodes` this node believes to be up, and which down.
+    /// Returns a `Reason` that records which of `nodes` this node believes to be up, and which it believes to be down.
     #[cold]
     pub(super) fn belief(
         &self,

@@ -322,8 +322,8 @@ impl Node {
         self.received.has_any() && own().is_some_and(|own| own.attempt_of(op) > attempt)
     }
 
-    /// Handles the acknowledgement of a copy sent outside a client request. It doesn't count toward a write
-    /// if the peer has promised a later term.
+    /// Handles the acknowledgement of a copy sent outside a client request. The acknowledgement doesn't count toward a
+    /// write's quorum if the peer has promised a later term.
     pub(super) fn on_copy_ack(
         &mut self,
         env: Env<'_>,

@@ -17,8 +17,8 @@ pub(super) struct LockQueue {
     puts: Vec<Rc<ClientRequest>>,
     /// When each client that still waits gets its time-out, by operation and attempt.
     deadlines: BTreeMap<(OpId, u8), SimTime>,
-    /// How many keys were locked after the last step. No plain put can leave the queue until this number falls, which
-    /// matters because traffic can queue thousands.
+    /// How many keys were locked after the last step. No plain put can leave the queue until this number falls, so the
+    /// queue needn't be scanned until then. Traffic can queue thousands of puts.
     locked_keys: usize,
 }
 
@@ -61,7 +61,7 @@ impl Node {
         self.volatile.lock_queue.puts.push(Self::accepted(from, request));
     }
 
-    /// Dispatches the waiting puts whose key is free, or has another leader.
+    /// Dispatches each waiting put whose key is no longer locked, or is no longer led by this node.
     #[cold]
     pub(super) fn release_unlocked(&mut self, env: Env<'_>, effects: &mut Effects) {
         let is_freed = self.store.unacknowledged().keys() < self.volatile.lock_queue.locked_keys;

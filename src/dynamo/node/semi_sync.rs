@@ -121,7 +121,7 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// Starts the timer while a write waits for followers.
+    /// Starts the semi-sync time-out if a write is waiting for followers and the timer isn't already running.
     pub(super) fn time_semi_sync(&mut self, env: Env<'_>, effects: &mut Effects) {
         let policy = &env.cluster.policy;
         if self.volatile.semi_sync.is_armed || policy.topology != Topology::SingleLeader {

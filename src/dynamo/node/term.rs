@@ -239,8 +239,8 @@ impl Node {
         }
     }
 
-    /// Resends a write that was refused because this node has since started a newer term. The current copy
-    /// includes the write.
+    /// Resends a write that a replica refused because it carried this node's old term. It sends the node's current copy,
+    /// which includes the write, in the newer `term`.
     fn write_in_newer_term(
         &self,
         env: Env<'_>,
@@ -311,9 +311,9 @@ impl Node {
         }
     }
 
-    /// Stops leading a key and requeues its requests for the next term. Writes already in the copy aren't
-    /// applied twice. With manual delivery, writes end instead, because their held messages belong to the old
-    /// term.
+    /// Stops leading a key, and requeues the key's requests for the next term. Writes that are already in this node's copy
+    /// aren't applied twice. Under manual delivery, the node gives up on writes instead, because their held messages belong
+    /// to the old term.
     pub(super) fn end_tenure(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
         tenure.stage = TermPhase::Idle;

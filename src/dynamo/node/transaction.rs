@@ -277,8 +277,9 @@ impl Node {
         self.unless_outvoted(env, it, effects)
     }
 
-    /// Restarts the transaction if rejections have defeated its current phase. Gives up instead if a replica accepted
-    /// the request's own proposal: a rival may finish that, so neither "not saved" nor a retry would be safe.
+    /// Restarts the transaction if rejections have defeated its current phase. Gives up instead if a replica accepted the
+    /// request's own proposal. A rival coordinator may still commit that proposal, so it would be unsafe to answer "not
+    /// saved" or to retry.
     fn unless_outvoted(&mut self, env: Env<'_>, it: Transaction, effects: &mut Effects) -> Next {
         let Some(&(_, rival)) = it.rejected.last() else { return Some(it) };
         let awaited = it.awaited().count();

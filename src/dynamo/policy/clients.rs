@@ -7,8 +7,8 @@ impl Policy {
         self.topology == Topology::ClientCoordinated
     }
 
-    /// Returns true if clients coordinate their own reads (`is_read`) or writes. They don't coordinate a write that a
-    /// replica must count or order first.
+    /// Returns true if clients coordinate their own reads (if `is_read`) or their own writes (if not). They can't
+    /// coordinate writes that a replica must store first, as with vector clocks or leaders.
     pub(crate) fn client_coordinates(&self, is_read: bool) -> bool {
         self.clients_ask_replicas() && (is_read || !self.stores_first())
     }

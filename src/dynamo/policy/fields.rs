@@ -223,8 +223,8 @@ macro_rules! policy {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub struct Policy { $($($(#[$doc])* pub $field: $type,)+)+ }
 
-        /// The paper's store, with dots added. The paper uses only vector clocks and leaves one case open: a
-        /// put with a stale context through a node that has since coordinated another put. Without dots, that
+        /// The Dynamo paper's store, with dots added. The paper uses only vector clocks and leaves one case open: a put
+        /// with a stale context through a node that has since coordinated another put. Without dots, such a put either
         /// loses an acknowledged write or keeps the replaced version as a sibling (Riak before 2.0).
         pub(super) const DYNAMO: Policy = Policy { $($($field: $default,)+)+ };
     };
@@ -255,10 +255,10 @@ words! {
     /// Which token owns a key that hashes exactly to a token.
     #[derive(Default)]
     pub enum Boundary {
-        /// The next token, as in section 4.2 and Riak's `chash`.
+        /// The next token after the key's hash owns the key, as in section 4.2 and Riak's `chash`.
         #[default]
         Next,
-        /// That token, as in Cassandra, where a range includes its end.
+        /// The token that equals the key's hash owns the key, as in Cassandra, where a range includes its end.
         Own,
     }
 
@@ -274,13 +274,13 @@ words! {
 
     /// Which nodes accept writes.
     pub enum Topology {
-        /// Any replica of the key.
+        /// Any replica of the key accepts writes.
         Masterless,
         /// One leader for all keys.
         SingleLeader,
-        /// The first node of the preference list that is up.
+        /// Writes go to the first node of the key's preference list that is up.
         LeaderPerPartition,
-        /// Any replica, and clients ask the replicas themselves (section 6.4 of the Dynamo paper).
+        /// Any replica accepts writes, and clients contact the replicas themselves (section 6.4 of the Dynamo paper).
         ClientCoordinated,
     }
 
@@ -294,36 +294,36 @@ words! {
         LastWriteWins,
         /// The last write to reach a replica wins.
         LastArrivalWins,
-        /// One clock per version, as in textbooks. Higher counters replace lower ones, even if the writer
-        /// never saw that version.
+        /// One clock per version, as in textbooks. A version with higher counters replaces one with lower counters, even if
+        /// its writer never saw the replaced version.
         ClockPerVersion,
     }
 
     /// Which actor increments the vector clock.
     pub enum ActorRule {
-        /// The coordinating node.
+        /// The coordinating node increments its own counter in the vector clock.
         Node,
-        /// The coordinating node, with a new epoch whenever it has lost its history.
+        /// The coordinating node increments the clock, under a new epoch whenever it has lost its history.
         NodeEpoch,
-        /// The client.
+        /// The client increments its own counter in the vector clock.
         Client,
     }
 
     /// When a read repairs stale copies.
     pub enum ReadRepair {
-        /// After the reply, on all replicas that answered (section 5).
+        /// Repair all replicas that answered, after replying to the client (section 5).
         Async,
-        /// Before the reply, on the contacted replicas (Cassandra).
+        /// Repair the contacted replicas before replying to the client (Cassandra).
         Blocking,
-        /// Never.
+        /// Never repair stale copies on a read.
         None,
     }
 
     /// Where hints are stored.
     pub enum HintHolder {
-        /// On the next healthy node in the preference list, as readable data (Dynamo, Riak).
+        /// Store hints on the next healthy node in the preference list, as readable data (Dynamo, Riak).
         StandIn,
-        /// On the coordinator, as a message to send later (Cassandra).
+        /// Store hints on the coordinator, as messages to send later (Cassandra).
         Coordinator,
     }
 
@@ -357,9 +357,9 @@ words! {
 
     /// The replicas that vote on a conditional put or a serial read (Cassandra).
     pub enum SerialConsistency {
-        /// All of the key's replicas.
+        /// All of the key's replicas vote.
         Serial,
-        /// Those in the coordinator's data center. Two data centers can each find the same condition true.
+        /// Only the replicas in the coordinator's data center vote. Two data centers can each find the same condition true.
         #[serde(rename = "local_serial")]
         #[strum(serialize = "local_serial")]
         LocalSerial,
@@ -367,9 +367,9 @@ words! {
 
     /// How many replicas a read asks.
     pub enum ReadContacts {
-        /// All N.
+        /// A read asks all N replicas.
         All,
-        /// Only as many as must answer.
+        /// A read asks only as many replicas as must answer.
         Needed,
     }
 

@@ -20,7 +20,7 @@ impl Offers {
     pub(crate) const NONE: Self = Self { paxos: false, sets: false, counters: None };
 }
 
-/// Prints nothing, because these options don't affect a run that makes no such requests.
+/// Prints nothing, because the kinds of request that a system supports don't affect a run that doesn't use them.
 impl fmt::Display for Offers {
     fn fmt(&self, _: &mut fmt::Formatter<'_>) -> fmt::Result {
         Ok(())

@@ -111,8 +111,8 @@ pub(crate) struct CenterQuorum {
 }
 
 impl CenterQuorum {
-    /// Works out how many answers `level` needs from each data center. Returns `None` if replicas count wherever they
-    /// are.
+    /// Works out how many answers `level` needs from each data center. Returns `None` if the level counts replicas
+    /// regardless of their data center.
     #[cold]
     pub fn of(centers: &Rc<DataCenters>, quorum: Quorum, level: Level) -> Option<Box<Self>> {
         let needed = quorum.centers.needed(level)?;

@@ -81,7 +81,7 @@ pub fn next_stand_in(
     next_stand_in_avoiding(ring, key, n, (primary, repeats), asked, trusts, None)
 }
 
-/// Works like [`next_stand_in`], but picks a peer that `avoided` records as silent only as a last choice.
+/// Works like [`next_stand_in`], but picks a peer that is marked as silent in `avoided` only if no other is left.
 pub(crate) fn next_stand_in_avoiding(
     ring: &Ring,
     key: Key,

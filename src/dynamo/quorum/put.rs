@@ -94,7 +94,8 @@ impl PutQuorum {
         self.any_hint = self.any_hint.map(|_| true);
     }
 
-    /// Records a hint for a silent replica. It counts only at the time-out, since the replica may still answer.
+    /// Records that a hint was stored for a replica that hasn't answered. The hint counts only when the request times out,
+    /// since the replica may still answer.
     pub(crate) fn add_late_hint(&mut self) {
         self.has_late_hint = true;
     }

@@ -118,8 +118,8 @@ impl Group {
         distinct(self.after(position).map(|(_, owner)| owner), copies)
     }
 
-    /// Scores some candidate positions, adds the best as a token of `node`, and returns it. It's the node's token
-    /// number `part.0` of `part.1`.
+    /// Scores some candidate positions, adds the best as a token of `node`, and returns that position. `part` is (this
+    /// token's number among the node's tokens, how many tokens the node gets).
     fn place(&mut self, node: NodeId, part: (i128, i128), draw: &mut dyn FnMut() -> u64) -> u64 {
         if self.tokens.is_empty() {
             let position = draw();
@@ -176,8 +176,8 @@ impl Group {
         losses
     }
 
-    /// Scores a candidate token by how far it leaves the nodes' loads from a fair share, squared. Lower is better. With
-    /// `placed` of its `each` tokens, the new node aims for that fraction of its share.
+    /// Scores a candidate token by the squared distances between the nodes' loads and a fair share. Lower is better. The
+    /// new node has `placed` of its `each` tokens, so its target is that fraction of a fair share.
     fn unevenness(
         &self,
         (loads, copies): (&Loads, usize),

@@ -54,8 +54,9 @@ pub fn crowded_partitions<N: Copy + Eq>(owners: &[N], copies: u16) -> Vec<u16> {
     (0..).take(owners.len()).filter(is_crowded).collect()
 }
 
-/// Assigns partitions round-robin. To fit the partition count, each round leaves out about the same number of members.
-/// They take turns, from the last member backward, so that no gap between a node's partitions is shortened twice.
+/// Assigns partitions to members round-robin. To fit the partition count, each round leaves out about the same number of
+/// members. Members take turns at being left out, from the last one backward, so that no gap between two of a node's
+/// partitions is shortened twice.
 fn short_turns(partitions: u16, members: &[NodeId]) -> Vec<NodeId> {
     let (size, count) = (usize::from(partitions), members.len());
     let turns = size.div_ceil(count);

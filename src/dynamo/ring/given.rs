@@ -28,7 +28,7 @@ impl GivenRing {
         u128::from(self.to.abs_diff(self.from)) + 1
     }
 
-    /// Converts a number to a position. `from` maps to zero.
+    /// Converts a number on the given ring to a `Position`. The ring's lowest number, `self.from`, maps to zero.
     fn position(&self, number: i64) -> Position {
         Position(start(number.abs_diff(self.from).into(), self.size()))
     }
@@ -115,9 +115,9 @@ impl GivenRing {
         }
     }
 
-    /// Returns a position for a new token: the middle of the largest arc, rounded down. Of equal arcs, the one after
-    /// the lowest token wins. It avoids the numbers given to nodes that haven't joined yet, which are those not in
-    /// `earlier`.
+    /// Returns a position for a new token: the middle of the largest arc, rounded down. If several arcs are equally large,
+    /// the one after the lowest token wins. The position avoids numbers that are reserved for nodes that haven't joined
+    /// yet, meaning nodes not in `earlier`.
     fn split(&self, tokens: &[Token], earlier: &[Rc<str>]) -> Position {
         let size = self.size();
         let later = || self.tokens.iter().filter(|(name, _)| !earlier.contains(name));

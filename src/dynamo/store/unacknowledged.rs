@@ -33,7 +33,7 @@ impl OpenWrite {
     }
 }
 
-/// A key's open writes, oldest first, and the copy that readers see in the meantime.
+/// A key's writes that still wait for acknowledgements, oldest first, and the copy that readers see in the meantime.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct OpenWrites {
     shown: Option<Rc<Record>>,
@@ -55,12 +55,12 @@ impl Unacknowledged {
         self.0.get(&key).map(|open| open.shown.as_ref())
     }
 
-    /// Returns a key's open writes, oldest first.
+    /// Returns a key's writes that still wait for acknowledgements, oldest first.
     pub fn writes(&self, key: KeyId) -> &[OpenWrite] {
         self.0.get(&key).map_or(&[], |open| &open.writes)
     }
 
-    /// Returns the start time of the oldest open write.
+    /// Returns the start time of the oldest write that still waits for acknowledgements.
     pub fn oldest(&self) -> Option<SimTime> {
         self.oldest_write().map(|write| write.since)
     }
@@ -69,17 +69,18 @@ impl Unacknowledged {
         self.0.values().filter_map(|open| open.writes.first()).min_by_key(|write| write.since)
     }
 
-    /// Counts the open writes.
+    /// Counts the writes that still wait for acknowledgements, over all keys.
     pub fn count(&self) -> usize {
         self.0.values().map(|open| open.writes.len()).sum()
     }
 
-    /// Counts the keys that have open writes.
+    /// Counts the keys that have writes waiting for acknowledgements.
     pub(crate) fn keys(&self) -> usize {
         self.0.len()
     }
 
-    /// Changes the cluster's W for the open writes. Returns those that became visible.
+    /// Changes the cluster's W for the writes that still wait for acknowledgements. Returns the writes that became visible
+    /// as a result.
     pub(crate) fn set_cluster_w(&mut self, needed: u8) -> Vec<(KeyId, OpId)> {
         let mut changed = Vec::new();
         for (key, open) in &mut self.0 {
@@ -123,7 +124,7 @@ impl Unacknowledged {
         self.holds(key, op, node)
     }
 
-    /// Makes a write visible and closes all earlier ones.
+    /// Makes a write visible to readers, and stops tracking the key's earlier writes.
     pub fn show(&mut self, key: KeyId, op: OpId) {
         let Some(open) = self.0.get_mut(&key) else { return };
         let Some(at) = open.writes.iter().position(|write| write.op == op) else { return };
@@ -133,7 +134,7 @@ impl Unacknowledged {
         }
     }
 
-    /// Finds the newest fully acknowledged write up to `up_to`, makes it visible and returns it.
+    /// Makes the key's newest fully acknowledged write visible, and returns it. Ignores writes later than `up_to`.
     fn show_if_met(&mut self, key: KeyId, up_to: OpId) -> Option<OpId> {
         let writes = self.writes(key);
         let end = writes.iter().position(|write| write.op == up_to)?;

@@ -14,7 +14,8 @@ enum Output {
     Gif(Animation),
 }
 
-/// Makes a series' file a picture at a time, so that the page stays responsive. A first pass finds the slide's size.
+/// An export in progress. It builds the file for a series of pictures one picture at a time, so that the page stays
+/// responsive. A first pass over the pictures finds the slide's size.
 pub(crate) struct Recording {
     series: Rc<Series>,
     run: History,

@@ -59,8 +59,9 @@ fn rounds_of_requests(trace: &[TraceEvent], ledger: &Ledger) -> BTreeMap<OpId, V
     all
 }
 
-/// Returns, for each round, the trace event that its picture ends with and the later rounds' messages, which it hides.
-/// A picture stops before any hidden message arrives, so a slow message of its own round may still be in flight.
+/// Returns a pair for each round: the trace event at which the round's picture ends, and the messages of later rounds,
+/// which the picture hides. A picture ends before any hidden message arrives, so a slow message of its own round may still
+/// be in flight.
 fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     let cut = |at: usize| {
         let later = rounds.iter().skip(at + 1).flatten();
@@ -73,8 +74,8 @@ fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     (0..rounds.len().max(1)).map(cut).collect()
 }
 
-/// Returns a shot for each round of the requests among `steps`, in time order. Each comes with the later rounds'
-/// messages, which it hides.
+/// Returns one picture (`Shot`) for each round of messages of the requests among `steps`, in time order. Each picture comes
+/// with the messages to hide: those of the request's later rounds.
 pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
     let (trace, first_event) = (history.trace(), steps[0].event(history));
     let ledger = Ledger::of(trace);

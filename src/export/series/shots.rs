@@ -10,9 +10,11 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 const FRAME: u16 = 6;
-/// How long to show an event that takes no simulated time, such as a crash or a delivery by hand.
+/// How long to show an event that takes no simulated time, such as a crash or a delivery by hand, in hundredths of a
+/// second.
 const INSTANT: u16 = 50;
-/// How long to pause on a step's result. `LAST_REST` is the pause on the last result, before the animation repeats.
+/// How long to pause on a step's result, in hundredths of a second. `LAST_REST` is the pause on the last result, before the
+/// animation repeats.
 const REST: u16 = 100;
 const LAST_REST: u16 = 300;
 const LENGTH_MAX: u16 = 6_000;
@@ -151,7 +153,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
     Some(film.shots)
 }
 
-/// Returns how long to show an event, or `None` if it needs no frame of its own.
+/// Returns how long to show an event, in hundredths of a second, or `None` if it needs no frame of its own.
 fn delay_of(event: &TraceEvent) -> Option<u16> {
     match &event.kind {
         _ if event.flight().is_some_and(|it| it.envelope.message.kind().is_background()) => None,
@@ -164,7 +166,7 @@ fn delay_of(event: &TraceEvent) -> Option<u16> {
 
 struct Film {
     shots: Vec<Shot>,
-    /// How much is left of the minute that an animation may last.
+    /// How much is left of the minute that an animation may last, in hundredths of a second.
     left: u16,
 }
 

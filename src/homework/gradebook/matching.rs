@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The result of looking for a hand-in's student. Each number is the index of a row in the sheet.
 pub(super) enum Match {
     Student(usize),
-    /// The name matches, but the id or address doesn't.
+    /// The sender's name matches the gradebook row with this index, but the id or email address doesn't.
     OnlyName(usize),
     /// The id matches, but no name confirms it, and it could be a typo or a group's id.
     OnlyId(usize),
@@ -190,8 +190,8 @@ impl<'a> Index<'a> {
     }
 
     /// Returns true if a match with row `at` by a Canvas id is a coincidence, as with a file `cs_101_2026_hw` or a
-    /// teacher's own column "ID". Real Canvas files begin with the student's name, and its sheets have a row of maximum
-    /// marks.
+    /// teacher's own column "ID". Real Canvas file names begin with the student's name, and real Canvas sheets have a row
+    /// of maximum marks.
     fn only_looks_like_canvas(&self, sender: &Sender, at: usize) -> bool {
         let has_maxima = self.book.students.first() != Some(&self.book.roster.body());
         let own = self.book.roster.issued(self.row(at), Issuer::Canvas).unwrap_or_default();

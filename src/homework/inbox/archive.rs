@@ -128,7 +128,7 @@ impl Entry<'_> {
         self.size.max(self.packed.unwrap_or_default().len() as u64)
     }
 
-    /// Unpacks the file, but never beyond its stated size. A picture stays packed, and counts as empty.
+    /// Unpacks the file, but never beyond its stated size. An image file isn't unpacked, and yields no bytes.
     pub fn bytes(&self) -> Result<Cow<'_, [u8]>, Cause> {
         if is_picture(&self.name) {
             return Ok(Cow::default());

@@ -90,7 +90,7 @@ fn assert_whole(file: &str, bytes: &[u8]) {
     }
 }
 
-/// Checks that the file gives a row, and that every row has marks or a note.
+/// Checks that marking the file produces at least one row, and that every row has marks or a note.
 fn assert_accounted(file: &str, bytes: &[u8]) -> Marking {
     let mut marking = Marking::new(Submission::read(file, bytes), None);
     while !marking.is_done() {
@@ -166,7 +166,8 @@ fn table(header: &str, row: &str) -> Vec<u8> {
     text.into()
 }
 
-/// Returns a file's name and its parts. Plain text is one part without a name.
+/// Generates a spreadsheet in a random format. Returns its file name, and the name and bytes of each part in it. A
+/// plain-text file has one part, with an empty name.
 fn sheet(dice: &mut Dice) -> (&'static str, Vec<(&'static str, Vec<u8>)>) {
     let open = "<t:table-row><t:table-cell><p>EMAIL</p></t:table-cell><t:table-cell t:number-columns-repeated=\"2\"/>\
         <t:table-cell><p><a x:href=\"LINK\">My work</a></p></t:table-cell></t:table-row>";

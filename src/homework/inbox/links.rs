@@ -58,8 +58,8 @@ impl Mention<'_> {
             .unwrap_or(code)
     }
 
-    /// Returns true if this mention and `next` are one hyperlink's target and its visible text, which is often
-    /// shortened. Only a bracket may separate them, because classmates' codes can begin alike too.
+    /// Returns true if this mention and `next` are one hyperlink's target and its visible text, which is often shortened.
+    /// Only a bracket may separate them: a matching start isn't enough, because two classmates' codes can begin alike too.
     fn is_paired_with(&self, next: &Self) -> bool {
         let gap = self.rest;
         let is_bracketed = gap.matches(['(', ')', '<', '>', '"']).count() == 1;

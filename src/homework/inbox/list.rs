@@ -6,7 +6,7 @@ use crate::homework::roster::{Issuer, Sender, is_address};
 use crate::homework::work::same_name;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A line on which links begin.
+/// A line of text on which one or more links begin.
 struct Line {
     number: usize,
     sender: Sender,
@@ -132,7 +132,7 @@ fn is_class(lines: &[Line]) -> bool {
     labeled_work.len() > 1 || has_several_names(lines.iter().flat_map(|line| &line.contents))
 }
 
-/// Reads a line's words and addresses, without its links and dates.
+/// Returns the sender of a line, read from the line's words and email addresses. Ignores its links and dates.
 pub(super) fn label(line: &str) -> Sender {
     // In "Bo Li: my answers", only the start is a name.
     let named = line.split_once(": ").map_or(line, |(start, _)| start);

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 /// Signatures and contact cards, which mail programs attach by themselves.
 const SIGNATURES: [&str; 3] = ["p7s", "asc", "vcf"];
-/// The size limit for a message's headers. Mail servers refuse far shorter ones.
+/// The size limit for a message's headers, in bytes. Mail servers already refuse headers that are far shorter.
 const HEAD_BYTES_MAX: usize = 1_000_000;
 
 /// A message, or one of its parts.
@@ -94,8 +94,8 @@ pub(super) fn is_mailbox(bytes: &[u8]) -> bool {
     begins_message(trimmed(bytes))
 }
 
-/// Returns true at a mailbox's line `From ADDRESS DATE`, with a header after it (RFC 4155). Some programs don't escape
-/// a sentence that begins with "From".
+/// Returns true if `rest` starts with a mailbox's separator line `From ADDRESS DATE`, followed by a header (RFC 4155). The
+/// word "From" alone isn't enough, because some programs don't escape a sentence that begins with it.
 fn begins_message(rest: &[u8]) -> bool {
     if !rest.starts_with(b"From ") {
         return false;
@@ -107,8 +107,8 @@ fn begins_message(rest: &[u8]) -> bool {
     has_envelope && next[name..].starts_with(b":") && !next[name..].starts_with(b"://")
 }
 
-/// Splits `bytes` before each line at which `begins`, given the bytes from there on, returns true. The first piece is
-/// what precedes the first such line, and may be empty.
+/// Splits `bytes` before each line for which `begins` returns true. `begins` receives all bytes from the start of that line
+/// on. The first piece is what precedes the first such line, and may be empty.
 fn split<'a>(bytes: &'a [u8], begins: &dyn Fn(&[u8]) -> bool) -> Result<Vec<&'a [u8]>, Cause> {
     let mut pieces = Vec::new();
     let mut start = 0;

@@ -9,7 +9,8 @@ use crate::limits::HAND_IN_BYTES_MAX;
 use std::collections::BTreeMap;
 use std::mem::take;
 
-/// The most zeros to append when writing out an exponent. Excel keeps 15 digits, so a longer number isn't an id.
+/// The most zeros to append when a number with an exponent is written out in full. Excel keeps 15 digits, so a longer
+/// number isn't an id.
 const DIGITS_MAX: usize = 20;
 
 /// A cell's row and column, both counted from 1.

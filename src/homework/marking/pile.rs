@@ -6,7 +6,7 @@ use crate::sort::{Gather, Sorted};
 use crate::text::page::marks as words;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Moodle gives this name to the text of every student, each in a folder of their own.
+/// The file name that Moodle gives to every student's online text. Each student's file is in its own folder.
 const MOODLE_TEXT: &str = "onlinetext";
 const BRIGHTSPACE_INDEX: &str = "index.html";
 

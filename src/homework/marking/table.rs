@@ -157,7 +157,8 @@ impl Marking {
     }
 }
 
-/// Writes text so that a spreadsheet never runs it, in quotes unless it's plain.
+/// Formats text as a CSV cell that a spreadsheet never runs as a formula. The cell is quoted unless it has only letters,
+/// digits and `-_./`.
 fn text(text: &str) -> String {
     let cell = csv_cell(text);
     let is_plain = |letter: char| letter.is_alphanumeric() || "-_./".contains(letter);

@@ -22,9 +22,9 @@ struct Turn {
     /// Which of the history's two writes this request makes or reads. `None` for a read of the initial value.
     write: Option<usize>,
     is_write: bool,
-    /// The key that the request uses. A read of a write ignores this, and uses that write's key.
+    /// The key that the request uses. A read that returns one of the writes ignores this field, and uses that write's key.
     key: usize,
-    /// Whether this request overlaps the next one. It has no effect if both are the same client's.
+    /// Whether this request overlaps the next one. The flag has no effect if the same client sends both requests.
     is_slow: bool,
 }
 
@@ -40,8 +40,8 @@ const fn misses(client: usize, write: usize) -> Turn {
     Turn { write: None, ..sees(client, write) }
 }
 
-/// The starting point for each possible answer: the consistency model, its name in a lesson file, and a history with
-/// that answer.
+/// One starting history for each possible answer. Each entry has the answer's consistency model, its name in a lesson file,
+/// and a history for which that answer is correct.
 const STARTS: [(Option<Consistency>, &str, [Turn; 6]); 5] = [
     (
         Some(Consistency::Linearizable),

@@ -58,8 +58,8 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     }
 }
 
-/// Returns a position on the default ring that puts `key` into this `leaf` of the Merkle tree. Only the first `leaves`
-/// numbers are tried, because consecutive numbers differ in the bits that choose the leaf.
+/// Returns a position on the default ring that puts `key` into this `leaf` of the Merkle tree. Only the positions below
+/// `leaves` are tried. That's enough, because consecutive positions differ in the bits that choose the leaf.
 fn position_in_leaf(key: &str, leaf: usize, leaves: usize) -> Option<i64> {
     let shape = Shape::new(2, narrow(leaves.ilog2() + 1))?;
     (0..).take(leaves).find(|number| {

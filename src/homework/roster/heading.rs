@@ -8,10 +8,10 @@ use std::ops::RangeInclusive;
 
 /// How many rows are sampled to detect what a column holds.
 const SAMPLE: usize = 200;
-/// The fewest digits in a cell that looks like an id. A mark has fewer.
+/// The fewest digits in a cell that looks like an id. A student's mark has fewer digits.
 const ID_DIGITS_MIN: usize = 4;
-/// The fewest bytes around the number in a cell such as Moodle's "Participant 501". A student number has fewer letters
-/// than that.
+/// The fewest bytes of text around the number in a cell such as Moodle's "Participant 501". A student number may have
+/// letters too, but fewer than this.
 const PARTICIPANT_BYTES_MIN: usize = 6;
 const YEARS: RangeInclusive<u32> = 1950..=2099;
 const NAME_WORDS_MAX: usize = 6;

@@ -10,7 +10,8 @@ const BLACKBOARD_DATE: &str = "YYYY-MM-DD-hh-mm-ss";
 const LETTERS_MAX: usize = 200;
 pub(super) const IDS_MAX: usize = 8;
 
-/// The source of a student's name and ids. The same number means different people in different systems.
+/// The source of a student's name and ids, such as Moodle or a form. The same id can mean different people in different
+/// systems.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::homework) enum Issuer {
     Moodle,
@@ -64,8 +65,8 @@ impl Sender {
         !self.name.is_empty() || !self.ids.is_empty()
     }
 
-    /// Reads the sender from the outermost part of the path that only a learning system would write. Students choose
-    /// the names of the parts inside it.
+    /// Reads the sender from the first path component that has a learning system's format. Later components aren't trusted,
+    /// because students choose their names.
     pub fn of_path(path: &str) -> Option<Self> {
         path.split('/').find_map(|name| {
             Self::in_moodle(name)

@@ -5,10 +5,11 @@ use super::{Heading, words};
 /// Words that make a column's title refer to another person. They also match as the start of a longer word.
 const OTHERS: &str = "partner teammate classmate groupmate labmate collaborator coauthor buddy friend peer \
     tutor teacher instructor lecturer supervisor advisor adviser parent guardian";
-/// A title that asks for the student's own id or name has one of these words.
+/// Words that mark a column's title as asking for a student's id or name. Such a title must contain one of them.
 const SUBJECTS: &str =
     "id email mail username login netid name student matriculation registration roll";
-/// Words that don't change what a title asks for. Any other word, such as "phone" or "second", may.
+/// Words that don't change what a column's title asks for. Any other word in the title, such as "phone" or "second", may
+/// change it.
 const FILLER: &str = "what is please enter type your my own s e address number no nr user full first last \
     and preferred university uni school college campus institutional";
 

@@ -9,7 +9,7 @@ use crate::checked::{narrow, saturate};
 use crate::sim::latency::DelayTable;
 use crate::time::SimDuration;
 
-/// The number of fractional bits.
+/// The number of fractional bits in this module's fixed-point numbers.
 const PLACES: u32 = 48;
 const UNIT: u64 = 1 << PLACES;
 const LN_2: u64 = 195_103_586_505_167;
@@ -102,13 +102,14 @@ impl LatencyFit {
     }
 }
 
-/// How many times the tail probability is halved.
+/// The number of bands into which the latency distribution's tail is split. Each band has half the probability of the one
+/// before.
 const HALVINGS: u32 = 12;
 const ROWS_PER_BAND: u64 = 64;
 const PPM_WHOLE: u32 = 1_000_000;
 const _: () = assert!((PPM_WHOLE as u64) << (HALVINGS - 1) <= u32::MAX as u64);
 
-/// Returns each row's midpoint, as an input for [`LatencyFit::draw`], and its weight.
+/// Splits the inputs of [`LatencyFit::draw`] into ranges, and returns each range's midpoint and weight.
 fn slices() -> impl Iterator<Item = (u64, u32)> {
     let halves = (1..=HALVINGS).map(|half| (1_u64 << (64 - half), 1_u32 << (HALVINGS - half)));
     let rarest = (0, 1);

@@ -58,7 +58,8 @@ struct Read {
     asked: Option<LevelAt>,
 }
 
-/// The checker's state.
+/// The state of the swarm's check on acknowledged writes: the requests in progress, and the writes that later reads must
+/// see.
 #[derive(Default)]
 pub struct Acknowledgements {
     written: BTreeMap<(OpId, NodeId), Written>,

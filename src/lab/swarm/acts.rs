@@ -115,9 +115,9 @@ fn draw(
     }
 }
 
-/// Returns true if the swarm may change this cluster's membership. Partition leaders need anti-entropy for
-/// that: a copy that reaches a former owner late is forwarded to just one new owner, and there is no read
-/// repair to spread it.
+/// Returns true if the swarm may change this cluster's membership. A cluster with a leader per partition must have
+/// anti-entropy on. There, a copy that reaches a former owner late is forwarded to just one new owner, and no read repair
+/// spreads it.
 pub fn may_change_members(world: &World) -> bool {
     let policy = &world.cluster().policy;
     match policy.topology {
@@ -196,7 +196,7 @@ fn crash(node: NodeId) -> Command {
     Command::Crash(vec![node])
 }
 
-/// Picks a running leader. Crashing it tests that its successor has all acknowledged writes.
+/// Picks a random running leader. Crashing a leader tests that its successor has all acknowledged writes.
 fn leader(world: &World, dice: &mut Dice) -> Option<NodeId> {
     let leads = |host: &&Host| {
         let mut keys = world.names().keys();

@@ -19,12 +19,13 @@ use std::ops::Range;
 
 pub const SEEDS: Range<u64> = 2_000_000_000..3_000_000_000;
 
-/// Returns true for a fifth of the seeds with capacities. Those have data centers too.
+/// Returns true if this seed's run has data centers as well as capacities. That holds for every fifth seed.
 pub fn has_data_centers(seed: u64) -> bool {
     seed.is_multiple_of(5)
 }
 
-/// Gives a scenario's nodes a random capacity. Time-outs must outlast a job, or no read would ever repair anything.
+/// Gives a scenario's nodes a random capacity. With a low capacity it always restores the default time-outs, because
+/// time-outs must outlast a job or no read would ever repair anything.
 pub fn add_to(scenario: &mut Value, dice: &mut Dice) {
     let cluster = &mut scenario["cluster"];
     let capacity = *dice.pick(&[12, 30, 100, 100, 300, 3_000]);

@@ -82,8 +82,8 @@ impl Family {
         Self::OneLeader,
         Self::LeaderPerPartition,
     ];
-    /// The families to pick from in runs that mix features, repeated by weight. Dynamo has few features, and shares its
-    /// family with Riak.
+    /// The families to pick from in runs that mix features. A family is listed several times to make it likelier. `Clocks`
+    /// is listed twice, because Riak shares it with Dynamo, which has few features.
     const MIXED: [Self; 5] =
         [Self::Clocks, Self::Clocks, Self::Timestamps, Self::OneLeader, Self::LeaderPerPartition];
 }

@@ -35,8 +35,8 @@ pub(super) fn play(seed: u64, variation: Variation) -> (Scenario, Harness, Check
     (scenario, harness, outcome)
 }
 
-/// Returns a conditional put of a new value, which expects the value that a random client last saw. Using other
-/// clients' knowledge too makes more conditions hold.
+/// Returns a conditional put of a new value. The put expects the value that a random client last saw. Picking among all
+/// clients, not just the writer, makes more conditions hold.
 pub(super) fn put_if(world: &World, key: &str, number: u64, dice: &mut Dice) -> ClientOp {
     let held = dice.pick(world.clients()).held.get(&world.names().key_or_unused(key).id);
     let condition = Condition::of(held.map(Rc::as_ref));

@@ -41,7 +41,7 @@ pub struct Further {
 }
 
 impl Further {
-    /// Picks the settings. Returns `None` for half of the seeds.
+    /// Picks a run's settings for the extra faults. Returns `None`, for no extra faults, for half of the seeds.
     pub fn draw(seed: u64) -> Option<Self> {
         let mut dice = Dice::new(seed.rotate_left(16) ^ 0x6675_7274_6865_7200);
         dice.percent(50).then(|| Self {

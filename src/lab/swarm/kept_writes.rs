@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 pub struct ToldToFollow(BTreeSet<NodeId>);
 
 impl ToldToFollow {
-    /// Records follow commands. Returns true if a disk was wiped or restored.
+    /// Records the nodes that `events` tell to follow a leader. Returns true if a disk was wiped or restored.
     fn look_at(&mut self, events: &[TraceEvent]) -> bool {
         let mut is_disk_lost = false;
         for event in events {

@@ -143,8 +143,8 @@ impl Harness {
         })
     }
 
-    /// Checks that nodes hold only their own keys and leftovers after a change. Copies from a larger N may stay
-    /// until the next change, because lowering N triggers no cleanup (as in Cassandra).
+    /// Checks that after a membership change, each node holds only keys that it's a replica for or has handed over. Copies
+    /// from a larger N may stay until the next change, because lowering N triggers no cleanup (as in Cassandra).
     fn check_places(&self) -> CheckResult {
         let newest = &self.world.cluster().view;
         for host in self.remaining_hosts().filter(|host| host.node.view().version.0 > 0) {

@@ -23,7 +23,7 @@ pub(super) struct LogOrder {
     written: BTreeMap<OpId, Vec<Written>>,
     /// The nodes that lost data and haven't fetched a leader's copies since.
     damaged: BTreeSet<NodeId>,
-    /// Whether a damaged node could pass its gaps on to others, which ends the checks.
+    /// Whether a node that lost data could pass the gaps in its data on to other nodes. Once this is true, the checks stop.
     has_gaps: bool,
 }
 

@@ -191,8 +191,8 @@ impl Harness {
         })
     }
 
-    /// Checks that Cassandra applies an increment at most once per attempt by the client, and that a leader replies
-    /// with the total right after that increment.
+    /// Checks that Cassandra applies an increment at most once per attempt by the client. Also checks that a leader's reply
+    /// has the total as it was right after that increment.
     pub(super) fn check_increments(&self) -> CheckResult {
         let ledger = Ledger::of(self.trace.events());
         for op in ledger.iter().filter(|op| op.update().is_some()) {

@@ -351,8 +351,8 @@ impl Observer {
         self.check_found(op, operation, accounted, policy)
     }
 
-    /// Checks that a read saw every earlier acknowledged write with an overlapping quorum. Skips writes,
-    /// whose replies contain only the coordinator's copy.
+    /// Checks that a read saw every earlier acknowledged write whose quorum overlaps the read's. Does nothing if `op` is a
+    /// write, because a write's reply contains only the coordinator's copy.
     fn check_found(
         &self,
         op: OpId,
@@ -424,7 +424,7 @@ impl Observer {
         }
     }
 
-    /// Checks that the converged record accounts for every version that wasn't reaped.
+    /// Checks that the converged record accounts for every version that wasn't purged.
     pub fn check_whole(&self, key: KeyId, record: Option<&Record>) -> CheckResult {
         let Some(past) = self.pasts.get(&key) else { return Ok(()) };
         let here = record.map_or(Versions::NONE, |record| past.accounted(record));

@@ -28,10 +28,10 @@ struct Asking {
     besides: Vec<NodeId>,
 }
 
-/// The checker's state.
+/// The state of the check that each request uses a single setting of N, R and W.
 #[derive(Default)]
 pub struct OneRule {
-    /// The rule in force each time a node received the request from its client.
+    /// For each request, the N, R and W in force each time that a node received the request from its client.
     begun: BTreeMap<OpId, Vec<Quorum>>,
     asking: BTreeMap<(OpId, NodeId), Asking>,
 }
@@ -126,7 +126,8 @@ impl OneRule {
         }
     }
 
-    /// Checks that a single rule explains both `asked` and `needed`.
+    /// Checks that a single setting of N, R and W explains both the replicas that `node` asked and the number of answers
+    /// that it needs.
     fn asks(
         &mut self,
         node: NodeId,
@@ -180,7 +181,7 @@ impl Asking {
         writes && !self.part.is_read_of_delete()
     }
 
-    /// Returns the number of answers this phase needs under `rule`.
+    /// Returns the number of answers that this phase of the request needs, given the N, R and W in `rule`.
     fn required(&self, rule: Quorum) -> u8 {
         match self.part {
             Part::ReadsFirst => Required::of_read(Needed::default(), rule).answers,

@@ -87,7 +87,7 @@ impl Past {
         dots.fold(Versions::NONE, |sum, dot| sum.and(self.version(dot)))
     }
 
-    /// Returns the union of these versions' pasts.
+    /// Returns every version that is superseded by at least one of `versions`.
     fn before(&self, versions: Versions) -> Versions {
         versions.iter().fold(Versions::NONE, |sum, number| sum.and(self.made[number].past))
     }

@@ -19,7 +19,8 @@ use std::collections::BTreeMap;
 use strum::VariantNames;
 use witness::Run;
 
-/// The seeds of a thorough run, shared among the swarm's six ranges. `SWARM_SEEDS` overrides it.
+/// How many seeds a thorough run checks, shared among the swarm's six seed ranges. The environment variable `SWARM_SEEDS`
+/// overrides it.
 const SEEDS: u64 = 5_000;
 const SAMPLE: u64 = 120;
 /// Extra seeds, with kinds of fact that the sampled seeds and the scenario files lack. In the first, a node that joined

@@ -17,8 +17,8 @@ pub(super) enum Detail {
     Json,
 }
 
-/// Returns true if the setup that was `read` back matches the run's `own`. It ignores the order of actors, because
-/// clocks name them, and manual delivery, which a text can't express.
+/// Returns true if `read`, the setup parsed back from the printed text, matches `own`, the run's setup. It ignores the
+/// order of actors, because clocks refer to actors by name. It also ignores manual delivery, which the text can't express.
 pub(super) fn is_same(own: &Setup, read: &Setup) -> bool {
     let mut own = own.clone();
     own.names.actors.clone_from(&read.names.actors);

@@ -6,7 +6,7 @@ use crate::projection::shop;
 use crate::projection::view::{Selection, View};
 use crate::scene::{Headline, Scene};
 
-/// Returns the picture's key, unless the view is about all keys.
+/// Returns the selected key, or `None` if the current view is about all keys.
 fn only_key(selection: &Selection) -> Option<&str> {
     selection.view.shows_one_key().then_some(&*selection.key)
 }

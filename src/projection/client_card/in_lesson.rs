@@ -20,7 +20,7 @@ impl ClientCards<'_> {
         }
     }
 
-    /// Adds how long a successful request took, if the lesson is about that.
+    /// Adds the duration of a successful request to the client's card, if the lesson is about waiting times.
     pub(super) fn add_wait(&self, client: &Client, content: &mut CardText) {
         let ended =
             client.ended.filter(|_| self.focus.shows_waits && content.tone == CardTone::Good);
@@ -34,8 +34,8 @@ impl ClientCards<'_> {
         }
     }
 
-    /// Returns the card's text before a lesson step plays: the client's upcoming request, or else idle. Returns `None`
-    /// to keep the earlier result, which only matters for a write that may be stored.
+    /// Returns the text of a client's card before a lesson step plays: the client's upcoming request, or else "idle".
+    /// Returns `None` if the card should stay as it is, as after a write of the shown key that may have been stored.
     fn before_its_turn(&self, client: &Client) -> Option<CardText> {
         let Some(next) = self.focus.upcoming_requests().find(|it| it.client == client.id) else {
             let matters = |it: &Ended| {

@@ -8,7 +8,7 @@ use crate::sim::client::{Client, Ended};
 use crate::sim::traffic::{FIRST_SHOPPER, is_shopper};
 use crate::text::page::shop as words;
 
-/// Returns the inspected request's shopper, as a client that has made only this request.
+/// Returns the shopper who sent the inspected request, as a `Client` that has made only that request.
 fn watched_shopper(cards: &ClientCards<'_>) -> Option<Client> {
     let request = cards
         .index

@@ -50,8 +50,8 @@ impl Facts {
         self.tell_answers_apart();
     }
 
-    /// Adds the nodes' answers to every value's `peers`, the values that it must look different from. An answer may no
-    /// longer be stored anywhere, so it may be missing there.
+    /// Adds the nodes' answers to every value's `peers`, the values that it must look different from. `peers` may lack an
+    /// answer, because no node may still store the answered value.
     fn tell_answers_apart(&mut self) {
         let answers = self.nodes.iter().flat_map(|row| &row.answered);
         let answers = Vec::from_iter(answers.map(|it| (Rc::clone(&it.text), it.items.len())));
@@ -66,7 +66,8 @@ impl Facts {
         }
     }
 
-    /// Describes, for screen readers, the answers of the nodes whose copies have changed since.
+    /// Returns a text for screen readers that says what each node answered, for the nodes whose copy has changed since they
+    /// answered.
     pub fn spoken_answers(&self) -> String {
         let answers =
             self.nodes.iter().filter_map(|row| Some((&row.glyph.name, row.answered.as_ref()?)));

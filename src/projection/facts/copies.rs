@@ -95,8 +95,8 @@ impl<'a> Copies<'a> {
         self.all.iter().filter(move |it| it.replica.holder == node)
     }
 
-    /// Lists each version that the node holds, once. Of its hints as a coordinator, only the latest is listed, and only
-    /// if the node has no copy.
+    /// Lists each version that the node holds, without duplicates. Hints that the node keeps as a coordinator are left out,
+    /// unless it has no copy. In that case the latest hint is listed.
     pub fn carts(&self, node: NodeId) -> Vec<StoredCart> {
         let mut shown: Vec<&Stored<'_>> = self.on(node).filter(|it| !it.is_hint).collect();
         if shown.is_empty() {

@@ -29,8 +29,8 @@ pub(crate) struct KeyTrace {
     pub calls: Vec<Call>,
     pub flights: Vec<ToldFlight>,
     pub partitions: Vec<Partition>,
-    /// Each write's color. Unlike on the ring, a write gets another color than the one it replaces, because the diagram
-    /// shows them side by side.
+    /// Each write's color. Unlike on the ring, a write gets a different color from the write that it replaces, because the
+    /// diagram shows both side by side.
     pub colors: BTreeMap<OpId, VersionLetter>,
     /// The diagram column in which each node or client first takes part.
     pub entrances: Vec<(End, usize)>,
@@ -39,7 +39,7 @@ pub(crate) struct KeyTrace {
     /// The first column in which clocks are needed to explain something other than siblings: a read repair, or a new
     /// rule for conflicts.
     pub first_comparison: Option<usize>,
-    /// What the user did to the whole cluster, or to nodes without a lane.
+    /// The diagram's remarks on what the user did to the whole cluster, or to nodes without a lane.
     pub remarks: Vec<String>,
     /// The columns whose remark includes and replaces the previous column's remark.
     pub restating: BTreeSet<usize>,

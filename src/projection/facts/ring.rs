@@ -26,7 +26,8 @@ pub(crate) enum Tokens {
     AtDiscs,
     /// Only the tokens on the key's walk around the ring are drawn, in their order.
     Magnified,
-    /// The tokens are drawn to scale on a band inside the discs, which typed numbers and the shop's carts need.
+    /// The tokens are drawn to scale, on a band inside the circle of discs. A ring with typed positions needs this, and so
+    /// does a ring that shows the shop's carts.
     OnBand,
 }
 
@@ -34,8 +35,8 @@ pub(crate) enum Tokens {
 pub(crate) struct RingFacts {
     pub ring: Rc<Ring>,
     pub tokens: Tokens,
-    /// The position of the token that each node's disc is drawn at, indexed by node ID. Empty if the tokens are on a
-    /// band and there are too many for that.
+    /// The position of the token that each node's disc is drawn at, indexed by node ID. Empty with `Tokens::OnBand` if
+    /// there are too many tokens to put each disc at one.
     pub homes: Vec<Option<Position>>,
     /// How many nodes the run began with. Those that joined have the higher IDs.
     pub founders: usize,

@@ -15,7 +15,8 @@ const REQUESTS_MAX: usize = 64;
 const DROPS_MAX: usize = 2;
 
 impl Headlines<'_> {
-    /// Returns the current headline, for a picture of the key. If it's about another key, it says so.
+    /// Returns the current headline, to go with a picture of the key `name`. If the headline is about another key, it gets
+    /// a remark that says so.
     pub(crate) fn beside_key(self, name: &str) -> Option<Headline> {
         Some(self.marked(self.current()?, self.current_key(), name))
     }
@@ -44,7 +45,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Adds the messages that were dropped on purpose since this trace event. A slide has no log to show them.
+    /// Extends `caption` with the messages that were dropped on purpose since the trace event `event`. The caption must
+    /// name them, because a slide has no log.
     fn with_drops(self, caption: Headline, event: u32) -> Headline {
         let past = self.past();
         let drops = past[past.partition_point(|line| line.event < event)..].iter().filter(|line| {

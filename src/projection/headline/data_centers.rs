@@ -36,7 +36,8 @@ impl Headlines<'_> {
         log::saved_locally(all.name(local), &lacking, &reached)
     }
 
-    /// Returns the reason for a stale read, if its level ignored the data center of the write.
+    /// Explains a stale read whose consistency level counted only its own data center, while `write` was made in another.
+    /// Returns `None` in other cases.
     pub(super) fn read_elsewhere(
         self,
         read: &RequestRecord,

@@ -44,7 +44,8 @@ impl<'a> Headlines<'a> {
         }
     }
 
-    /// Sums up a client's or node's failed connections, if `event` is its next attempt.
+    /// Sums up the connections that a client or node failed to make for a request. Returns `None` unless `event` is the
+    /// attempt that follows such a failure.
     pub(super) fn failed_connections(self, event: u32) -> Option<String> {
         let trace = self.history.trace();
         let attempt = find(trace, event)?;

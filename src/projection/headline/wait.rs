@@ -121,7 +121,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Explains a read that missed a delete because the nodes that had it ignored their expired tombstones.
+    /// Explains a read that missed a delete because the nodes that had stored the delete ignored their tombstones, which
+    /// had expired.
     pub(super) fn deleted_but_back(self, op: OpId) -> Option<String> {
         let (ledger, world) = (&self.index.ledger, self.history.world());
         let (read, delete) =

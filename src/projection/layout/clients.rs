@@ -18,8 +18,8 @@ pub(crate) enum ClientStyle {
 }
 
 const CARD: PointF = PointF { x: 156.0, y: 90.0 };
-/// Three widths of a card in a row: the maximum, the minimum that shows more than a name, and the width for only a
-/// name.
+/// The maximum width of a client's card in a row. `WIDTH_MIN` is the least width that shows more than a name, and `NAME` is
+/// the width for only a name.
 pub(crate) const WIDTH_MAX: f64 = 220.0;
 const WIDTH_MIN: f64 = 108.0;
 const NAME: f64 = 64.0;
@@ -29,7 +29,7 @@ pub(crate) const GUTTER: f64 = 14.0;
 /// The least width that a column of cards leaves to the picture.
 const BESIDE_CARDS: f64 = 460.0;
 /// The position in the column, counted from the top, of each of the first four clients. A large stage reserves these
-/// seats, so that a new client doesn't move the others.
+/// positions, called seats, so that a new client doesn't move the others.
 const SEATS: [i32; 4] = [0, 3, 1, 2];
 /// The minimum size of a client's reserved seat: `x` is its width in a row, and `y` is its height in a column.
 const SEAT: PointF = PointF { x: 180.0, y: 72.0 };
@@ -67,8 +67,8 @@ impl Layout {
         Some(())
     }
 
-    /// Returns the distance from one of the [`SEATS`] to the next when they share `length`. Returns `None` if seats
-    /// aren't in use, or would be smaller than `least`.
+    /// Returns the distance from one client's reserved position to the next, when all [`SEATS`] share `length`. Returns
+    /// `None` if the stage reserves no positions, or if each would be smaller than `least`.
     fn seat(&self, length: i32, least: f64) -> Option<i32> {
         let pitch = (length + self.units(GAP)) / narrow::<i32>(SEATS.len());
         (self.is_desk && self.clients.len() <= SEATS.len() && pitch >= self.units(least + GAP))

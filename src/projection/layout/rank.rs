@@ -8,14 +8,15 @@ use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point};
 
-/// The minimum and maximum width of a holder's column. If it would get much narrower, the nodes that hold nothing leave
-/// the row.
+/// The minimum width of the column of a node that holds the key; `COLUMN_MAX` is the maximum. If the column would get much
+/// narrower, the nodes that hold nothing leave the row.
 const COLUMN_MIN: f64 = 75.0;
 const COLUMN_MAX: f64 = 190.0;
-/// The column width of a node that holds nothing, and the extra width for a power button.
+/// The column width of a node that holds nothing. `BUTTON` is the extra width for a power button.
 const NARROW: f64 = 33.0;
 const BUTTON: f64 = 24.0;
-/// The minimum width of a stall with a power button. A narrower stall keeps all its room for carts.
+/// The minimum width at which a stall, the room around a node's disc, gets a power button. A narrower stall keeps all its
+/// room for carts.
 pub(crate) const STALL_WITH_BUTTON: f64 = 146.0;
 
 /// The room reserved around one node's disc, for its carts and its note.
@@ -31,9 +32,9 @@ pub(crate) struct Stall {
 pub(crate) struct Rank {
     holders: Vec<NodeId>,
     others: Vec<NodeId>,
-    /// The nodes that aren't holders, if they stand above the row because it has no room for them.
+    /// The nodes that don't hold the key, if the row has no room for them and they're drawn above it.
     pub above: Lineup,
-    /// The column widths: first of a node that holds the key, then of one that doesn't.
+    /// The column width of a node that holds the key. `narrow` is the column width of a node that doesn't.
     pub pitch: i32,
     narrow: i32,
 }
@@ -64,7 +65,7 @@ impl Rank {
             + self.narrow * narrow::<i32>(self.others.len())
     }
 
-    /// Centers the row in `room`. Its discs are at the top, and at most `disc` high.
+    /// Centers the row of nodes in `room`. The nodes' discs are at the top of `room`, and at most `disc` high.
     pub(crate) fn place(&self, layout: &mut Layout, room: Area, disc: i32, flank: Flank) {
         self.above.place(layout);
         let mut left = room.middle().x - self.width() / 2;
@@ -88,7 +89,7 @@ impl Rank {
 }
 
 impl Layout {
-    /// Puts a disc at the top of `room`, and leaves the rest to its cart stack.
+    /// Puts a node's disc at the top of `room`, and leaves the rest of `room` to the node's cart stack.
     pub(crate) fn place_in_stall(&mut self, node: NodeId, room: Area, disc: i32, flank: Flank) {
         let gap = self.units(GAP - 1.0);
         let edge = self
@@ -116,7 +117,7 @@ impl Layout {
         self.stalls[usize::from(node.0)] = Some(Stall { ground, cart_stack, flank });
     }
 
-    /// Makes every stall and the stage taller by `by`, extending them downward. No disc moves.
+    /// Extends the stage and every stall (a node's room for its carts) downward by `by`. No disc moves.
     pub(crate) fn deepen_stalls(&mut self, by: i32) {
         for stall in self.stalls.iter_mut().flatten() {
             stall.cart_stack.height += by;

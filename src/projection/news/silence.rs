@@ -11,8 +11,8 @@ use crate::sim::history::{History, Logged};
 use crate::sim::world::{Ahead, Health, Host, World};
 use crate::time::{SimDuration, SimTime};
 
-/// How many gossip periods to allow for a verdict. The accrual detector convicts after at most 37, and the rest give
-/// the last heartbeat time to spread.
+/// How many gossip periods to wait for the nodes to decide whether a peer is down. The accrual detector convicts after at
+/// most 37 periods, and the remaining periods give the last heartbeat time to spread.
 const VERDICT_ROUNDS: u64 = 50;
 
 /// One node's opinion of the subject, the peer that may be down.
@@ -24,7 +24,8 @@ pub(in crate::projection) struct Watcher {
     pub is_told: bool,
     /// Whether this node's suspicion of the watched peer has expired, and it hasn't heard from that peer since.
     pub will_retry: bool,
-    /// How long it has waited to hear from the subject, or had waited when it gave up. `None` if it isn't waiting.
+    /// How long this node has waited to hear from the watched peer, or had waited when it gave up. `None` if it isn't
+    /// waiting.
     pub waited: Option<SimDuration>,
     /// How close this node is to suspecting the watched peer, in thousandths.
     pub near: u64,

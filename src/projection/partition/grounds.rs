@@ -30,8 +30,8 @@ struct Panel {
 }
 
 impl Split {
-    /// Draws a partition: the tinted grounds, the dashed lines between sides, and the tag. The dashes and the tag avoid
-    /// `taken`.
+    /// Draws a partition: a tinted area for each side, the dashed lines between sides, and the tag. The dashes and the tag
+    /// avoid the areas in `taken`.
     pub(in crate::projection) fn behind_nodes(
         layout: &Layout,
         facts: &Facts,

@@ -13,7 +13,7 @@ use crate::sim::flight::{Flight, Loss};
 use std::rc::Rc;
 
 const HEAD: f64 = 6.5;
-/// The radius of the circle around a cross.
+/// The radius of the circle around the cross that marks a lost message.
 pub(crate) const CROSS: f64 = 8.0;
 
 pub(in crate::projection) fn cross(layout: &Layout, at: Point) -> [Mark; 2] {
@@ -79,7 +79,7 @@ fn clear_way(ways: &dyn Ways, hop: &Hop, crosses: &[Piece]) -> Curve {
     if clearance(&other) > clearance(&own) { other } else { own }
 }
 
-/// Draws the hops. Those that are lost at the same place share a cross, and no arrow runs over one.
+/// Draws an arrow for each hop. Messages that are lost at the same place share a cross, and other arrows avoid the crosses.
 pub(in crate::projection) fn draw_all(ways: &dyn Ways, hops: &[Hop]) -> Vec<Piece> {
     let mut arrows = Vec::new();
     let mut crossed: Vec<Piece> = Vec::new();

@@ -12,7 +12,7 @@ use crate::text::page::pieces as words;
 
 pub(crate) const CART_LINES_MAX: usize = 3;
 
-/// The roles of each color's chip and of its clock.
+/// The style roles for each version color, as (the chip's role, its clock's role).
 const COLORS: [(Role, Role); 4] = [
     (Role::Chip0, Role::Letter0),
     (Role::Chip1, Role::Letter1),
@@ -23,8 +23,8 @@ const COLORS: [(Role, Role); 4] = [
 /// How much of a value a chip lists.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Listing {
-    /// Up to three lines. A sibling that needs more lists only how it differs, and the last line counts the items left
-    /// out.
+    /// Up to three lines of items. A sibling that needs more lines lists only how it differs from the other siblings. The
+    /// last line counts any items left out.
     Whole,
     /// Up to two lines. A sibling lists only how it differs from the others.
     Difference,
@@ -104,7 +104,7 @@ impl Chip {
         Self::with_states(layout, value, is_old, &[], style)
     }
 
-    /// Returns a copy's chip, which also says what is true of that copy.
+    /// Returns the chip for a node's copy: its value, followed by the remarks in `states`.
     pub fn with_states(
         layout: &Layout,
         value: &HeldValue,
@@ -120,7 +120,7 @@ impl Chip {
         Self::measure(layout, None, value, states, roles, style)
     }
 
-    /// Returns the chip of what a node answered.
+    /// Returns a chip that shows the value that a node answered with.
     pub fn answered(layout: &Layout, value: &HeldValue, style: ChipStyle) -> Self {
         Self::measure(
             layout,

@@ -15,13 +15,13 @@ use crate::projection::typeset::{Font, anchored};
 use crate::scene::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
 use crate::text::page;
 
-/// A disc may abbreviate its node's name. In a cluster with more nodes than this, the note spells it out only if the
-/// node has news.
+/// A disc may abbreviate its node's name. In a cluster with more nodes than this, the note beside the disc gives the full
+/// name only if the node holds the key, coordinates, or has an essential remark.
 const NAMED_MAX: usize = 12;
-/// A style whose `carts` is this number arranges the carts in pairs, where other styles use one row.
+/// If a cart stack's `Style::carts` equals this number, its carts are arranged two to a row instead of all in one row.
 pub(crate) const GRID: usize = 4;
 
-/// One way to write a cart stack.
+/// One way to draw a node's stack of carts: how to style them, how many to show, and how long the note is.
 #[derive(Clone, Copy)]
 pub(crate) struct Style {
     pub chip: ChipStyle,
@@ -35,7 +35,7 @@ pub(crate) enum NoteLength {
     Full,
     /// Only the essential remarks.
     Brief,
-    /// No remarks. Only the look of the disc and of the carts shows their state.
+    /// The note beside a node has no remarks. The node's state shows only in how its disc and its carts are drawn.
     Silent,
 }
 
@@ -92,7 +92,8 @@ pub(crate) fn is_one_short_cart(carts: &[StoredCart]) -> bool {
     matches!(carts, [only] if only.value.difference.is_empty() && only.value.items.len() <= CART_LINES_MAX)
 }
 
-/// Returns a node's remarks, after its name if the disc has no room for that.
+/// Returns the remarks for the note beside a node. They may start with the node's name, if its disc has no room for the
+/// whole name.
 pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeRow) -> Vec<Remark> {
     let name = &row.glyph.name;
     let written = disc::name(layout, name, layout.nodes[usize::from(row.glyph.id)], Role::DiscName);

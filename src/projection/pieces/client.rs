@@ -9,7 +9,8 @@ use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark
 use crate::text::page::{self, pieces as words};
 
 const LINE: f64 = 15.0;
-/// The height of a wide card, whose result stands beside the name. `TWO_LINES` adds a line for the carts.
+/// The height of a client's wide card, on which the request's result stands beside the client's name. `TWO_LINES` adds a
+/// line for the carts.
 pub(crate) const ONE_LINE: f64 = 24.0;
 pub(crate) const TWO_LINES: f64 = 45.0;
 
@@ -167,8 +168,8 @@ impl Card<'_> {
         }
     }
 
-    /// Draws the carts side by side, in the most detailed style that fits. It may draw none, since the result already
-    /// says how many there are.
+    /// Draws the carts side by side, in the most detailed style that fits. It may draw none, since the request's result on
+    /// the card already says how many carts there are.
     fn carts(&mut self, carts: &[HeldValue], is_roomy: bool) {
         let layout = self.layout;
         if !(1..=if layout.presents { GRID } else { 3 }).contains(&carts.len()) {
@@ -234,7 +235,7 @@ impl Card<'_> {
     }
 }
 
-/// Returns the icon that tells a client from a node. `start` is the middle of its left edge.
+/// Returns the person icon that distinguishes a client from a node. `start` is the middle of the icon's left edge.
 pub(crate) fn person(layout: &Layout, start: Point, role: Role) -> [Mark; 2] {
     [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)].map(|(y, width, height)| {
         let middle = Point { x: start.x + layout.units(5.5), y: start.y + layout.units(y) };

@@ -5,13 +5,14 @@ use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, sine_cosine, tent
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subject};
 
-/// How far a coordinator's circle stands off its disc.
+/// The gap between a coordinator's disc and the circle around it, in unscaled CSS pixels.
 pub(crate) const HALO: f64 = 3.5;
 
 /// The smallest target that WCAG 2.5.8 allows, in CSS pixels.
 pub(crate) const TARGET: f64 = 24.0;
 
-/// Returns the place of a disc's power button, `turn` turns clockwise from its top.
+/// Returns the area of the power button on a node's disc. `turn` is the button's angle, clockwise from the disc's top, as a
+/// fraction of a full turn.
 pub(crate) fn power_button(layout: &Layout, disc: Area, turn: f64) -> Area {
     let side = TARGET.max(18.0 * layout.scale);
     let radius = f64::from(disc.width) / 20.0;
@@ -45,7 +46,7 @@ pub(in crate::projection) fn pieces(layout: &Layout, area: Area, row: &NodeRow) 
     pieces
 }
 
-/// Draws only the disc and its name. A lane or a column can have that as its label.
+/// Draws only a node's disc and its name, for use as the label of a lane or a column.
 pub(in crate::projection) fn marks(layout: &Layout, area: Area, row: &NodeRow) -> Vec<Mark> {
     let look = row.look();
     let (fill, ink) = match look {
@@ -68,8 +69,8 @@ pub(crate) fn circle(role: Role, area: Area) -> Mark {
     role.boxed(area, area.height / 2)
 }
 
-/// Writes as much of a name as a disc has room for, in a size that suits every node's name. A dot has room for
-/// nothing.
+/// Returns the label for a node's disc: as much of `name` as fits, in a font size that suits every node's name. Returns
+/// `None` if nothing fits, as on a disc that is only a dot.
 pub(crate) fn name<'a>(layout: &'a Layout, name: &'a str, disc: Area, role: Role) -> Option<Label> {
     let least = layout.least_letters.max(LETTERS_LEAST);
     let diameter = f64::from(disc.width) / 10.0;

@@ -66,7 +66,8 @@ pub(super) fn item_lines(
     }
 }
 
-/// Starts each item on a new line, and breaks it between words. Returns `None` unless everything fits.
+/// Breaks the items into at most `most` lines of width `room`. Each item starts a new line, and a long one wraps between
+/// words. Returns `None` unless everything fits.
 fn broken(font: Font, items: &[Rc<str>], room: i32, most: usize) -> Option<Vec<String>> {
     let mut lines = Vec::new();
     for at in 0..items.len() {

@@ -82,7 +82,8 @@ pub(in crate::projection) fn draw(
 pub(crate) struct Tally {
     pub row: u8,
     pub has_failed: bool,
-    /// The node from which an answer moves to its slot, since an answer counts when it reaches the coordinator.
+    /// The request's coordinator. An answer is drawn moving from this node to its slot, because it counts once it reaches
+    /// the coordinator.
     pub coordinator: Option<NodeId>,
 }
 
@@ -92,7 +93,7 @@ impl Tally {
     }
 }
 
-/// Returns the width that a row takes in a line of this height.
+/// Returns the width of a row of `needed` quorum slots, in a line of this height.
 pub(crate) fn row_width(layout: &Layout, needed: u8, height: i32) -> i32 {
     if needed > SLOTS_MAX { layout.units(52.0) } else { i32::from(needed) * (height * 8 / 7) }
 }

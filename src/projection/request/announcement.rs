@@ -9,7 +9,8 @@ use crate::sim::trace::{TraceKind, find, place};
 use crate::text::log;
 
 impl TraceIndex {
-    /// Describes the quorum behind a log line, if that line is a request's result.
+    /// Describes how many answers a request needed and which nodes counted. Returns `None` unless `line` is the log line
+    /// with a request's result.
     pub(crate) fn quorum_of(&self, history: &History, line: &LogLine) -> Option<String> {
         let op = match &find(history.trace(), line.event)?.kind {
             TraceKind::Answered(_, reply, true) => reply.op,

@@ -57,8 +57,8 @@ pub(crate) struct Condition {
 }
 
 impl Coordinated {
-    /// Updates the list of replicas that the coordinator has counted, after one of its notes. Call it before `filled`
-    /// changes.
+    /// Updates the list of replicas that the coordinator has counted toward the quorum, after the coordinator emits `note`.
+    /// Call this before `filled` changes.
     pub(super) fn follow_count(&mut self, note: &Note) {
         if self.met != RequestOutcome::Pending {
             return;

@@ -27,12 +27,13 @@ impl<'a> Centers<'a> {
         self.members().all(is_exact).then(|| self.centers.name(center))
     }
 
-    /// Returns true if a partition separates two nodes that shoppers ask.
+    /// Returns true if a partition separates any two of the nodes that shoppers send requests to.
     pub fn is_home_split(self) -> bool {
         self.home().any(|one| self.home().any(|other| self.is_cut(one, other)))
     }
 
-    /// Returns a reason if shoppers wait only for their own data center, and nothing is wrong there.
+    /// Returns the reason why shoppers are unaffected by a fault, if they wait only for their own data center and nothing
+    /// is wrong there.
     pub fn why_unaffected(self) -> Option<Reason<'a>> {
         let quorum = self.world.cluster().policy.quorum;
         let is_whole = self.home().all(|node| self.is_up(node)) && !self.is_home_split();

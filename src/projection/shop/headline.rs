@@ -24,7 +24,7 @@ use crate::text::page::shop::{self as words, Effect, Reason, State};
 pub(super) struct HeadlineFacts<'a> {
     pub history: &'a History,
     pub shop: &'a Shop,
-    /// The last command that has a mark on the strip.
+    /// The last command that has a mark on the traffic strip.
     pub change: Option<&'a Command>,
     /// The nodes that were told to leave by the latest consecutive leave commands.
     pub leavers: Vec<NodeId>,

@@ -25,8 +25,8 @@ pub(super) struct Change<'a> {
     text: String,
 }
 
-/// Lists the changes among the first `count` commands, from the shop's first opening on. Also returns when the shop
-/// last opened. An opening gets no mark, because the gap in the bars shows it.
+/// Lists the changes among the first `count` commands, starting when the shop first opened. Also returns when the shop last
+/// opened. Opening the shop isn't listed as a change, because the gap in the chart's bars already shows it.
 pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
     let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
     let (mut changes, mut opened_at, mut is_open) = (Vec::<Change<'_>>::new(), None, false);
@@ -54,7 +54,7 @@ pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimT
     (changes, opened_at.unwrap_or_default())
 }
 
-/// Returns one command for two that do the same to different nodes.
+/// Merges two commands that do the same thing to different nodes into one. Returns `None` if they can't be merged.
 fn combined(first: &Command, second: &Command) -> Option<Command> {
     use Command::{Crash, Kill, Leave, Pause, Restart, Resume};
     Some(match (first, second) {

@@ -21,8 +21,8 @@ pub(crate) struct Outage {
     led: BTreeSet<(KeyId, NodeId)>,
 }
 
-/// Returns each key that has a running leader, with that leader. Empty if visits need a majority even when no election
-/// is due.
+/// Returns each key that has a running leader, with that leader. Returns an empty set if the shop's visits need a majority
+/// of replicas anyway, because it then doesn't matter whether an election is needed.
 fn sitting_leaders(world: &World) -> BTreeSet<(KeyId, NodeId)> {
     let quorum = world.cluster().policy.quorum;
     let needs_majority = quorum.r == Level::Leader || quorum.writes() > quorum.n / 2;

@@ -173,8 +173,8 @@ fn slots(history: &History, selection: &Selection) -> u64 {
     }
 }
 
-/// Returns how many seconds the strip's figures cover. If nodes have a capacity, it's the same as for the load that
-/// explains the figures.
+/// Returns how many seconds the figures on the shop's strip cover. If nodes have a capacity, the figures cover the same
+/// period as the load bars, because the load explains them.
 fn counted_seconds(world: &World) -> u64 {
     if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
 }

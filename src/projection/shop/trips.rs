@@ -14,8 +14,8 @@ use std::rc::Rc;
 
 /// The fraction of a dot's trip that it spends getting to the node, if the stage has a ring.
 const FIRST_LEG: f64 = 0.62;
-/// A stage shows every dot if its shorter side is more than half of this length, in tenths of a CSS pixel. A smaller
-/// one shows fewer.
+/// The length that decides how many dots a stage shows, in tenths of a CSS pixel. If the stage's shorter side is more than
+/// half of this length, it shows every dot. A smaller stage shows only a sample.
 const FULL_STAGE: i32 = 8_000;
 /// A dot's radius, in unscaled CSS pixels.
 const RADIUS: f64 = 3.0;
@@ -72,8 +72,8 @@ pub(in crate::projection) fn trips(
     looks.into_iter().zip(paths).map(shape).collect()
 }
 
-/// Returns a trip's end point, hidden behind the card. Each trip has its own, so that the dots form a stream, not a
-/// line.
+/// Returns the point, hidden behind the card, where a request's dot ends its trip. Each trip has its own point, so that the
+/// dots form a stream, not a line.
 fn spot(card: Area, trip: &Trip) -> PointF {
     let spread = (card.height.min(card.width) / 2).max(1);
     let offset = |bits: u64| narrow::<i32>(bits % narrow::<u64>(spread)) - spread / 2;

@@ -8,7 +8,8 @@ use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
 pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
-/// The length of a step in folded time. A fast network is magnified until its slowest message is roughly this long too.
+/// The length in folded time, in microseconds, that a delivery gets if it takes no simulated time. A fast network is
+/// magnified until its slowest message is roughly this long too.
 const STEP: u64 = 8_000;
 const MAGNIFICATION_MAX: u64 = 1_024;
 
@@ -25,7 +26,8 @@ pub struct Fold {
 }
 
 impl Fold {
-    /// Places the fold after `folds`. Returns `None` for an idle period that needs no compression.
+    /// Returns this fold with its position in folded time, given the earlier `folds`. Returns `None` for an idle period
+    /// that needs no compression.
     fn after(self, folds: &[Self], magnification: u64) -> Option<Self> {
         let place = place_after(folds.last().copied(), self.from, magnification);
         let is_long = self.length().as_us().saturating_mul(magnification) > self.width();

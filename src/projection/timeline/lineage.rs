@@ -12,8 +12,8 @@ fn between(trace: &[TraceEvent], first: u32, last: u32) -> &[TraceEvent] {
     &trace[trace.partition_point(|event| event.number < first)..]
 }
 
-/// Lists an event's causes. A message also follows from the decisions that its sender has just made, such as
-/// "quorum met", which the trace records under the same trigger.
+/// Returns the numbers of the events that directly caused `event`. For a sent message, they include the decisions that the
+/// sender has just made, such as "quorum met". The trace gives those decisions the same trigger as the message.
 fn direct_causes(trace: &[TraceEvent], event: &TraceEvent) -> Vec<u32> {
     let mut causes = event.further_causes(trace);
     causes.extend(event.cause);
@@ -50,8 +50,8 @@ pub fn of_message(trace: &[TraceEvent], strokes: &[Stroke], message: u64) -> Opt
     Some(Lineage { causes: among(causes), effects: among(effects) })
 }
 
-/// Returns an event, its trigger, that event's trigger and so on. Stops at a timer, since the chain of a periodic one
-/// goes back to the start of the run.
+/// Returns an event, the event that triggered it, that event's trigger and so on. Stops at a timer, because a periodic
+/// timer's chain of triggers goes back to the start of the run.
 fn triggers(trace: &[TraceEvent], event: u32) -> impl Iterator<Item = &TraceEvent> {
     std::iter::successors(find(trace, event), |event| match event.kind {
         TraceKind::Fired(..) => None,

@@ -15,13 +15,14 @@ use crate::text::width::{Weight, shortened, width};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// With more messages than this, labels would hide the diagram.
+/// The most messages for which labels are drawn. With more, the labels would hide the diagram.
 const LABELED_MAX: usize = 120;
 /// The maximum width of a message's label, in pixels.
 const LABEL_WIDTH_MAX: f32 = 150.0;
 /// Label positions to try, as percentages of the way from sender to receiver.
 const LABEL_STOPS: [i32; 9] = [50, 60, 40, 70, 30, 80, 20, 88, 12];
-/// The height of a label, and two more lengths, all in tenths of a pixel.
+/// The height of a label. `DISC` is the diameter of a step's numbered disc, and `GAP` is the space kept around a label. All
+/// are in tenths of a pixel.
 const LABEL_HEIGHT: i32 = 200;
 const DISC: i32 = 200;
 const GAP: i32 = 40;

@@ -68,7 +68,7 @@ impl Viewport<'_> {
         self.stretch.from.saturating_add(self.stretch.length)
     }
 
-    /// Returns the visible folds, or `None` if there are too many to draw.
+    /// Returns the visible folds (the parts of the axis that aren't to scale), or `None` if there are too many to draw.
     fn folds(&self) -> Option<Vec<Fold>> {
         let (folds, last) = self.time.folds_between(self.stretch.from, self.end());
         (folds.len() <= FOLDS_SEEN_MAX).then(|| folds.iter().copied().chain(last).collect())
@@ -88,8 +88,8 @@ impl Viewport<'_> {
         counts.map(|count| count * step).collect()
     }
 
-    /// Returns the mapping between times and x coordinates. `playhead` is the playhead's position in folded time, if
-    /// it's among the steps of one instant.
+    /// Returns the mapping between times and x coordinates. `playhead` is the playhead's position on the axis with idle
+    /// periods compressed. It's given only if the playhead is among several steps that happen at the same instant.
     pub fn scale(&self, playhead: Option<u64>) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {

@@ -167,7 +167,7 @@ impl Stretch {
         Self { from, ..self }
     }
 
-    /// Shifts the range back if more than a quarter of it is past `edge`.
+    /// Shifts the range to earlier times if more than a quarter of it lies past `edge`.
     #[must_use]
     pub fn within(self, edge: u64) -> Self {
         Self { from: self.from.min(edge.saturating_sub(self.length / 4 * 3)), ..self }

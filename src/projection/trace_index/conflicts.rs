@@ -208,7 +208,8 @@ impl TraceIndex {
         }
     }
 
-    /// Logs a saved write as lost if a version with a higher number replaced it at this event. Returns true if it did.
+    /// Logs a saved write as lost if a version with a higher counter replaced it at this event. Returns true if it logged
+    /// the loss.
     pub(super) fn log_skipped_write(&mut self, context: &EventContext<'_>, write: OpId) -> bool {
         let is_now = |it: &&OpRecord| it.loss_by_skip().is_some_and(|it| it.event == context.event);
         let Some(key) = self.ledger.get(write).filter(is_now).map(|it| it.key) else {

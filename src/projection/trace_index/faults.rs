@@ -27,7 +27,8 @@ fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<La
     (log::link_ruled(from, to, rule), kind)
 }
 
-/// Returns the log line for a kill or a crash. It says so if a request's message was lost with its sender.
+/// Returns the log line for a kill or a crash. The line also says if a request's message was lost because its sender went
+/// down.
 fn went_down(context: &EventContext<'_>, nodes: &[NodeId]) -> String {
     let mut effects = context.rest.iter().skip(1).take_while(|event| {
         event.at == context.at && !matches!(event.kind, TraceKind::Commanded(_))

@@ -16,8 +16,9 @@ const COLORS: u8 = 4;
 pub(super) struct Letters(Vec<(Rc<Version>, VersionLetter)>);
 
 impl Letters {
-    /// Registers a new version and returns its letter. `beside` lists the versions in the copy that first holds it.
-    /// They keep their letters: without dots, a copy can keep a version that the writer had seen.
+    /// Registers a new version and returns its letter. `beside` lists the other versions in the first copy that holds the
+    /// new one. Those versions keep their letters even if the new version's writer had seen them, because without dots a
+    /// copy can keep such a version.
     pub(super) fn assign(
         &mut self,
         versioning: Versioning,

@@ -20,8 +20,8 @@ pub(super) struct Named<'a> {
     pub tally: log::Tally,
 }
 
-/// Returns true if the command delivers a message that was held until a client got its reply. That reply then stays in
-/// the headline.
+/// Returns true if the current command delivers a message that was held until a client got its reply. The headline keeps
+/// showing that reply.
 fn is_late_delivery(context: &EventContext<'_>) -> bool {
     let ([.., reply], [command, arrival, ..]) = (context.read, context.rest) else { return false };
     reply.at == command.at
@@ -67,7 +67,7 @@ impl TraceIndex {
         }
     }
 
-    /// Attaches the event to an operation and returns the details needed to log it.
+    /// Adds the current event to the events of request `op`. Returns the request's description and tally for a log line.
     pub(super) fn attach_event<'a>(
         &mut self,
         context: &EventContext<'a>,
@@ -179,7 +179,8 @@ impl TraceIndex {
         self.push_line(context, Importance::Outcome, text);
     }
 
-    /// Counts an extra replica request. The time-out's log line already mentions it.
+    /// Counts one more replica that the coordinator has asked. Adds no log line, because the line about the time-out
+    /// already mentions this request.
     fn on_one_more(&mut self, context: &EventContext<'_>, op: OpId) {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.planned += 1;

@@ -16,7 +16,8 @@ use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
 pub struct MemberChanges {
-    /// Text to log when the pending changes finish. Overlapping changes get a generic line.
+    /// The log text for the end of each pending membership change. If several changes overlap, the log shows a generic line
+    /// instead.
     endings: Vec<String>,
     /// The node whose join was canceled, until the ring has settled without it.
     dropped: Option<NodeId>,
@@ -33,7 +34,8 @@ pub struct MemberChanges {
 }
 
 impl MemberChanges {
-    /// Returns the node that the last change of members moved `key` to, or else the node that joined or left.
+    /// Returns the node that the last membership change before trace event `happened` moved `key` to. If the key hasn't
+    /// moved, returns the node that joined or left.
     pub fn subject(&self, key: KeyId, happened: u32) -> Option<NodeId> {
         let (since, node) = *self.commands.iter().rfind(|(event, _)| *event < happened)?;
         let recent = self.moves.iter().rev().take_while(|(event, ..)| *event > since);
@@ -156,8 +158,8 @@ impl TraceIndex {
         self.set_subject(Subject::Members);
     }
 
-    /// Records one key's move to another node, and returns its log line. In a run with many keys, the line is only a
-    /// detail, and the move counts toward a summary.
+    /// Records that `node` moved a key to the node `to`. Returns the log line's importance and text. In a run with many
+    /// keys, the line is only a detail, and the move counts toward a summary.
     fn on_moved(
         &mut self,
         context: &EventContext<'_>,

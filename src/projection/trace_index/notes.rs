@@ -111,8 +111,8 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, log::silent(node, peer, after, belief, whom));
     }
 
-    /// Logs a suspicion caused by a script or missed heartbeats. One that directly follows a time-out was
-    /// already logged with it.
+    /// Logs a suspicion caused by a script or by missed heartbeats. Skips a suspicion that directly follows a time-out,
+    /// because the time-out's log line already reports it.
     pub(super) fn on_suspects(&mut self, context: &EventContext<'_>, node: NodeId, peer: NodeId) {
         let before = context.previous().map(|event| &event.kind);
         let is_logged = match before {

@@ -35,9 +35,9 @@ pub struct RequestRecord {
     pub planned: usize,
     /// Quorum progress, as reported by the coordinator.
     pub tally: log::Tally,
-    /// Whether it timed out waiting for a leader.
+    /// Whether the request timed out waiting for a leader.
     pub found_no_leader: bool,
-    /// Whether its Paxos counts only the coordinator's data center.
+    /// Whether the request's Paxos rounds count only the replicas in the coordinator's data center.
     pub(crate) votes_locally: bool,
     /// Why the coordinator gave up or refused.
     pub shortfall: Option<Shortfall>,

@@ -22,7 +22,7 @@ pub enum Subject {
     Standing(NodeId),
     /// A node gave up data.
     Loss(NodeId),
-    /// A node has writes that its leader, or a follower of another leader, lacks.
+    /// `node` has writes that are missing on its leader, or on a follower of another leader.
     Divergence {
         node: NodeId,
         leader: NodeId,
@@ -53,8 +53,8 @@ pub struct Pins {
     all: Vec<Pin>,
     /// The result line of every request, including those that never became the headline.
     results: Vec<Pin>,
-    /// The subjects of all lines, by event. A pinned line needs its subject too, because the headline returns to it
-    /// when background work interrupts a request.
+    /// What each log line is about, with the line's event number. Pinned lines are included, because the headline returns
+    /// to a pinned line when background work interrupts a request.
     subjects: Vec<(u32, Subject)>,
     repairs: Vec<Repair>,
 }
@@ -101,8 +101,9 @@ impl Pins {
         self.repairs.push(repair);
     }
 
-    /// Adds a pin, unless the current one takes priority. Only a problem replaces a problem, and a merge isn't replaced
-    /// by its own acknowledgment. As an exception, any result replaces siblings that a repair brought together.
+    /// Pins a line to the headline, unless the line that is already pinned takes priority. A line about a problem is only
+    /// replaced by another problem, and a line about a merge isn't replaced by that merge's acknowledgment. As an
+    /// exception, any request's result replaces a line about siblings that a repair brought together.
     fn add(&mut self, pin: Pin) {
         if matches!(pin.subject, Subject::Request(_)) {
             self.results.push(pin.clone());
@@ -152,7 +153,7 @@ impl TraceIndex {
         self.pin(Subject::Request(op), tone);
     }
 
-    /// Pins a line about a repair, unless a request's result is the headline.
+    /// Pins a log line about a repair to the headline, unless the headline already shows a request's result.
     pub(super) fn pin_repair(&mut self, subject: Subject, tone: CardTone) {
         match self.pins.standing(u32::MAX).map(|pin| pin.subject) {
             Some(Subject::Request(_) | Subject::Merge(_)) => self.set_subject(subject),

@@ -149,8 +149,8 @@ impl TraceIndex {
         !self.policy.notfound_ok && named.ask.kind == RequestKind::Get && !mends && filled < needed
     }
 
-    /// Returns true if a failed request had enough answers, so it must have failed because its leader also needed a
-    /// majority.
+    /// Returns true if a failed request had enough answers for its quorum, in a system with leaders. It must then have
+    /// failed because the leader also needed a majority.
     pub(super) fn lacks_confirmation(&self, tally: log::Tally) -> bool {
         self.policy.has_leaders() && tally.filled >= tally.needed
     }

@@ -19,7 +19,7 @@ pub enum End {
 /// The lifetime of one message.
 #[derive(Clone, Copy, Debug)]
 pub struct Track {
-    /// The send event.
+    /// The number of the trace event at which the message was sent.
     pub event: u32,
     pub id: u64,
     pub from: Endpoint,

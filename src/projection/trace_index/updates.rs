@@ -111,7 +111,8 @@ impl TraceIndex {
         Some(())
     }
 
-    /// Logs the reply to an update that ran several times, or found nothing to remove.
+    /// Logs the reply to an update of a set or a counter, if the update was applied several times or found nothing to
+    /// remove.
     pub(super) fn on_odd_update(&mut self, context: &EventContext<'_>, op: OpId) -> Option<()> {
         let request: &OpRecord = self.ledger.get(op)?;
         let (update, client) = (request.update()?, context.names.client(request.client));

@@ -8,8 +8,8 @@ use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
 use crate::projection::pieces::cart_stack::{CartStacks, Flank};
 use crate::scene::Area;
 
-/// The height for a cart stack on a projector. Stalls can't grow there, so they have room for three lines from the
-/// start.
+/// The height reserved for a node's stack of carts on a projector. The room around a node's disc can't grow there, so it
+/// fits three lines from the start.
 const PROJECTED_CART_STACK: f64 = 48.0;
 const DISC: f64 = 28.0;
 /// The minimum width of a column that has its carts beside the disc. In a narrower one, they go below it.
@@ -33,7 +33,8 @@ const DETAILS: [Detail; 5] = [
     Detail { clients: ClientStyle::Line, headroom: 16.0, cart_stack: 38.0, picture: 0.0 },
 ];
 
-/// Returns the layout, and the area left for the picture. `least` gives the picture's least height for a width.
+/// Lays out a view with its footer. Returns the layout, and the area left for the view's picture. `least` gives the
+/// picture's minimum height for a given width.
 pub(super) fn place(
     moment: Moment<'_>,
     facts: &Facts,

@@ -21,7 +21,7 @@ use painter::Painter;
 /// How often the waits are redrawn between events, in simulated microseconds.
 const REDRAW_US: u64 = 100_000;
 
-/// Returns when the picture changes even if no event occurs.
+/// Returns the next time at which the Gossip view must be redrawn even if no event occurs, or `None` in any other view.
 pub(in crate::projection) fn next_change(selection: &Selection, now: SimTime) -> Option<SimTime> {
     let next = || SimTime((now.as_us() / REDRAW_US + 1) * REDRAW_US);
     (selection.view == StageView::Gossip).then(next)

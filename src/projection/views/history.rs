@@ -38,9 +38,10 @@ struct Subject {
     bars: Bars,
     ending: Option<Ending>,
     rows: Vec<Row>,
-    /// The index of the chosen row of the ladder, and the index of its proof that is drawn.
+    /// The index of the guarantee that is selected in the ladder, and which of that guarantee's proofs is drawn.
     chosen: Option<(usize, usize)>,
-    /// The guarantees whose rungs are hidden until they have an answer. Their room on the ladder is reserved.
+    /// The guarantees whose rows in the ladder are hidden until they have a verdict. The ladder still reserves room for
+    /// those rows.
     fresh: Vec<Guarantee>,
     /// What each replica held over time. It's drawn only in a lesson that shows none of the four consistency models.
     replicas: Option<Replicas>,

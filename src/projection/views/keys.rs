@@ -50,7 +50,8 @@ pub(super) fn draw(
     Some(Arranged { headline: stats.headline(moment), ..Arranged::new(layout, drawing) })
 }
 
-/// Turns the faint shapes gray. From a distance, even pale colors would hide the few keys that moved.
+/// Turns the faint shapes gray, such as the dots of the keys that didn't move. From a distance, even pale colors would hide
+/// the few keys that moved.
 fn gray_out_unchanged(drawing: &mut Drawing) {
     for shape in drawing.below.iter_mut().chain(&mut drawing.above) {
         if matches!(shape.marks[..], [Mark::Path { role, .. }] if role == Role::Faint.class()) {

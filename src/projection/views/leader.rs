@@ -13,7 +13,8 @@ use crate::text::page::ring::{self as words, LogState};
 
 /// The height of a log. Like all sizes here, it's in unscaled CSS pixels.
 const LOG: f64 = 22.0;
-/// The least and the greatest width of a follower's stall. A wide one has its cart beside the disc.
+/// The minimum and maximum width of a follower's stall: the area for its disc, cart and note. In a wide stall, the cart can
+/// go beside the disc.
 const STALL: (f64, f64) = (68.0, 200.0);
 const WIDE_STALL: f64 = 150.0;
 /// The minimum and maximum space for messages between the leader and its followers.
@@ -76,7 +77,8 @@ fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Sha
     Shape { hue: Hue::Neutral, marks }
 }
 
-/// Puts the first node of `order` above the others. Returns the rooms of the logs, by node ID.
+/// Lays out the leader, which is the first node of `order`, above its followers. Returns the area for each node's log,
+/// indexed by node ID.
 fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Area>> {
     layout.place_clients(detail.clients)?;
     let [log, disc, cart_stack, gap] =
@@ -126,7 +128,7 @@ fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Ar
     Some(logs)
 }
 
-/// Draws the newest entries of a node's log as numbered boxes, and how it compares with the leader's.
+/// Draws the newest entries of a node's log as numbered boxes, with a note on how this log compares with the leader's.
 fn log(layout: &Layout, room: Area, position: u64, state: LogState) -> [Shape; 2] {
     let plain = layout.font(12.0, 500);
     let bold = layout.font(12.0, 650);

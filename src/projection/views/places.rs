@@ -125,7 +125,8 @@ impl State<'_> {
         }
     }
 
-    /// Lists each data center's buttons: its own, that of its link, and those of its racks.
+    /// Lists the buttons of each data center: one for the data center itself, one for its network link, and one for each of
+    /// its racks.
     fn buttons(self) -> Vec<PlaceButton> {
         let mut buttons = Vec::new();
         for (center, it) in (0..).zip(&self.all.centers) {
@@ -207,8 +208,8 @@ impl Painter<'_> {
         self.drawing.description = description.into();
     }
 
-    /// Draws the link to the data center below, as a tinted strip like a sea. Its labels stay at the ends, where few
-    /// messages cross.
+    /// Draws the network link to the data center `below` as a tinted strip. The labels stay at the strip's ends, where few
+    /// messages cross it.
     fn link(&mut self, area: Area, below: CenterId) {
         let layout = &self.arrangement.layout;
         let space = layout.units(SPACE);
@@ -238,7 +239,7 @@ impl Painter<'_> {
         self.drawing.below.push(Shape { hue, marks: vec![mark] });
     }
 
-    /// Writes a name at the start of `room`, and takes its width from it.
+    /// Writes the name of a data center or rack at the left of `room`, and shrinks `room` by the width used.
     fn text(&mut self, room: &mut Area, font: Font, text: &str, role: Role, hue: Hue) {
         let at = Point { x: room.left, ..room.middle() };
         let all = self.state.all;

@@ -40,7 +40,8 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     Some(Arranged { headline: story::headline(&pair), ..Arranged::new(layout, drawing) })
 }
 
-/// Returns the selected key if the hash covers it, and otherwise the first that it does cover.
+/// Returns `selected` if the Merkle tree's hash at `place` covers that key. Otherwise returns the first key that the hash
+/// covers.
 fn key_to_change(pair: &Pair<'_>, place: TreePlace, selected: Key) -> Option<Key> {
     let keys = pair.keys_below(place);
     keys.iter().find(|key| key.id == selected.id).or(keys.first()).copied()

@@ -98,8 +98,8 @@ impl Fit {
 }
 
 impl Spacings {
-    /// Returns the full spacing if the story fits the stage with it, and otherwise the thin one. `left` is the width of
-    /// the lanes' heads.
+    /// Returns the full spacing of the columns if the story then fits the stage, and otherwise the thin spacing. It comes
+    /// with the context to draw it in. `left` is the width of the lanes' heads.
     fn choose<'a>(
         &mut self,
         context: DiagramContext<'a>,
@@ -201,8 +201,8 @@ impl SequenceCache {
     }
 }
 
-/// Shrinks the font if that makes all lanes fit. The last lane has a client's result, and a presenter's remote can't
-/// scroll to it.
+/// Shrinks the font if that makes all lanes fit on the stage. The last lane shows a client's result, and a presenter's
+/// remote can't scroll down to it.
 fn fit_lanes(layout: &mut Layout, heads: &Heads, lanes: &Lanes) {
     let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
     let fits = |letters: &f64| {

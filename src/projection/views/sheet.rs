@@ -229,8 +229,8 @@ pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
     }
 }
 
-/// Returns a plain disc that hides a partition's tints up to `rim` CSS pixels outside the ring, since the ring's hashes
-/// belong to no side.
+/// Returns a plain disc that covers the ring and `rim` CSS pixels around it. It hides the tints of a partition's sides
+/// there, because the ring's hashes belong to no side.
 pub(super) fn island(layout: &Layout, rim: f64) -> Shape {
     let radius = tenths(layout.radius + rim);
     let area = Area::around(layout.center.point(), 2 * radius, 2 * radius);

@@ -26,7 +26,8 @@ use verdict::Comparison;
 
 /// The least height at which a picture is drawn above the verdict on two versions, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 110.0;
-/// The preferred size of a picture, in unscaled CSS pixels. On a larger sheet, its text grows.
+/// The preferred width and height of the Versions view's picture, in unscaled CSS pixels. If there's more room, the picture
+/// is zoomed, so its text grows.
 const SPARSE: (f64, f64) = (520.0, 280.0);
 const ZOOM_MAX: f64 = 1.3;
 
@@ -92,8 +93,8 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     sheet.finish(describe(&lineage, &comparison))
 }
 
-/// Draws the graph of versions, and below it the comparison of two. A lesson's comparison takes its room from the
-/// graph, so no node moves.
+/// Draws the graph of versions, and below it the comparison of two versions. In a lesson, the graph shrinks to make room
+/// for the comparison, so that the cluster's nodes don't move.
 fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
     let mut room = sheet.whole();
     let has_table = lineage.compares_counters() || lineage.lined_up.is_some();

@@ -16,7 +16,7 @@ use crate::text::page::visits as words;
 use crate::time::SimDuration;
 
 const LINE: f64 = 17.0;
-/// A panel's least and greatest height.
+/// The least and greatest height of one chart panel, in unscaled CSS pixels.
 const PANEL: (f64, f64) = (78.0, 190.0);
 const MARKS_PANEL_MAX: f64 = 110.0;
 const PANELS_MAX: usize = 3;
@@ -85,8 +85,8 @@ fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {
     vec![words::NONE_YET.to_owned()]
 }
 
-/// Returns the last `most` periods in which the shop was open, oldest first. The one that the lesson's step is about to
-/// play counts too.
+/// Returns the last `most` periods in which the shop was open, oldest first. A period that the lesson's step is about to
+/// play is included.
 fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     let (history, focus) = (moment.history, &moment.extras.focus);
     let (done, is_open) = (history.done().len(), history.world().shop().is_some_and(Shop::is_open));
@@ -108,8 +108,8 @@ fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     all
 }
 
-/// Returns a chart's title, long and short. It describes the cluster after its first `commands` commands, counting a
-/// lesson's upcoming ones.
+/// Returns a chart's title in a long and a short form. The title describes the cluster after the run's first `commands`
+/// commands, which may include those that a lesson is about to play.
 fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
     let history = moment.history;
     let (mut policy, mut pause) = (&history.beginning().cluster().policy, SimDuration::ZERO);

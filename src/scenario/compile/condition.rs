@@ -57,7 +57,7 @@ pub(super) fn is_serial(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> 
     true
 }
 
-/// Says what to write instead, in a cluster that has neither leaders nor Paxos.
+/// Returns advice on what to use instead of a conditional put, in a cluster that has neither leaders nor Paxos.
 fn instead_of_paxos(policy: &Policy) -> &'static str {
     if policy.offers.paxos {
         "Paxos needs \"versioning\": \"last-write-wins\" and no stand-ins"

@@ -260,8 +260,8 @@ fn contacts_suffice(
     }
 }
 
-/// Warns about writing a string or cart over a row. Under last-write-wins it becomes one more cell and
-/// replaces none of the others, unless a leader writes it.
+/// Warns about writing a string or cart to a key that holds a row. Under last-write-wins, the value becomes one more cell
+/// and replaces none of the row's cells, unless a leader writes it.
 fn text_over_row(scope: &mut Scope<'_>, key: &Rc<str>, value: &Value, place: &Place<'_>) {
     if scope.policy.replacing() != Replacing::Older {
         return;

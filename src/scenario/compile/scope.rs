@@ -60,7 +60,8 @@ pub struct Scope<'a> {
     pub(super) network: Option<Network>,
     /// The nodes that have left for good.
     pub(super) left: Vec<NodeId>,
-    /// The nodes that are down. A node that crashed while leaving may need to leave again.
+    /// The nodes that are down as of the current step. They're tracked because a node that crashed while leaving may be
+    /// told to leave again.
     pub(super) down: BTreeSet<NodeId>,
     /// The latest `at` time so far.
     pub(super) latest_at: SimDuration,

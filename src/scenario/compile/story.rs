@@ -25,8 +25,8 @@ use std::rc::Rc;
 
 const PLACE: &Place<'static> = &Place::Root;
 
-/// Returns the script's `story` step, and whether the file is unchanged since it was saved. Removes the step if it's
-/// the last one.
+/// Finds the script's `story` step. Returns its story, and true if the file is unchanged since the story was saved. Removes
+/// the step from `steps` if it's the last one.
 pub(super) fn take<E>(
     head: &File,
     steps: &mut Vec<Result<format::Step, E>>,
@@ -141,7 +141,7 @@ impl Scenario {
 }
 
 struct Reader {
-    /// The file's setup. It gains the actors that only struck-out steps name.
+    /// The file's setup. Clock actors that appear only in struck-out steps are added to it.
     setup: Setup,
     problems: Problems,
 }

@@ -96,7 +96,7 @@ fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, Pr
     Ok(Cow::Owned(text))
 }
 
-/// Creates an error located at the end of `before`.
+/// Creates an error located at the end of `before`, the file's text up to the mistake.
 fn at(before: &str, sentence: String) -> Problem {
     Problem::new(ProblemKind::Error, Path::default(), sentence)
         .at(line_and_column(before, before.len()))

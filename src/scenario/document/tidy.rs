@@ -10,7 +10,8 @@ use literal::{bare, with_unit};
 /// Repaired JSON with a map back to the original text.
 pub(super) struct Tidied {
     pub json: String,
-    /// (JSON offset, source offset) pairs, recorded whenever the difference between the two changes.
+    /// Pairs of an offset in the JSON and the matching offset in the source text. A pair is added wherever the difference
+    /// between the two offsets changes.
     pub moved: Vec<(usize, usize)>,
 }
 

@@ -47,7 +47,7 @@ impl FieldComparison {
         }
     }
 
-    /// Records a result with a custom message.
+    /// Records whether one part of the expectation `held`, with `found` as its message.
     pub fn part(&mut self, held: bool, found: String) {
         self.differs |= !held;
         self.fields.push(found);

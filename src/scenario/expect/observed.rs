@@ -30,7 +30,8 @@ pub struct Observed<'a> {
     pub(in crate::scenario) chosen: &'a [OpId],
     /// The expectations that are tracked over the whole run.
     pub(in crate::scenario) watches: &'a Watches,
-    /// Whether a `once`, `always` or `most_siblings` is checking after an event, rather than a script step.
+    /// Whether the check runs after an event, for a `once`, `always` or `most_siblings` expectation, rather than as a step
+    /// of the script.
     pub(in crate::scenario) is_moment: bool,
     /// The budget of the expectation being checked, if any.
     pub(in crate::scenario) work: Option<&'a Work>,
@@ -41,14 +42,15 @@ pub struct Observed<'a> {
 pub(in crate::scenario) struct Work {
     /// The number of candidates tried for `as` bindings.
     pub tried: Cell<u32>,
-    /// The simulation steps left for trials.
+    /// How many simulation steps are left for trials, which play extra steps in a copy of the run.
     pub steps: Cell<u64>,
     /// Warnings from trial steps.
     pub warnings: RefCell<Vec<Problem>>,
 }
 
 impl Work {
-    /// Adds warnings without duplicates, since a trial may run once per candidate binding.
+    /// Adds warnings, and skips those already recorded. Duplicates arise because a trial may run once for each candidate of
+    /// an `as` binding.
     pub fn remark(&self, warnings: Vec<Problem>) {
         let mut known = self.warnings.borrow_mut();
         for warning in warnings {
@@ -80,7 +82,8 @@ impl<'a> Observed<'a> {
         relation(self, Subject::Scripted(a), Subject::Scripted(b))
     }
 
-    /// Counts one more candidate. Returns false once the limit is exceeded.
+    /// Counts one more candidate operation tried for an `as` binding. Returns false once more than `CHOICES_MAX` have been
+    /// tried.
     pub(in crate::scenario) fn may_try(self) -> bool {
         self.work.is_none_or(|Work { tried, .. }| {
             tried.set(tried.get().saturating_add(1));

@@ -167,7 +167,7 @@ impl Watch {
 }
 
 impl Expected {
-    /// Returns true if the check gets slow with many operations, because it runs checkers or binds names.
+    /// Returns true if checking this expectation gets slow with many operations, because it runs checkers or binds names.
     fn is_judged(&self) -> bool {
         match self {
             Self::Verdict { .. } | Self::Session { .. } | Self::Resurrected { .. } => true,

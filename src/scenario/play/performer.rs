@@ -148,8 +148,8 @@ impl Performer {
     }
 }
 
-/// Returns the absolute time that a step names, if any. A wait before this step ends at that time at the latest, as in
-/// a run that was saved mid-wait.
+/// Returns the absolute time that a step names, if any. A wait that comes before the step must end by that time. This
+/// matters for a run that was saved in the middle of a wait.
 fn fixed_time(step: &PlannedStep) -> Option<SimTime> {
     match (step.when, &step.task) {
         (When::At(at), _) | (_, &Task::UntilTime(at)) => Some(at),

@@ -15,7 +15,7 @@ pub struct Player {
 }
 
 impl Player {
-    /// Creates a player. `most` limits the run's bytes and steps, and `until` cuts it off at that time.
+    /// Creates a player. `most` is the run's limit as `(bytes, steps)`. If `until` is set, the run stops at that time.
     pub fn new(scenario: &Scenario, most: (u64, u64), until: Option<SimTime>) -> Self {
         let (bytes_most, steps_most) = most;
         let history = History::new(&scenario.setup).within(bytes_most).at_most(steps_most);

@@ -9,7 +9,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 struct Home {
     /// A valid field of the object that the misplaced fields were found in. It identifies that object.
     stray_in: &'static str,
-    /// The fields that belong elsewhere.
+    /// Lists the fields that belong in `place`, but may be put in the wrong object.
     fields: fn() -> Vec<&'static str>,
     place: &'static str,
     /// A JSON template that shows where the field belongs. An underscore marks the spot.

@@ -18,8 +18,8 @@ const EXAMPLES: [(&[&str], &str); 13] = [
     (&["nodes", "on", "to", "from", "between", "contact", "acks", "members"], r#"["A", "B"]"#),
 ];
 
-/// Returns an example of the field at `path`, or else of its parent field. Only does so if serde expected just "a list"
-/// or "an object".
+/// Returns advice with example JSON for the field at `path`, or else for its parent field. Returns `None` unless
+/// `expected`, which comes from serde's error, only names a shape such as "a list" or "an object".
 pub(super) fn example(expected: &str, path: &[Segment]) -> Option<String> {
     if !matches!(&*super::plain(expected), "a list" | "an object" | "a list of two items") {
         return None;

@@ -36,8 +36,8 @@ pub struct MessagePanel {
     pub shared_clock: Vec<ClockEntry>,
     /// Whether it's held individually, rather than by a link or network rule, and can be released.
     pub is_held_by_itself: bool,
-    /// Whether the message has arrived, and took time to do so. The user can then replay the run with it dropped on the
-    /// way.
+    /// Whether the message has arrived after spending time in flight. If so, the user can replay the run with the message
+    /// dropped on the way.
     pub has_happened: bool,
     /// An explanation of why it was sent.
     pub why: Option<Rc<str>>,

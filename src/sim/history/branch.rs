@@ -12,8 +12,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(super) struct Branch {
     pub id: BranchId,
-    /// The branch that this one descends from, and that was played from the start. Branches with the same root share
-    /// their setup.
+    /// This branch's ancestor that was played from the start of the run instead of forked. Branches with the same root
+    /// share their setup.
     pub root: BranchId,
     pub name: Rc<str>,
     /// Whether to keep the branch even if it adds nothing to its parent.

@@ -104,7 +104,7 @@ impl Checkpoints {
         self.list.last().map_or(0, |one| one.world.trace_length())
     }
 
-    /// Returns the checkpoints that aren't old yet, in step order.
+    /// Returns the checkpoints that haven't been marked as old yet, in step order.
     pub fn recent(&mut self) -> &mut [Checkpoint] {
         &mut self.list[self.old..]
     }

@@ -31,7 +31,7 @@ impl History {
 }
 
 impl NamedContexts {
-    /// Returns the request that a write named as its context.
+    /// Returns the earlier request from whose reply `write` took its context, if the write named one.
     pub(crate) fn source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
         let named = self.0.iter().rfind(|it| it.op == op && it.write == *write)?;
         Some(named.source)

@@ -13,7 +13,8 @@ const AFTERMATH: SimDuration = SimDuration::from_s(1);
 /// A branch's trace together with the traffic's events about one cart.
 #[derive(Debug)]
 pub(super) struct Excerpt {
-    /// The branch and its edge when the excerpt was made. The excerpt is no longer valid once either changes.
+    /// The branch that the excerpt was made from, and the furthest point simulated on that branch at the time. The excerpt
+    /// is no longer valid once either changes.
     of: (BranchId, Cursor),
     watch: Watch,
     visit: (Fate, Sample),
@@ -41,7 +42,8 @@ impl History {
         });
     }
 
-    /// Returns the worst fate that any second keeps this visit as its example of, or else `Saved`.
+    /// Returns a sampled visit's fate. Each second of traffic keeps example visits by fate, so this returns the worst fate
+    /// for which the visit is an example, or else `Saved`.
     fn fate_of(&self, sample: Sample) -> Fate {
         let seconds = self.edge_world().shop().map_or(&[][..], |shop| shop.seconds());
         let is_it = |fate: &Fate| seconds.iter().any(|second| second.sample(*fate) == Some(sample));
@@ -69,13 +71,13 @@ impl History {
         }
     }
 
-    /// Returns true if a visit is watched, and the trace has its cart's events up to `time`.
+    /// Returns true if a shopper's visit is being watched, and the trace has the events of that visit's cart up to `time`.
     pub(crate) fn is_in_excerpt(&self, time: SimTime) -> bool {
         self.excerpt().is_some_and(|excerpt| time <= excerpt.until)
     }
 
-    /// Returns true if the trace has this message's events. It lacks those of the shop's traffic, unless they're
-    /// watched.
+    /// Returns true if the trace records this message's events. The trace omits the shop's messages, except those of the
+    /// cart being watched.
     pub(crate) fn shows(&self, message: &Message) -> bool {
         self.here.shop().is_none_or(|shop| !shop.owns(message))
             || self.watched().is_some_and(|watch| watch.covers(message))

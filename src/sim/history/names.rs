@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl History {
-    /// Applies `add` to the names at every moment of every branch. It may only append clients and actors.
+    /// Applies `add` to the names at every moment of every branch. `add` may only append clients and actors.
     pub(crate) fn add_names(&mut self, add: &dyn Fn(&mut Names)) {
         // What was shared stays shared. The maps keep the old values alive, so that no address is reused.
         let (mut worlds, mut names) = (BTreeMap::new(), BTreeMap::new());

@@ -4,7 +4,7 @@ use super::{BranchId, History, TakenBack};
 use crate::limits::BRANCHES_MAX;
 
 impl History {
-    /// Returns the branch that the current one descends from, and that was played from the start.
+    /// Returns the current branch's root: the ancestor that was played from the start of the run instead of forked.
     pub(crate) fn root(&self) -> BranchId {
         self.branch().root
     }

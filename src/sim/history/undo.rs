@@ -8,7 +8,8 @@ use super::{BranchId, Cursor, History, Logged};
 pub struct TakenBack {
     branch: BranchId,
     cursor: Cursor,
-    /// The edge of the unused fork that the cursor was on. Set if this undo directly followed another.
+    /// The furthest point simulated on the unused fork that the cursor was on. Set only if this undo directly followed
+    /// another undo.
     end: Option<Cursor>,
 }
 

@@ -11,7 +11,7 @@ impl Ledger {
         self.frontiers.get(&key).into_iter().flatten().filter_map(|op| self.get(*op))
     }
 
-    /// Drops the writes that `op` replaces, if it's an acknowledged write.
+    /// If `op` is an acknowledged write, removes the writes that it replaces from its key's frontier.
     pub(super) fn advance_frontier(&mut self, op: OpId) {
         let Some(write) = self.ops.get(&op) else { return };
         // Until a write has a record, a duplicate of its request can still change its context.

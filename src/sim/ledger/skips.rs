@@ -14,7 +14,7 @@ pub(crate) struct Skip {
 
 impl OpRecord {
     /// Returns how this write was lost, if it was acknowledged and then replaced by a write that hadn't seen it. The
-    /// event is the first at which it's both acknowledged and dropped.
+    /// result's `event` is the first trace event at which this write is both acknowledged and dropped.
     pub(crate) fn loss_by_skip(&self) -> Option<Skip> {
         let (skip, end) = (self.skipped?, self.completed_event?);
         self.is_acknowledged().then_some(Skip { event: skip.event.max(end), ..skip })
@@ -22,8 +22,8 @@ impl OpRecord {
 }
 
 impl Ledger {
-    /// Marks the writes that a node dropped when it stored `op`, although `op` hadn't seen them. A write that a later
-    /// one builds on isn't marked.
+    /// Marks the writes that a node dropped when it stored the write `op`, although `op` hadn't seen them. A dropped write
+    /// isn't marked if a later write builds on it.
     pub(super) fn read_skips(&mut self, (op, event): (OpId, u32), before: &Record, after: &Record) {
         let Some(written) = after.siblings.iter().find(|it| it.origin == op) else { return };
         if written.is_contiguous() {

@@ -17,7 +17,7 @@ pub(crate) struct UpdateRecord {
     runs: Vec<Run>,
 }
 
-/// A coordinator applying an update to its copy.
+/// One occasion on which a coordinator applied an update to its copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Run {
     pub node: NodeId,

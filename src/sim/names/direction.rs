@@ -16,7 +16,8 @@ pub(crate) fn without_overrides(text: &str) -> String {
     text.replace(is_direction_control, "")
 }
 
-/// Returns the control that closes `letter`, if it opens anything.
+/// Returns the Unicode control that closes the direction override, embedding or isolate that `letter` opens. Returns `None`
+/// for any other character.
 fn end_of(letter: char) -> Option<char> {
     match letter {
         '\u{202a}' | '\u{202b}' | '\u{202d}' | '\u{202e}' => Some(END_EMBEDDING),
@@ -25,7 +26,7 @@ fn end_of(letter: char) -> Option<char> {
     }
 }
 
-/// Closes the controls that an author left open, and drops those that close nothing.
+/// Closes the Unicode direction controls that an author left open, and drops closing controls that have no opening one.
 pub(crate) fn balanced(prose: &str) -> String {
     let (mut text, mut ends) = (String::new(), Vec::new());
     for letter in prose.chars() {

@@ -10,8 +10,8 @@ use crate::dynamo::ring::spread::Copies;
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// The most tokens to place for one average, so that it's computed within one frame while the slider moves. Rings with
-/// many tokens vary less, so fewer of them are enough.
+/// The most tokens to place on all the random rings of one average, so that the average is computed within one frame while
+/// the slider moves. Rings with many tokens vary less, so fewer rings are enough.
 const TOKENS_MAX: usize = 16_000;
 const RINGS_MAX: usize = 200;
 /// The fewest rings to average. Fewer would say nothing about what is typical.
@@ -35,8 +35,8 @@ pub(crate) struct TypicalLoads {
 }
 
 impl TypicalLoads {
-    /// Returns the busiest node's average load with this many random tokens each, rounded. Returns `None` if
-    /// the rings are too large to sample.
+    /// Returns the busiest node's load, averaged over random rings with `tokens` tokens per node, and rounded. Returns
+    /// `None` if the rings are too large to sample.
     pub(crate) fn busiest(&mut self, placed: &Placed<'_>, tokens: u16) -> Option<usize> {
         let cluster = Some(Cluster {
             nodes: placed.members.nodes.clone(),
@@ -70,8 +70,8 @@ fn average(placed: &Placed<'_>, tokens: u16) -> Option<usize> {
     Some((sum + rings / 2) / rings)
 }
 
-/// Returns the most copies that any node holds on `ring`. `keys` are in ring order, so that each token's keys need only
-/// one walk.
+/// Returns the most copies that any node holds on `ring`. `keys` must be in ring order, so that the replicas are looked up
+/// only once for all the keys of a token.
 fn busiest(placed: &Placed<'_>, ring: &Ring, mut keys: &[Key]) -> usize {
     let n = placed.world.cluster().policy.quorum.n;
     let counted = if placed.choice.copies == Copies::First { 1 } else { usize::MAX };

@@ -32,8 +32,8 @@ pub(crate) fn cart_of(
     earlier.filter(|it| (it.client, it.key) == (client, key)).find_map(cart)
 }
 
-/// Returns the items that a put starts from: those in its client's cart, and those of the siblings that it replaces.
-/// Returns `None` unless it puts a cart. A seat isn't one, because it holds one name.
+/// Returns the items that a put starts from: the items in its client's cart, and those of the siblings that the put
+/// replaces. Returns `None` unless the put writes a cart. A seat doesn't count as a cart, because it holds one name.
 fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str>>> {
     let is_blind = match &put.operation {
         _ if seat_number(&put.key).is_some() => return None,
@@ -71,8 +71,8 @@ impl CartChange {
         Some(Self { added: without(written, &cart), removed: without(&cart, written) })
     }
 
-    /// Works like [`Self::of`] for a put from a file. Returns `None` if the put replaces every item, because it then
-    /// means a whole value.
+    /// Works like [`Self::of`] for a put from a file. Returns `None` if the put replaces every item, because such a put is
+    /// meant as a whole new value rather than a change.
     pub fn guess(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
         let count = put.operation.written()?.items().len();
         Self::of(put, ledger, world).filter(|it| it.removed.is_empty() || it.added.len() < count)

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub(crate) enum Pace {
     WhenQuiet,
     RightAfter,
-    /// It waits for every reply except the latest put's, and then this long.
+    /// The step waits for every reply except the latest put's, and then for this duration.
     DuringPut(SimDuration),
 }
 

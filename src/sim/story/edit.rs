@@ -50,7 +50,8 @@ pub(crate) enum Fate {
 }
 
 impl Step {
-    /// Returns a node's ID in the names that the step was recorded with. Adds the name if it's new.
+    /// Returns the ID that the node `name` has in the list of names that the step was recorded with. Adds the name to that
+    /// list if it's missing.
     fn number_of(&mut self, name: &Rc<str>) -> NodeId {
         let nodes = &mut Rc::make_mut(&mut self.origin.names).nodes;
         let known = nodes.iter().position(|it| it == name);
@@ -202,8 +203,8 @@ impl PlayedStory {
         Some(story)
     }
 
-    /// Returns the story with a new step at index `at`, and that step's ID. The step is the last one of `past`, a copy
-    /// of the run that continued differently.
+    /// Inserts the last step of `past` into the story at index `at`. `past` is a copy of the run that continued
+    /// differently. Returns the new story and the inserted step's ID.
     pub fn with_last_of(&self, past: &History, at: usize) -> Option<(Story, StepId)> {
         let (mut story, index) = (self.story.clone(), past.commands().len().checked_sub(1)?);
         let first = *commands_of_step(past.commands(), index).start();
@@ -217,8 +218,9 @@ impl PlayedStory {
         Some((story, id))
     }
 
-    /// Makes the steps within `time` wait only for replies, instead of for a quiet cluster. After a changed message,
-    /// the cluster is only quiet once it has repaired the loss, and by then nobody could see the effect.
+    /// Makes the steps within `time` wait only for replies, instead of for a quiet cluster. After a message is dropped or
+    /// delayed, the cluster only becomes quiet once it has repaired the damage. A step that waited that long would never
+    /// show the edit's effect.
     fn keep_pace(&self, story: &mut Story, run: &History, time: RangeInclusive<SimTime>) {
         for step in story.steps.iter_mut().filter(|it| matches!(it.start, Start::Quiet(_))) {
             let Some(index) = self.step(step.id).and_then(|it| it.command) else { continue };
@@ -230,7 +232,8 @@ impl PlayedStory {
         }
     }
 
-    /// Drops or delays a message, in place of whatever was done to it before.
+    /// Returns the story with the message `finished` dropped or delayed, as `fate` says. This replaces any earlier edit of
+    /// that message.
     pub fn with_message(
         &self,
         run: &History,

@@ -47,8 +47,9 @@ impl<'a> FinishedFlight<'a> {
         matches!(self.end.kind, TraceKind::Lost(..))
     }
 
-    /// Returns a position in the run at which a command can act on the message: halfway if possible, so that the ring
-    /// shows it there. Returns `None` if it arrived as soon as it was sent.
+    /// Returns a position in the run at which a command can act on the message. It's halfway through the flight if
+    /// possible, so that the ring shows the message on its way. Returns `None` if the message arrived as soon as it was
+    /// sent.
     pub fn catch(&self, run: &History) -> Option<Stop> {
         let Flight { id, sent_at, ends_at, event, .. } = **self.flight;
         let halfway = ends_at.map(|end| SimTime(sent_at.as_us().midpoint(end.as_us())));
@@ -81,7 +82,7 @@ impl<'a> FinishedFlight<'a> {
     }
 
     /// Returns true if `other` has the same receiver, kind and key, and was sent before this message was held or ended.
-    /// A message sent later may be an effect of this one, and would then never come.
+    /// Later messages don't count: they may be caused by this one, so a replay that waited for them would wait forever.
     fn races_with(&self, other: &Flight) -> bool {
         let aim = |it: &Flight| {
             (

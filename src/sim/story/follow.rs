@@ -29,9 +29,9 @@ impl PlayedStory {
         }
     }
 
-    /// Matches a saved story with its run. `commands` has the index of each step's command, unless it was skipped.
-    /// Returns `None` if those aren't the run's first commands. If steps were skipped, it plays the story again to find
-    /// out why.
+    /// Matches a saved story with its run. `commands` has, for each step, the index of its command in the run, or `None` if
+    /// the step was skipped. Returns `None` if the indexes don't cover the run's first commands. If any step was skipped,
+    /// plays the story again to find out why.
     pub fn of_saved(
         story: Story,
         commands: &[Option<usize>],
@@ -76,7 +76,7 @@ impl PlayedStory {
         }
     }
 
-    /// Keeps only the steps behind the run's first `commands` commands, and the skipped steps.
+    /// Keeps only the steps that issued the run's first `commands` commands, and the steps that were skipped.
     pub fn keep_commands(&mut self, commands: usize) {
         let is_kept = |it: &PlayedStep| it.command.is_none_or(|index| index < commands);
         let mut played = self.steps.iter();
@@ -85,7 +85,7 @@ impl PlayedStory {
         self.commands = self.steps.iter().filter_map(|it| it.command).max().map_or(0, |it| it + 1);
     }
 
-    /// Returns a copy of the story that is ready for an edit: it has `setup`, and ends the way `run` does.
+    /// Returns a copy of the story that is ready for an edit. The copy uses `setup`, and ends at the same point as `run`.
     pub fn until_end_of(&self, run: &History, setup: &Setup) -> Self {
         let mut played = self.clone();
         played.story.setup = setup.clone();

@@ -14,12 +14,12 @@ use std::rc::Rc;
 pub(super) struct NameLookup<'a> {
     then: &'a Names,
     world: &'a World,
-    /// How many nodes the run that plays the step began with.
+    /// The initial number of nodes in the run that the step is played in.
     first_nodes: usize,
 }
 
-/// Converts an index into `then` to the index of the same name in `now`. An index below `renamable` stays the same if
-/// its entry was only renamed.
+/// Converts `number`, an index into the names `then`, to the index of the same name in `now`. An index below `renamable`
+/// stays the same if its entry was only renamed.
 fn find(number: u16, then: &[Rc<str>], now: &[Rc<str>], renamable: usize) -> Option<u16> {
     let (at, name) = (usize::from(number), then.get(usize::from(number))?);
     if now.get(at) == Some(name) {

@@ -119,8 +119,8 @@ impl Player<'_> {
         PlayedStep { is_guessable: is_guessable && played.blocker.is_none(), ..played }
     }
 
-    /// Returns true if `step` can be rebuilt from `command` alone: recording it here would give a step that behaves the
-    /// same under every edit.
+    /// Returns true if `step` can be rebuilt from `command` alone. That holds if recording `command` at this point of the
+    /// run would give a step that behaves like `step` under every edit.
     fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
         self.ledger.catch_up(self.history.whole_trace());
         let (world, origin) = (self.history.world(), &step.origin);
@@ -203,7 +203,7 @@ impl Player<'_> {
         steps.iter().filter_map(|id| self.translator.op(*id)).collect()
     }
 
-    /// Runs until the only steps still under way are those in `overlaps`, and returns their requests.
+    /// Runs until the only steps still under way are those in `overlaps`. Returns the requests of those steps.
     fn await_replies(&mut self, overlaps: &[StepId]) -> Vec<OpId> {
         if let Some(end) = self.history.world().wait_end()
             && self.wait.is_some_and(|wait| !overlaps.contains(&wait))

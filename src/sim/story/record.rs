@@ -40,7 +40,7 @@ pub(crate) struct Recorder {
     pub(super) author: Author,
     ledger: Ledger,
     requests: BTreeMap<OpId, StepId>,
-    /// When each step so far began, except those about messages.
+    /// The start time and ID of each step recorded so far, except for steps that act on messages.
     starts: Vec<(SimTime, StepId)>,
     /// The start of the previous step or cue.
     previous: SimTime,
@@ -250,8 +250,8 @@ impl Recorder {
     }
 }
 
-/// Lists the clients' own carts at the time of a fill: those seeded by the commands from index `first` on, and those
-/// that a client had written before.
+/// Lists the clients' own carts at the moment when the cluster is filled with carts. These are the carts seeded by the
+/// commands from index `first` on, and the carts that a client had already written to.
 fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
     let mut carts: Vec<Seed> = Vec::new();
     for (index, logged) in earlier.iter().enumerate() {
@@ -267,7 +267,8 @@ fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
     carts
 }
 
-/// Returns when the cluster settled after the last command before `world`, unless that's later than `at`.
+/// Returns the time at which the cluster settled after the last command that `world` includes. Returns `None` if it hadn't
+/// settled by `at`.
 fn settled_by(run: &History, world: &World, at: SimTime) -> Option<SimTime> {
     let commands = run.commands();
     let commands = &commands[..commands.partition_point(|it| it.after.0 < world.steps())];

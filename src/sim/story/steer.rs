@@ -32,8 +32,8 @@ impl Steering {
 }
 
 impl Player<'_> {
-    /// Queues the message step at `index`, to apply once its message exists or is halfway. A step that already applied
-    /// early isn't queued again.
+    /// Queues the story's step at `index`, which acts on a message. The step is applied once its message has been sent or,
+    /// for a `Start::Midway` step, is halfway to the receiver. A step that was already applied early isn't queued again.
     pub fn order(&mut self, index: usize) {
         if self.story.steps[index].start == Start::Midway {
             self.steering.midway.push(index);
@@ -44,8 +44,8 @@ impl Player<'_> {
         }
     }
 
-    /// Simulates one event, or applies a message step that comes before it. Returns false if there's nothing left to
-    /// do.
+    /// Simulates the next event, or applies a step that drops, delays or otherwise acts on a message before that event.
+    /// Returns false if there's nothing left to do.
     pub fn step(&mut self) -> bool {
         let next = self.history.next_at();
         if let Some((at, id)) = self.find(&self.steering.ahead, &|it| it.ends_at == next) {
@@ -65,8 +65,8 @@ impl Player<'_> {
         has_stepped
     }
 
-    /// Finds the `midway` step whose message is halfway first. Returns that time, the step's position in `midway`, and
-    /// the message.
+    /// Finds which of the steps in `midway` is due first. Such a step is due when its message is halfway to the receiver.
+    /// Returns that time, the step's position in `midway`, and the message's ID.
     fn first_midway(&self) -> Option<(SimTime, usize, FlightId)> {
         let halfway = |(at, index): (usize, &usize)| {
             let (_, id) = self.find(&[*index], &|_| true)?;
@@ -92,7 +92,8 @@ impl Player<'_> {
         }
     }
 
-    /// Runs until `racer`, the message that this step's message raced with, has arrived or can't arrive anymore.
+    /// Runs the simulation until the message `racer` has arrived or can no longer arrive. `racer` is the message that must
+    /// arrive before the one that `step` acts on.
     pub fn await_arrival(&mut self, step: &Step, racer: &Target) {
         let is_over = |player: &Self| {
             let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_counterpart(step, racer, own));

@@ -16,18 +16,18 @@ pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 /// `overlaps` lists the requests and waits that the step doesn't wait for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Start {
-    /// This long after the cluster has settled.
+    /// The step starts this long after the cluster has settled.
     Quiet(SimDuration),
-    /// This long after the previous step's start or the last reply, whichever is later.
+    /// The step starts `gap` after the previous step's start or after the last reply, whichever is later.
     After { overlaps: Rc<[StepId]>, gap: SimDuration },
-    /// `distance` after the previous step's start, or later if replies are still due. This lets a script set its own
-    /// pace.
+    /// The step starts `distance` after the previous step's start, or later if replies are still due. This lets a script
+    /// set its own pace.
     Scheduled { overlaps: Rc<[StepId]>, distance: SimDuration },
-    /// This long after the previous step's start, even if requests are still under way.
+    /// The step starts this long after the previous step's start, even if requests are still under way.
     Timed(SimDuration),
-    /// When this message has arrived.
+    /// The step starts when this message has arrived.
     Behind(Target),
-    /// When the message that the step acts on is halfway to its receiver.
+    /// The step starts when the message that it acts on is halfway to its receiver.
     Midway,
 }
 
@@ -51,7 +51,7 @@ pub(super) enum Aftermath {
     Nothing,
     /// The messages in flight keep moving for a moment.
     Messages,
-    /// Everything until the cluster has settled.
+    /// Everything keeps playing until the cluster has settled.
     Settling,
 }
 
@@ -65,8 +65,8 @@ pub(crate) enum Timing {
 }
 
 impl Step {
-    /// Returns this start as a choice that the user can pick, or `None` if the step follows a message or a script's
-    /// clock.
+    /// Returns when this step starts, as one of the choices that the user can pick. Returns `None` if a message or a
+    /// script's clock decides when it starts.
     pub fn timing(&self) -> Option<Timing> {
         match &self.start {
             _ if self.target().is_some() => None,
@@ -134,12 +134,12 @@ pub(super) fn last_reply(
     trace.iter().rev().take_while(|it| it.at > previous).find(ends).map_or(previous, |it| it.at)
 }
 
-/// Lists the requests that the named clients wait for.
+/// Lists the requests that the scenario's clients are waiting for, without those of shoppers.
 pub(super) fn pending(world: &World) -> impl Iterator<Item = OpId> {
     world.clients().iter().flat_map(|client| client.pending.keys().copied())
 }
 
-/// Plays a run on past the furthest point simulated so far, until no client waits for a reply.
+/// Continues a run from the furthest point simulated so far, until no client is waiting for a reply.
 pub(crate) fn with_replies(mut run: History) -> History {
     run.seek(run.edge());
     let last = run.world().now() + REPLY_WAIT;

@@ -16,10 +16,10 @@ pub(crate) struct Cues {
     pub(super) what_ifs: Vec<WhatIf>,
 }
 
-/// A lecturer's command.
+/// A command that a lecturer adds to a scene, to see how the outcome changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WhatIf {
-    /// The index of the cue before which it's due.
+    /// The index of the cue before which this what-if is applied.
     cue: usize,
     command: Rc<Command>,
     /// How many nodes must exist before the command applies, because it may name one that joins later.
@@ -29,7 +29,7 @@ pub(crate) struct WhatIf {
 /// A scene's step or a what-if that couldn't be done as written.
 #[derive(Clone, Debug)]
 pub(crate) struct Deviation {
-    /// The index of the last stop between cues before this step or what-if.
+    /// The index in `PlayedStory::stops` of the last stop before this step or what-if.
     pub stop: usize,
     pub command: Rc<Command>,
     pub blocker: Blocker,
@@ -77,8 +77,8 @@ impl WhatIf {
         Self { cue, command: Rc::clone(&logged.command), nodes }
     }
 
-    /// Returns the node or client whose clock this what-if sets. The setting applies to the whole run, because a
-    /// timestamp outlives the clock that gave it.
+    /// Returns the node or client whose clock this what-if sets. Such a what-if applies to the whole run, because changing
+    /// a clock midway wouldn't change the timestamps that it has already given.
     fn clock(&self) -> Option<Endpoint> {
         if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
     }
@@ -211,7 +211,7 @@ impl Player<'_> {
         self.previous = self.now;
     }
 
-    /// Appends the run's end to the stops between cues, and moves any later stop back to it.
+    /// Records the run's end as the last stop between cues. Any stop that lies after the end is moved back to the end.
     pub fn end_cues(&mut self) {
         let end = Stop::at_edge(&self.history);
         self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));

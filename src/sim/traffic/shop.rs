@@ -29,13 +29,13 @@ const VISIT_BYTES: usize = 512;
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Closing {
     Command,
-    /// It had [`crate::limits::VISITS_MAX`] visits.
+    /// The shop has had [`crate::limits::VISITS_MAX`] visits.
     Visits,
     /// [`crate::limits::SHOPPERS_MAX`] shoppers were waiting at once.
     Shoppers,
     /// More than [`crate::limits::BACKLOG_MAX`] hints and messages were waiting.
     Backlog,
-    /// It had visits in more than [`crate::limits::SHOP_SECONDS_MAX`] seconds.
+    /// The shop had visits during more than [`crate::limits::SHOP_SECONDS_MAX`] different seconds.
     Seconds,
     /// A shopper read more than [`crate::limits::CART_SIBLINGS_MAX`] siblings.
     Siblings,
@@ -51,7 +51,7 @@ pub(crate) struct Trip {
     pub node: NodeId,
     pub key: Key,
     pub phase: Phase,
-    /// `Saved` for any request that went well, and `NotSaved` for any that failed.
+    /// How the request ended: `Saved` for any request that went well, even a read, and `NotSaved` for any that failed.
     pub fate: Fate,
 }
 

@@ -11,8 +11,8 @@ use std::rc::Rc;
 pub(crate) struct Watch {
     pub key: KeyId,
     pub first_visit: u32,
-    /// The cart's visits seen so far, from `first_visit` on. They're needed because most events name a request but no
-    /// key.
+    /// The visits to the watched cart so far, from `first_visit` on. Most events name a request but no key, so this set is
+    /// needed to tell which events are about the cart.
     visits: Rc<BTreeSet<u32>>,
 }
 

@@ -29,7 +29,8 @@ fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
     client.held.get(&world.names().find_key(&asked.key)?.id).map(Rc::as_ref)
 }
 
-/// Returns true if a get lists the nodes to contact, and they're too few for its quorum or aren't all replicas.
+/// Returns true if a get names the nodes to contact, but names too few for its quorum, or names a node that isn't one of
+/// the key's replicas.
 pub(in crate::sim) fn has_unfit_contact(asked: &Invocation, world: &World) -> bool {
     let (cluster, names) = (world.cluster(), world.names());
     let ClientOp::Get { contact: Some(nodes), .. } = &asked.operation else { return false };
@@ -41,8 +42,8 @@ pub(in crate::sim) fn has_unfit_contact(asked: &Invocation, world: &World) -> bo
 }
 
 impl Translator {
-    /// Adapts a merge or a conditional put to what its client has read in this run. Returns an error if the siblings
-    /// that it needs are missing.
+    /// Adapts a merge or a conditional put to what its client has read in this run. Returns an error if the client didn't
+    /// get the siblings that the request needs.
     fn follow_read(
         &self,
         asked: &mut Invocation,
@@ -170,8 +171,8 @@ impl Translator {
         }
     }
 
-    /// Sets a write's context to the clock that its source request returned in the other run. A write without a source
-    /// keeps its clock: it's blind, or no reply had that clock.
+    /// Sets a write's context to the clock that its source, the request whose reply supplied the context, returned in the
+    /// run `other`. A write without a source keeps its clock: either the write is blind, or no reply had that clock.
     fn follow_context(&mut self, clock: &mut VectorClock, step: &Step, other: &History) {
         let Some(source) = step.origin.source else { return };
         self.ledger.catch_up(other.whole_trace());
@@ -180,7 +181,8 @@ impl Translator {
     }
 }
 
-/// Drops the request's own quorum sizes that the other system doesn't offer.
+/// Drops any quorum size, such as R or PW, that the request sets for itself but the target system doesn't offer. Records
+/// each one in `incompatibilities`.
 fn levels(
     asked: &mut Invocation,
     rules: Option<&Rules>,
@@ -202,7 +204,8 @@ fn levels(
     }
 }
 
-/// Gives an initial value a clock instead of a timestamp, or the reverse, and keeps the values' order.
+/// Gives an initial value a vector clock instead of a timestamp, or the reverse, and keeps the order among the initial
+/// values. Returns an incompatibility if the conversion affects how the value ranks against the others.
 pub(super) fn seed(seed: &mut Seed, step: &Step, world: &World) -> Option<Incompatibility> {
     let policy = &world.cluster().policy;
     let Basis::Seeds(seeds) = &step.origin.basis else { return None };

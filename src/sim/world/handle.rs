@@ -46,7 +46,7 @@ impl World {
         }
     }
 
-    /// Reschedules a message, or holds it if `ends_at` is `None`.
+    /// Reschedules a message to arrive or be lost at `ends_at`, or holds it if `ends_at` is `None`.
     pub(super) fn reschedule(
         &mut self,
         flight: &Flight,

@@ -45,8 +45,8 @@ impl World {
         }
     }
 
-    /// Stores these carts under one operation ID. During a change of members they go to the old and the new
-    /// owners, like a write, because an old owner may have finished streaming.
+    /// Stores these carts under one operation ID. During a change of members the carts go to both the old and the new
+    /// owners, as a write does, because an old owner may have finished streaming its keys.
     pub(super) fn fill(&mut self, carts: &[u16]) {
         let (op, cluster) = (self.take_op(), Rc::clone(&self.cluster));
         let (view, n) = (&cluster.view, cluster.policy.quorum.n);

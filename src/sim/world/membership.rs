@@ -118,8 +118,8 @@ impl World {
         dead.filter(|node| self.is_down(*node)).collect()
     }
 
-    /// Merges the queued removal of each `gone` node into that node's earlier queued join, so that its replacement
-    /// takes over its role.
+    /// Handles `gone` nodes that have both a queued join and a later queued removal. It merges the two changes, so that the
+    /// node's replacement joins in its place.
     fn join_in_place_of(&mut self, gone: &[NodeId]) {
         for node in gone {
             let joins = self.waiting.iter().position(|change| change.joins.contains(node));
@@ -166,9 +166,9 @@ impl World {
         }
     }
 
-    /// Continues the current change without the dead nodes that `wanted` removes. If reads still use the old ring, the
-    /// change restarts, merged with `wanted`. Otherwise it only awaits confirmations from nodes that lose ranges, and
-    /// stops waiting for the dead ones.
+    /// Continues the current membership change without the dead nodes that `wanted` removes. If reads still use the old
+    /// ring, the change restarts, merged with `wanted`. Otherwise the change is only waiting for confirmations from nodes
+    /// that lose ranges, and it stops waiting for the dead ones.
     fn change_without_dead(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
         let n = self.cluster.policy.quorum.n;
         let view = if let Some(before) = self.cluster.view.before_change() {

@@ -16,11 +16,11 @@ pub(in crate::sim) struct BeforeChange {
     pub ring: Rc<Ring>,
     pub members: Rc<[NodeId]>,
     pub n: u8,
-    /// The keys stored at that moment, sorted by ID.
+    /// The keys that were stored just before the change of members began, sorted by ID.
     pub keys: Vec<Key>,
     version: RingVersion,
     at: SimTime,
-    /// The number of trace events at that moment.
+    /// The number of trace events just before the change of members began.
     events: u32,
 }
 
@@ -60,7 +60,7 @@ impl World {
         self.with_racks(ring, &[])
     }
 
-    /// Yields the ring after the current change, and then after each one that waits for its turn.
+    /// Yields the ring as it will be after the current change of members, and then after each queued change.
     pub(crate) fn coming_rings(&self) -> impl Iterator<Item = Rc<Ring>> {
         let mut view = self.cluster.view.as_ref().clone();
         if let Some(change) = view.change.take() {

@@ -84,8 +84,9 @@ impl World {
         self.all_nodes().filter_map(|node| node.failure_detector().next_trial(now)).min()
     }
 
-    /// Returns when the next suspicion of a running, reachable node runs out. Until then, one lost message would get
-    /// the next request refused. Skips nodes that a hint waits for, because the handoff covers them.
+    /// Returns the next time at which a node stops suspecting a peer that is running and reachable. Until then, one lost
+    /// message could cause the next request to be refused. Skips peers for which a hint is stored, because the wait for
+    /// hinted handoff covers them.
     pub(crate) fn next_lapse(&self, now: SimTime) -> Option<SimTime> {
         let has_hint =
             |peer| self.hosts.iter().any(|it| it.node.store().hint_targets().any(|to| to == peer));

@@ -13,12 +13,13 @@ use crate::sim::traffic::Shop;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The base time that a cluster gets to settle after a change. It covers the fixed time-outs, such as a net tick's.
+/// The base time that a cluster gets to settle after a change. It's longer than the fixed time-outs, such as that of the
+/// `net-tick` failure detector.
 const SETTLING: SimDuration = SimDuration::from_s(60);
 /// The gossip rounds that a cluster gets to settle. The accrual detector suspects a peer after at most 37 silent
 /// rounds.
 const GOSSIP_ROUNDS: u64 = 40;
-/// How many messages in a row two nodes need to trust each other again, with some to spare.
+/// How many consecutive message trips two nodes need before they trust each other again, plus a margin.
 const HOPS: u64 = 8;
 
 /// A wait under way.
@@ -184,8 +185,8 @@ impl World {
         Some(detection + times(HOPS, wait.slowest) + own)
     }
 
-    /// Returns true if background rounds can't be skipped: messages get lost at random, so any round may be the first
-    /// to get through, or the shop is busy.
+    /// Returns true if a wait can't skip background rounds. That's the case if the shop is busy, or if messages get lost at
+    /// random, because any round may then be the first to get through.
     fn depends_on_chance(&self) -> bool {
         let of_links = self.faults.rules.iter().filter_map(|rule| match &rule.effect {
             LinkEffect::Travel(conditions) => conditions.loss,

@@ -49,8 +49,8 @@ impl World {
         entries as u64 * ENTRY_BYTES + usage + self.traffic_bytes_beside(other) as u64
     }
 
-    /// Estimates the bytes that the shop adds since `other`: its own state, and the copies and messages that aren't in
-    /// the trace.
+    /// Estimates the bytes that the shop's traffic has added since the earlier world `other`: the shop's own state, and the
+    /// copies and messages that aren't in the trace.
     fn traffic_bytes_beside(&self, other: &Self) -> usize {
         let Some(shop) = self.shop() else { return 0 };
         let (mut bytes, mut copies, mut copy_bytes) = (shop.bytes_beside(other.shop()), 0, 0);

@@ -4,7 +4,7 @@ use super::{REST, numbered, of_text};
 use crate::sort::Sorted;
 
 const BETWEEN: &str = ", ";
-/// The longest and the shortest that a cut cell gets, in characters.
+/// The greatest and the least length to which a cell is shortened, in characters.
 const LETTERS: (usize, usize) = (40, 4);
 
 fn split(text: &str) -> Vec<&str> {
@@ -52,7 +52,8 @@ pub(super) fn excerpt(
     found.unwrap_or_else(|| numbered(text, all, fits))
 }
 
-/// Picks a few of `cells` that no other row has all of. Returns `None` if another row contains every one of `cells`.
+/// Picks a few of `cells` that together tell this row from all other `rows`. Returns `None` if another row contains every
+/// one of `cells`.
 fn telling<'a>(cells: &[&'a str], rows: &[Vec<&str>]) -> Option<Vec<&'a str>> {
     let mut alike = Vec::from_iter(rows.iter().filter(|row| row[..] != *cells));
     let mut picked = Vec::new();

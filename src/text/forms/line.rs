@@ -100,7 +100,7 @@ impl Line {
         self.filled(own.unwrap_or(self.form.words().name))
     }
 
-    /// Says what happened, without a full stop. Returns `None` if the wording depends on the run.
+    /// Returns the line in the past tense, without a full stop. Returns `None` if that wording depends on the run.
     pub fn past(&self) -> Option<String> {
         Some(self.filled(self.form.words().past)).filter(|it| !it.is_empty())
     }
@@ -167,8 +167,8 @@ impl<'a> Context<'a> {
         Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
     }
 
-    /// Adds what `step` holds besides its command, such as its cart change or its message. A message that the user
-    /// typed names only the ends that they named.
+    /// Adds what `step` holds besides its command, such as its cart change or its message. If the user typed only a
+    /// message's sender or only its receiver, the other end is left out.
     pub fn of_step(mut self, step: &'a Step) -> Self {
         (self.change, self.expects_last_seen) = (step.cart_change(), step.origin.expects_last_seen);
         if let Basis::Network(before) = &step.origin.basis {
@@ -217,8 +217,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a put's line, and the form to append if the line should name its key, unless the line's own form covers
-    /// that.
+    /// Returns the line that describes a put, and a suffix that names the put's key, for use when keys are shown. The
+    /// suffix is `None` if the line's own form already takes care of the key.
     fn put(&self, value: &Value) -> (Line, Option<Form>) {
         let Some(CartChange { added, removed }) = self.change else {
             let (form, key) = match value {

@@ -14,10 +14,10 @@ pub(crate) enum ConflictCause<'a> {
     Retry(RequestSubject<'a>),
     NoContext(RequestSubject<'a>),
     OldContext(RequestSubject<'a>),
-    /// This request timed out, so its client's next write didn't replace it.
+    /// This request timed out, so its client's next write didn't replace the version that it wrote.
     Unconfirmed(RequestSubject<'a>),
-    /// This request's counter came after writes that its client hadn't seen. So no context could cover this write
-    /// without covering those too.
+    /// This request's counter came after those of writes that its client hadn't seen. So any context that covered this
+    /// write would wrongly cover those unseen writes too.
     Skipped(RequestSubject<'a>),
     /// This request was still under way when its client sent the next.
     Unanswered(RequestSubject<'a>),

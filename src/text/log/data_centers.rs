@@ -13,7 +13,7 @@ pub(crate) fn counts_only(level: Level, local: &str) -> String {
     format!("{} counts only {local}.", level_name(level))
 }
 
-/// Says which answers count toward a level. `local` is the coordinator's data center.
+/// Appends a sentence to `text` that says which answers count toward `level`. `local` is the coordinator's data center.
 pub(crate) fn with_level(text: &str, level: Level, local: &str) -> String {
     match level {
         Level::LocalOne | Level::LocalQuorum => format!("{text} {}", counts_only(level, local)),

@@ -52,8 +52,8 @@ pub fn resumed<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} {resume} and {process} any queued messages.", list(nodes))
 }
 
-/// Describes a partition. `bridges` belong to several groups; `is_further` means another partition already
-/// exists.
+/// Describes a partition for the log. `bridges` names the endpoints that are in several groups. `is_further` is true if
+/// another partition already exists.
 pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: bool) -> String {
     let (article, besides) = match is_further {
         true => ("Another", " Earlier partitions remain."),

@@ -21,8 +21,8 @@ pub(crate) fn put_invoked(
     format!("{} asks {node} to put {} in {}{ttl}.", ask.client, quoted(value), ask.key)
 }
 
-/// Adds why a client that asks the replicas itself sent its write to one node first: a node must count the write in its
-/// clock.
+/// Appends to `text` why a client that contacts the replicas directly sent its write to `node` first: one node must count
+/// the write in the vector clock.
 pub(crate) fn with_counting_node(text: &str, node: &str) -> String {
     format!("{text} It went to {node} first, because a node must count it.")
 }
@@ -54,8 +54,8 @@ pub(crate) fn saved_by_leader(ask: RequestSubject<'_>, leader: &str) -> String {
     format!("Saved as soon as the leader, {leader}, had it (W = 1). {} is acknowledged.", ask.of())
 }
 
-/// Reports a saved write by its confirmations, for when it has fewer copies than that: a node counted twice, or didn't
-/// keep the write.
+/// Reports a saved write by its number of confirmations. Used when the write has fewer copies than confirmations, because a
+/// node counted twice or didn't keep the write.
 pub(crate) fn confirmed(ask: RequestSubject<'_>, tally: Tally) -> String {
     let (answers, needed) = (counted(tally.filled, "confirmation", "confirmations"), tally.needed);
     format!("Saved after {answers} (W = {needed}). {} is acknowledged.", ask.of())
@@ -187,7 +187,7 @@ pub(crate) fn uncommitted(ask: RequestSubject<'_>, tally: Tally) -> String {
 pub(crate) const SEARCH_TOOK_TOO_LONG: &str = "Finding enough live nodes took too long: try again.";
 /// Explains why a read timed out without having asked a replica that was up.
 pub(crate) const ASKS_ONE_MORE: &str = "A read tries only one spare replica.";
-/// Says that a node counted more than once, which explains a quorum with fewer nodes than answers.
+/// The words for a node that counted more than once toward a quorum. They explain a quorum with fewer nodes than answers.
 pub(crate) const COUNTS_TWICE: &str = "counted more than once";
 
 pub(crate) fn counts_twice(node: &str) -> String {

@@ -67,7 +67,8 @@ pub(crate) fn nothing_to_remove(client: &str, node: &str, item: &str) -> String 
     format!("Not removed: {node} has no “{item}”. {client} can read first, to send a context.")
 }
 
-/// Reports that a node merged copies by itself. The line begins with `point`, a sentence on what the merge shows.
+/// Reports that a node merged copies by itself. The line begins with `point`, a sentence that says what this merge
+/// demonstrates.
 pub(crate) fn merged_itself(point: &str, node: &str, value: &Value) -> String {
     format!("{point} {node} merged the copies by itself, and has {}.", quoted(value))
 }

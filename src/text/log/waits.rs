@@ -22,7 +22,7 @@ pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
 pub(crate) const STILL_DIFFER: [&str; 2] = ["replicas still differ.", "Replicas still differ."];
 pub(crate) const ANTI_ENTROPY_OFF: &str = "Anti-entropy is off.";
 
-/// Adds how much time has passed to the result of a request that began before a wait.
+/// Appends "Then ... passed." to `result`, the result of a request that began before a wait.
 pub(crate) fn then_passed(result: &str, passed: SimDuration) -> String {
     format!("{result} Then {}", wait_ended(passed))
 }

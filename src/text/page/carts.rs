@@ -19,7 +19,8 @@ pub(crate) fn line<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, ",")
 }
 
-/// Lists the first `kept` items, and counts the others. "+2" could be read as a quantity.
+/// Lists the first `kept` items and counts the others, as in "milk, 2 more". It avoids "+2", which could be read as a
+/// quantity.
 pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     let comma = if kept > 0 { ", " } else { "" };
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
@@ -88,7 +89,8 @@ pub(crate) fn of_other_key(label: &FlightLabel, key: &str) -> String {
     }
 }
 
-/// Returns what goes before a message's values, longest first. Plain writes and answers need nothing.
+/// Returns the wordings of the prefix that goes before a message's values, such as "hint: ", longest first. Plain writes
+/// and answers get an empty prefix.
 pub(crate) fn cargo_prefixes(label: &FlightLabel) -> Vec<String> {
     match label {
         FlightLabel::HintedPut(primary) => vec![format!("hint for {primary}: "), "hint: ".into()],

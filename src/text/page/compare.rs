@@ -187,7 +187,7 @@ pub(crate) fn description(setting: Setting, tally: Option<&Tally>) -> String {
     )
 }
 
-/// Which settings had stale reads. If several variants apply, the last one counts.
+/// Which R and W settings in the comparison had stale reads. If several variants apply, the one declared last is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Staleness {
     NoReloads,
@@ -198,7 +198,8 @@ pub(crate) enum Staleness {
     FromLeader,
 }
 
-/// Sums up the table. `failed` and `failed_reloads` are each the rate of the worst setting.
+/// Returns the text that sums up the table of R and W settings. `failed` and `failed_reloads` are the rates of failed
+/// visits and of failed reloads, each for its worst setting.
 pub(crate) fn finding(staleness: Staleness, failed: Rate, failed_reloads: Rate) -> String {
     let stale = match staleness {
         Staleness::NoReloads => return "No visit could reload its cart, with any setting.".into(),

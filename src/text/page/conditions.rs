@@ -119,7 +119,7 @@ pub(crate) enum Topic<'a> {
     Skipped,
 }
 
-/// Returns what the coordinator says in a round trip, longest first.
+/// Returns wordings of what the coordinator says in one Paxos round trip, longest first.
 pub(crate) fn gist(phase: Phase, topic: Topic<'_>) -> Texts {
     let all = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
     match (phase, topic) {

@@ -107,7 +107,8 @@ pub(crate) fn key(name: &str) -> String {
     format!("key: {name}")
 }
 
-/// Inserts a sentence that names the key in the picture, for a headline that is about a different key.
+/// Inserts "The picture shows another key" and the name `shown` after the first sentence of `headline`. It's for a headline
+/// about a key that isn't the one in the picture.
 pub(crate) fn other_key(headline: &str, shown: &str) -> String {
     let (first, rest) = super::workbench::split(headline);
     format!("{first} The picture shows another key, {shown}.{rest}")

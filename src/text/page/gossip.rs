@@ -113,7 +113,7 @@ pub(crate) fn waited_for(node: &str) -> [String; 2] {
     [format!("Time waited for {node}"), "Waited".to_owned()]
 }
 
-/// Reads out the count of each gossip round, for screen readers.
+/// Lists each gossip round with its count, as text for screen readers.
 pub(crate) fn rounds(counts: &[(u64, usize)]) -> String {
     let counts = counts.iter().map(|(round, count)| format!(" Round {round}: {count}."));
     counts.collect()

@@ -101,8 +101,8 @@ pub(crate) fn ordered(model: Consistency) -> String {
     }
 }
 
-/// Says that the numbered order explains a client's reads, and how to see the next reader's. `place` is the client's
-/// index among the `readers`, from 0.
+/// Says that the numbered order explains a client's reads, and how to see the order for the next client that reads. `place`
+/// is the client's index among the `readers`, from 0.
 pub(crate) fn ordered_for(
     client: &str,
     model: Consistency,
@@ -193,8 +193,8 @@ pub(crate) fn with_cause(sentence: &str, (writer, old): Said<'_>, (_, new): Said
     }
 }
 
-/// Appends to `sentence`, which reports a broken session guarantee, why PRAM still holds although it implies that
-/// guarantee.
+/// Extends `sentence`, which reports a broken session guarantee, with the reason that PRAM still holds. That needs
+/// explaining, because PRAM normally implies the guarantee.
 pub(crate) fn by_versions(sentence: &str, (_, old): Said<'_>) -> String {
     format!(
         "{sentence} PRAM still holds, because it may pretend that the {} came later.",
@@ -248,8 +248,8 @@ pub(crate) fn typed_value(key: Option<&str>, value: &str) -> String {
     key.map_or_else(|| value.to_owned(), |key| format!("{key}\u{a0}=\u{a0}{value}"))
 }
 
-/// Returns the start of a request's label on its bar, such as "get x:". The colon separates a value from a key, or a
-/// result from its request.
+/// Returns the start of a request's label on its bar, such as "get x:". `has_colon` adds the colon, which separates a key
+/// from its value, or a request from its result.
 pub(crate) fn verb(verb: &str, key: Option<&str>, has_colon: bool) -> String {
     let colon = if has_colon { ":" } else { "" };
     key.map_or_else(|| format!("{verb}{colon}"), |key| format!("{verb} {key}{colon}"))

@@ -239,7 +239,7 @@ pub(crate) struct Outage<'a> {
     pub values: ValueKind,
     pub down: Vec<&'a str>,
     pub worst: Reach,
-    /// How many carts have the `worst` reach, or 0 if all have enough replicas up.
+    /// How many carts are in the `worst` state, such as having no quorum. It's 0 if all carts have enough replicas up.
     pub count: usize,
     pub of: usize,
     pub needed: u8,
@@ -289,7 +289,8 @@ impl Outage<'_> {
         }
     }
 
-    /// Returns the number in the ring's middle.
+    /// Returns the count shown in the ring's middle: how many carts are in the `worst` state, or "All" and the total if
+    /// every cart has enough replicas up.
     pub(crate) fn number(&self) -> String {
         match self.worst {
             Reach::Replicas => format!("All {}", number(self.of)),
@@ -320,7 +321,8 @@ pub(crate) struct Missing {
 }
 
 impl Missing {
-    /// Returns the number for the caption: the carts without any copy, or if there are none, those that lack one.
+    /// Returns the number for the caption: how many carts have no copy at all. If every cart has a copy, returns how many
+    /// carts lack one of their copies.
     pub(crate) const fn count(self) -> usize {
         if self.gone > 0 { self.gone } else { self.short }
     }
@@ -377,7 +379,7 @@ pub(crate) fn describe(
     )
 }
 
-/// The card's labels.
+/// The labels on the Keys view's card.
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod card {
     pub(crate) const TITLE: &str = "Many carts";

@@ -346,7 +346,7 @@ pub fn predicted(predictions: u32, as_predicted: u32) -> String {
     format!("{as_predicted} of {predictions} right.")
 }
 
-/// Shows a receipt's answer, with the right one if it was wrong.
+/// Formats the student's answer to one question on a receipt. Adds the right answer if the student's was wrong.
 pub fn reviewed(row: &ReviewRow) -> String {
     match (&row.said, row.is_right) {
         (None, _) => "Skipped.".to_owned(),

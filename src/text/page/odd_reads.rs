@@ -12,17 +12,17 @@ const fn names(finding: &Finding) -> [&'static str; 2] {
     }
 }
 
-/// Returns the read's result for a bar or the hub, longest first.
+/// Returns wordings, longest first, of an odd read's verdict for a request's bar or the middle of the ring.
 pub(crate) fn result(finding: &Finding) -> Texts {
     names(finding).map(str::to_owned).into()
 }
 
-/// Returns the read's result for its client's card, longest first.
+/// Returns wordings, longest first, of an odd read's verdict for its client's card.
 pub(crate) fn on_card(finding: &Finding) -> Texts {
     names(finding).map(str::to_ascii_lowercase).into()
 }
 
-/// Puts the verdict in front of the read's headline.
+/// Returns the headline of an odd read: the verdict and its reason, followed by the read's usual headline `text`.
 pub(crate) fn headline(finding: &Finding, client: &str, text: &str) -> String {
     let reason = match finding {
         Finding::BackwardRead { .. } => format!("{client} had already read a newer value"),

@@ -108,7 +108,7 @@ pub(crate) fn step(names: &Names, remark: &Remark) -> String {
     text.strip_prefix("the ").map_or_else(|| text.clone(), |rest| format!("The {rest}"))
 }
 
-/// Says why a step doesn't apply, and what happens instead.
+/// Explains why a step doesn't apply to the system `preset`, and what happens instead.
 pub(crate) fn reason(preset: &str, incompatibility: Incompatibility) -> String {
     let (system, topology) = (name(preset), Policy::named(preset).unwrap_or_default().topology);
     let reason = match (incompatibility, topology) {

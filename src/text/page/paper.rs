@@ -68,7 +68,8 @@ pub(crate) const FORMULAS: [(&str, &str); 4] = [
     ("1 / n", "of the keys move, on average, when an nth node joins the ring."),
 ];
 
-/// The rows of Figure 3 in the Dynamo paper. Each has what happens, the cart and its clock. A test plays them.
+/// The rows of Figure 3 in the Dynamo paper. Each row has what happens, the resulting cart, and its clock. A test plays the
+/// rows.
 pub(crate) const MERGE: [[&str; 3]; 4] = [
     ["After two puts through Sx, Alice and Bob read", "milk", "Sx:2"],
     ["Alice adds eggs through Sy", "milk, eggs", "Sx:2 Sy:1"],
@@ -144,8 +145,8 @@ pub(crate) fn anchor(heading: &str) -> String {
     kept.map(|it| if it == ' ' { '-' } else { it.to_ascii_lowercase() }).collect()
 }
 
-/// A table that compares the systems, with headings in its first row and column. A test compares the first two facts
-/// with `docs/reference/systems.md`.
+/// A table that compares the systems, with headings in its first row and column. A test compares the first two rows below
+/// the headings with `docs/reference/systems.md`.
 pub(crate) const SYSTEMS: [[&str; 6]; 6] = [
     ["System", "Dynamo", "Riak", "Cassandra at QUORUM", "DynamoDB", "MySQL"],
     [

@@ -76,7 +76,7 @@ pub fn clock_of(name: &str) -> String {
     format!("{name}'s clock")
 }
 
-/// Formats a signed clock offset exactly.
+/// Formats a clock offset, given in microseconds, with its sign and without rounding.
 pub fn clock_field(us: i64) -> String {
     let sign = match us {
         0 => "",

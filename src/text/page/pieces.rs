@@ -146,7 +146,7 @@ pub(crate) fn without(item: &str) -> String {
     format!("no {item}")
 }
 
-/// Tells screen readers what a node answered before its copy changed. It follows the hub's description.
+/// Tells screen readers what a node answered before its copy changed. The sentence is appended to the hub's description.
 pub(crate) fn spoken_answer(node: &str, value: &str) -> String {
     format!(" {node} answered “{value}”, and its copy has changed since.")
 }
@@ -190,8 +190,8 @@ pub(crate) fn errand(errand: Errand) -> Texts {
     texts.map(str::to_owned).into()
 }
 
-/// Says that a replica got no hint because it was gone longer than `window`, longest first. It says "away" unless
-/// `is_down`: the node was paused or cut off, or is back.
+/// Returns two wordings, the longer first, for a replica that got no hint because it was gone longer than `window`. The
+/// longer one says "down" if `is_down`, and otherwise "away", which covers a node that was paused or cut off, or is back.
 pub(crate) fn no_hint(window: SimDuration, is_down: bool) -> [String; 2] {
     let state = if is_down { "down" } else { "away" };
     let window = match window.as_us() {

@@ -30,7 +30,7 @@ pub(crate) fn copies(n: u8) -> String {
     if n == 1 { "1 copy".to_owned() } else { format!("{n} copies") }
 }
 
-/// Returns the label of the link between data centers, longest first.
+/// Returns two wordings of the label on the link between data centers, the longer one first.
 pub(crate) fn distance(remote: &Latency) -> [String; 2] {
     [format!("{} each way", log::delay(remote)), log::delay(remote)]
 }

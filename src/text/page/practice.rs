@@ -176,7 +176,7 @@ pub(crate) mod clocks {
 }
 
 pub(crate) mod quorum {
-    /// The requests that must still succeed.
+    /// The kinds of request that must still succeed in a practice question on quorums.
     #[derive(Clone, Copy)]
     pub(crate) enum Requests {
         Reads,

@@ -8,8 +8,8 @@ pub(crate) const REDO: &str = "Redo";
 pub(crate) const SCREEN: &str = "Screen";
 pub(crate) const BLANK: &str = "Black screen (B)";
 
-/// Labels the bar's menu with the rules in force. If `is_sloppy` is `None`, because stand-ins don't matter here, it
-/// names only the system.
+/// Returns the label of the presenter bar's menu, which names the rules in force. `is_sloppy` is `None` if stand-ins don't
+/// matter, and the label then names only the system.
 pub(crate) fn rules(preset: &str, is_sloppy: Option<bool>, is_last_write_wins: bool) -> String {
     let system = super::preset(preset).0;
     let Some(is_sloppy) = is_sloppy else { return system.to_owned() };

@@ -57,8 +57,8 @@ pub(crate) enum Progress {
 /// otherwise.
 #[derive(Clone, Copy)]
 pub(crate) enum Finding<'a> {
-    /// The reader has no result, and no node has sent it the write. `is_final` means that the read has met its quorum
-    /// and the write no longer waits.
+    /// The read has no result yet, and no node has sent the write to the reader. `is_final` is true if the read has met its
+    /// quorum and the write no longer waits for answers.
     Open {
         is_final: bool,
     },
@@ -68,17 +68,19 @@ pub(crate) enum Finding<'a> {
         is_final: bool,
     },
     SeenByOverlap(&'a str),
-    /// These nodes answered with the write, although they didn't count toward its quorum.
+    /// The read returned the write. The listed nodes answered with it, although they hadn't counted toward the write's
+    /// quorum.
     SeenAnyway(&'a str, &'a [&'a str]),
-    /// Like `SeenAnyway`, but an earlier read had repaired all of these nodes.
+    /// The read returned the write. As in `SeenAnyway`, the listed nodes answered with it without having counted toward its
+    /// quorum, but here all of them got it from an earlier read's repair.
     SeenByRepair(&'a str, &'a [&'a str]),
     /// The read began before the write did. Holds what the read returned.
     BeganFirst(&'a str),
-    /// These nodes answered with the write, but it lost to another version.
+    /// The listed nodes answered the read with the write, but the write lost to another version.
     Outvoted(&'a str, &'a [&'a str]),
     /// The nodes in both quorums answered the read before they stored the write.
     AnsweredEarly,
-    /// The nodes in both quorums confirmed the write without storing it.
+    /// The nodes in both quorums confirmed the write, but kept another version instead of storing it.
     KeptAnother(&'a str),
     /// A node in both quorums had stored the write, but the read didn't return it. `is_saved` is true if the write
     /// succeeded before the read began.
@@ -87,7 +89,8 @@ pub(crate) enum Finding<'a> {
         is_saved: bool,
     },
     MissedUnconfirmed,
-    /// The read missed a write that hadn't succeeded, but that this client's earlier read had returned.
+    /// The read missed a write that hadn't succeeded. Holds the name of a client whose earlier read had returned that
+    /// write.
     MissedAfterSeen(&'a str),
     /// The read missed the write because of stand-ins. Holds their names, and the quorum that they counted toward: 'R'
     /// or 'W'.
@@ -288,7 +291,8 @@ pub(crate) fn next_read(r: u8, n: usize, next: NextRead) -> String {
     format!("A read from {r} of the {n} replicas {verb} this group.")
 }
 
-/// Says whether the write's and the read's quorums overlap, and what the reader gets. `shared` are the nodes in both.
+/// Returns sentences that say whether the write's and the read's quorums overlap, and what the reader gets. `shared` lists
+/// the nodes in both quorums.
 pub(crate) fn finding(
     write: Request<'_>,
     reader: &str,

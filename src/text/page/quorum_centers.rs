@@ -46,8 +46,8 @@ pub(crate) fn needs(counting: Counting) -> String {
     }
 }
 
-/// Says whether every read at this level must overlap a write's group. `missing` is a data center whose reads can miss
-/// the write.
+/// Says whether every read at this level must overlap the group of replicas that stored a write. `missing` is a data center
+/// whose reads can miss that group.
 pub(crate) fn next_read(level: Level, missing: Option<&str>) -> String {
     let level = level_name(level);
     match missing {

@@ -32,7 +32,7 @@ pub(crate) const FIRST_REPLICA_FOR: &str = "first replica for";
 #[cfg(target_arch = "wasm32")]
 pub(crate) const NO_RANGE: &str = "no range";
 
-/// Formats a range with a square bracket at the end that belongs to it.
+/// Formats a range as "(a, b]" or "[a, b)". The square bracket marks the end that the range includes.
 fn interval<T>(range: Range<T>, boundary: Boundary, write: impl Fn(T) -> String) -> String {
     // A no-break space keeps a range on one line.
     let ends = format!("{},\u{a0}{}", write(range.start), write(range.end));
@@ -42,7 +42,7 @@ fn interval<T>(range: Range<T>, boundary: Boundary, write: impl Fn(T) -> String)
     }
 }
 
-/// Formats a range for a node's panel.
+/// Formats a range of the ring for a node's panel, and says if it wraps around or is the whole ring.
 pub(crate) fn owned<T: Ord + Copy>(
     range: Range<T>,
     boundary: Boundary,

@@ -24,8 +24,8 @@ pub(crate) fn heading(kind: ValueKind, node: &str, count: usize) -> [String; 3] 
     [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
 }
 
-/// Says how many keys a wiped node has got back, longest first. It replaces [`heading`], because the node's tree covers
-/// only the keys that it shares with one peer.
+/// Says how many keys a wiped node has got back, in three wordings, longest first. This text replaces [`heading`], because
+/// the node's Merkle tree covers only the keys that it shares with one peer.
 pub(crate) fn refilled(kind: ValueKind, node: &str, has: usize, due: usize) -> [String; 3] {
     let all = format!("{node} has {} of {}", number(has), kind.keys(due));
     [all, format!("{node}: {}", part(has, due)), node.to_owned()]
@@ -216,7 +216,7 @@ pub(crate) fn given_up(node: &str, peer: &str) -> String {
     )
 }
 
-/// The card beside the stage.
+/// The texts of the Repair view's card, which is shown beside the stage.
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod card {
     use crate::scene::TreePlace;
@@ -253,8 +253,8 @@ pub(crate) fn is_busy(node: &str, peer: &str) -> String {
     format!("{node} is still comparing with {peer}. Wait for that to end, or skip ahead.")
 }
 
-/// Returns a title with the hashes compared and the keys to send before the repair. It's used where [`as_compared`] has
-/// no line of its own.
+/// Returns wordings of a title that counts the hashes compared and the keys to send before the repair, longest first. The
+/// title is used when the view has no separate line for [`as_compared`].
 pub(crate) fn counts_as_compared(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
     let [hashes, carts] = [hashes(compared), kind.keys(sent)];
     vec![

@@ -126,7 +126,7 @@ pub fn wait(wait: &Wait) -> String {
     text
 }
 
-/// Says who is waiting, and what the first of them will do when, for the status line.
+/// Returns the status line's text about waiting: who is waiting, what the first of them will do next, and at what time.
 pub fn waits(waits: &[Wait]) -> String {
     let Some(first) = waits.first() else { return in_flight(0).into_owned() };
     let mut text = match waits.len() - 1 {
@@ -169,7 +169,8 @@ pub fn asked_part(part: &AskedPart, counts: bool) -> String {
     text
 }
 
-/// Describes a node's role in a request. A plain replica that the quorum was met without gets "not waited for" instead.
+/// Describes a node's role in a request. Returns "not waited for" instead if the node is an ordinary replica and the quorum
+/// was met without it.
 pub fn replica_part(replica: &ReplicaProgress) -> String {
     match replica.part {
         AskedPart::Replica { still: true, .. } if replica.is_late => "not waited for".to_owned(),

@@ -24,7 +24,8 @@ pub(crate) fn captions(key: &str, replicas: usize, is_fixed: bool) -> Vec<Vec<St
     ]
 }
 
-/// Works like [`captions`], for a ring on which the walk can meet a node twice.
+/// Returns the wordings of the caption above the replicas' names, like [`captions`], but says "distinct nodes". It's for a
+/// ring on which the clockwise walk can meet a node twice.
 pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> {
     let (kept, next) = (format!("{key} is kept by"), format!("the next {replicas}"));
     vec![
@@ -33,8 +34,8 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
-/// Returns the words beside a token that is skipped because its node is already a replica. Here and below, the longest
-/// wording is first.
+/// Returns the label for a token that is skipped because its node is already a replica, in a long and a short wording. The
+/// functions below also put the longest wording first.
 pub(crate) fn skipped(node: &str) -> [String; 2] {
     [format!("{node} again: skipped"), "skipped".to_owned()]
 }

@@ -27,7 +27,8 @@ pub(crate) mod program {
     pub(crate) const JSON: &str = "Print the answers as one JSON object, each with its scenario";
 }
 
-/// Returns the warning under the answers that R + W > N isn't strong consistency, if this assessment shows that.
+/// Returns the warning "R + W > N isn't strong consistency here", which goes under the answers. Returns `None` unless the
+/// assessment found that a get can miss a put or go back in time.
 pub(crate) fn not_strong(assessment: &Assessment) -> Option<String> {
     let flaw = match (assessment.risk, assessment.answer) {
         (Risk::StaleRead, RiskAnswer::Yes(Fault::WrongClock, _)) => {
@@ -55,8 +56,8 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// Returns "Yes", "No" or "Unknown" for a risk. A Yes also names the fault that it takes, unless that's only slow
-/// messages.
+/// Returns "Yes", "No" or "Unknown" for a risk. A "Yes" also names the fault needed to cause the risk, unless slow messages
+/// are enough.
 pub(crate) fn answer(assessment: &Assessment, members: usize) -> String {
     let fault = match assessment.answer {
         RiskAnswer::Yes(fault, _) => fault,

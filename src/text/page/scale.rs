@@ -47,7 +47,7 @@ pub(crate) fn line(line: &ScaleLine) -> String {
     format!("{}{}", super::preset(line.preset).0, if line.is_hot { ", hot cart" } else { "" })
 }
 
-/// Labels a line's last point, longest first.
+/// Returns three wordings, longest first, of the label at the end of a line in the scaling plot.
 pub(crate) fn end(of: &ScaleLine, visits: u16) -> [String; 3] {
     let (name, rate) = (super::preset(of.preset).0, rate(visits));
     let short = if of.is_hot { "hot cart" } else { name };
@@ -67,8 +67,8 @@ pub(crate) fn run_point(
     format!("Run {}: {nodes} nodes, {} visits a second", line(of), rate(visits))
 }
 
-/// Says how many times more visits each system saves with the most nodes than with the fewest, longest wording first.
-/// Empty while that isn't known.
+/// Returns wordings, longest first, of how much each system gains from more nodes: the visits that it saves with the most
+/// nodes, as a multiple of those with the fewest. Empty until those numbers are known.
 pub(crate) fn finding(plot: &ScalePlot) -> Vec<String> {
     let gain = |line: &ScaleLine| {
         let (first, last) = (line.points.first()?, line.points.last()?);

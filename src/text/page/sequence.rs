@@ -194,7 +194,8 @@ pub(crate) const fn put(is_conditional: bool) -> &'static str {
     if is_conditional { "conditional put " } else { "put " }
 }
 
-/// Returns an update's verb and its item.
+/// Returns the verb and the item that label an update, such as "add " and "eggs". An increment has an empty verb and its
+/// signed amount.
 pub(crate) fn update(update: &Update) -> (&'static str, Rc<str>) {
     match update {
         Update::Add(item) => ("add ", Rc::clone(item)),

@@ -82,8 +82,8 @@ pub(crate) fn named_level(level: Level, n: u8) -> Level {
     named.filter(|_| is_number).find(|it| it.of(n) == level.of(n)).unwrap_or(level)
 }
 
-/// Returns the indexes in `row.choices` of the levels that a menu lists by name, and the index of the chosen level.
-/// Levels that equal ONE, QUORUM or ALL are left out.
+/// Returns the indexes in `row.choices` of the levels that a menu lists by name, and the index of the chosen level. A level
+/// such as TWO is left out if it needs as many answers as ONE, QUORUM or ALL.
 pub(crate) fn listed_levels(row: &CountRow, n: u8) -> (Vec<usize>, usize) {
     let chosen = row.level.map(|it| named_level(it, n));
     let is_listed = |level: &Option<Level>| match *level {

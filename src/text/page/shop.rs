@@ -41,8 +41,8 @@ fn carts(count: usize) -> String {
     format!("{} {}", number(count), super::keys::carts(count))
 }
 
-/// Labels a node's share of the messages, longest first. It differs from the Load view, which counts jobs: coordinating
-/// isn't a job.
+/// Labels a node's share of the messages, in three wordings, longest first. This share differs from the figure in the Load
+/// view, which counts jobs: coordinating isn't a job.
 pub(crate) fn load(percent: u32) -> [String; 3] {
     [format!("{percent}% of messages"), format!("{percent}% share"), format!("{percent}%")]
 }
@@ -130,7 +130,7 @@ pub(crate) enum Effect {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reason<'a> {
-    /// This many carts have too few replicas up.
+    /// `carts` of the `of` carts have too few replicas up for a quorum.
     NoQuorum {
         carts: usize,
         of: usize,
@@ -162,7 +162,8 @@ pub(crate) enum Reason<'a> {
     SloppyMiss,
     /// A put overwrites items that its shopper never saw. That needs no fault.
     Overwrites,
-    /// One put overwrote another, because both went through one node and each version has its own clock.
+    /// One put overwrote a cart that it never saw. Both puts went through the same node, and without dots, the higher
+    /// counter wins.
     HigherCounters,
     /// The totals don't show the reason, so the user has to look at a single visit.
     AskVisit,
@@ -195,7 +196,7 @@ impl State<'_> {
 }
 
 /// Returns the shop's headline: the cluster's state, its effect on the visits, and the reason. Pass `state` only if it
-/// caused the effect, because readers will assume so.
+/// caused the effect, because readers will take it for the cause.
 pub(crate) fn headline(
     state: Option<&State<'_>>,
     effect: Effect,
@@ -232,7 +233,8 @@ pub(crate) fn headline(
     format!("{state}{effect}.{reason}")
 }
 
-/// Names a share in words, if it's within four percentage points of a simple fraction.
+/// Formats `count` out of `of` in words, such as "about a third", if it's within four percentage points of a simple
+/// fraction. Otherwise returns a percentage.
 fn fraction(count: u32, of: u32) -> String {
     const WORDS: [(u64, &str); 5] = [
         (250, "a quarter"),

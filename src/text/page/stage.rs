@@ -208,8 +208,8 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     }
 }
 
-/// Puts the key before each wording of a result that isn't about the key on the stage. The last wording is repeated
-/// without it, for narrow cards.
+/// Prefixes each wording of `result` with `key`, for a result that isn't about the key on the stage. For narrow cards, it
+/// also appends the last wording without the prefix.
 pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
     let named = result.iter().map(|text| format!("{key} · {text}"));
     named.chain(result.last().cloned()).collect()

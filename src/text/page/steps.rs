@@ -69,7 +69,8 @@ pub(crate) fn unlisted(count: usize, is_earlier: bool) -> String {
     format!("{count} {side} step{ending}")
 }
 
-/// Returns a row's words. `tried` are the nodes that a request's client asked, in order.
+/// Returns the text of a command's row in the list of steps. For a request, `tried` lists the nodes that its client asked,
+/// in order.
 pub(crate) fn row(context: &Context<'_>, command: &Command, tried: &[NodeId]) -> Phrase {
     let mut phrase = context.line(command).phrase();
     if let (Some(_), [_, others @ ..]) = (command.request().and_then(|it| it.via), tried)
@@ -84,8 +85,8 @@ pub(crate) fn row(context: &Context<'_>, command: &Command, tried: &[NodeId]) ->
     phrase
 }
 
-/// Formats the whole cart that a put writes, if its row names only the change. Returns `None` if the added items are
-/// the whole cart.
+/// Formats the whole cart that a put writes, for a row of Steps that names only the change, such as "adds eggs". Returns
+/// `None` if the added items are the whole cart.
 pub(crate) fn cart(change: Option<&CartChange>, command: &Command) -> Option<String> {
     let value = command.request()?.operation.written()?;
     (change?.added != value.items() || value.items().is_empty()).then(|| log::value(value))
@@ -104,7 +105,7 @@ pub(crate) fn wait_too_long(length: SimDuration) -> String {
     )
 }
 
-/// Says how a request has ended in `world`.
+/// Returns the text and the tone for a request's result in `world`, such as "saved" or "timed out".
 pub(crate) fn result(
     words: Wording<'_>,
     op: OpId,

@@ -95,8 +95,8 @@ pub(crate) fn on_line(line: usize, message: &str) -> String {
     format!("Line {line}: {}", ended(message))
 }
 
-/// Splits a parser's `message` into two texts: what is wrong with the line, and then any advice and which lines the
-/// picture shows.
+/// Turns the parser's `message` into two texts. The first says what is wrong with the line. The second gives any advice,
+/// and says which of the story's lines the picture shows.
 pub(crate) fn error(line: usize, message: &str) -> [String; 2] {
     let (what, advice) = message
         .rsplit_once("; ")

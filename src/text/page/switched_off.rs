@@ -11,8 +11,8 @@ pub(crate) fn note(preset_name: &str) -> String {
     format!("We switched it off. The real {} runs it.", preset(preset_name).0)
 }
 
-/// Names the rules that a lesson has switched off. If the text `follows_counts`, it reads as in "R = 1 · no hints".
-/// Otherwise it's "hints switched off", since "no hints" alone would read as a title.
+/// Names the rules that a lesson has switched off. If `follows_counts`, the text continues the quorum settings, as in "R =
+/// 1 · no hints". Otherwise it's "hints switched off", since "no hints" alone would read as a title.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) -> Option<String> {
     use crate::dynamo::policy::Knob;

@@ -96,7 +96,8 @@ pub(crate) fn own_run(actions: &[String]) -> String {
     }
 }
 
-/// Returns true for a title that the teacher didn't write. Stored lectures hold those of [`own_run`] as plain text.
+/// Returns true if the title was generated, not written by the teacher. It recognizes the titles from [`own_run`] by their
+/// wording, because stored lectures keep them as plain text.
 pub(crate) fn is_default_title(title: &str) -> bool {
     title.strip_prefix(OWN_RUN).is_some_and(|rest| rest.is_empty() || rest.starts_with(": "))
 }

@@ -129,7 +129,8 @@ pub(crate) fn saw(context: &[ClockEntry]) -> String {
     if context.is_empty() { "saw nothing".to_owned() } else { format!("saw {}", clock(context)) }
 }
 
-/// Formats a clock as the paper does, and adds the writer's context if it skipped a number.
+/// Formats a clock as the Dynamo paper does. Adds the writer's context if the writer hadn't seen every write that the
+/// counters suggest.
 pub fn version_clock(shown: &VersionClock) -> String {
     let counters = clock(&shown.counters());
     match shown.event {

@@ -36,7 +36,8 @@ pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (Some(FlightRole::Gossip), "Hide gossip"),
 ];
 
-/// Replaces the entry of [`HIDDEN`] for hints, where a leader sends its log instead.
+/// The label used instead of the entry for hints in [`HIDDEN`] when the cluster has leaders. A leader sends log entries
+/// instead of hints.
 #[cfg(target_arch = "wasm32")]
 pub(crate) const HIDE_LOG: &str = "Hide log entries";
 
@@ -98,8 +99,8 @@ pub fn system(preset: &str) -> String {
     format!("This cluster works like {name}. {about}")
 }
 
-/// Describes a new cluster by its preset. If rules were changed, it names one instead, because the preset's description
-/// may be false.
+/// Describes a new cluster with its preset's description. If any rules were changed, that description may be false, so the
+/// text names the preset and one changed rule instead.
 pub(crate) fn cluster(panel: &SystemPanel) -> String {
     let rule = |row: &KnobRow| {
         format!("“{}” is “{}”", super::knob(row.knob).0, super::knob_value(row.knob, row.value))

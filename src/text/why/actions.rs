@@ -48,7 +48,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Says which nodes a request found silent, with a space after it. It's empty if there were none.
+    /// Returns a sentence that names the nodes that didn't answer a request, followed by a space. Returns an empty string
+    /// if there were none.
     pub(super) fn silences(self, action: &Action) -> String {
         let Some(&(by, _)) = action.silences.first() else { return String::new() };
         let silent = action.silences.iter().filter(|it| it.0 == by).map(|it| it.1);
@@ -173,7 +174,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Lists actions as noun phrases, skipping the first `told`. Actions with the same name also get their times.
+    /// Lists the actions in `all` as noun phrases, skipping the first `told` of them. If several actions have the same
+    /// name, each is followed by its time.
     pub(super) fn actions(self, all: &[Rc<Action>], told: usize) -> String {
         let plain = |action: &Rc<Action>| match &action.kind {
             ActionKind::Setting(it) => setting(it.parameter, &it.after),
@@ -196,7 +198,7 @@ impl Wording<'_> {
         log::list(&all[..shown].iter().map(name).chain(rest).collect::<Vec<_>>())
     }
 
-    /// Labels a what-if.
+    /// Labels a fork that undoes some actions or settings, as in "With N = 3", or "Without" and the actions' names.
     pub(super) fn undone(self, undo: &Undo) -> String {
         match (&undo.actions[..], undo.adjustments().next(), undo.commands().next()) {
             ([_], Some(adjustment), _) => {

@@ -152,7 +152,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Words a fork's answer, and adds any catch, such as that the write in question fails there.
+    /// Describes a fork's answer, and adds any drawback, such as that the write being explained fails in the fork.
     pub fn result(self, inquiry: &Inquiry, trial: &Trial) -> String {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();

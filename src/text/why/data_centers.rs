@@ -62,7 +62,8 @@ impl Wording<'_> {
         )
     }
 
-    /// Says that a request waited for another data center, and why if its level made that certain.
+    /// Says that a request waited for another data center. If the request's consistency level made the wait unavoidable,
+    /// also says why.
     pub(super) fn distant(self, step: &Step, op: OpId, one_way: SimDuration) -> String {
         let (who, far) = (self.ends(&step.places), self.center_of(step.places[0]));
         let rule = step.counting.zip(self.names.several_centers()).and_then(|(counting, all)| {

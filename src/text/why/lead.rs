@@ -15,7 +15,8 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::text::log;
 
-/// Ranks a step as the place where a result began, from weakest to strongest. The short answer names the strongest.
+/// How strongly a step counts as the place where a result began. The variants go from weakest to strongest, and an
+/// explanation's short answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Origin {
     Write,
@@ -28,7 +29,8 @@ enum Origin {
     Design,
 }
 
-/// Ranks a step as what finally decided a result, from weakest to strongest. The short answer names the strongest.
+/// How strongly a step counts as the thing that finally decided a result. The variants go from weakest to strongest, and an
+/// explanation's short answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Ending {
     Routine,

@@ -65,7 +65,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns a further sentence if stand-ins counted toward the request's quorum.
+    /// Returns a sentence to append that names the stand-ins that counted toward the request's quorum, or an empty string
+    /// if none did.
     pub(super) fn stand_ins(self, request: Option<&OpRecord>) -> String {
         let replicas = request.into_iter().flat_map(|it| &it.told_by);
         let stand_ins = replicas.clone().filter(|it| it.is_stand_in());

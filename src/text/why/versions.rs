@@ -27,7 +27,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the sentence to append for a write that has an effect although it timed out.
+    /// Returns an extra sentence for a write that was stored although its request timed out. Returns an empty string for
+    /// any other write.
     fn aside(write: &OpRecord) -> &'static str {
         match write.outcome.filter(|_| !write.stores.is_empty()) {
             Some(Outcome::Unknown) if write.resolution == Some(Resolution::Leader) => {
@@ -148,7 +149,8 @@ impl Wording<'_> {
         )
     }
 
-    /// Returns the sentence of the verdict on a lost update.
+    /// Returns the sentence that reports a lost update: `put` dropped the `items` of `write`, which the put's client had
+    /// never read.
     pub(crate) fn dropped(self, put: OpId, write: OpId, items: &[Rc<str>]) -> String {
         let (client, owner, items) = (self.client(put), self.client(write), items.join(", "));
         format!("{client}'s put dropped {owner}'s “{items}”. {client} had never read that.")
@@ -158,7 +160,8 @@ impl Wording<'_> {
         Some(self.ledger.get(op)?.written.as_ref()?.timestamp_us)
     }
 
-    /// Names the rule that ranks two writes with one timestamp. It follows the order of a cell's `Content`.
+    /// Names the rule that ranks two writes with the same timestamp. The rules match the way that a cell's `Content` is
+    /// ordered.
     fn tie_rule(self, write: OpId, winner: OpId) -> &'static str {
         let expiry = |op| self.ledger.get(op)?.written.as_ref()?.row.as_ref()?.expires_at();
         match (expiry(winner), expiry(write)) {

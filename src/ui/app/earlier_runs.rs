@@ -5,7 +5,7 @@ use crate::app::{FileMsg, Snapshot};
 use crate::ui::browser;
 use yew::prelude::*;
 
-/// The storage key for the earlier runs, which newer ones have replaced.
+/// The storage key for earlier runs, which are kept after a newer run has replaced them.
 const EARLIER: &str = "quorumscope.earlier";
 
 impl App {

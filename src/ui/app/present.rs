@@ -60,8 +60,8 @@ impl App {
         self.model.demo_panel().filter(|_| self.presents || self.model.is_in_demo())
     }
 
-    /// Returns true if the lecturer went from a lesson to the workbench in the presenter view, which has no tabs to go
-    /// back by.
+    /// Returns true if the lecturer went from a lesson to the workbench while in the presenter view. That view has no tabs
+    /// for going back to the lesson.
     pub(super) fn has_left_lesson(&self) -> bool {
         self.presents && self.model.has_inactive_lesson() && self.demo_panel().is_none()
     }

@@ -216,8 +216,8 @@ impl App {
         }
     }
 
-    /// Writes a run's `text` to storage, and warns once if that fails. Inside an iframe it stores nothing. `run` is
-    /// `None` for a text that is being opened.
+    /// Writes a run's `text` to the browser's storage, and warns once if that fails. Inside an iframe it stores nothing.
+    /// `run` is `None` if the text is still being opened.
     pub(super) fn store(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) {
         crash::keep_run(text);
         if browser::is_framed() {

@@ -165,7 +165,7 @@ impl App {
         }
     }
 
-    /// Selects the next message, wrapping around.
+    /// Returns the action that selects the next in-flight message on the stage, or the first one after the last.
     fn next_message(&self) -> Option<Msg> {
         let scene = self.model.scene();
         let flights = &scene.stage.flights;

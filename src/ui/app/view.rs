@@ -172,7 +172,7 @@ impl App {
     }
 }
 
-/// Puts the traffic's strip under a view, if the run has one.
+/// Puts the traffic strip under `view`, if the run has such a strip.
 pub(super) fn with_strip(
     view: Html,
     scene: &Scene,

@@ -143,8 +143,8 @@ impl App {
         })
     }
 
-    /// Renders a phone's button for the first offer that follows a changed setting. On other screens, the headline has
-    /// this button.
+    /// On a phone, renders a button for the first action that the page offers after a setting was changed. On other
+    /// screens, this button is in the headline.
     fn offer_of_setting(&self) -> Option<Html> {
         let line = self
             .model

@@ -34,7 +34,7 @@ pub(crate) struct SplitSwitchProps {
     pub can_split: bool,
 }
 
-/// Splits the network in two, or heals it. It's one button, so it keeps the focus.
+/// Renders the button that splits the network in two, or heals it. One button does both, so that it keeps the focus.
 #[component]
 pub(crate) fn SplitSwitch(props: &SplitSwitchProps) -> Html {
     let link = use_link();

@@ -20,8 +20,8 @@ pub(crate) struct ChoiceProps {
     pub on_choose: Callback<String>,
 }
 
-/// Resets the element to `chosen` after every render and every choice. Otherwise the browser would keep showing
-/// a selection that the model rejected.
+/// Renders a dropdown. It resets the selection to `chosen` after every render and every choice, because otherwise the
+/// browser would keep showing a selection that the model rejected.
 #[component]
 pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let list = use_node_ref();

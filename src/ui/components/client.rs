@@ -35,8 +35,8 @@ pub(crate) struct ClientCardProps {
     pub draft: Rc<Draft>,
     pub coordinators: Rc<[NodeName]>,
     pub is_shown: bool,
-    /// The form of the control bar, so that the panel can leave out what the bar has. `None` in a lesson, which has no
-    /// bar.
+    /// The control bar's layout, so that the client's card can leave out controls that the bar already has. `None` in a
+    /// lesson, which has no control bar.
     #[prop_or_default]
     pub bar: Option<BarForm>,
 }
@@ -184,8 +184,8 @@ fn blind_switch(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the context that the next put will send. `has_forget` adds the button that forgets it, which a lesson's move
-/// does just once.
+/// Renders the context that the client's next put will send. `has_forget` adds a button that forgets the context once, as a
+/// lesson's move does.
 fn context(panel: &ClientPanel, has_forget: bool, link: &AppLink) -> Html {
     let held = if panel.context.is_empty() {
         html! { <span class="muted">{ labels::CONTEXT_EMPTY }</span> }

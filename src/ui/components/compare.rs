@@ -15,7 +15,7 @@ const TITLE_ID: &str = "compare-title";
 /// The most columns for which the table shows units.
 const ROOMY_COLUMNS: usize = 3;
 
-/// Returns a callback that opens the card and starts the replays.
+/// Returns a callback that opens the comparison card and starts its replays.
 #[hook]
 pub(super) fn use_compare() -> Callback<MouseEvent> {
     use_link().reads(|_: MouseEvent| {

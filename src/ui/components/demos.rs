@@ -22,7 +22,7 @@ pub(crate) fn resume_demo(bookmark: &Bookmark) -> Msg {
     FileMsg::OpenText(bookmark.link()).into()
 }
 
-/// Works like [`open_demo`], but opens the end of the demo before `slot`.
+/// Sets the URL to the demo before `slot`, and returns the message that opens that demo at its end.
 pub(crate) fn previous_demo(slot: &Slot) -> Option<Msg> {
     browser::set_fragment(slot.previous.as_ref()?);
     Some(FileMsg::OpenText(slot.end_of_previous()?).into())

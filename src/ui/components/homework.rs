@@ -125,7 +125,7 @@ fn head(title: &str, about: &str) -> Html {
     }
 }
 
-/// Works like [`head`], with a link to the Teach page.
+/// Renders a heading like [`head`] does, and adds a link to the Teach page.
 fn tool_head(title: &str, about: &str) -> Html {
     html! { <div class="homework-head is-tool">{ head(title, about) }{ teach_link(page::teach::TO_TEACH) }</div> }
 }
@@ -136,7 +136,7 @@ pub(super) fn page_link(page: TeachingPage, code: &str, label: &str) -> Html {
     }
 }
 
-/// Renders a link in a field, with a button that copies it. The address bar keeps its own link.
+/// Renders `address` in a read-only field, with a button that copies it. The browser's address bar doesn't change.
 fn link_field(label: &'static str, address: String, is_primary: bool, link: &AppLink) -> Html {
     let (link, copied) = (link.clone(), address.clone());
     let onclick = move |_| {

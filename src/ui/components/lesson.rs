@@ -40,7 +40,7 @@ pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
     /// Set if the lesson is part of an assignment.
     pub task: Option<TaskStatus>,
-    /// A lecture's question for this lesson.
+    /// The question that a lecture poses for this lesson. It's shown above the narration.
     pub lead: Option<Rc<str>>,
     /// Buttons for moves that the stage doesn't show.
     #[prop_or_default]

@@ -81,7 +81,7 @@ pub(crate) fn NetworkPresets(props: &ConditionsProps) -> Html {
     presets(&props.panel, &use_link())
 }
 
-/// Renders the latencies, the loss and the duplication. Manual delivery has none.
+/// Renders the controls for latency, message loss and duplication. Under manual delivery there are no such controls.
 #[component]
 pub(crate) fn Delays(ConditionsProps { panel }: &ConditionsProps) -> Html {
     let link = use_link();

@@ -12,10 +12,10 @@ const TITLE_ID: &str = "own-clocks-title";
 const RESULT_ID: &str = "own-clocks-result";
 /// The height of a row, in sixteenths of a rem.
 const ROW: usize = 28;
-/// The width of a lane, in sixteenths of a rem.
+/// The width of one lane of arrows in the graph beside the clocks, in sixteenths of a rem.
 const LANE: usize = 16;
 
-/// Renders the button that opens the card.
+/// Renders the button that opens the card for comparing your own vector clocks.
 pub(super) fn own_clocks_button(link: &AppLink) -> Html {
     let link = link.clone();
     let onclick = move |_| {

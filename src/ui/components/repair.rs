@@ -8,8 +8,8 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How many carts the button stores. That fills most of a tree's eight leaves, when two of six nodes share a third of
-/// the carts.
+/// How many carts the button stores. That's enough to fill most of a Merkle tree's eight leaves, given that two of six
+/// nodes share a third of the carts.
 const CARTS: u16 = 100;
 
 #[derive(Properties, PartialEq)]

@@ -77,8 +77,8 @@ pub(crate) fn Setup(SetupProps { panel, children }: &SetupProps) -> Html {
     }
 }
 
-/// Scrolls a section into view when it's expanded, since one at the column's foot would open out of sight. It doesn't
-/// if a search has focused a rule inside.
+/// Scrolls a section of Setup into view when it's expanded, since a section at the bottom of the column would open out of
+/// sight. Does nothing if a search has focused a rule inside the section.
 fn reveal_opened(event: Event) {
     if browser::is_focus_outside(&event) {
         browser::reveal_target(&event);

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 const DIALOG: &str = "share-dialog";
 
-/// Renders the exports as items of the menu with this ID.
+/// Renders one menu item for each kind of export. `menu` is the ID of the menu that a click closes.
 pub(super) fn export_items(menu: &'static str, link: &AppLink) -> Html {
     let items = [
         ("export-copy", export::OPEN_COPY, ExportMsg::OpenPicture),
@@ -89,7 +89,8 @@ fn embedding(code: String, status: &UseStateHandle<Option<AttrValue>>) -> Html {
     html! { <>{ preview }{ footer(note, Html::default(), export::COPY, Some(copy)) }</> }
 }
 
-/// Renders the status and the buttons. Without a callback, the action is disabled.
+/// Renders the dialog's footer: the status `note` and the buttons. The button labeled `action` is disabled if `onclick` is
+/// `None`.
 fn footer(
     note: &str,
     extra: Html,

@@ -55,8 +55,8 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub shows_log: bool,
-    /// Whether the stage shows the key. A click there opens the Replicas panel, so its button here is only for the
-    /// keyboard.
+    /// Whether the stage shows the key. Clicking the key opens the Replicas panel, so that panel's button in this row is
+    /// then only for keyboard users.
     pub has_key_on_stage: bool,
     pub on_fold: Callback<Fold>,
     /// Content shown at the end of the row of buttons.

@@ -165,7 +165,8 @@ fn Footer(props: &FooterProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct WatchButtonProps {
-    /// The second whose visit the button shows, and its worst fate. With `None`, there is no button.
+    /// The second of the run from which the button replays a visit, and the worst outcome among that second's visits. With
+    /// `None`, there is no button.
     pub worst: Option<(u64, Fate)>,
 }
 

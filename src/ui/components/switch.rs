@@ -10,7 +10,8 @@ pub(super) struct SwitchProps {
     pub title: &'static str,
     pub meaning: AttrValue,
     pub is_on: bool,
-    /// Why the switch has no effect now, if it hasn't. It's dimmed then, but still keeps its setting.
+    /// Why the switch currently has no effect, or `None` if it works. A switch without effect is dimmed, but keeps its
+    /// setting.
     #[prop_or_default]
     pub idle: Option<&'static str>,
     pub on_press: Callback<MouseEvent>,

@@ -71,7 +71,8 @@ pub(super) fn reset_button(link: &AppLink) -> Html {
 struct KnobLineProps {
     row: KnobRow,
     preset: &'static str,
-    /// The message that switches the rule on. It's set only if we left the rule off, although the real system runs it.
+    /// The message that switches the rule on. It's set only if the simulator leaves the rule off although the real system
+    /// has it on.
     #[prop_or_default]
     switch_on: Option<ClusterMsg>,
 }

@@ -21,7 +21,8 @@ pub(crate) struct TimelineToolsProps {
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
     pub has_log: bool,
-    /// The timeline for a slider. It's set in the presenter view, whose bar has no slider and no jump to the end.
+    /// The timeline to draw a slider for. It's set in the presenter view, whose control bar has no slider of its own and no
+    /// button that jumps to the end.
     #[prop_or_default]
     pub picture: Option<Rc<Timeline>>,
 }

@@ -22,7 +22,8 @@ pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
     light.story.iter().enumerate().filter_map(arrow).collect()
 }
 
-/// Numbers the cards that take part, and dims the others. In the Sequence view, it numbers the events.
+/// Draws each cause's number on the cards of the nodes and clients that it involves, and dims the other cards. In the
+/// Sequence view, the numbers go on the events instead.
 pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
     if let Some(sequence) = &stage.sequence {
         let places = stage.badges_on_events(sequence, &light.causes);

@@ -128,8 +128,8 @@ impl ChangeProps {
     }
 }
 
-/// Renders the click targets of the ring's arrows. They're part of the picture, so that whatever is drawn over an arrow
-/// keeps its own clicks.
+/// Renders the click targets of the Ring view's arrows. The targets are a layer of the picture, so anything drawn over an
+/// arrow still receives its own clicks.
 #[component]
 pub(super) fn RingTargets(props: &ChangeProps) -> Html {
     let arrows = props.arrows.clone();

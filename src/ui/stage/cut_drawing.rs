@@ -19,7 +19,7 @@ const BEYOND: i32 = 20;
 #[derive(Clone, Copy, PartialEq)]
 struct Drawn {
     from: Point,
-    /// The pointer's position, once it has passed the threshold.
+    /// The pointer's position, or `None` until the pointer has moved far enough to count as a drag.
     to: Option<Point>,
 }
 
@@ -96,7 +96,7 @@ fn distance(one: Point, other: Point) -> i32 {
     (one.x - other.x).abs().max((one.y - other.y).abs())
 }
 
-/// Draws the line, outlines the nodes on each side and adds a caption.
+/// Draws the partition line that the user is dragging, outlines the nodes on each side of it, and adds a caption.
 fn preview(stage: &scene::Stage, (from, to): (Point, Point), sides: &[Vec<End>; 2]) -> Html {
     let (x, y) = ((to.x - from.x) * BEYOND, (to.y - from.y) * BEYOND);
     let mut path = String::new();

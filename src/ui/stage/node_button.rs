@@ -75,9 +75,9 @@ pub(super) fn over(area: Area) -> String {
 #[derive(Properties, PartialEq)]
 struct NodeButtonProps {
     glyph: Rc<NodeGlyph>,
-    /// Whether its menu is open.
+    /// Whether the node's menu is open.
     is_open: bool,
-    /// `None` unless a question asks the learner to pick nodes.
+    /// Whether the learner has picked this node. `None` unless a question asks the learner to pick nodes.
     is_chosen: Option<bool>,
     on_menu: Callback<Option<u16>>,
 }

@@ -65,7 +65,7 @@ struct PieceViewProps {
     before: Before,
 }
 
-/// The previous picture's pieces. In the first picture, nothing moves.
+/// The pieces of the previous picture, which animations start from. `None` for the first picture, in which nothing moves.
 #[derive(Clone)]
 struct Before(Option<Rc<[Piece]>>);
 
@@ -100,7 +100,7 @@ fn PieceView(props: &PieceViewProps) -> Html {
     }
 }
 
-/// Returns the outlines of the siblings that a new cart replaces. They run into it and vanish.
+/// Renders the outlines of the siblings that a new cart replaces. The outlines slide into the new cart and vanish.
 fn merged_siblings(piece: &Piece, before: &[Piece]) -> Html {
     let is_merge = matches!(piece.subject, Subject::Cart { is_merge: true, .. });
     let outline = |sibling: &Piece| {

@@ -9,7 +9,7 @@ use crate::ui::shown::Shown;
 use web_sys::MouseEvent;
 use yew::Callback;
 
-/// The attribute that names an element's click target. The items below provide its values.
+/// The attribute that names what a click on an element opens.
 const LEADS_TO: &str = "data-leads-to";
 
 pub(super) fn to_node(node: u16) -> String {
@@ -24,7 +24,7 @@ pub(super) fn to_hash(place: TreePlace) -> String {
     format!("hash-{}.{}", place.level, place.index)
 }
 
-/// Returns the hash under the pointer.
+/// Returns the position in the Merkle tree of the hash under the pointer.
 pub(super) fn hash_at(event: &MouseEvent) -> Option<TreePlace> {
     let mark = browser::nearest_attribute(event, LEADS_TO)?;
     let (level, index) = mark.strip_prefix("hash-")?.split_once('.')?;

@@ -91,7 +91,7 @@ pub(super) fn Follow(props: &FollowProps) -> Html {
     }
 }
 
-/// Tints the part of the window that shows these trace events.
+/// Tints the part of the Sequence view's window that shows these trace events.
 pub(super) fn step_light((sequence, events): (&Sequence, &std::ops::Range<u32>)) -> Html {
     let area = sequence.area_of(events);
     html! { <div class="step-light" hidden={area.width <= 0} ~style={over(area)} data-testid="step-light"></div> }

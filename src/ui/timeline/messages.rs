@@ -11,7 +11,7 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The active option's ID, for `aria-activedescendant`.
+/// The DOM ID of the list option for the message that the user points at, for `aria-activedescendant`.
 const ENTRY: &str = "pointed-message";
 
 /// The message under the pointer or keyboard cursor.

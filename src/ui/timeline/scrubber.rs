@@ -150,7 +150,8 @@ impl Surface {
     }
 }
 
-/// Selects a message. Seeks first if one of its ends was clicked or it hasn't been sent yet.
+/// Selects the message that was clicked on the timeline. First moves the playhead to the clicked end of its arrow, if an
+/// end was clicked, or to its sending if it hasn't been sent yet.
 pub(super) fn open(picture: &Timeline, pointed: Pointed, now: SimTime, link: &AppLink) {
     let Some(stroke) = picture.strokes.iter().find(|stroke| stroke.id == pointed.message) else {
         return;

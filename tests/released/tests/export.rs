@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 const CARTS: &str = "scenarios/two-carts-at-a-fixed-pace.json";
-/// Opens in the Keys view.
+/// A released scenario that opens in the Keys view.
 const KEYS: &str = "479f356a/scenarios/filled-carts.json";
-/// Has six steps: two puts around a partition, two more puts and a get.
+/// A released scenario with six steps: two puts around a partition, two more puts and a get.
 const STEPS: &str = "cc616a0b/scenarios/a-put-spares-a-write-that-its-client-never-saw.json";
 
 fn export(source: &str, format: &str, flags: &[&str]) -> String {

@@ -30,7 +30,8 @@ pub fn hold(what: &str, recorded: &Value, now: &Value) {
     assert!(faults.is_empty(), "{what}:\n{}", faults.join("\n"));
 }
 
-/// Removes the corrected faults. A correction that covers none is a fault too, so the list can't go stale.
+/// Removes from `faults` those that `corrected` lists for the label `what`. Adds a fault for each listed place that matches
+/// none, so that the list can't go stale.
 fn uncorrected(corrected: &[(&str, &[&str])], what: &str, mut faults: Vec<String>) -> Vec<String> {
     let rows = corrected.iter().filter(|(label, _)| what.ends_with(label));
     for place in rows.flat_map(|(_, places)| *places) {

@@ -47,7 +47,7 @@ fn read_json(name: &str) -> Value {
     serde_json::from_str(&read(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
-/// Returns the entries in every release's version of a list.
+/// Returns the entries of the list file `name`, collected from every release's version of that file.
 fn entries_of(name: &str) -> Vec<Value> {
     let releases = [
         "",

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Returns the column names, and each row under its file's stem. `CORRECTED` can then name a cell: `.mixed.paxos`.
+/// Converts a CSV of marks to a JSON object with the column names, and each row under the stem of its file's name. An entry
+/// of `CORRECTED` can then name one cell, as in `.mixed.paxos`.
 fn table(text: &str) -> Value {
     let mut reader = csv::Reader::from_reader(text.as_bytes());
     let columns: Value = reader.headers().expect("a header").iter().collect();
@@ -43,7 +44,7 @@ fn a_mailbox_keeps_its_marks() {
     hold_marks("dab2db23/mailbox", &[]);
 }
 
-/// A learning system imports the result, so every byte counts.
+/// Compares the filled-in gradebook with the released one exactly, because a learning management system imports the file.
 #[test]
 fn a_gradebook_is_filled_in_as_it_was() {
     let [hand_ins, assignment] = ["5fffe91d/homework/hand-ins", "5fffe91d/homework/assignment.txt"];

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 const SEEDS: u32 = 200;
 
-/// What the generators draw. Wording, times and fields that a later version adds don't count.
+/// JSON pointers to the cluster fields that the question generators pick at random. Wording, times and fields that a later
+/// version adds aren't compared.
 const CLUSTER: &str = "/nodes /ring/from /ring/to /tokens /positions /quorum/n /quorum/r /quorum/w";
 const STEP: &str = "/seed/key /seed/value /seed/on /seed/clock /seed/timestamp /partition /crash \
     /put/client /put/via /put/context /put/w /get/client /get/via /get/contact /get/r";
@@ -30,7 +31,8 @@ fn drawn(kind: &str, seed: u32) -> String {
     fields(&file["cluster"], CLUSTER).chain(steps.flat_map(|step| fields(step, STEP))).collect()
 }
 
-/// Returns the clients and requests of a question about consistency. They're in its text, and not in its run.
+/// Returns the clients and requests of a practice question about consistency. They're read from the question's text,
+/// because its run doesn't contain them.
 fn drawn_history(kind: &str, seed: u32) -> String {
     let mut model = Model::new();
     open(&mut model, &format!("practice={kind}&seed={seed}"));

@@ -17,7 +17,7 @@ fn undone(model: &mut Model) -> usize {
     count
 }
 
-/// Returns the learner's current step in each lesson, or 0 if it is finished.
+/// Returns the learner's current step in each lesson that they have begun. A finished lesson has step 0.
 fn progress(model: &mut Model) -> Value {
     open(model, "lessons");
     let Some(LessonList::There { rows, .. }) = model.lesson_list() else { panic!("a list") };

@@ -36,7 +36,8 @@ fn is_cut(world: &World, one: Endpoint, other: Endpoint) -> bool {
 }
 
 impl Run<'_> {
-    /// The setting must hold at one moment: now, or while the request in question was open.
+    /// Returns true if the explanation's `setting` (the replicas, and which are down, paused or cut off) was true at a
+    /// single moment. For a question about a reply, that's any moment while the request was open. Otherwise it's now.
     fn judge_setting(&self, setting: &Setting) -> bool {
         let fits = |world: &World| {
             let (cluster, from) = (world.cluster(), setting.viewpoint.map(Endpoint::Node));

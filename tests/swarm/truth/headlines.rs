@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 pub(super) const KINDS: [&str; 6] =
     ["are down", "separates", "had it", "didn't have", "keeps siblings", "gets"];
 
-/// Checks every headline of a run, and explains the first of each kind that isn't about a reply.
+/// Checks every headline of a run. Of the headlines that aren't about a reply, it also asks for an explanation of the first
+/// of each kind.
 pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let (mut history, mut cache) = (run.aside(), SceneCache::default());
     let key = run.world().names().keys().next().map(|(name, _)| name.clone()).unwrap_or_default();
@@ -128,7 +129,8 @@ impl Moment<'_> {
         Some(("gets", has_stored(self.history, self.nodes(repaired)?[0], op?, now)))
     }
 
-    /// Returns true if these nodes answered a read, and lacked the missed write when it began.
+    /// Returns true if all `nodes` answered the stale `read`, and lacked the write that it missed when the read began.
+    /// Returns `None` unless the scene shows `read` as stale.
     fn had_missed(&self, nodes: &[NodeId], read: OpId) -> Option<bool> {
         let request = self.scene.request.as_ref().filter(|request| request.op == read.0)?;
         let missed = OpId(request.stale.as_ref()?.missed);

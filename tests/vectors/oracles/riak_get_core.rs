@@ -61,19 +61,19 @@ pub struct GetTally {
 /// The unmet requirement, with the counts reported to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GetFailure {
-    /// `r_val_unsatisfied`
+    /// Fewer than R replicas answered (`r_val_unsatisfied`).
     Answered {
         required: u16,
         /// Replicas that answered.
         got: u16,
     },
-    /// `pr_val_unsatisfied`
+    /// Fewer than PR primaries answered (`pr_val_unsatisfied`).
     Primaries {
         required: u16,
         /// Primaries that answered.
         got: u16,
     },
-    /// `insufficient_nodes`
+    /// Too few distinct machines answered (`insufficient_nodes`).
     Nodes {
         required: u16,
         /// Distinct machines that answered.

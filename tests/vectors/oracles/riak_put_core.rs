@@ -24,13 +24,13 @@ use super::riak_ring::Role;
 pub struct PutNeeds {
     /// N: replicas the put was sent to.
     pub n: u16,
-    /// W: replicas that must have received it.
+    /// W: how many replicas must have received the object.
     pub w: u16,
-    /// DW: replicas that must have stored it.
+    /// DW: how many replicas must have stored the object.
     pub dw: u16,
-    /// PW: primaries that must have stored it.
+    /// PW: how many primaries must have stored the object.
     pub pw: u16,
-    /// Distinct machines that must have stored it.
+    /// How many distinct machines must have stored the object.
     pub node_confirms: u16,
 }
 
@@ -42,15 +42,15 @@ pub struct PutTally {
     pub dw_fail_threshold: Option<u16>,
     /// Failures that make PW unreachable: N - PW + 1. `None` disables the check.
     pub pw_fail_threshold: Option<u16>,
-    /// The same threshold for `node_confirms`.
+    /// The number of failures that make `node_confirms` unreachable: N - `node_confirms` + 1. `None` disables the check.
     pub node_confirms_fail_threshold: Option<u16>,
     /// Replicas that have received the object.
     pub received: u16,
-    /// Replicas that have stored it.
+    /// The number of replicas that have stored the object.
     pub stored: u16,
-    /// Primaries that have stored it.
+    /// The number of primaries that have stored the object.
     pub stored_by_primaries: u16,
-    /// Distinct machines that have stored it.
+    /// The number of distinct machines that have stored the object.
     pub confirmed_nodes: u16,
     /// Replicas that have failed.
     pub failed: u16,
@@ -59,22 +59,22 @@ pub struct PutTally {
 /// The unmet requirement, with the counts reported to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PutFailure {
-    /// `dw_val_unsatisfied`
+    /// Too few replicas stored the object to meet DW (Riak's `dw_val_unsatisfied`).
     Stored {
         required: u16,
-        /// Replicas that stored it.
+        /// The number of replicas that stored the object.
         got: u16,
     },
-    /// `pw_val_unsatisfied`
+    /// Too few primaries stored the object to meet PW (Riak's `pw_val_unsatisfied`).
     Primaries {
         required: u16,
-        /// Primaries that stored it.
+        /// The number of primaries that stored the object.
         got: u16,
     },
-    /// `node_confirms_val_unsatisfied`
+    /// Too few distinct machines stored the object (Riak's `node_confirms_val_unsatisfied`).
     Nodes {
         required: u16,
-        /// Distinct machines that stored it.
+        /// The number of distinct machines that stored the object.
         got: u16,
     },
 }

@@ -13,7 +13,7 @@ use std::{env, fs};
 pub const FLAGS: [&str; 4] =
     ["-Zunstable-options", "--output-format=json", "--document-hidden-items", "-Dwarnings"];
 
-/// The environment variable that makes xtask act as the wrapper.
+/// The environment variable that makes xtask act as a wrapper around rustdoc.
 const WRAPPER: &str = "QUORUMSCOPE_WRAP_RUSTDOC";
 
 /// Returns rustdoc's JSON for the library. Fails if rustdoc warns.

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 pub const PROGRAM: &str = "quorumscope";
 pub const LESSON_PART: &str = "lesson-part";
 const SECOND_PART: &str = "second-part";
-/// The form for links: what the workbench runs, and the rest.
+/// The file name prefixes of the two-part split, which links load: the code that the workbench runs, and the rest.
 pub const TWO_PARTS: [&str; 2] = ["workbench-part", "rest-part"];
 pub const CARD: &str = "card";
 
@@ -27,7 +27,8 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
     Ok(folder.join(find(folder, PROGRAM, ".wasm")?))
 }
 
-/// Writes the first part and the loader, and leaves the other parts empty. Returns the lesson part's path.
+/// Writes the first part of the split Wasm binary and its loader, with empty modules for the other parts. Returns the path
+/// of the lessons' part.
 pub fn install_first(folder: &Path, first: &[u8]) -> Result<PathBuf> {
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
     let sources = workspace::root().join("www/split");
@@ -47,7 +48,8 @@ pub fn install_rest(folder: &Path, lesson: &[u8], second: &[u8]) -> Result<()> {
     replace(folder, (SECOND_PART, ".wasm"), second)
 }
 
-/// Adds the program in two parts, and the sizes that the progress bar counts toward.
+/// Writes the Wasm binary's two-part split, `workbench` and `rest`, into `folder`. Also records the download sizes that the
+/// progress bar needs.
 pub fn install_two_parts(folder: &Path, workbench: &[u8], rest: &[u8]) -> Result<()> {
     let mut parts_bytes = 0;
     for part in [PROGRAM, LESSON_PART, SECOND_PART] {
@@ -64,7 +66,7 @@ pub fn install_two_parts(folder: &Path, workbench: &[u8], rest: &[u8]) -> Result
     add_meta(folder, "program-rest", &hashed::write(folder, TWO_PARTS[1], ".wasm", rest)?)
 }
 
-/// Minifies the files that download before the first part.
+/// Minifies the scripts and the style sheet that download before the first part of the Wasm binary.
 pub fn minify(folder: &Path, node: &Node) -> Result<()> {
     let files = [(PROGRAM, ".js"), ("boot", ".js"), ("translation", ".js"), ("styles", ".css")];
     for (start, ending) in files {
@@ -83,7 +85,8 @@ fn replace(folder: &Path, (start, ending): (&str, &str), content: &[u8]) -> Resu
     edit_index(folder, &old, &new)
 }
 
-/// Adds what the page shows while the first part loads. The rehearsals have left it in `rehearsed`.
+/// Adds the pictures and lesson cards that the page shows while the first part of the Wasm binary loads. The rehearsals
+/// have written them to the folder `rehearsed`.
 pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
     let card = |file: &String| {
         let stem = format!("{CARD}-{}", file.trim_end_matches(".card"));
@@ -95,7 +98,7 @@ pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
     edit_index(folder, "</body>", &format!("{pictures}</body>"))
 }
 
-/// Passes a value to the loader. It splits lists at spaces.
+/// Passes a value to the loader through a `<meta>` tag in the page. The loader splits list values at spaces.
 pub fn add_meta(folder: &Path, name: &str, value: &str) -> Result<()> {
     edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{value}\">\n</head>"))
 }

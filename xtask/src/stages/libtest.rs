@@ -46,9 +46,10 @@ struct Seen {
     passes: usize,
     /// The number of failed tests, by the programs' own summaries.
     failures: usize,
-    /// The names in the list above each summary.
+    /// The names of the failed tests, from the list that each test program prints above its summary.
     names: Vec<String>,
-    /// The list being read. Another with the same heading comes first, and has the tests' output.
+    /// The list of failed tests that is being read. The output has two lists under the same heading: the first has the
+    /// tests' output, and the second their names.
     list: Vec<String>,
 }
 
@@ -72,8 +73,9 @@ impl Seen {
         }
     }
 
-    /// Returns `None` unless the names can select every failure. A program may crash before its summary,
-    /// and a doc test's name has spaces and a line number.
+    /// Returns the names of the failed tests, or `None` if none failed or the names can't select every failure for a rerun.
+    /// That happens if a test program crashed before its summary, or if a doc test failed, since its name has spaces and a
+    /// line number.
     fn failed_tests(self) -> Option<FailedTests> {
         let is_complete = self.programs_started == self.programs_ended
             && self.failures == self.names.len()

@@ -24,7 +24,7 @@ impl std::error::Error for FailedTests {}
 #[derive(Serialize, Deserialize)]
 pub struct Failures {
     pub effort: Effort,
-    /// Each stage with its failed tests. Without any, the stage failed as a whole.
+    /// Each failed stage with its failed tests. An empty list of tests means that the stage failed as a whole.
     pub stages: Vec<(Stage, Vec<String>)>,
 }
 
@@ -66,13 +66,14 @@ impl Report {
         self.run_only(stage, &[])
     }
 
-    /// Runs only the named tests of a stage, or all of it if there are none.
+    /// Runs only the named tests of a stage, or the whole stage if `tests` is empty. Returns true if the stage passed.
     pub fn run_only(&mut self, stage: Stage, tests: &[String]) -> bool {
         let effort = self.failures.effort;
         self.record(stage, || stage.run(effort, tests))
     }
 
-    /// Lists a stage whose work `run` does or waits for.
+    /// Calls `run`, which does the stage's work or waits for it, and adds the outcome to the report. Returns true if the
+    /// stage passed.
     pub fn record(&mut self, stage: Stage, run: impl FnOnce() -> Result<()>) -> bool {
         println!("\n=== {}", stage.name());
         let start = Instant::now();

@@ -63,7 +63,8 @@ pub(super) fn of_line(line: &str) -> Result<(Option<String>, Vec<Vec<Token>>), M
     if depth == 0 { Ok((label, statements)) } else { Err(Mistake::Brackets) }
 }
 
-/// Reads a name or a counter. A number before a colon is a name.
+/// Reads `text` as a name or a counter. `is_named` is set if a colon or an equals sign follows, and then even a number is a
+/// name.
 fn word(text: &str, is_named: bool) -> Result<Token, Mistake> {
     if text.chars().count() > NAME_LETTERS_MAX {
         return Err(Mistake::TooMany { what: "characters in a word", most: NAME_LETTERS_MAX });

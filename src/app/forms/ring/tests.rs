@@ -120,7 +120,7 @@ fn limits_are_mistakes_too() {
     assert_eq!(TypedRing::parse(&("a".repeat(65) + ": 1")), Err((Some(1), Mistake::LongName(64))));
 }
 
-/// Returns an accepted text with a few pieces inserted.
+/// Generates one of the valid ring texts in `ACCEPTED`, with up to three random snippets inserted.
 fn damaged() -> impl Strategy<Value = String> {
     let piece = prop_oneof![
         "[-+:=;,.()\\[\\]\"'^# \n0-9]{1,2}",

@@ -105,7 +105,7 @@ fn run_length(text: &str) -> usize {
     text.char_indices().find(ends).map_or(text.len(), |(at, _)| at)
 }
 
-/// Reads the word or number that starts `text`, and returns the rest.
+/// Reads the word or number that starts `text`. Returns its token, if it makes one, and the rest of `text`.
 fn word_or_number<'a>(
     sign: &str,
     text: &'a str,

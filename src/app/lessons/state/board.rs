@@ -5,15 +5,15 @@ use crate::sim::history::BranchId;
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Board {
-    /// The number of commands before the first move.
+    /// The number of commands in the run before the learner's first move.
     pub before: usize,
     /// The verdict on the learner's moves. `None` before the first move.
     pub verdict: Option<PuzzleStatus>,
     /// The predicted result if no more moves are made, cached by branch and command count.
     pub foreseen: Option<((BranchId, usize), Judgment)>,
-    /// The branch and command count of the moves that the tests have judged.
+    /// Identifies the learner's moves that the puzzle's tests have already judged, by branch and number of commands.
     pub tested: Option<(BranchId, usize)>,
-    /// Whether the main button plays the test of the moves in `tested`.
+    /// Whether the lesson's main button plays the puzzle's test on the learner's moves that `tested` identifies.
     pub offers_test: bool,
     /// The test that is on the stage instead of the learner's moves, if any.
     pub test: Option<Box<super::puzzle_test::PuzzleTest>>,

@@ -38,8 +38,8 @@ impl Lessons {
         (0..=self.furthest(open)).map(|at| open.part_title(at).into()).collect()
     }
 
-    /// Prepares to revisit part `at` by restoring the learner's stored answers, which a fresh start would replace.
-    /// Returns false if they haven't seen that part.
+    /// Prepares to revisit part `at` of the lesson by restoring the learner's stored answers, which a fresh start would
+    /// replace. Returns false if the learner hasn't seen that part.
     pub fn prepare_revisit(&mut self, at: usize) -> bool {
         let is_seen = self.current.open.as_ref().is_some_and(|open| at < self.seen(open).len());
         if is_seen && let Some(open) = &mut self.current.open {

@@ -6,7 +6,7 @@ use crate::scenario::format::MoveWord;
 /// The controls and terms that the page may show. The default shows everything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// One bit per kind of move.
+    /// The moves that the learner may make, with one bit for each kind of move.
     pub(in crate::app::lessons) moves: u64,
     /// One bit for each setting that a puzzle names. Zero if it names none.
     pub(in crate::app::lessons) rules: u64,

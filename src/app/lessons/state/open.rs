@@ -27,7 +27,7 @@ pub(in crate::app) struct OpenLesson {
     pub lesson: Rc<Lesson>,
     /// Set if the lesson is a practice question.
     pub exercise: Option<Exercise>,
-    /// Set if it was opened from an assignment's checklist.
+    /// The homework task, if the lesson was opened from an assignment's checklist.
     pub task: Option<Task>,
     /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
@@ -82,7 +82,7 @@ pub(in crate::app) struct Prompts {
     pub hints: usize,
     /// Whether the learner has asked for a hint since their last move.
     pub is_hint_fresh: bool,
-    /// Receipt answers that no longer match this part. They are shown but not graded.
+    /// Answers on the receipt that no longer match this part of the lesson. They are shown but not graded.
     pub outdated: Vec<Answer>,
 }
 
@@ -195,8 +195,9 @@ impl OpenLesson {
         self.came_by_link < self.parts() && has_solved
     }
 
-    /// Returns the number of the step that the score counts from, if a link or a reload opened the lesson there and no
-    /// earlier step has an answer.
+    /// Returns the number (from 1) of the step at which the score starts counting. That is the step where a link or a
+    /// reload opened the lesson. Returns `None` if the score covers the whole lesson, as it does when an earlier step has
+    /// an answer.
     pub fn counted_from(&self) -> Option<usize> {
         let has_all = self.task.is_some()
             || self.receipt.is_some()

@@ -24,7 +24,7 @@ pub(in crate::app) enum Phase {
     },
     /// A receipt's summary, in a lesson without a puzzle.
     Review(LessonReview),
-    /// An ending whose stage shows the course's summary.
+    /// The end of a lesson, with the course's summary on the stage.
     Recap,
     End,
 }

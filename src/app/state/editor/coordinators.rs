@@ -46,8 +46,8 @@ impl Editor {
         }
     }
 
-    /// Sets each client's automatic coordinator to the node that its scripted request asks: the pending request, or
-    /// else the next, or else the last.
+    /// Sets each automatically assigned coordinator to the node that the script has that client ask. It takes the node from
+    /// the client's pending request, or else from its next request, or else from its last one.
     pub fn follow_script(&mut self, run: &History) {
         let (done, ahead) = run.commands().split_at(run.done().len());
         for (draft, client) in self.drafts.iter_mut().zip(run.world().clients()) {
@@ -85,8 +85,8 @@ impl Editor {
         self.connecting[usize::from(client)] = Some(op);
     }
 
-    /// Makes the node that each client has failed over to its coordinator, using only what the client itself knows. A
-    /// client whose node has left the ring gets a new one.
+    /// Updates each client's coordinator: if the client has failed over to another node, that node becomes its coordinator.
+    /// This uses only what the client itself knows. A client whose coordinator has left the ring gets a new one.
     pub fn follow_connections(&mut self, world: &World) {
         let members = &world.cluster().view.members;
         for ((draft, awaited), client) in
@@ -107,8 +107,8 @@ impl Editor {
     }
 }
 
-/// Returns the node that the client last reached, or else a replica of its key that its neighbors don't use. A
-/// single leader's clients get none, because their puts and gets go to different nodes.
+/// Returns the node that the client last reached, or else a replica of its key, chosen so that consecutive clients use
+/// different replicas. Returns `None` with a single leader, because a client's puts and gets then go to different nodes.
 fn usual_coordinator(world: &World, client: &Client, key: &str) -> Option<NodeId> {
     let policy = &world.cluster().policy;
     if policy.topology == Topology::SingleLeader {

@@ -102,7 +102,8 @@ pub(super) struct Proposals(RefCell<Option<UsedItems>>);
 #[derive(Debug)]
 struct UsedItems {
     key: Rc<str>,
-    /// The last command that `items` covers. It identifies all the commands before it too.
+    /// The last command whose items are in `items`. It also identifies all the commands before it, so it shows whether the
+    /// cache still fits the run.
     until: Option<Rc<Command>>,
     items: Rc<BTreeSet<Rc<str>>>,
 }

@@ -19,16 +19,17 @@ use std::rc::Rc;
 const OUTCOMES: [OutcomeWord; 4] =
     [OutcomeWord::Ok, OutcomeWord::Unavailable, OutcomeWord::Unknown, OutcomeWord::NotLeader];
 
-/// What one step does, and the answers to its question.
+/// The lesson editor's choices for one step: what the step does, and the answers to its question.
 #[derive(Debug, Default)]
 pub(super) struct Menu {
     pub action: String,
-    /// The question to ask about the step. `None` unless it's about a request's result.
+    /// The kind of question to ask about the step. `None` unless the question is about a request's result.
     pub asks: Option<RecordedQuestion>,
     /// The suggested question text.
     pub ask: String,
     pub right: Rc<str>,
-    /// Each wrong answer twice: as the menu shows it, and as a file stores it, still without a reason.
+    /// The wrong answers, each in two forms: as the menu shows it, and as a lesson file stores it. The second form has no
+    /// reason yet.
     pub wrong: Vec<(RecordedAnswer, OtherAnswer)>,
 }
 

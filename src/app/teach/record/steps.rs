@@ -40,7 +40,8 @@ pub(super) fn split(script: Vec<Step>, run: &History) -> Vec<LessonStep> {
     beats.into_iter().enumerate().map(step).collect()
 }
 
-/// Returns what to ask about the step's last request, and gives that request an id if it has none.
+/// Returns a prediction question about the step's last request: the values of a get, or the outcome of a write. Gives that
+/// request an id if it has none.
 pub(super) fn measure(step: &mut LessonStep, at: usize) -> Option<Prediction> {
     let (id, fact) =
         step.script.as_mut()?.iter_mut().rev().find_map(|step| match &mut step.action {

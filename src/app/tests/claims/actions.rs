@@ -65,7 +65,7 @@ fn start(dice: &mut Stream) -> Vec<Msg> {
     vec![system.into(), Msg::Client(0, ClientMsg::Put), data]
 }
 
-/// Lets a moment pass, or long enough for the shop's headline to have a result.
+/// Advances the run by a random time: either 20 ms, or a few seconds so that the shop's headline has a result to report.
 pub(super) fn wait(model: &mut Model, dice: &mut Stream) {
     let ms = *pick(dice, &[20, 2_200, 3_100, 5_100]).expect("a length");
     update(model, TimeMsg::LetPass(SimDuration::from_ms(ms)));

@@ -15,7 +15,7 @@ use crate::sim::world::{Health, World};
 use crate::time::SimDuration;
 use std::ops::Range;
 
-/// How often a request is tried, since a coordinator may need a few failed requests to notice who is down.
+/// How many times a request is tried. A coordinator may need a few failed requests to notice which nodes are down.
 const TRIES: u32 = 4;
 const GET: ClientOp = ClientOp::Get { contact: None, cells: None };
 
@@ -128,7 +128,8 @@ pub(super) fn without_faults(run: &History, seconds: Range<u64>) -> Totals {
     Totals::of(all.iter().filter(|second| seconds.contains(&second.number)))
 }
 
-/// Returns true if siblings keep every write, and nothing has destroyed a copy.
+/// Returns true if the run can't have lost a write: it keeps concurrent writes as siblings, and no wipe or membership
+/// change can have destroyed a copy.
 pub(super) fn keeps_every_write(run: &History) -> bool {
     let policy = &run.world().cluster().policy;
     let is_harmless = |it: &Command| !matches!(it, Command::Wipe(..)) && !it.changes_members();

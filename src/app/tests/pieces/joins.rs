@@ -24,8 +24,8 @@ fn is_crowded(discs: &[Area], node: usize) -> bool {
     discs.iter().filter(|it| distance(**it, discs[node]) < reach).count() > 1
 }
 
-/// Returns a scenario in which two nodes join, and the second has to wait for the first. The run ends `after` the
-/// second was added.
+/// Returns a scenario in which two nodes join, and the second has to wait for the first. `after` is how long the run
+/// continues once the second node is added.
 fn file(seed: u64, cluster: &Value, after: &str) -> Value {
     json!({"version": 1, "seed": seed, "cluster": cluster, "clients": ["Alice"],
         "network": {"latency": {"fixed": "10ms"}},

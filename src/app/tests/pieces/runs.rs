@@ -78,7 +78,8 @@ fn partition(dice: &mut Dice, nodes: &[String], clients: &[&str]) -> Value {
     json!({"partition": sides[..2]})
 }
 
-/// Picks at random between `None` and a cluster with the same nodes that has a single leader or two data centers.
+/// Returns, at random, `None` or a variant of `cluster` with the same nodes. The variant has either a single leader or two
+/// data centers.
 pub fn without_ring(dice: &mut Dice, cluster: &Value) -> Option<Value> {
     let nodes = cluster["nodes"].as_array().filter(|it| (4..=13).contains(&it.len()))?;
     let (east, west) = nodes.split_at(nodes.len() / 2);

@@ -182,8 +182,8 @@ fn by_hand(dice: &mut Dice, file: &serde_json::Value) -> History {
     history
 }
 
-/// Rewinds the run in several steps, and lists what is wrong with the diagram at each. It draws a stage of a usual
-/// size, and one that shows everything.
+/// Rewinds the run to several points, and lists what is wrong with the diagram at each. It checks both a stage of the usual
+/// size and one large enough for the whole diagram.
 fn faults_on_the_way(
     history: &mut History,
     usual: &Selection,

@@ -13,7 +13,7 @@ impl Learner {
         }
     }
 
-    /// Presses **Play on** at each stop, until `is_there`.
+    /// Presses **Play on** each time the lesson stops, until `is_there` returns true.
     fn play_on(&mut self, tick: TimeMsg, is_there: impl Fn(&Self) -> bool) {
         while card(&self.model).onward == Onward::PlayOn && !is_there(self) {
             update(&mut self.model, LessonMsg::Onward);
@@ -21,7 +21,8 @@ impl Learner {
         }
     }
 
-    /// Makes each move only once time stands still, and never presses **Pause**.
+    /// Plays the solution `steps`, making each move only after playback has stopped by itself, and never pressing
+    /// **Pause**. Returns true if that solves the puzzle.
     fn solves_slowly(&mut self, steps: &[Value], tick: TimeMsg) -> bool {
         let mut moved_at = self.model.time;
         for step in steps {

@@ -203,7 +203,7 @@ fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
     model.changed();
 }
 
-/// Enters the acts in a new workbench with the setup of `edited`.
+/// Performs the acts one by one in a new workbench that has the setup of `edited`, and returns the clients' replies.
 pub(super) fn by_hand(edited: &Model, acts: &[(Act, Timing)]) -> Vec<Reply> {
     let blank = scenario::save(edited.header.scenario(), &History::new(&edited.header.setup));
     let mut model = empty(&blank);

@@ -71,7 +71,8 @@ fn insert(model: &mut Model, acts: &mut Acts, at: usize, act: Act) {
     }
 }
 
-/// Makes the same edit of the step `at` on the page and in the list of acts. Returns `None` if it doesn't fit.
+/// Makes the same edit to the step at index `at`, both on the page and in `acts`. Returns `None` if this kind of edit
+/// doesn't apply to that step.
 fn edit_step(
     model: &mut Model,
     acts: &mut Acts,

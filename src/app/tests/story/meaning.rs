@@ -148,7 +148,7 @@ fn reached(model: &Model) -> usize {
         .count()
 }
 
-/// Moves a node from Bob's side to Alice's, in the form.
+/// Uses the partition form to move a node from Bob's side to Alice's.
 fn apply_form(model: &mut Model) {
     let panel = model.scene().partition.clone();
     let draft = PartitionDraft::standing(&panel);

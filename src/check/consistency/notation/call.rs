@@ -73,8 +73,8 @@ impl<'a> Call<'a> {
         self.arguments.len() > 1 || self.result.is_some() || self.is_keyless()
     }
 
-    /// Returns true if this request shows that the key of `other` is a real key, and not the rest of a word. It must
-    /// have the same key, and be unambiguous or have a different verb.
+    /// Returns true if this request shows that the key in `other` is a real key, and not just the rest of an ordinary word.
+    /// To show that, this request must have the same key, and either be unambiguous itself or have a different verb.
     pub fn confirms(&self, other: &Self) -> bool {
         self.arguments.first() == other.arguments.first()
             && (!self.may_be_word || self.verb != other.verb)
@@ -138,8 +138,8 @@ impl<'a> Call<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Reads a request without its times. `is_expected` is true after a name or inside a bar, where the text can't be a
-    /// title.
+    /// Parses a request, without its start and end times. `is_expected` is true after a name or inside a bar, where the
+    /// text must be a request and can't be a title.
     pub fn call(&mut self, is_expected: bool) -> Option<Call<'a>> {
         let object = self.attempt(Self::object);
         let start = *self;

@@ -8,7 +8,7 @@ use std::fmt;
 
 /// How much of a wrong line is quoted, in characters.
 const QUOTED_MAX: usize = 24;
-/// Jepsen's logs and Herlihy's histories mark a call or a reply with these.
+/// The words with which Jepsen's logs and Herlihy's histories mark a call or a reply.
 pub(super) const EVENT_WORDS: [&str; 13] = [
     "invoke",
     "invokes",

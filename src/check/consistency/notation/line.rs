@@ -27,7 +27,7 @@ pub(super) struct Draft<'a> {
     pub bare_names: Vec<Place<'a>>,
     /// The latest name, if it stood alone on its line. The lines below it belong to that client.
     heading: Option<&'a str>,
-    /// The column of the latest name that began a line.
+    /// The text column of the latest client name that began a line.
     name_column: Option<u64>,
 }
 

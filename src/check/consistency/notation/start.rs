@@ -184,8 +184,8 @@ impl<'a> StatedStarts<'a> {
 }
 
 impl TypedHistory {
-    /// Finds a key, and a value that the author may have meant as its start value. That's only advice, because an
-    /// exercise can also show a read that nothing explains.
+    /// Finds a value that the author may have meant as a key's start value, and returns the indexes (key, value). The
+    /// result is only a suggestion, because an exercise may deliberately have a read that no write explains.
     pub fn likely_start(&self) -> Option<(usize, usize)> {
         let all = &self.requests;
         let before = Precedence::of(all, Consistency::Linearizable);

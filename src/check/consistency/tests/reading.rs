@@ -55,7 +55,7 @@ pub(super) const SPELLINGS: &[&[&str]] = &[
     &["initial: v0\nA: R(x)v0", "A: get(x) → v\u{2080}"],
 ];
 
-/// Each text, with the line of its mistake.
+/// Histories with a mistake, each as (text, line of the mistake, expected mistake).
 pub(super) const MISTAKES: &[(&str, usize, Mistake)] = &[
     ("# nothing", 1, Mistake::Empty),
     ("A: Wx1\nB: X(x)1", 2, Mistake::NotARequest),
@@ -97,7 +97,7 @@ pub(super) const MISTAKES: &[(&str, usize, Mistake)] = &[
     ("x Write(1) A\nx Ok() A", 1, Mistake::Events),
 ];
 
-/// Spells out each request. A "^" marks a key's start value.
+/// Writes out each request in one standard form, so that histories can be compared. A "^" marks a key's initial value.
 pub(super) fn meaning(history: &TypedHistory) -> Vec<String> {
     let spell = |request: &Request| {
         let key = &history.keys[request.key];

@@ -12,13 +12,14 @@ use crate::sim::story::Pace;
 use crate::sort::Sorted;
 use crate::time::SimDuration;
 
-/// The most dead nodes that a candidate tells its coordinator to suspect. Each suspicion is a step, so with more dead
-/// nodes it adds none.
+/// The most dead nodes that a candidate run tells its coordinator to suspect. Each suspicion takes one step, so if more
+/// nodes are dead, the candidate adds no suspicions.
 const SUSPICIONS_MAX: usize = 32;
-/// The most copies of a put that a candidate drops, at one step each. For more, it's shorter to take their nodes down.
+/// The most replicas whose put message a candidate run drops. Each drop takes one step, so for more replicas it's shorter
+/// to take their nodes down.
 const LOST_COPIES_MAX: usize = 2;
 
-/// The first part of a candidate, which ends once its put is saved.
+/// The first part of a candidate: a short run that may show a risk. This part ends once the run's put is acknowledged.
 struct Saved {
     candidate: Candidate,
     holders: Vec<NodeId>,
@@ -61,8 +62,8 @@ impl Saved {
         }
     }
 
-    /// Lists the candidates that wipe the disks and then get the key. If nodes are down, a second candidate restarts
-    /// them first, because the get may need them.
+    /// Lists the candidate runs that go on to wipe the disks and then get the key. If nodes are down, a second candidate
+    /// restarts them before the get, which may need them.
     fn read(&self, loss: Loss, roles: &Roles) -> Vec<Candidate> {
         let (candidate, via) = (self.wiped(loss, roles), self.holders[0]);
         let get = get(roles.clients([via, via])[1], via, NUMBER_KEY);
@@ -108,8 +109,8 @@ pub(super) fn lost(roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Saves a put whose messages to all but the first `count` replicas are dropped. Returns `None` if that drops none, or
-/// too many.
+/// Builds a candidate run that saves a put, but drops its messages to all except the first `count` replicas in `order`.
+/// Returns `None` if that would drop no message, or more than `LOST_COPIES_MAX`.
 fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, kind) = (holders[0], Some(MessageKind::Put));
@@ -129,8 +130,8 @@ fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option
     })
 }
 
-/// Returns candidates that save a put while all but the first `count` replicas in `order` are down. Some take the
-/// stand-ins down too.
+/// Returns candidate runs that save a put while all but the first `count` replicas in `order` are down. Some of them take
+/// the stand-ins down too.
 fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Roles) -> Vec<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, policy) = (holders[0], roles.policy());
@@ -162,8 +163,9 @@ fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Ro
     all
 }
 
-/// Makes one replica so slow that a stand-in takes its place, and that stand-in so slow that another does. They all
-/// acknowledge in the end, and hand their copies to the same replica.
+/// Builds a candidate run in which one replica counts toward W more than once. The replica is so slow that a stand-in takes
+/// its place, and that stand-in is so slow that another takes over. They all acknowledge in the end, and the stand-ins hand
+/// their copies to the slow replica.
 fn counted_twice(roles: &Roles) -> Option<Saved> {
     let (policy, fewest) = (roles.policy(), roles.margins.disks);
     let holders = roles.replicas().get(..fewest)?;

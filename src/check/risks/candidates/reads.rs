@@ -10,7 +10,8 @@ use crate::sim::command::Command;
 use crate::sim::story::Pace;
 use crate::time::SimDuration;
 
-/// How far a wrong clock is ahead. It must outlast the time-outs of a candidate.
+/// How far a wrong clock is ahead, in microseconds. This lead must be longer than the time-outs that pass during a
+/// candidate run.
 const LEAD_US: i64 = 60_000_000;
 
 /// The nodes that receive a put (the insiders), the clients that write and read, and the node that each client asks.
@@ -19,7 +20,7 @@ struct Sides {
     writer: ClientId,
     reader: ClientId,
     inside: NodeId,
-    /// A node that doesn't get the put. If all nodes are insiders, it's one of them.
+    /// A node that doesn't get the put. If every node gets the put, this is one of those nodes instead.
     outside: NodeId,
 }
 
@@ -92,14 +93,15 @@ fn has_timestamps(roles: &Roles) -> bool {
     !roles.policy().has_leaders() && roles.policy().versioning == Versioning::LastWriteWins
 }
 
-/// Starts a candidate in which the writer puts 1 with a fast clock.
+/// Starts a candidate run in which the writer's clock is set ahead, and the writer then puts the value 1.
 fn with_fast_clock(sides: &Sides) -> Candidate {
     Candidate::new(Fault::WrongClock, Cause::OlderPutWins)
         .then(Command::Skew(Endpoint::Client(sides.writer), LEAD_US))
         .then(sides.put(1))
 }
 
-/// Saves a put while all nodes but the insiders are down, runs `between`, and then kills the insiders.
+/// Builds a candidate run that saves a put while only the insiders (the nodes meant to receive it) are up, runs `between`,
+/// and then kills the insiders.
 fn with_nodes_down(
     sides: &Sides,
     cause: Cause,
@@ -129,8 +131,8 @@ fn with_nodes_down(
     candidate.paced(Pace::WhenQuiet, sides.get(sides.outside))
 }
 
-/// Lists the candidates that take nodes down, one for each way to save a put. That includes a single leader saving it
-/// alone, once semi-sync has timed out.
+/// Lists the candidate runs that take nodes down, one for each way to save a put. One such way is a single leader saving
+/// the put alone, once semi-sync has timed out.
 fn outages(roles: &Roles, between: impl Fn(&Sides) -> Option<Command>) -> Vec<Candidate> {
     let mut all = write_quorums(roles);
     if roles.policy().topology == Topology::SingleLeader && roles.policy().quorum.writes() > 1 {
@@ -196,7 +198,8 @@ pub(super) fn backward(roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Saves a fast clock's put as a hint, which reaches the replicas only after a later put has been read.
+/// Builds a candidate run in which a put from a fast clock is saved as a hint. The hint reaches the replicas only after a
+/// later put has been read.
 fn with_late_hint(sides: &Sides, roles: &Roles) -> Candidate {
     Candidate::new(Fault::WrongClock, Cause::OlderPutWins)
         .then(Command::Skew(Endpoint::Client(sides.writer), LEAD_US))

@@ -294,7 +294,8 @@ fn fails_sooner(risk: Risk, count: usize, mut attack: Attack<'_>) -> bool {
     !Ledger::of(run.trace()).get(OpId(0)).is_some_and(OpRecord::is_acknowledged)
 }
 
-/// Returns true if fewer than `count` disks hold a put at any moment after it's saved.
+/// Makes one put amid random faults. Returns true if, at some moment after the put is acknowledged, fewer than `count`
+/// disks hold it.
 fn has_fewer_copies(count: usize, mut attack: Attack<'_>) -> bool {
     (0..attack.dice.below(10)).for_each(|_| attack.fault());
     let via = attack.node();

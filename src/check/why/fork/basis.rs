@@ -23,8 +23,9 @@ impl Fork {
         }
     }
 
-    /// Returns the command, with a put's cart rebuilt from what its client has seen in the fork. A context that names a
-    /// request gets the clock of that request's reply in the fork, and is empty without a reply.
+    /// Returns the command to play in the fork, with a put's cart rebuilt from what its client has seen there. If the put
+    /// takes its context from an earlier request, it gets the clock of that request's reply in the fork, or an empty
+    /// context if there was no reply.
     pub(super) fn with_context(&self, scripted: &Scripted) -> Command {
         let mut command = Command::clone(&scripted.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, &scripted.cart_change)

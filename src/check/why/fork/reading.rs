@@ -20,7 +20,8 @@ pub(super) enum Reading {
 }
 
 impl Reading {
-    /// Decides how much to read for a fork that shares the run's first `shared` events.
+    /// Decides how much of the trace a fork's ledger must read. The fork shares its first `shared` events with the original
+    /// run.
     pub fn of(run: &Evidence, shared: u32) -> Self {
         let Question::Reply(asked) = run.question else { return Self::Everything };
         // A shopper's stale read, and the context of an unanswered write, show only in the nodes' notes.

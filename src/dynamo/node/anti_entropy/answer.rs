@@ -81,8 +81,8 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Compare { exchange, step });
     }
 
-    /// Merges a peer's copy using the rules for reads. With last-arrival-wins, the rules for writes would
-    /// just swap the two copies.
+    /// Merges a peer's copy into this node's, using the merge rules for reads. Under last-arrival-wins, the rules for
+    /// writes would make the two nodes swap their copies.
     pub(super) fn merge_peer_copy(
         &mut self,
         env: Env<'_>,

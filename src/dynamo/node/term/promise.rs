@@ -51,17 +51,17 @@ pub struct Seat {
     pub waiting: Vec<Waiting>,
     /// Pending reads, each with the nodes that have confirmed the term.
     pub reads: BTreeMap<OpId, Vec<NodeId>>,
-    /// Whether the retry timer is set.
+    /// Whether the timer is set that retries this key's silent replicas and times out its queued requests.
     pub(in crate::dynamo::node) is_armed: bool,
 }
 
-/// A node's tenures, by key.
+/// A node's leadership state for each key.
 #[doc(alias = "Tenures")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seats(BTreeMap<KeyId, Seat>);
 
 impl Seat {
-    /// Returns true if the retry timer is set.
+    /// Returns true if the timer is set that retries this key's silent replicas and times out its queued requests.
     pub fn is_armed(&self) -> bool {
         self.is_armed
     }
@@ -93,7 +93,7 @@ impl Seats {
         self.0.keys().copied()
     }
 
-    /// Finds an operation's queued request and the tenure for its key.
+    /// Finds the queued request of operation `op`, and returns it with this node's leadership state for the request's key.
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|tenure| {
             let waiting = tenure.waiting.iter().find(|waiting| waiting.request.op == op)?;
@@ -216,7 +216,8 @@ impl Node {
         effects.send(self.id, from, Message::Promise { key, term, record });
     }
 
-    /// Records a term and steps down if it's newer. Returns false if a later term was already promised.
+    /// Records `term` as promised for the key. If this node leads or is starting an older term, it steps down. Returns
+    /// false, and does nothing, if it has already promised a later term.
     pub(in crate::dynamo::node) fn observe_term(
         &mut self,
         env: Env<'_>,
@@ -405,8 +406,8 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// Ends the current term if a copy from another term changed the store, because the leader started with
-    /// incomplete data.
+    /// Ends this leader's term if a copy from another term changed its store. Such a change shows that the leader started
+    /// its term with incomplete data.
     pub(in crate::dynamo::node) fn on_copy_changed(
         &mut self,
         env: Env<'_>,

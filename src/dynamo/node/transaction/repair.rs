@@ -50,8 +50,8 @@ impl Node {
         self.on_read(env, it, effects)
     }
 
-    /// Handles a copy that arrives while the read waits for repairs. Its replica can count instead of one that hasn't
-    /// acknowledged its repair, and is repaired first if it's stale.
+    /// Handles a replica's copy that arrives while the read waits for repairs. That replica can count toward the quorum in
+    /// place of one that hasn't acknowledged its repair. If the copy is stale, the replica is repaired first.
     pub(super) fn on_late_copy(
         &mut self,
         env: Env<'_>,

@@ -37,7 +37,8 @@ impl Voters {
         }
     }
 
-    /// Returns why Paxos can't begin, if it can't. CASSANDRA-8346 allows only one pending node.
+    /// Returns why Paxos can't begin, or `None` if it can. It can't if too few voters are up, or if more than one node is
+    /// gaining or losing the key (CASSANDRA-8346).
     pub fn shortfall(&self) -> Option<Shortfall> {
         let phases = [Phase::Prepare, Phase::Read].map(|phase| self.of_phase(phase));
         match phases.iter().any(|(asked, needed)| asked.len() < usize::from(*needed)) {

@@ -16,7 +16,7 @@ pub(super) struct Page {
     /// The page's hints, oldest first. Never empty.
     hints: Rc<Vec<Numbered>>,
     may_have_sent: bool,
-    /// With `highest`, bounds the log positions of the page's hints.
+    /// A lower bound on the log positions of the page's hints. `highest` is the upper bound.
     lowest: u64,
     highest: u64,
 }

@@ -94,8 +94,8 @@ impl Index<'_> {
         }
     }
 
-    /// Matches by the `guessed` ids, which may not be the student's own. They only choose among students whom the name
-    /// fits, or replace a missing name.
+    /// Matches a sender to a row by the `guessed` ids, which may not be the student's own. Such ids only choose among the
+    /// students whom the name fits, or identify the student if a name is missing.
     fn by_guesses(
         &self,
         sender: &Sender,

@@ -82,8 +82,8 @@ fn an_independent_checker_agrees_on_small_histories() {
     assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > effort::small_or(0, 250));
 }
 
-/// Returns true if the planted `fault` makes some seed fail, and stateright doesn't find that seed's history
-/// linearizable.
+/// Returns true if the swarm's checks catch the planted `fault`: some seed fails them, and stateright doesn't contradict
+/// that by finding the seed's history linearizable.
 fn is_caught(fault: Fault) -> bool {
     let is_found = |seed| {
         play(seed, crate::lab::swarm::Variation::None).2.is_err() && opinions(seed).1 != Some(true)

@@ -156,7 +156,7 @@ impl Open {
         })
     }
 
-    /// Returns an explanation if the request should have succeeded.
+    /// Returns a text that says why the request should have succeeded, or `None` if it was allowed to fail.
     pub fn could_be_done(
         &self,
         client: ClientId,

@@ -28,7 +28,7 @@ fn measured((r, w, pause_ms): (u16, u16, u64), seconds: u64) -> (u64, u64) {
     (totals.stale.into(), totals.reloads.into())
 }
 
-/// Returns how many of [`RACES`] reads are stale.
+/// Returns how many of [`RACES`] reads the latency model predicts to be stale, for this R, W and pause after the write.
 fn predicted((r, w, pause_ms): (u16, u16, u64)) -> u64 {
     let (fit, mut stream) =
         (LatencyFit::exponential(MEAN_NS), Stream::new(7, StreamPurpose::Tokens));

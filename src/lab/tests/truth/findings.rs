@@ -342,7 +342,8 @@ impl<'a> Witness<'a> {
         Some(fits && (job.node, job.waiting, job.message_kind()) == (self.node()?, waiting, kind))
     }
 
-    /// Returns true if the event delivers this sender's message in another data center, `one_way` after it was sent.
+    /// Returns true if this event delivers a message from this sender to another data center, exactly `one_way` after the
+    /// message was sent.
     pub fn is_far(self, one_way: SimDuration) -> Option<bool> {
         let TraceKind::Delivered(flight) = &self.record()?.kind else { return None };
         Some(
@@ -364,7 +365,7 @@ impl<'a> Witness<'a> {
         }))
     }
 
-    /// Returns the copy that a read's repair changed at this event.
+    /// Returns the replica whose copy was changed at this event by the read repair of `read`, if any.
     pub fn repaired(self, read: OpId) -> Option<Replica> {
         let (Note::Stored { replica, .. }, message) = (self.note()?, &self.carrier()?.message)
         else {

@@ -35,7 +35,8 @@ fn replay(run: &Run<'_>, trial: &Trial) -> (Answer, Option<SimDuration>) {
     )
 }
 
-/// Names an answer's nodes, because a fork without a join numbers them differently.
+/// Replaces the node IDs in an answer with the nodes' names, because a fork that leaves out a join gives the nodes
+/// different IDs.
 fn by_name(answer: Answer, world: &World) -> Answer {
     let Answer::Nodes(nodes) = answer else { return answer };
     // A node that was replaced under its name is "old D" or "old D 2".

@@ -141,7 +141,7 @@ impl Reader {
         }
     }
 
-    /// Notes a promotion on the node's lane, unless the node leads now. In that case its takeover gets the note
+    /// Notes a promotion on the node's lane, unless the node now leads. A node that leads gets a note about its takeover
     /// instead.
     fn read_promotion(&mut self, moment: Moment<'_>, node: NodeId) {
         if self.world.node(node).is_none_or(|it| !it.leads()) {
@@ -187,7 +187,7 @@ impl Reader {
         }
     }
 
-    /// Notes how far each drifting clock is off.
+    /// Adds a note for each drifting clock that says how far it's off at `now`.
     pub(super) fn tell_drifted(&mut self, moment: Moment<'_>, now: SimTime) {
         let world = Rc::clone(&self.world);
         for (of, clock) in world.clocks() {
@@ -198,8 +198,8 @@ impl Reader {
         }
     }
 
-    /// Adds a remark with `note` if any of `nodes` has no lane, and names those nodes first. The nodes that have a lane
-    /// keep it from now on, even if the key moves away.
+    /// If any of `nodes` has no lane, adds a remark with `note` that names all of `nodes`, those without a lane first. The
+    /// nodes that have a lane keep it from now on, even if the key moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
         let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
             nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));

@@ -56,8 +56,8 @@ fn in_order(mut versions: Vec<Held>) -> Vec<Held> {
     versions
 }
 
-/// Lists the versions of the key that a node holds. Of a coordinator's hints, it takes only the latest for each
-/// replica, and a leader's log doesn't count as hints.
+/// Lists the versions of the key that a node holds. If the node keeps several hints for one replica, only the latest is
+/// included. A leader's log entries don't count as hints and are left out.
 fn stored(world: &World, node: &Node, key: KeyId) -> Vec<Held> {
     let store = node.store();
     let mut copies = BTreeMap::new();
@@ -103,8 +103,8 @@ impl Reader {
         self.hold(node, self.state(node), versions);
     }
 
-    /// Records that the node now holds nothing. The world after the step may not show this, because under manual
-    /// delivery the same step can bring the copy back.
+    /// Records that the node now holds nothing. The wipe can't be read from the world after the simulator's step, because
+    /// under manual delivery the same step can bring the copy back.
     pub(super) fn wipe(&mut self, node: NodeId) {
         self.hold(node, self.state(node), Vec::new());
     }
@@ -132,7 +132,8 @@ impl Reader {
         }
     }
 
-    /// Begins new bands for the tombstones that have expired by now. No event marks that moment.
+    /// Starts a new band for each node whose tombstones have expired by now. No trace event marks the moment when a
+    /// tombstone expires.
     pub(super) fn read_expiries(&mut self) {
         let nodes = Vec::from_iter(self.current.keys().copied());
         self.next_expiry = None;

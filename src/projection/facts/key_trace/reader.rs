@@ -38,8 +38,8 @@ pub(in crate::projection) struct Reader {
     latest_ended: Option<u32>,
     /// Whether the message in the column being read has counted toward a quorum.
     has_counted: bool,
-    /// The node that timed out in this column, after its request was decided. It gets a note only if another node is
-    /// asked in its place.
+    /// The node that timed out in the column being read, after the request's outcome was already decided. The time-out is
+    /// only reported if a stand-in is then asked in that node's place.
     silent: Option<NodeId>,
     /// The world after the step being read. It's set only if the step may have changed copies in ways that the trace
     /// doesn't record.
@@ -52,7 +52,7 @@ pub(in crate::projection) struct Reader {
     pub(super) changed_links: Option<super::commands::ChangedLinks>,
     /// The last node to take the lead of the key.
     leader: Option<NodeId>,
-    /// The number of the next event.
+    /// The number of the next trace event to read.
     next: u32,
 }
 
@@ -105,7 +105,7 @@ impl Reader {
         reader
     }
 
-    /// Reads up to the cursor.
+    /// Reads the trace's new events, up to the cursor, into the key trace.
     pub fn catch_up(&mut self, moment: Moment<'_>) {
         let trace = moment.history.trace();
         let mut rest = &trace[place(trace, self.next)..];

@@ -17,7 +17,7 @@ const FIRST_LOSSY: usize = 8;
 pub(in crate::projection) struct CartStacks<'a> {
     pub layout: &'a Layout,
     pub facts: &'a Facts,
-    /// What the view has to say, besides each node's own note.
+    /// The view's remarks about nodes, which are shown in addition to each node's own note.
     pub remarks: &'a [(NodeId, Remark)],
 }
 
@@ -115,8 +115,8 @@ impl CartStacks<'_> {
         self.find(row, stall, first, &mut |_, block| block.size.height <= stall.cart_stack.height)
     }
 
-    /// Returns how much taller the stalls must be to show everything important. Returns 0 on a projector, which leaves
-    /// things out instead, because a presenter's remote can't scroll.
+    /// Returns how much taller the stalls (the areas for the nodes' carts) must be to show everything important. Returns 0
+    /// on a projector: a presenter's remote can't scroll, so details are left out instead.
     pub fn lacking_height(&self) -> i32 {
         let lacking = |(row, stall): (&NodeRow, Stall)| {
             let mut least: Option<i32> = None;

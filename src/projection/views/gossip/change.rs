@@ -14,9 +14,10 @@ const NEWS: Hue = Hue::Accent;
 /// The least number of columns, one per round, in the chart. They're there from the start, so its width doesn't give
 /// away how many rounds there will be.
 const COLUMNS_LEAST: usize = 6;
-/// Beyond this many columns, the last one shows the current round.
+/// The most columns in the chart of gossip rounds. If there are more rounds, the last column shows the current round.
 const COLUMNS_MAX: u64 = 10;
-/// In a larger cluster, only the latest round has arrows.
+/// The most nodes for which the Gossip view draws the arrows of every round. With more nodes, it draws only the latest
+/// round's arrows.
 const ARROWS_MAX: usize = 32;
 
 pub(super) fn draw(painter: &mut Painter<'_>, spread: &Spread<'_>) {

@@ -16,7 +16,8 @@ pub struct Placed {
 const DISC_LEAST: f64 = 6.0;
 const CIRCLES_MAX: usize = 5;
 
-/// Places discs of up to `most` CSS pixels clockwise from the top. Large clusters alternate between circles.
+/// Places `count` discs in a circle, clockwise from the top. Each is at most `most` CSS pixels wide. In a large cluster,
+/// neighboring discs alternate between concentric circles.
 pub(crate) fn discs(room: Area, count: usize, most: f64) -> Placed {
     let center = PointF::from(room.middle());
     let half = f64::from(room.width.min(room.height).max(1)) / 20.0;

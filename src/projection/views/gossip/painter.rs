@@ -56,7 +56,7 @@ impl<'a> Painter<'a> {
         sheet::add(&mut self.drawing.below, hue, mark);
     }
 
-    /// Writes the first text that fits on one line of `room`.
+    /// Writes the first of `texts` that fits on one line of `room`.
     pub fn line(
         &mut self,
         font: Font,
@@ -70,7 +70,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Writes the first text that fits in `room` when it's wrapped. It stops at a word that is too wide.
+    /// Writes the first of `texts` that fits in `room` when wrapped. A text is cut off after the first line that has a word
+    /// too wide for `room`.
     pub fn paragraph(&mut self, font: Font, texts: &[String], mut room: Area, role: Role) {
         let height = tenths(font.size * 1.25);
         let fits = |lines: &Vec<&str>| narrow::<i32>(lines.len()) * height <= room.height;

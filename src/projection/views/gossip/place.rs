@@ -47,7 +47,8 @@ pub(super) fn caption_font(layout: &Layout) -> Font {
 enum Detail {
     LongRule,
     ShortRule,
-    /// For a low stage: a smaller circle, and a line under the title only if there's a rule to state.
+    /// For a stage with little height: the circle is smaller, and a line appears under the title only if there's a rule to
+    /// state.
     Low,
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// A position on the time axis: a time, and a flag that is true for the end of a request that took no time.
 type Tick = (u64, bool);
 
-/// A bar's place, before the axis is stretched. Lengths are in tenths of a pixel.
+/// The position of a request's bar, before the time axis is stretched. Lengths are in tenths of a pixel.
 #[derive(Clone, Copy)]
 pub(super) struct Stretch {
     pub start: i32,

@@ -31,9 +31,9 @@ pub(super) struct Bar {
     pub words: [String; 2],
     /// A note on which nodes served the request.
     pub note: String,
-    /// The names of the nodes that served it, as a shorter form of `note`.
+    /// The names of the nodes that served the request, as a shorter form of `note`.
     pub nodes: String,
-    /// The value that it wrote or read, worded for use in a sentence.
+    /// The value that the request wrote or read, worded for use in a sentence.
     pub value: String,
     pub color: Option<VersionLetter>,
     pub call: u64,
@@ -62,16 +62,16 @@ pub(super) struct Bars {
     pub remark: Option<String>,
 }
 
-/// The contents of the last picture in an exported series. Earlier pictures reserve room for them, so nothing moves as
-/// the series builds up.
+/// The contents of the last picture in an exported series. Earlier pictures reserve room for these contents, so nothing
+/// moves as the series builds up.
 pub(super) struct Ending {
     pub bars: Vec<Bar>,
     pub fault_lines: usize,
 }
 
 impl Ending {
-    /// Returns what the series ends with. Returns `None` outside a series, and if one picture can't hold all its
-    /// requests.
+    /// Returns the contents of the last picture in an exported series. Returns `None` outside a series, or if one picture
+    /// can't hold all of the run's requests.
     pub fn of(Moment { index, history, extras, .. }: Moment<'_>) -> Option<Self> {
         extras.sequence.series_start?;
         let ops = Vec::from_iter(index.ledger.iter().filter(|op| !op.is_partial));
@@ -135,7 +135,8 @@ impl Bars {
         (&self.clients[self.all[at].client], &self.all[at].value)
     }
 
-    /// Returns true if all requests of one client went to one side of a partition, and the other's to another.
+    /// Returns true if all requests of the client `one` went to one side of a partition, and all those of `other` to
+    /// another side.
     pub fn are_apart(&self, one: usize, other: usize) -> bool {
         let side = |client: usize| {
             let mut sides = self.all.iter().filter(|it| it.client == client).map(|it| it.side);

@@ -16,11 +16,12 @@ use crate::text::page::history::{self as words, RungAnswer};
 const COLUMN: f64 = 206.0;
 /// The minimum stage width at which the ladder is a column beside the lanes.
 const WIDE: f64 = 640.0;
-/// A rung's height with one line of text, and with two. The second is large enough to tap.
+/// The height of a ladder's rung with one line of text. `HIGH` is the height with two lines, which is large enough to tap.
 const LOW: f64 = 28.0;
 const HIGH: f64 = 44.0;
 const GAP: f64 = 4.0;
-/// How much taller the stairs are than a flat row of rungs, and how far they descend from first to last.
+/// How much taller the ladder is when drawn as stairs than as a flat row. `DESCENT` is how far the stairs descend from the
+/// first rung to the last.
 const RISE: f64 = 13.0;
 const DESCENT: f64 = 21.0;
 
@@ -32,7 +33,7 @@ const NOTE: f64 = 18.0;
 pub(super) struct Size {
     pub beside: i32,
     pub below: i32,
-    /// The column's least height.
+    /// The least height that the ladder needs when it's a column beside the lanes.
     pub height: i32,
 }
 
@@ -49,7 +50,8 @@ fn groups(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
     rows.chunk_by(|one, other| is_model(one.guarantee) == is_model(other.guarantee))
 }
 
-/// Counts the models that are drawn as stairs.
+/// Returns how many consistency models are drawn as descending stairs. That's 0 if the ladder is a column or has fewer than
+/// two models.
 fn stairs(layout: &Layout, rows: &[Row]) -> usize {
     let count = rows.iter().filter(|row| is_model(row.guarantee)).count();
     if is_column(layout) || count < 2 { 0 } else { count }
@@ -81,14 +83,14 @@ pub(super) fn size(layout: &Layout, subject: &Subject) -> Size {
     }
 }
 
-/// Returns the index of the strongest model that holds, if the stronger ones are known to fail.
+/// Returns the index of the strongest consistency model that holds, if all stronger models are known to fail.
 fn reached(rows: &[Row]) -> Option<usize> {
     let at = rows.iter().position(|row| row.answer != RungAnswer::No)?;
     (rows[at].answer == RungAnswer::Yes && is_model(rows[at].guarantee)).then_some(at)
 }
 
-/// Returns the widths of a row's rungs, which are usually equal. In a lesson, the strongest model that holds may take
-/// the others' spare width, to show its meaning.
+/// Returns the widths of the rungs in one row of the ladder, which are usually equal. In a lesson, the strongest
+/// consistency model that holds may take the other rungs' spare width, so that its explanation fits.
 fn widths(layout: &Layout, group: &[Row], width: i32, stresses_reached: bool) -> Vec<i32> {
     let gap = layout.units(GAP);
     let count = narrow::<i32>(group.len());
@@ -112,7 +114,7 @@ fn meaning_font(layout: &Layout) -> Font {
     layout.font(11.5, 500)
 }
 
-/// Returns each rung's area, at the right or at the foot of `body`.
+/// Returns the area of each rung, which shows one guarantee. The rungs go at the right or at the bottom of `body`.
 pub(super) fn place(
     layout: &Layout,
     subject: &Subject,
@@ -204,8 +206,8 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
     }
 }
 
-/// Says below each pair of models whether a store that promises them can always answer in a partition
-/// (Bailis et al., "Highly available transactions", 2013).
+/// Writes a note below each pair of consistency models. It says whether a store that promises those models can always
+/// answer during a partition (Bailis et al., "Highly available transactions", 2013).
 fn write_limits(layout: &Layout, areas: &[Area], drawing: &mut Drawing) {
     let font = layout.font(11.0, 650);
     let gap = layout.units(GAP);

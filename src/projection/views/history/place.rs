@@ -18,7 +18,7 @@ pub(super) const PADDING: f64 = 11.0;
 pub(super) const KNOB: f64 = 24.0;
 const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
-/// The least and the largest width of a column of bars, and that of the time axis beside them.
+/// The least and the largest width of a column of bars.
 const COLUMN: (f64, f64) = (64.0, 200.0);
 /// The width up to which a bar grows, unless its text needs more. The rest of its column is left for the arrows between
 /// bars.
@@ -37,7 +37,7 @@ enum Texts {
     /// The bar's label, with the names of the nodes that served the request.
     Nodes,
     Label,
-    /// Its label, broken into two lines.
+    /// The bar's label, broken into two lines.
     Halves,
 }
 
@@ -55,7 +55,8 @@ struct Detail {
     texts: Texts,
 }
 
-/// The levels of detail that include the replicas' bands. The scale may shrink to fit them, but the stage may not grow.
+/// The levels of detail that include the replicas' bands. To make one of these levels fit, the scale may shrink, but the
+/// stage may not grow.
 const WITH_REPLICAS: [Detail; 2] = [
     Detail { time: Time::AboveReplicas, texts: Texts::Note },
     Detail { time: Time::AboveReplicas, texts: Texts::Nodes },
@@ -79,8 +80,8 @@ pub(super) struct PlacedBar {
 }
 
 impl PlacedBar {
-    /// Fits a bar's texts into the width `room`. A shortened text stays distinct from `all`, the words of every bar.
-    /// The area is set later.
+    /// Fits a bar's texts into the width `room`. `all` has the words of every bar, so that a shortened text can be kept
+    /// distinct from them. The bar's area is set later.
     fn of(layout: &Layout, bar: &Bar, all: &[&str], at: usize, texts: Texts, room: i32) -> Self {
         let font = label_font(layout);
         let named = if texts == Texts::Nodes {
@@ -116,7 +117,7 @@ pub(super) struct Parts {
     /// Each client's index, and the area for its name.
     pub names: Vec<(usize, Area)>,
     pub tracks: Vec<[Point; 2]>,
-    /// Each track's client.
+    /// The index of each track's client. A client has several tracks if its requests overlap.
     pub clients: Vec<usize>,
     /// The room for what the replicas hold, below the lanes.
     pub replicas: Area,
@@ -225,8 +226,8 @@ fn remarks(subject: &Subject, shown: usize) -> String {
     remarks.join(" ")
 }
 
-/// Returns the bars to reserve room for. Also returns, for each, the index of the bar drawn there, or `None` if it
-/// stays empty.
+/// Returns two lists of equal length: the bars to reserve room for, and the index of the bar that is drawn in each reserved
+/// place. The index is `None` if the place stays empty.
 fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option<usize>>) {
     let all = &subject.bars.all;
     match subject.ending.as_ref().filter(|_| shown.len() == all.len()) {
@@ -241,9 +242,9 @@ fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option
 struct Lanes {
     is_upright: bool,
     bars: Vec<(PlacedBar, axis::Stretch)>,
-    /// Each track's client.
+    /// The index of each track's client. A client has several tracks if its requests overlap.
     tracks: Vec<usize>,
-    /// The room for the names, along the time axis.
+    /// The room for the clients' names, measured along the time axis.
     head: i32,
     length: i32,
     thickness: i32,

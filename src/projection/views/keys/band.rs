@@ -11,7 +11,7 @@ use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarg
 
 /// The band is sampled in this many slices, so 3,000 tokens cost no more to draw than 500.
 const SLICES: u32 = 540;
-/// The most tokens that get a letter.
+/// The most tokens on the ring that get labeled with their node's name.
 const LETTERED_MAX: usize = 16;
 
 pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, drawing: &mut Drawing) {
@@ -50,7 +50,8 @@ fn hue(stats: &KeyStats<'_>, node: NodeId) -> Hue {
     if stats.placed.is_down(node) { Hue::Neutral } else { Hue::Node(color(node)) }
 }
 
-/// Appends a polygon between two slice edges. One corner per three slices looks round.
+/// Appends to `path` the sector of the ring's band between two slice edges, as a polygon. One corner for every three slices
+/// is enough to look round.
 fn push_sector(path: &mut String, layout: &Layout, (from, to): (u32, u32), half: f64) {
     let edges = || (from..to).step_by(3).chain([to]);
     let back: Vec<u32> = edges().collect();

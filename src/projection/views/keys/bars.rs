@@ -27,8 +27,8 @@ struct Columns<'a> {
     most: usize,
 }
 
-/// Draws the bars. Empty shapes stay in the list, because the page matches shapes by position. One that came and went
-/// with the tokens slider would make it rebuild the others.
+/// Draws the bars. Empty shapes stay in the list, because the page matches shapes by their position in it. If a shape came
+/// and went as the tokens slider moved, the page would rebuild all the shapes after it.
 pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
     let placed = stats.placed;
     let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
@@ -207,8 +207,8 @@ fn count_font(layout: &Layout) -> Font {
     layout.font(13.0, 650)
 }
 
-/// Draws a box that compares the loads with those under hash mod N, with one token per node, or over many rings. It may
-/// count leftover copies instead.
+/// Draws a box that compares the nodes' loads with an alternative: hash mod N, one token per node, or the typical result of
+/// many rings. If there's nothing to compare, the box counts any leftover copies.
 fn note(stats: &KeyStats<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
     let (title, counts) = match (&stats.with_one_token, stats.all_leftovers()) {
         _ if stats.typical.is_some() => (words::TYPICAL, stats.typical?.counts()),

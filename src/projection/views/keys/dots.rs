@@ -105,7 +105,7 @@ pub(super) fn marker(place: Point, across: i32) -> Shape {
     Shape { hue: Hue::Accent, marks }
 }
 
-/// Returns each key's place, and the largest distance between dots at which all of them fit.
+/// Returns the position of each key's dot, and the spacing between dots: the largest at which all of them fit.
 fn stack(keys: &[Key], layout: &Layout) -> (Vec<Point>, f64) {
     let outer = layout.radius - layout.thickness / 2.0 - 2.0;
     let depth = (outer - layout.radius * MIDDLE).max(PITCH.0);

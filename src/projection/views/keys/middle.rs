@@ -9,7 +9,7 @@ use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Copies, Drawing, Hue, Label, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
-/// The number's largest font size, in unscaled CSS pixels.
+/// The largest font size of the number in the middle of the ring, in unscaled CSS pixels.
 const NUMBER: f64 = 30.0;
 
 pub(super) fn draw(
@@ -122,7 +122,8 @@ fn content(stats: &KeyStats<'_>) -> (Hue, String, Vec<String>) {
     )
 }
 
-/// Returns the first text that fits between the dots, `y` CSS pixels below the center.
+/// Returns a label with the first of `texts` that fits in the middle of the ring, inside the keys' dots, `y` CSS pixels
+/// below the center.
 fn fitted(
     layout: &Layout,
     font: Font,

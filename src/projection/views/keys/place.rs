@@ -19,8 +19,8 @@ const COLUMN_LEAST: f64 = 96.0;
 const DISC_MAX: f64 = 30.0;
 /// The minimum height of a row whose disc is large enough to press, in tenths of a CSS pixel.
 const ROW_LEAST: i32 = 250;
-/// The most bars that get their full height. More bars share that same room, because their overall shape says more than
-/// their counts.
+/// The most bars that get their full height. With more, the bars shrink to share the same total height, because their
+/// overall shape matters more than each one's count.
 const ROWS_MAX: i32 = 25;
 
 #[derive(Default)]

@@ -94,7 +94,8 @@ impl Chart<'_> {
         paint(drawing, Hue::Accent, parts);
     }
 
-    /// Draws a dot for each waiting job, or for each 25th of a larger queue, and a cross for dropped jobs.
+    /// Draws each node's queue as dots, one for each waiting job. If the queue can hold more than 25 jobs, a dot stands for
+    /// a 25th of its limit. A cross marks dropped jobs.
     fn draw_queues(&self, drawing: &mut Drawing) {
         let Columns { queue, dropped, .. } = *self.columns;
         let pitch = queue.height.min(self.columns.bar_width) / DOTS_IN_A_ROW;

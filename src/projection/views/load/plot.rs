@@ -19,7 +19,7 @@ const GRID_LINES_MAX: u16 = 4;
 struct Axes<'a> {
     layout: &'a Layout,
     area: Area,
-    /// The visits a second at the top of the plot. `step` is the difference between two grid lines.
+    /// The rate at the top of the plot, in visits a second. `step` is the difference between two grid lines.
     top: u16,
     step: u16,
 }
@@ -143,8 +143,8 @@ impl Axes<'_> {
         }
     }
 
-    /// Adds a button to each point of a line, unless it would overlap another button. The card still offers every
-    /// point.
+    /// Adds a button to each point of a plotted line, unless it would overlap another button. A point without a button can
+    /// still be chosen on the card outside the plot.
     fn add_buttons(&self, of: &ScaleLine, drawing: &mut Drawing) {
         for (point, visits, place) in self.measured(of) {
             let area = Area::around(place, TARGET, TARGET);

@@ -11,7 +11,8 @@ use crate::projection::pieces::client::ONE_LINE;
 use crate::scene::{Area, ClientForm};
 use crate::sort::Sorted;
 
-/// The least and the greatest width of a holder's stall. A wide one has its cart beside the disc.
+/// The minimum and maximum width of the area around a node that holds the key. If the area is wide, the cart stands beside
+/// the disc.
 const STALL: (f64, f64) = (56.0, 170.0);
 const WIDE_STALL: f64 = 96.0;
 /// The height of a band's title line: plain, and with buttons or clients in it. `LABEL` is the same for a rack's line.
@@ -176,7 +177,8 @@ impl Arrangement {
         Some(Area { top: above.bottom(), height: below.top - above.bottom(), ..above })
     }
 
-    /// Puts each client at the end of its band's title line, and the shoppers on the first link.
+    /// Puts each client's card at the end of its data center's title line. The shoppers' card goes on the link between the
+    /// first two data centers.
     fn place_in_titles(&mut self, all: &DataCenters) -> Option<()> {
         let homes = self.homes(all);
         let [name, least, most, height, gap] =

@@ -38,7 +38,7 @@ pub(super) struct Band<'a> {
     /// Whether it is a write at level ANY.
     pub accepts_hint: bool,
     pub progress: Progress,
-    /// Its consistency level, if there are several data centers.
+    /// The request's consistency level, if there are several data centers.
     pub counting: Option<Counting>,
     /// The trace event and the outcome with which the request ended for its client.
     pub ended: Option<(u32, Outcome)>,

@@ -75,7 +75,7 @@ impl Painter<'_> {
         Some(Shape { hue: Hue::Neutral, marks: groups.iter().skip(1).map(border).collect() })
     }
 
-    /// Draws the line of a bar that names the data centers and counts their answers.
+    /// Draws the line of text that names the data centers and counts their answers, in the write's or the read's bar.
     pub(super) fn write_shares(&mut self, side: Side, band: Option<&Band<'_>>) {
         let Some(all) = self.moment.history.world().names().several_centers() else { return };
         let layout = self.layout;

@@ -244,7 +244,8 @@ impl Pair<'_> {
         (Hue::Warning, finding)
     }
 
-    /// Returns the client of the last read that returned the write before this read began.
+    /// Looks for the latest read that returned the write and ended before this pair's read began. Returns the name of that
+    /// earlier read's client.
     fn earlier_witness(&self, moment: Moment<'_>) -> Option<&str> {
         let (write, read) = (self.write.record, self.read.record);
         let has_it = |copy: &Record| match copy.crdt {
@@ -260,7 +261,7 @@ impl Pair<'_> {
         Some(self.names.client(moment.index.ledger.iter().rfind(saw_it)?.client))
     }
 
-    /// Returns true if every node that sent the write had got it from a read repair.
+    /// Returns true if the write reached the reader only from nodes that had got it through read repair.
     fn is_due_to_repair(&self, moment: Moment<'_>) -> bool {
         let trace = moment.history.trace();
         let carrier = |member: &Member<'_>| {

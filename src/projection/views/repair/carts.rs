@@ -98,7 +98,8 @@ fn chips(
     Some(marks)
 }
 
-/// Wraps one side's copy of a key. If it doesn't fit, each sibling gets a line with what sets it apart.
+/// Returns one side's copy of a key as lines of text. If the copy doesn't fit, each sibling gets one line with the part
+/// that differs from the others.
 fn value_lines(
     moment: Moment<'_>,
     pair: &Pair<'_>,
@@ -131,7 +132,8 @@ fn value_lines(
     each.chain(rest).collect()
 }
 
-/// Lists the carts that fit, and counts the others. A single or a long cart wraps below its name.
+/// Draws as many of one side's carts as fit, as lines of text, and a count of the rest. A cart wraps below its name if it's
+/// long or the only one.
 fn lines(
     moment: Moment<'_>,
     pair: &Pair<'_>,

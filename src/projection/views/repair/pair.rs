@@ -29,11 +29,11 @@ pub(super) struct Pair<'a> {
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
-    /// For each side, the old copies that have been replaced since `comparison` began. Its trees still show their
-    /// hashes.
+    /// For each of the two replicas, the old copies that it has replaced since `comparison` began. The comparison's trees
+    /// still show the hashes of those old copies.
     replaced: [BTreeMap<KeyId, Option<&'a Record>>; 2],
-    /// For each side that was wiped: how many keys it has, and how many it should have. A lesson counts only the keys
-    /// in the trees.
+    /// For each replica that was wiped: how many keys it has, and how many it should have. In a lesson, only the keys in
+    /// the Merkle trees are counted.
     pub refills: [Option<(usize, usize)>; 2],
     /// Whether to mark differing hashes before the nodes have compared them. It's off where a lesson may ask about
     /// them.
@@ -184,8 +184,8 @@ fn tree<'a>(
     )
 }
 
-/// Returns the copies that each side has replaced since the initiator's latest comparison began, as they were before
-/// the first change.
+/// Returns, for each of the two nodes, the copies that it has replaced since the latest comparison by `nodes[initiator]`
+/// began. Each copy is as it was before its first change.
 fn replaced(
     moment: Moment<'_>,
     nodes: [NodeId; 2],
@@ -230,7 +230,7 @@ fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId;
     [ordered, picked, latest, replicas, Some([0, 1].map(NodeId))].into_iter().flatten().find(exists)
 }
 
-/// What has happened to a pair since the last command. Wiping several keys in a row counts as one command.
+/// What has happened to a pair of replicas since the last command. Wiping several keys in a row counts as one command.
 #[derive(Default)]
 struct Recent {
     /// The side that began a comparison that has ended, if no copy has changed since.

@@ -75,8 +75,8 @@ fn title(pair: &Pair<'_>, has_note: bool) -> Vec<String> {
     }
 }
 
-/// Returns the headline of a comparison. Returns `None` if none is shown, because the run's usual headline then says
-/// more.
+/// Returns the headline for an anti-entropy comparison. Returns `None` if no comparison is shown, because the run's usual
+/// headline is then more informative.
 pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
     let Shown { side, state } = pair.comparison?;
     let (node, peer) = (pair.name(side), pair.name(1 - side));

@@ -67,7 +67,7 @@ enum Look {
     /// Not compared, or not yet.
     Skipped,
     Changed,
-    /// Different, though the nodes haven't compared it.
+    /// The two trees differ at this hash, but the nodes haven't compared it.
     Unequal,
     Asked,
     Equal,

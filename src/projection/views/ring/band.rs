@@ -10,7 +10,8 @@ use crate::scene::{point_attr, px};
 /// Half the gap between two arcs, in turns.
 const GAP: f64 = 0.0016;
 
-/// Returns the range that ends at a token, less the gaps. The start is negative if the range wraps around.
+/// Returns the start and end, in turns, of the arc that ends at a token, shortened by a small gap at each end. The start is
+/// negative if the arc wraps around.
 pub(super) fn range(ring: &Ring, token: usize) -> (f64, f64) {
     let tokens = ring.tokens();
     let to = turn(tokens[token].position);

@@ -20,8 +20,8 @@ const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Styl
 }
 
 impl Style {
-    /// Adapts this style to the carts, and returns how far from its disc the stack may go. A smaller font is better
-    /// than a long tether line, but a long tether is better than leaving something out.
+    /// Adapts this style to the carts, and also returns how far the stack may be from its node's disc. A smaller font is
+    /// better than a long line from the disc to the stack, but a long line is better than leaving something out.
     fn adapted_to(mut self, carts: &[StoredCart]) -> (Self, Reach) {
         let reach = match (self.note, self.chip.listing) {
             (NoteLength::Full, _) => Reach::Near,
@@ -73,7 +73,8 @@ fn is_narrow(layout: &Layout) -> bool {
     layout.size.width < layout.units(480.0)
 }
 
-/// Returns the nodes to draw. On a narrow stage, a stand-in's stack omits the clocks that a replica shows.
+/// Returns the nodes to draw. On a narrow stage, a stand-in with several carts omits the clock of each version that a
+/// replica also shows.
 fn rows<'a>(layout: &Layout, facts: &'a Facts) -> Cow<'a, [NodeRow]> {
     let mut rows = Cow::Borrowed(&facts.nodes[..]);
     for (node, row) in facts.nodes.iter().enumerate() {
@@ -102,7 +103,7 @@ fn styles(geometry: &Geometry) -> Vec<Style> {
     styles
 }
 
-/// A node with something to show.
+/// A node that has carts or remarks to show outside the ring, and where they've been placed so far.
 struct Tenant<'a> {
     node: usize,
     row: &'a NodeRow,
@@ -111,8 +112,8 @@ struct Tenant<'a> {
     lists_items: bool,
 }
 
-/// Returns each node's pieces. All holders first get the fullest style that they can share, so that none crowds
-/// out another. Then each takes a fuller one if there's room.
+/// Returns the drawn pieces of each node's cart stack. First, all nodes that hold carts get the most detailed style that
+/// fits them all, so that none crowds out another. Then each gets a more detailed style if there's room.
 pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Vec<Piece>> {
     let layout = &geometry.layout;
     let rows = rows(layout, facts);
@@ -199,7 +200,8 @@ impl<'a> Tenant<'a> {
         })
     }
 
-    /// Returns where a lone cart in the last-resort style [`CORNERED`] may go, the better place first.
+    /// Returns how far from its disc a node's only cart may go when it's drawn in the last-resort style [`CORNERED`]. The
+    /// better choice comes first.
     fn last_resorts(&self) -> &'static [Reach] {
         match &self.row.carts[..] {
             [only] if only.value.items.len() <= CART_LINES_MAX => {

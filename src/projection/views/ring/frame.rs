@@ -24,7 +24,8 @@ const WIDE_FOUNDERS_MAX: usize = 8;
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
-/// The height of the row with the slots, on a stage whose ring is too small for them.
+/// The height of the row above the ring that shows the hub's slots, if the ring is too small to hold them. In unscaled CSS
+/// pixels.
 const BANNER: f64 = 50.0;
 /// The card size for a client that gets none of the stage's corners.
 pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
@@ -47,7 +48,7 @@ pub(super) struct Frame {
     /// Whether `is_flat` is set because there is plenty of room on both sides of the ring, rather than too little above
     /// it.
     pub is_wide: bool,
-    /// The hub's place, if it isn't in the ring.
+    /// The area above the ring that shows the hub's contents, or `None` if they fit inside the ring.
     pub banner: Option<Area>,
     pub corners: Corners,
     /// The size of a client's card, in tenths of a CSS pixel.
@@ -67,7 +68,8 @@ struct Plan {
     has_banner: bool,
 }
 
-/// Returns the frame, and a layout with the ring's center, radius and scale.
+/// Divides the stage for the Ring view. Returns the sizes of its parts (`Frame`), and a layout with the ring's center,
+/// radius and scale.
 pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
     let mut layout = Layout { scale: blank.full_scale(), ..blank.clone() };
     if layout.is_large && layout.least_letters == 0.0 {
@@ -135,7 +137,8 @@ fn radius_within(reach: f64) -> f64 {
     reach - disc_radius((reach - 7.0) / 1.1)
 }
 
-/// Gives the clients the largest cards that leave the ring room for its hub.
+/// Divides the stage between the ring and the clients' cards. Picks the largest cards that still leave the ring big enough
+/// for its hub.
 fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
     // A ring that was typed in numbers keeps its lowest at the top.
     let may_widen = blank.is_desk

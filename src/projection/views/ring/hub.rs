@@ -18,8 +18,8 @@ use crate::text::page::{self, Texts, pieces as words, ranges, ring, shop};
 use crate::time::SimTime;
 use std::ops::Range;
 
-/// The hub's radius at which it has its smallest font, and the radii from which it also names the client. All are
-/// unscaled.
+/// The hub radius that gets the smallest font. The two `ROOMY` constants are the radii from which the hub also names the
+/// client. All are unscaled.
 const PLAIN_RADIUS: f64 = 52.0;
 const ROOMY_RADIUS: f64 = 58.0;
 const ROOMY_WIDE_RADIUS: f64 = 56.0;
@@ -32,7 +32,7 @@ pub(super) struct Hub {
     pub description: String,
 }
 
-/// One line of words, in several lengths.
+/// One line of text in the hub, with wordings of several lengths.
 struct Line {
     texts: Texts,
     letters: f64,
@@ -90,7 +90,8 @@ impl Geometry {
         (self.frame.hub / self.layout.scale / PLAIN_RADIUS).clamp(1.0, 1.25)
     }
 
-    /// Returns the hub's free width, `reach` above or below its middle.
+    /// Returns the free width inside the hub at a distance of `reach` above or below its middle. Both are in tenths of a
+    /// pixel.
     fn chord(&self, reach: i32) -> i32 {
         let radius = self.frame.hub * 0.92;
         tenths(2.0 * (radius.powi(2) - (f64::from(reach) / 10.0).powi(2)).max(0.0).sqrt())

@@ -33,17 +33,17 @@ enum Lane {
     Replies,
 }
 
-/// A client's way from its card to the circle.
+/// A client's path from its card to the ring.
 #[derive(Debug)]
 struct Approach {
     points: Vec<PointF>,
-    /// Where it meets the circle, in turns.
+    /// The angle at which the client's path meets the ring, in turns.
     gate: f64,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Lanes {
-    /// Indexed by client, and then by [`Lane`].
+    /// The paths from the clients' cards to the ring, indexed by client and then by [`Lane`].
     approaches: Vec<[Approach; 2]>,
     /// Each client's side of a partition.
     sides: Vec<Option<u16>>,
@@ -63,7 +63,7 @@ fn dip(sweep: f64, part: f64) -> f64 {
     1.0 - square * (1.0 - steepness + steepness * square)
 }
 
-/// Returns small boxes that cover a way.
+/// Returns small boxes that cover the path through the points of `way`.
 fn corridor(way: &[PointF]) -> Vec<Area> {
     Curve::through(way).0.iter().map(|point| Area::around(*point, 60, 60)).collect()
 }
@@ -79,12 +79,12 @@ impl Lanes {
         Self { approaches, sides: facts.client_sides.clone(), known: RefCell::default() }
     }
 
-    /// Returns the angles at which the clients' ways meet the circle.
+    /// Returns the angles, in turns, at which the paths from the clients' cards meet the ring.
     pub fn gates(&self) -> impl Iterator<Item = f64> {
         self.approaches.iter().map(|[request, reply]| request.gate.midpoint(reply.gate))
     }
 
-    /// Returns small boxes that cover the clients' ways outside the ring.
+    /// Returns small boxes that cover the paths from the clients' cards to the ring.
     pub fn corridors(&self) -> Vec<Area> {
         self.approaches.iter().flatten().flat_map(|it| corridor(&it.points)).collect()
     }
@@ -158,8 +158,8 @@ impl Geometry {
         best.map_or(wanted, |(turn, _)| turn)
     }
 
-    /// Returns a penalty for a client's path that crosses the room where nodes' carts would stand. It's in turns, so it
-    /// can be weighed against a detour.
+    /// Returns a penalty for a client's path that crosses the space for the nodes' carts. The unit is turns around the
+    /// ring, so the penalty can be weighed against a detour.
     fn overlap_cost(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
         let layout = &self.layout;
         // Right under the slots' row, no way in could leave that much room.
@@ -283,8 +283,8 @@ impl Geometry {
         self.layout.at(gate + sweep * turned, self.layout.radius - depth * dip)
     }
 
-    /// Returns a point on the path from a node to a position on the ring. `position` is in turns from the ring's lowest
-    /// position.
+    /// Returns the point at the fraction `part` of the path from a node to a position on the ring. `position` is in turns
+    /// from the ring's lowest position.
     pub(in crate::projection) fn toward_position(
         &self,
         node: NodeId,

@@ -24,7 +24,8 @@ pub(super) struct Lettering<'a> {
 }
 
 impl<'a> Lettering<'a> {
-    /// Places the numbers that fit, starting with the key's and following its walk.
+    /// Places as many position numbers around the ring as fit: first the key's, then those of the tokens clockwise from the
+    /// key.
     pub fn of(track: &'a Track<'a>) -> Self {
         let mut lettering = Self { track, numbers: Vec::new(), labels: Vec::new() };
         let facts = track.facts;
@@ -44,7 +45,8 @@ impl<'a> Lettering<'a> {
         lettering
     }
 
-    /// Labels all the remaining positions or none, because a dial with gaps invites miscounting.
+    /// Labels all the remaining ring positions with their numbers, or none if one doesn't fit. Gaps in the numbering would
+    /// make readers miscount.
     fn fill_in(&mut self, given: &GivenRing) {
         let Track { geometry, facts, stops, .. } = self.track;
         let step = 1.0 / given.size() as f64;
@@ -65,7 +67,8 @@ impl<'a> Lettering<'a> {
         }
     }
 
-    /// Writes a number once, in the fullest form that fits. Returns false if none does.
+    /// Labels the ring with `number` at the angle `turn`, in the longest form that fits, unless it's already there. Returns
+    /// false if no form fits.
     fn write(&mut self, number: i64, turn: f64, font: Font, role: Role) -> bool {
         if self.numbers.contains(&number) {
             return true;
@@ -125,7 +128,7 @@ impl<'a> Lettering<'a> {
         Some(font.label(text, spot.area.middle(), Anchor::Middle, Role::KeyName))
     }
 
-    /// Writes "hash(cart) = 10" at the key, if a lesson is about that.
+    /// Returns a label such as "hash(cart) = 10" to place at the key, if the lesson is about the key's hash.
     fn equation(&self, name: &str, taken: &[Area]) -> Option<Label> {
         let Track { geometry, facts, .. } = *self.track;
         let number = facts.key_number.filter(|_| facts.spells_hash && facts.numbered.is_some())?;

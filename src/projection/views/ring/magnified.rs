@@ -27,7 +27,7 @@ pub(super) struct Rest {
     pub to: f64,
 }
 
-/// The ranges of angles, within a gap between discs, in which a bead's center may lie.
+/// The ranges of angles where a bead's center may be placed, within one gap between two nodes' discs.
 struct Thread(Vec<(f64, f64)>);
 
 impl Thread {
@@ -63,8 +63,8 @@ impl Thread {
 }
 
 impl Track<'_> {
-    /// Drops the tokens that come after both the last disc and the walk's end, and places the remaining beads between
-    /// the discs.
+    /// Lays out the magnified ring. Drops the tokens that come after both the last node's disc and the end of the key's
+    /// walk, and places the remaining beads between the discs.
     pub(super) fn magnify(&mut self, buttons: &[PowerButton]) {
         let Self { geometry, facts, .. } = *self;
         let mut is_met = vec![false; facts.names.len()];
@@ -98,7 +98,8 @@ impl Track<'_> {
         }
     }
 
-    /// Returns the angle of a token. Those in the dotted arc share it evenly.
+    /// Returns the angle at which a token is drawn on the magnified ring. Tokens that aren't drawn one by one are spread
+    /// evenly over the dotted arc.
     pub(super) fn magnified_turn(&self, token: usize) -> f64 {
         let step = self.walk.step(token);
         match (self.stops.get(step), self.rest) {
@@ -164,8 +165,8 @@ impl Geometry {
         length / (TAU * self.layout.radius)
     }
 
-    /// Returns the angles between which a gap between two discs is free. The first disc's power button and a
-    /// coordinator's halo take up the rest.
+    /// Returns the start and end angles of the free part of a gap between two discs. The first disc's power button and the
+    /// room for a coordinator's halo take up the rest of the gap.
     fn beyond_button(&self, gap: &Gap, buttons: &[PowerButton]) -> (f64, f64) {
         let halo = (HALO + 1.0) * self.layout.scale;
         let button = buttons.iter().find(|it| usize::from(it.node) == gap.nodes[0]);

@@ -7,25 +7,26 @@ use crate::projection::pieces::cart_stack::{Block, Flank, Spot};
 use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point, Size};
 
-/// A block slides in steps of this length, in unscaled CSS pixels.
+/// The length of each step by which a cart stack slides along the ring in search of a free spot, in unscaled CSS pixels.
 const STEP: f64 = 5.0;
 
-/// How far from its disc a block may end up.
+/// How far a cart stack may end up from its node's disc.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Reach {
-    /// Close by, and no closer to another node.
+    /// Close to the node's own disc, and no closer to another node's.
     Near,
-    /// Farther away, joined to its disc by a tether line.
+    /// Farther away, joined to the node's disc by a line.
     Far,
-    /// Wherever there is room. It's used where the alternative is to drop a clock or cut a short cart.
+    /// Wherever there is room. It's used when the stack would otherwise have to omit a clock, or leave out items of a cart
+    /// that has only a few.
     Anywhere,
-    /// As close as `Near`, but it may cover the ring's line.
+    /// As close to the node's disc as `Near`, but the cart stack may cover the ring's line.
     OverRing,
 }
 
 pub(super) struct Outside<'a> {
     pub geometry: &'a Geometry,
-    /// The disc that the block belongs to.
+    /// The disc of the node whose cart stack is being placed.
     pub around: Area,
     pub taken: [&'a [Area]; 2],
     pub reach: Reach,
@@ -38,7 +39,7 @@ fn clearance(area: Area, disc: Area) -> f64 {
 }
 
 impl Outside<'_> {
-    /// Returns the best free spot for any of the blocks.
+    /// Returns the best free spot for one of `blocks`, the alternative shapes of a node's cart stack.
     pub fn find(&self, blocks: &[Block]) -> Option<Spot> {
         let layout = &self.geometry.layout;
         let middle = PointF::from(self.around.middle());
@@ -116,7 +117,8 @@ impl Outside<'_> {
         }
     }
 
-    /// Pushes a block toward a flank until it clears both its disc and the ring.
+    /// Returns the area of a cart stack's block beside a node's disc. The block is pushed out in the direction `flank`
+    /// until it clears both the disc and the ring. `slide` shifts it at right angles to that direction.
     fn area(&self, block: &Block, flank: Flank, slide: i32) -> Area {
         let layout = &self.geometry.layout;
         let middle = self.around.middle();
@@ -149,8 +151,8 @@ impl Outside<'_> {
         area
     }
 
-    /// Rates `area` as a place for the block. Returns its cost and whether it needs a line to its disc, or `None` if
-    /// it's taken or too far away.
+    /// Rates `area` as a place for a node's cart stack. Returns the cost of that place, and whether the stack needs a line
+    /// to the node's disc. Returns `None` if the area is taken or too far away.
     fn judge(&self, area: Area) -> Option<(f64, bool)> {
         let geometry = self.geometry;
         let layout = &geometry.layout;

@@ -15,8 +15,8 @@ pub(super) const FULL_DISCS_MAX: usize = 12;
 pub(super) const KEY_DOT: f64 = 5.0;
 /// The least distance between two discs' middles, in radii. It leaves room for the key's dot.
 const PITCH: f64 = 2.9;
-/// On a magnified ring: the width of the gap with the dotted arc relative to the other gaps, and the key's position as
-/// a fraction of that gap.
+/// On a magnified ring, the width of the gap that has the dotted arc, relative to the other gaps. `KEY_SHARE` is the key's
+/// position as a fraction of that gap.
 const REST_WIDTH: f64 = 1.6;
 const KEY_SHARE: f64 = 0.72;
 
@@ -39,9 +39,9 @@ pub(super) struct Gap {
 
 #[derive(Debug)]
 pub(super) struct Placement {
-    /// Indexed by node ID.
+    /// Where each node is drawn, indexed by node ID.
     pub nodes: Vec<PlacedNode>,
-    /// The gaps between neighboring discs, clockwise. They exclude the key's dot.
+    /// The gaps between neighboring discs, clockwise. The room that the key's dot takes isn't part of any gap.
     pub gaps: Vec<Gap>,
     pub key: f64,
     /// The angle of the ring's lowest position.
@@ -140,7 +140,8 @@ impl Gap {
         nearest_between(self.from, self.to, wanted, margin)
     }
 
-    /// Returns an angle in this gap for the key's dot, and shrinks the gap to the larger part beside that angle.
+    /// Returns an angle in this gap for the key's dot. The angle splits the gap in two, and the gap shrinks to the larger
+    /// part.
     fn take(&mut self, wanted: f64, margin: f64) -> f64 {
         let taken = self.nearest(wanted, margin);
         if taken < self.middle() - 1e-6 {
@@ -164,8 +165,8 @@ fn turns_along_walk(facts: &RingFacts) -> Vec<f64> {
     turns
 }
 
-/// Returns each node's preferred angle, which is that of its token. If nodes don't stand at tokens, the initial ones
-/// are spaced evenly, and a later one takes the widest gap.
+/// Returns each node's preferred angle in turns, which is the angle of its token. If nodes aren't drawn at their tokens,
+/// the initial nodes are spaced evenly, and a node that joins later takes the widest gap.
 fn wanted_turns(facts: &RingFacts) -> Vec<f64> {
     let mut turns: Vec<f64> = Vec::new();
     for node in 0..facts.names.len() {

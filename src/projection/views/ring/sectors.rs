@@ -124,7 +124,8 @@ impl Geometry {
         Route { to: ray.at(ray.part_within(self.field()).map_or(0.0, |(_, end)| end)), ..ray }
     }
 
-    /// Returns the cuts between sectors, and one around each client that stands on a side it can't reach.
+    /// Returns the partition's cut lines: those between the ring's sectors, and one around each client whose card lies on a
+    /// side that the client can't reach.
     pub(super) fn cuts(&self, facts: &RingFacts, clients: &[Area], taken: &[Area]) -> Vec<CutLine> {
         let layout = &self.layout;
         let mut cuts = Vec::new();
@@ -161,8 +162,8 @@ impl Geometry {
         cuts
     }
 
-    /// Puts the partition's tag on a border, if possible just beyond the carts. If there's no border, the tag goes
-    /// beside a client that is cut off.
+    /// Places the partition's tag on a border between two sides, if possible just beyond the carts. If there's no border,
+    /// the tag goes beside a client that is cut off.
     pub(super) fn partition_tag(&self, facts: &RingFacts, taken: &[Area]) -> Option<PartitionTag> {
         facts.blocked.first()?;
         let layout = &self.layout;

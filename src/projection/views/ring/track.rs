@@ -47,7 +47,7 @@ pub(super) struct Track<'a> {
     /// The tokens that are drawn, clockwise from the key.
     pub stops: Vec<Stop>,
     pub key_turn: f64,
-    /// Set if a magnified ring leaves tokens out.
+    /// The tokens that a magnified ring doesn't draw one by one, if there are any.
     pub rest: Option<Rest>,
 }
 
@@ -79,8 +79,8 @@ impl<'a> Track<'a> {
         track
     }
 
-    /// Places the tokens as beads on the band. Tokens that the walk doesn't meet are dropped, except on a small ring
-    /// that was given in numbers.
+    /// Places the tokens as small beads on the ring's band. Leaves out the tokens that the key's walk around the ring
+    /// doesn't reach, unless the ring is small and its positions were given as numbers.
     fn thread_beads(&mut self) {
         let Self { geometry, facts, .. } = *self;
         let layout = &geometry.layout;
@@ -111,8 +111,8 @@ impl<'a> Track<'a> {
         self.key_turn += turns[0];
     }
 
-    /// Returns the distance between two beads' middles, in CSS pixels. On a slant, the corners of wide names meet
-    /// before the beads do.
+    /// Returns the distance to keep between two beads' centers, in CSS pixels. Wide names increase it, because where the
+    /// ring runs diagonally, the labels' corners would touch before the beads do.
     pub fn bead_spacing(&self) -> f64 {
         let layout = &self.geometry.layout;
         let bead = Area::around(layout.center.point(), 0, 0).grown(layout.units(BEAD));
@@ -202,7 +202,7 @@ impl<'a> Track<'a> {
         drawing
     }
 
-    /// Lights the ranges that a new node has taken over.
+    /// Highlights the ranges of the ring that a joining node has taken over.
     fn draw_gains(&self, drawing: &mut Drawing) {
         let tokens = self.facts.ring.tokens().iter().enumerate();
         let gained = tokens.filter(|(_, token)| self.facts.joiners.contains(&token.owner));
@@ -298,7 +298,8 @@ impl<'a> Track<'a> {
         }
     }
 
-    /// Marks the true place of each token whose disc was pushed off it, and joins the two.
+    /// Draws a tick at the true ring position of each token whose disc had to be moved aside, and a line from the tick to
+    /// the disc.
     fn draw_ticks(&self, drawing: &mut Drawing) {
         let Geometry { layout, placement, .. } = self.geometry;
         let inner = layout.radius - 1.4 * layout.thickness;
@@ -323,7 +324,7 @@ impl<'a> Track<'a> {
     }
 }
 
-/// Returns the label with a node's name for a bead. It may fill more of the bead than it would of a disc.
+/// Returns the label that shows a node's name on a bead. The name may fill a larger share of a bead than of a node's disc.
 fn bead_name(layout: &Layout, text: &str, bead: Area, ink: Role) -> Option<Label> {
     name(layout, text, bead.grown(bead.width / 12), ink)
 }

@@ -11,7 +11,7 @@ pub(super) struct Walk {
     pub begins: Option<f64>,
     /// The index of the first token clockwise from the key.
     pub first: usize,
-    /// What the walk does at each token, from the first to the last replica or stand-in.
+    /// What the clockwise walk from the key does at each token, from the first token up to the last replica or stand-in.
     parts: Vec<ArcPart>,
     tokens: usize,
     /// Whether the file lists the replicas, so that the ring's order doesn't explain them.
@@ -51,12 +51,12 @@ impl Walk {
         Self { begins: Some(turn(key.position)), first, parts, tokens: tokens.len(), is_fixed }
     }
 
-    /// Counts the tokens that the walk meets before the one with this index.
+    /// Counts the tokens that the clockwise walk from the key meets before the token with this index.
     pub fn step(&self, token: usize) -> usize {
         (token + self.tokens - self.first) % self.tokens
     }
 
-    /// Returns what the walk does at the token with this index.
+    /// Returns what the clockwise walk from the key does at the token with this index.
     pub fn part(&self, token: usize) -> ArcPart {
         self.parts.get(self.step(token)).copied().unwrap_or(ArcPart::Outside)
     }

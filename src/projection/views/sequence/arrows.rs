@@ -171,7 +171,8 @@ impl Painter<'_> {
         Some(Arrow { tail, tip, has_head: true, weight: self.weight(told, hue), hue })
     }
 
-    /// Returns the height at which an arrow touches a band or a bar. `side` is 1 for its bottom, and -1 for its top.
+    /// Returns the y at which an arrow touches a node's band or a client's request bar. `side` is 1 for the bottom edge,
+    /// and -1 for the top edge.
     fn edge(&self, told: &ToldFlight, owner: Endpoint, column: usize, side: f64) -> Option<f64> {
         let (lane, key_trace) = (self.lanes.get(owner)?, self.context.key_trace);
         if let Endpoint::Node(node) = owner {
@@ -231,8 +232,9 @@ impl Painter<'_> {
         }
     }
 
-    /// Ends an arrow on the first line of the partition that stopped it, or else in the gap before its receiver,
-    /// as clear of the other arrows as it can.
+    /// Cuts a lost message's arrow short and draws its cross. If a partition stopped the message, the arrow ends on the
+    /// first partition line that it meets. Otherwise it ends just before the receiver's lane, as far from the `others` as
+    /// possible.
     fn cross_out(&mut self, stroke: Arrow, loss: Loss, column: usize, others: &[Arrow]) -> Arrow {
         let (layout, x) = (self.context.layout, self.window.x(column));
         let [from, to] = [stroke.tail.y, stroke.tip.y].map(|y| y / layout.scale);
@@ -262,8 +264,8 @@ impl Painter<'_> {
         Arrow { tip: tip.into(), has_head: false, ..stroke }
     }
 
-    /// Returns the arrow that a message had before the user changed it. It ends among the events of its old arrival
-    /// time.
+    /// Returns the dashed arrow that shows a message as it was before the user changed it. Its tip is at the message's old
+    /// arrival time.
     fn old_arrow(&self, told: &ToldFlight, stroke: Arrow) -> Option<Arrow> {
         let old_arrival = self
             .context

@@ -85,7 +85,8 @@ impl Painter<'_> {
         })
     }
 
-    /// Returns the height of a node's bands just after a column.
+    /// Returns the height of the bands on a node's lane, just after `column`. The bands show the versions that the node
+    /// holds, or that it isn't up.
     pub fn band_height(&self, node: NodeId, column: usize) -> f64 {
         let holdings = &self.context.key_trace.holdings;
         let so_far = &holdings[..holdings.partition_point(|it| it.span.start <= column)];

@@ -23,7 +23,7 @@ pub(super) fn caption_width(parts: &[(Label, Style)]) -> f64 {
 }
 
 impl<'a> DiagramContext<'a> {
-    /// Returns the one version that a get found.
+    /// Returns the version that a get found, if it found exactly one and that isn't a tombstone.
     fn found(self, call: &Call) -> Option<&'a Version> {
         let record = self.moment.index.ledger.get(call.request.op)?.record.as_ref()?;
         match (call.quorum.as_ref()?.result, &record.siblings[..]) {
@@ -53,7 +53,7 @@ impl<'a> DiagramContext<'a> {
         pair.is_some_and(|(new, old)| new.value != old.value && replaces(versioning, new, old))
     }
 
-    /// Returns a request's value and its result after `past` columns.
+    /// Returns a request's caption: its value, and its result as of the first `past` columns of the diagram.
     pub fn caption(self, call: &Call, past: usize, is_lost: bool) -> Vec<(Label, Style)> {
         let has_ended = call.span.end.is_some_and(|it| it < past);
         let found = self.found(call).filter(|_| has_ended);

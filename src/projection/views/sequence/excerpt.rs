@@ -17,7 +17,7 @@ pub(super) struct Excerpt {
     pub first: usize,
     omitted: Omissions,
     pub shows_waits: bool,
-    /// Whether it's a risk's example, which has no words beside it.
+    /// Whether the diagram shows an example run of "What can go wrong?", which has no text beside it.
     pub is_example: bool,
 }
 
@@ -51,8 +51,8 @@ impl Excerpt {
 }
 
 impl DiagramContext<'_> {
-    /// Returns true if a message is hidden once `past` columns have happened. That applies to one that the lesson
-    /// hasn't taught yet, one that came too late for its get, and a faint answer in a thin diagram.
+    /// Returns true if the diagram hides a message once `past` columns have happened. It hides a message that the lesson
+    /// hasn't taught yet, one that came too late for its get, and, in a thin diagram, a reply that made no difference.
     pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
         let message = &told.flight.envelope.message;
         if self.moment.extras.hidden_messages.contains(&told.flight.id.0) {
@@ -81,8 +81,8 @@ impl DiagramContext<'_> {
             && !(end.is_some() && told.has_changed_copy && self.tells(Incident::ReadRepair))
     }
 
-    /// Returns the label for a lane whose node has just lost its copy, or has come back without one. Only a risk's
-    /// example shows it.
+    /// Returns the label for a lane whose node has just lost its copy, or has come back without one. The label appears only
+    /// in the example runs of "What can go wrong?".
     pub fn emptiness(self, holding: &Holding) -> Option<Label> {
         let is_new = self.excerpt.is_some_and(|it| it.is_example && it.first < holding.span.start);
         let is_empty = holding.state == NodeState::Up && holding.versions.is_empty();

@@ -25,7 +25,8 @@ const DISC: f64 = 32.0;
 /// The room for a power button, and for a client's icon.
 const BUTTON: f64 = 22.0;
 const PERSON: f64 = 15.0;
-/// The distance between the nodes that have no lane: first as discs, then as dots if they're too many for one row.
+/// The spacing between the nodes that have no lane. The first value is for discs. The second is for dots, which are used if
+/// the discs don't fit in one row.
 const PITCHES: [f64; 2] = [30.0, 11.0];
 /// The largest share of the stage's width that the lanes' heads may take. A longer name is shortened.
 const SHARE_MAX: f64 = 0.36;
@@ -194,8 +195,8 @@ impl Heads {
     }
 }
 
-/// Returns the name of a client's lane. All shoppers share one lane and its name, although their card names the one
-/// being watched.
+/// Returns the name of a client's lane. All shoppers share one lane with a collective name, even though the shoppers' card
+/// shows the name of the shopper being watched.
 pub(super) fn lane_name(row: &ClientRow) -> &str {
     if row.glyph.id == FIRST_SHOPPER.0 { shop::SHOPPERS } else { &row.glyph.name }
 }

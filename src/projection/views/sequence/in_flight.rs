@@ -14,11 +14,12 @@ use crate::text::page::sequence as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// A message that takes this long counts as slow. Whole requests overtake it, so an excerpt aims its arrow at the right
-/// edge.
+/// A message that takes at least this long counts as slow. Other requests begin and end while it travels, so in a lesson's
+/// diagram its arrow points at the right edge.
 const SLOW: SimDuration = SimDuration::from_ms(100);
 const HALO: f64 = 13.0;
-/// How far before its receiver a held message stops. If it stopped halfway, it could seem to end on a third lane.
+/// How far from its receiver a held message's arrow stops. If the arrow stopped halfway, it could seem to end on a third
+/// lane.
 const HELD_GAP: f64 = 11.0;
 
 #[derive(Debug)]
@@ -26,13 +27,14 @@ pub(super) struct InFlight {
     flight: Rc<Flight>,
     /// The full arrow that the message would have if it were the next to arrive.
     whole: Arrow,
-    /// How far the arrow's tip may trail the events that overtake it. With `None`, the tip follows a dashed line to its
-    /// end instead.
+    /// How far the growing arrow's tip starts to the left of the full arrow's tip, in unscaled CSS pixels. The gap closes
+    /// as the message travels. With `None`, the tip follows a dashed line to its end instead.
     lag: Option<f64>,
     is_slow: bool,
     /// The fraction of its path at which a held message is drawn.
     stop: Option<f64>,
-    /// Whether the arrow grows slowly at first. If it paused halfway, it would seem to end on a third lane.
+    /// Whether the arrow grows slowly at first. It's set if the arrow's midpoint lies on a third lane, where a half-grown
+    /// arrow would seem to end.
     eases_in: bool,
     is_deciding: bool,
 }
@@ -98,7 +100,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Names the receiver of each held message that has passed another lane.
+    /// Labels each held message with its receiver's name, if its arrow crosses another lane on the way.
     pub fn label_held(&mut self, in_flight: &[InFlight]) {
         let layout = self.context.layout;
         for InFlight { flight, whole, stop, .. } in in_flight {
@@ -128,7 +130,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Adds one note that explains the long dashed arrows: those copies are still on their way.
+    /// Adds one note that explains the long dashed arrows: they are slow messages that are still on their way.
     pub fn label_slow_copies(&mut self, in_flight: &[InFlight]) {
         let Some(Arrow { tail, tip, hue, .. }) =
             in_flight.iter().find(|it| it.is_slow).map(|it| it.whole)

@@ -29,8 +29,8 @@ pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
 /// The maximum width of a value that is a row of cells. It needs room for the cells' names too.
 const ROW_WIDTH_MAX: f64 = 320.0;
-/// The width for a row of cells that exceeds the maximum. It's cut anyway, so it needs room only for what sets it
-/// apart.
+/// The width of a value that is a row of cells wider than `ROW_WIDTH_MAX`. Such a row is shortened anyway, so it needs room
+/// only for the part that differs from other values.
 const CUT_ROW_WIDTH: f64 = 200.0;
 /// The maximum width of a clock in an excerpt. A wider one is shown without the writer's context.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
@@ -55,8 +55,8 @@ pub(super) struct Label {
     /// The version's vector clock. Outside an excerpt its room is always reserved, so nothing moves when siblings make
     /// it appear.
     pub clock: Option<String>,
-    /// A timestamp, and the width reserved for it. The width may allow for microseconds, which a later timestamp can
-    /// make necessary.
+    /// A timestamp's text, and the width reserved for it. The width may include room for microseconds, in case a later
+    /// timestamp makes it necessary to show them.
     pub stamp: Option<(String, f64)>,
     /// The request's own options, such as a level or a TTL, where they differ from the cluster's rules.
     pub terms: Option<String>,
@@ -94,10 +94,10 @@ impl Label {
 pub(super) struct Note {
     pub place: Endpoint,
     pub text: String,
-    /// Whether the note names a cause, which ends at its column, rather than an effect, which begins there. Neither
-    /// covers that column's arrows.
+    /// Whether the note names a cause rather than an effect. A cause's text ends at its column, and an effect's text begins
+    /// there, so neither covers that column's arrows.
     pub is_cause: bool,
-    /// Whether later arrows keep clear of it.
+    /// Whether later arrows keep clear of this note.
     pub takes_room: bool,
 }
 
@@ -114,7 +114,7 @@ impl DiagramContext<'_> {
         self.key_trace.colors.get(&write).map_or(Hue::Neutral, |it| Hue::Version(*it))
     }
 
-    /// Returns true if an acknowledged write is gone, or a put that never saw it has dropped its items.
+    /// Returns true if the acknowledged `write` is gone, or if its items were dropped by a put whose client never saw it.
     pub fn is_lost(self, write: OpId) -> bool {
         let Moment { index, history, lost, .. } = self.moment;
         let pins = index.pins.before(history.world().trace_length());
@@ -276,8 +276,8 @@ impl DiagramContext<'_> {
         }
     }
 
-    /// Returns true if the incident is a repair that an excerpt names on the repaired copy's band, so that no arrow has
-    /// to avoid its note.
+    /// Returns true if the diagram is an excerpt and the incident is a repair. An excerpt names a repair on the repaired
+    /// copy's band instead of in a note, which arrows would have to avoid.
     const fn is_on_band(self, incident: Incident) -> bool {
         self.excerpt.is_some()
             && self.tells(incident)
@@ -296,7 +296,8 @@ impl DiagramContext<'_> {
         }))
     }
 
-    /// Returns the room for a quorum's slots, or for the count that replaces a long row.
+    /// Returns the width needed for a quorum's slots, one per answer, or for the count that is shown instead of a long row
+    /// of slots.
     pub fn slots_width(self, needed: u8) -> f64 {
         if self.moment.omitted.has(Omit::Quorum) {
             return 0.0;

@@ -17,7 +17,8 @@ use std::rc::Rc;
 /// The height of one row of a node's lane, whose bands show what the node holds. `BAR` is the same for a client's lane.
 pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
-/// The minimum gap between lanes, which has room for a note or a cross. An excerpt has a smaller one.
+/// The minimum gap between lanes. It has room for a note, or for the cross that marks a lost message. An excerpt of the
+/// diagram uses the smaller `EXCERPT_GAP_MIN`.
 const GAP_MIN: f64 = 22.0;
 const EXCERPT_GAP_MIN: f64 = 14.0;
 /// The height kept above or below a client's lane for a request's caption.
@@ -185,7 +186,7 @@ impl Lanes {
         self.height_with(0.0)
     }
 
-    /// Returns the diagram's least height if every lane is at least `reserved` high.
+    /// Returns the diagram's minimum height if every lane is at least `reserved` high.
     fn height_with(&self, reserved: f64) -> f64 {
         let lanes: f64 = self.all.iter().map(|it| it.height.max(reserved) + self.least_gap).sum();
         TOP + lanes - self.least_gap + self.bottom

@@ -21,8 +21,8 @@ impl DiagramContext<'_> {
         })
     }
 
-    /// Returns a column's remark on what was changed. An excerpt has none, because the lesson says that in its own
-    /// words.
+    /// Returns a column's remark on what the user changed. A lesson's excerpt of the diagram has no remarks, because the
+    /// lesson's text describes the changes.
     pub fn remark(self, column: &Column) -> Option<String> {
         column.entries.iter().filter(|_| self.excerpt.is_none()).find_map(|entry| match entry {
             Entry::Remark(at) => Some(self.layout.with_short_names(&self.key_trace.remarks[*at])),

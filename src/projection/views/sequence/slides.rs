@@ -20,7 +20,8 @@ const STRETCH_MAX: f64 = 1.8;
 #[derive(Clone, Copy)]
 pub(super) struct ExportedColumns {
     first: usize,
-    /// The end of the exported columns. In a series, that's beyond the columns of the current picture.
+    /// The end of the columns that the whole export covers. In a series of pictures, it can lie beyond the current
+    /// picture's last column.
     end: usize,
     past: usize,
 }
@@ -128,7 +129,8 @@ impl Page {
     }
 }
 
-/// Returns where a picture of these columns begins. The bands that come in from the left need room for their labels.
+/// Returns the x position in the diagram at which a picture of these columns begins. It leaves room for the labels of bands
+/// that started in earlier columns.
 fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
     let Range { start: first, end } = columns;
     let holdings = context.key_trace.holdings.iter();
@@ -145,8 +147,8 @@ fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spaci
     starts.fold(own, f64::min).max(0.0)
 }
 
-/// Lists the columns from `first` on at which a picture may begin: those where the user did something while no client
-/// was waiting.
+/// Lists the columns at which an exported picture may begin: `first`, and each later column where the user did something
+/// while no client was waiting for a reply.
 fn cuts(key_trace: &KeyTrace, first: usize, end: usize) -> Vec<usize> {
     let (mut cuts, mut waiting) = (vec![first], 0);
     for (at, column) in key_trace.columns[..end].iter().enumerate() {

@@ -21,12 +21,13 @@ const SLANT: f64 = 26.0;
 /// The minimum horizontal length of a slow message's arrow, so that it looks slow even if nothing overtakes it.
 const SLOW_SLANT: f64 = 80.0;
 const EXCERPT_SLANT: f64 = 15.0;
-/// The room at an excerpt's left edge for what the nodes already hold: first if it begins with a request, then if it
-/// begins with a change, which would end a band at once.
+/// The room at an excerpt's left edge for showing what the nodes already hold, as `[if it begins with a request, if it
+/// begins with a change]`. A change needs more room, because it would at once end the band that shows a node's earlier
+/// state.
 const LEAD_IN: [f64; 2] = [8.0, 100.0];
-/// The distance that shows which of two arrivals came first.
+/// The horizontal gap between two arrivals that is just enough to show which came first.
 pub(super) const STEP: f64 = 7.0;
-/// The distance before a request or a fault, and between two arrowheads on a lane.
+/// The horizontal gap before a request or a fault, and between two arrowheads on a lane.
 const PAUSE: f64 = 14.0;
 /// How far a request's bar extends beyond the arrows of its call and its reply.
 pub(super) const OVERHANG: f64 = 6.0;
@@ -56,7 +57,8 @@ pub(super) struct ColumnPosition {
     gap: f64,
     /// The right edge of everything up to this column, labels included.
     pub reach: f64,
-    /// Like `reach`, but with room reserved for the rest of the latest request.
+    /// The right edge of everything up to this column, like `reach`, plus the room reserved for the rest of the latest
+    /// request.
     pub horizon: f64,
     /// The x at which the break in time before this column ends, if there is one.
     pub break_end: Option<f64>,
@@ -72,12 +74,13 @@ pub(super) struct Spacing {
     pub columns: Vec<ColumnPosition>,
     /// The x at which each message's arrow begins.
     pub tails: Vec<f64>,
-    /// For each track, the x from which nothing is drawn on it yet.
+    /// For each track, the x at which its free space begins.
     free: Vec<(Track, f64)>,
-    /// The number of requests under way, and the indexes of the messages in flight.
+    /// The number of requests under way. `flying` holds the indexes of the messages in flight.
     waiting: usize,
     flying: Vec<usize>,
-    /// The lesson excerpt and the edited message's old arrival that these positions were computed for.
+    /// The inputs that these positions were computed for: the lesson's excerpt, and where an edited message arrived before
+    /// the edit.
     made_for: (Option<Excerpt>, Option<OldArrival>),
 }
 
@@ -115,8 +118,8 @@ impl Spacing {
         }
     }
 
-    /// Returns the position up to which the scale must leave room, once `past` columns have happened. A new request
-    /// gets all its room at once.
+    /// Returns the position that must still fit when the diagram's scale is chosen, once `past` columns have happened. The
+    /// room for a whole request is reserved as soon as it begins.
     pub fn planned(&self, past: usize) -> ColumnPosition {
         let place = self.columns[self.columns[past - 1].settled];
         if place.is_calm {
@@ -188,7 +191,8 @@ impl Spacing {
         end
     }
 
-    /// Returns true if the column leaves no client waiting, and no message that is about to arrive.
+    /// Updates the waiting requests and the messages in flight with this column's entries. Returns true if afterward no
+    /// client is waiting, and no message is about to arrive.
     fn follow_activity(&mut self, context: DiagramContext<'_>, column: &Column) -> bool {
         for entry in &column.entries {
             match *entry {
@@ -291,8 +295,8 @@ impl Spacing {
         }
     }
 
-    /// Returns the smallest x for a lost message's cross. Messages that are lost together end almost above each other,
-    /// or the longer arrow would run through the shorter one's cross.
+    /// Returns the smallest x for the cross that marks a lost message. Messages that are lost together get their crosses
+    /// almost above each other. Otherwise the longer arrow would run through the shorter arrow's cross.
     fn least_x_of_cross(&self, context: DiagramContext<'_>, told: &ToldFlight, tail: f64) -> f64 {
         let (key_trace, last) = (context.key_trace, self.columns.len() - 1);
         let is_in_fan = |other: &ToldFlight| {

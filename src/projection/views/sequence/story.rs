@@ -22,8 +22,8 @@ impl Painter<'_> {
         self.lanes.all.iter().filter_map(|lane| name(lane.owner).map(Rc::from)).collect()
     }
 
-    /// Returns the sentences for each visible column, with its event number. The first describe what the nodes hold at
-    /// the window's left edge.
+    /// Returns the sentences for each visible column, with the column's event number. The first entry describes what the
+    /// nodes hold at the window's left edge.
     pub fn story(&self) -> Vec<(u32, Rc<str>)> {
         let (key_trace, first) = (self.context.key_trace, self.visible.start.max(1));
         let holdings = key_trace.holdings.iter().enumerate();

@@ -7,7 +7,8 @@ use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::pieces::TEXT;
 use std::ops::Range;
 
-/// Text grows on a stage that is larger than this, which holds about four requests on six lanes.
+/// The width and height of a stage that holds about four requests on six lanes. On a larger stage, the diagram's text
+/// grows.
 const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
 pub(super) const SCALE_MAX: f64 = 1.6;
 /// A shrinking diagram's scale is rounded down to a multiple of 1 divided by this number, so that its font size rarely
@@ -96,8 +97,8 @@ impl<'a> Window<'a> {
         Self { offset: chosen.unwrap_or(offset_max), offset_max, ..self }
     }
 
-    /// Returns a window that spreads a lesson step's requests over the stage. It counts the upcoming ones too, so that
-    /// the picture rarely has to shrink.
+    /// Returns a window that spreads a lesson step's requests over the stage. It leaves room for the step's upcoming
+    /// requests too, so that the picture rarely has to shrink.
     pub fn of_excerpt(
         layout: &mut Layout,
         context: DiagramContext<'_>,

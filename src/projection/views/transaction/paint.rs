@@ -34,7 +34,8 @@ const BUTTON: f64 = 26.0;
 const ARROWS_LEAST: f64 = 50.0;
 const SLOT: f64 = 8.0;
 const HEAD: f64 = 7.5;
-/// A column heading's three heights: for the ballot alone, with the phase's name, and also with what the phase asks.
+/// The three possible heights of a column heading: with only the ballot, with the phase's name too, and also with what the
+/// phase asks.
 const HEADINGS: [f64; 3] = [22.0, 22.0 + LINE, 23.0 + 2.0 * LINE];
 
 /// The heights of the rows around the lanes.
@@ -284,7 +285,7 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Draws one slot for each answer that the round trip needs, on its client's lane.
+    /// Draws one slot for each answer that the round trip needs, on the lane of the transaction's client.
     fn slots(&mut self, band: Slot, round: &Round<'_>, is_second: bool) {
         let step = ((band.width - 8.0) / f64::from(round.needed.max(1)))
             .min(0.6 * self.grid.pitch + 1.0)
@@ -413,8 +414,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Adds a button for each later phase that the transaction has begun, if it fits. It kills the coordinator just
-    /// before that phase.
+    /// Adds a button that kills the coordinator just before a phase, for each phase after the first that the transaction
+    /// has begun. A button that doesn't fit is left out.
     fn buttons(&mut self, transaction: &Transaction<'_>) {
         let names = self.moment.history.world().names();
         for pair in transaction.begun(self.now).windows(2) {

@@ -11,9 +11,9 @@ use crate::sim::trace::{TraceEvent, TraceKind, find, place as place_of_event};
 use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
-/// A longer transaction shows only this many round trips around the cursor.
+/// The most round trips shown for one transaction. A longer transaction shows those around the cursor.
 const ROUNDS_MAX: usize = 9;
-/// Two widths, in columns: the room for a client's request, and the gap between two moments.
+/// The room for a client's request before its first round trip, in columns. `APART` is the gap between two moments.
 pub(super) const LEAD: f64 = 0.4;
 const APART: f64 = 0.2;
 
@@ -26,8 +26,8 @@ pub(crate) struct Transaction<'a> {
     pub began: Option<SimTime>,
     /// The position of the transaction's first column, in columns from the picture's left.
     pub left: f64,
-    /// The leftmost position for the reply to the client: the right edge of the rival transaction's last round trip
-    /// that ended before that reply.
+    /// The leftmost position at which the reply to the client may be drawn. It's the right edge of the other transaction's
+    /// last round trip to end before this reply.
     pub replies_after: f64,
     /// The time from the earlier transaction's last round trip to this one's start. `None` for the earlier one, or if
     /// they overlap.

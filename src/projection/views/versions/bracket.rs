@@ -22,8 +22,8 @@ pub(super) struct Bracket {
 }
 
 impl Bracket {
-    /// Places a bracket for the first context that covers several siblings, and removes its clients from `readings`.
-    /// Returns `None` if there's no room, and the clients then keep a pin on each sibling.
+    /// Places a bracket around the siblings of the first context that covers several, and removes the clients with that
+    /// context from `readings`. Returns `None` if there's no room. Those clients then keep a separate pin on each sibling.
     pub fn fit(
         sheet: &Sheet<'_>,
         graph: &Graph<'_>,
@@ -88,7 +88,8 @@ impl Bracket {
     }
 }
 
-/// Returns the box around these versions, unless a bracket would cross an arrow or take in another sibling.
+/// Returns the bounding box of the versions at the indexes `read`. Returns `None` if a bracket around them would cross an
+/// arrow or enclose another sibling.
 fn span(graph: &Graph<'_>, read: &[usize]) -> Option<Slot> {
     let family = &graph.family;
     let span = read.iter().map(|at| graph.boxes[*at]).reduce(|one, other| {

@@ -16,11 +16,12 @@ use crate::text::page::version_view::{self as words, Fate};
 use crate::text::page::{is_setup, pieces};
 
 const SHOWN_MAX: usize = 12;
-/// A generation's least and greatest width, with the gap for arrows after it.
+/// The least and greatest width of a column, which holds one generation of versions. Both include the gap for arrows after
+/// the column.
 const COLUMN: (f64, f64) = (116.0, 210.0);
 const GAP: f64 = 26.0;
 const CAPTION: f64 = 15.0;
-/// The room below a cart that has no pin.
+/// The height kept below a version's box if it has no pin, the marker for a client's context.
 const NO_PIN: f64 = 3.0;
 const LEGEND: f64 = 18.0;
 /// The smallest height that a lane can have: enough for a cart of two lines, without a caption or pins.
@@ -38,7 +39,8 @@ const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 struct Detail {
     letters: f64,
     listing: Listing,
-    /// The room above a cart for its caption, and below it for pins.
+    /// The height kept above a version's box for its caption. The next field, `pin`, is the height kept below the box for
+    /// pins.
     caption: f64,
     pin: f64,
 }
@@ -72,7 +74,8 @@ pub(super) struct Graph<'a> {
     /// The width left of the first generation. It's 0 unless the empty key is drawn there.
     margin: f64,
     has_captions: bool,
-    /// The gap between a caption and its cart. It leaves room for the frame around a version that a lesson compares.
+    /// The gap between a version's caption and its box. It leaves room for the frame around a version that a lesson
+    /// compares.
     lift: f64,
     legend: Option<Slot>,
 }
@@ -83,7 +86,8 @@ pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
 }
 
 impl<'a> Graph<'a> {
-    /// Lays out as many versions as fit. It drops older versions before it takes room from the pins.
+    /// Lays out as many versions as fit in `room`. If space is short, it leaves out older versions before it shrinks the
+    /// room for pins, which mark the clients' contexts.
     pub fn fit(sheet: &Sheet<'_>, lineage: &Lineage<'a>, room: Slot) -> Self {
         let mut most = lineage.count().min(SHOWN_MAX);
         let mut readings = &lineage.readings[..];
@@ -127,7 +131,7 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// Places the carts, and returns whether they fit.
+    /// Places the versions' boxes in `room`, and returns whether they fit.
     fn arrange(
         &mut self,
         sheet: &Sheet<'_>,
@@ -376,8 +380,8 @@ impl<'a> Graph<'a> {
         Some(slot)
     }
 
-    /// Writes a version's fate, such as "sibling", at the first free spot: at its right if no arrow leaves there, below
-    /// it, or at its left.
+    /// Writes a version's fate, such as "sibling", next to its box. Takes the first free spot: right of the box (unless an
+    /// arrow leaves there), below it, or left of it.
     fn write_fate(
         &self,
         sheet: &mut Sheet<'_>,

@@ -34,8 +34,8 @@ pub(super) fn generations(parents: &[Vec<usize>]) -> Vec<usize> {
     generations
 }
 
-/// Returns the last step along its lane that a version or its arrows occupy. A version without children keeps its lane
-/// forever.
+/// Returns the last step that version `of`, or an arrow from it, occupies in its lane. Returns `usize::MAX` for a version
+/// without children, which keeps its lane forever.
 pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> usize {
     let children = parents.iter().zip(steps).filter(|(own, _)| own.contains(&of));
     children.map(|(_, step)| step - 1).max().unwrap_or(usize::MAX)
@@ -54,7 +54,8 @@ pub(crate) fn assign(parents: &[Vec<usize>], steps: &[usize]) -> Vec<usize> {
     lanes
 }
 
-/// Returns how many lanes or steps these positions take.
+/// Returns how many lanes or steps are needed to hold these positions: the largest position plus one, or 0 if there are
+/// none.
 pub(super) fn span(positions: &[usize]) -> f64 {
     positions.iter().max().map_or(0.0, |last| (last + 1) as f64)
 }

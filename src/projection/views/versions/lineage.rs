@@ -169,7 +169,8 @@ impl<'a> Lineage<'a> {
             .count()
     }
 
-    /// Returns true once the user has picked two versions that have counters, unless a lesson has its own table.
+    /// Returns true if the view compares two versions counter by counter. It does once the user has picked two versions
+    /// that have clocks, unless a lesson compares its own pair.
     pub fn compares_counters(&self) -> bool {
         self.picked.len() == 2 && self.lined_up.is_none() && self.order.has_clocks()
     }
@@ -178,7 +179,7 @@ impl<'a> Lineage<'a> {
         self.picked.contains(&entry.place)
     }
 
-    /// Returns a version as its chip shows it.
+    /// Returns what a version's chip displays, such as its value, color and clock.
     pub fn cart(&self, entry: &Entry<'_>) -> HeldValue {
         let source =
             Source { index: self.moment.index, world: self.world, key: self.moment.key.id };
@@ -196,8 +197,8 @@ impl<'a> Lineage<'a> {
         HeldValue { color: Some(entry.written.letter), difference, clock, is_expired, ..cart }
     }
 
-    /// Returns the clock that the store keeps for a version. If all siblings share one clock, it's the clock of a copy
-    /// that holds the version, or the joint clock of the siblings that a later write replaced.
+    /// Returns the clock that the store keeps for a version. If siblings share one clock, a live version gets the clock of
+    /// a copy that holds it. A replaced version gets the joint clock of all the siblings that were replaced with it.
     fn stored_clock(&self, place: usize, version: &Version) -> VectorClock {
         if self.order != Order::Clocks {
             return version.clock();
@@ -317,8 +318,8 @@ impl<'a> Lineage<'a> {
         copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
     }
 
-    /// Returns true if this version lost to the timestamp of an earlier write. It can't rely on the checker, which
-    /// stops counting such a write as lost once a later write would have replaced it anyway.
+    /// Returns true if this version lost to an earlier write's timestamp. The checker's list of lost writes can't answer
+    /// this, because it drops a write once a later write would have replaced it anyway.
     fn lost_to_earlier(&self, version: &Version) -> bool {
         let request = |version: &Version| self.moment.index.ledger.get(version.origin);
         let made_at = |version: &Version| request(version).map(made_at);

@@ -36,7 +36,7 @@ struct Copies<'a> {
     has_merged: bool,
     /// Whether `sides` has several copies, none of which includes all the others.
     is_concurrent: bool,
-    /// Whether a lesson hides the merge's result, such as before it asks for it.
+    /// Whether a lesson hides the result of the merge, for example because the learner has yet to predict it.
     is_withheld: bool,
     has_sentences: bool,
 }
@@ -67,7 +67,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> O
     Some(sheet.finish(description))
 }
 
-/// Returns the key's different copies, each with its holders.
+/// Returns each distinct state of the key's set or counter, with the nodes that hold it.
 fn held(moment: Moment<'_>, facts: &Facts) -> Vec<Side> {
     let (world, key) = (moment.history.world(), moment.key.id);
     let mut sides: Vec<Side> = Vec::new();
@@ -150,8 +150,8 @@ impl<'a> Copies<'a> {
         self.sides.len() > 1
     }
 
-    /// Returns a copy's label. It names the last writer if the copies are concurrent and each has its own, and
-    /// otherwise the nodes that hold it.
+    /// Returns a copy's label. If the copies are concurrent and have different last writers, the label names this copy's
+    /// last writer. Otherwise it names the nodes that hold the copy.
     fn label(&self, side: &Side) -> String {
         let is_own = self.sides.windows(2).all(|pair| pair[0].client != pair[1].client);
         let name = |node: &NodeId| self.names.node(*node);
@@ -176,7 +176,8 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Writes the title and the rule, as far as they leave the height `needed` below them. Returns the rest of the room.
+/// Draws the title and the rule at the top of `room`, omitting whichever would leave less than the height `needed` below
+/// them. Returns the remaining room.
 fn heading(
     sheet: &mut Sheet<'_>,
     room: Slot,
@@ -199,7 +200,7 @@ fn heading(
     room.band(down, room.height - down)
 }
 
-/// Writes as many whole sentences as fit.
+/// Draws as many whole sentences as fit into `room`, wrapping each to its width.
 fn paragraph(sheet: &mut Sheet<'_>, room: Slot, anchor: Anchor, sentences: &[(Style, String)]) {
     let mut down = 0.0;
     for (style, sentence) in sentences {

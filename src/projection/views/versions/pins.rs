@@ -9,15 +9,15 @@ use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view::{self as words, Knowledge};
 
 pub(super) const HEIGHT: f64 = 19.0;
-/// How far from a cart's left edge a pin is stuck into it.
+/// The distance from a cart's left edge to the point where a pin's stem touches the cart.
 const STEM: f64 = 24.0;
-/// The room before a pin's words, with its icon, and after them.
+/// The space before a pin's text, which includes its icon. `AFTER` is the space after the text.
 const BEFORE: f64 = 20.0;
 const AFTER: f64 = 7.0;
 const GAP: f64 = 3.0;
 const WORDS: Style = Style { size: TEXT_SMALL, role: Role::OnSolid, ..NAME };
 
-/// One pin, shared by the clients that know the same versions.
+/// A label pinned to a version, which names the clients that know it. Clients that know the same versions share one pin.
 pub(super) struct Pin<'a> {
     clients: Vec<&'a str>,
     knowledge: Knowledge,
@@ -43,7 +43,7 @@ impl<'a> Pin<'a> {
     }
 }
 
-/// Groups the clients into pins: one pin for each way in which they came to know a version.
+/// Groups the clients by how they came to know a version. Each group shares one pin, a label beside that version.
 fn by_knowledge<'a>(readings: &[&'a Reading]) -> Vec<Pin<'a>> {
     let mut pins: Vec<Pin<'a>> = Vec::new();
     for reading in readings {
@@ -63,7 +63,8 @@ enum Arrangement {
     Beside,
 }
 
-/// Returns each pin's place and text. `length` is the index of the wording to use.
+/// Returns the position and text of each pin, a label that names the clients who know a version. `length` is the index of
+/// the wording to use.
 fn arrange(
     sheet: &Sheet<'_>,
     cart: Slot,
@@ -89,7 +90,7 @@ fn arrange(
     pins.iter().map(place).collect()
 }
 
-/// Draws the pins where they cover nothing, and adds them to `taken`.
+/// Draws the pins, the labels that say which clients know a version, where they cover nothing. Adds their areas to `taken`.
 pub(super) fn draw(
     sheet: &mut Sheet<'_>,
     graph: &Graph<'_>,

@@ -74,7 +74,7 @@ fn draw_seat(sheet: &mut Sheet<'_>, room: Slot, name: &str, holder: Option<&str>
     sheet.text(back.inset(4.0, 0.0), Anchor::Middle, LARGE, &[holder.unwrap_or(words::FREE)]);
 }
 
-/// Lists the seat's requests so far, and those that a lesson's step is about to send.
+/// Lists the requests so far for the shown key (a seat), followed by those that a lesson's step is about to send.
 fn rows(moment: Moment<'_>) -> Vec<Row> {
     let world = moment.history.world();
     let sent = moment

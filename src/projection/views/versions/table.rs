@@ -197,7 +197,7 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Says under each counter which of the compared versions is ahead.
+    /// Draws the table's footer, which says for each counter which of the two compared versions is ahead.
     fn foot(&self, sheet: &mut Sheet<'_>, row: Slot) {
         let Some([upper, lower]) = &self.pair else { return };
         if self.left_out > 0 {

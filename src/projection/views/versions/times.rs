@@ -16,9 +16,9 @@ use crate::time::SimTime;
 
 const WIDTH_MAX: f64 = 760.0;
 const SHOWN_MAX: usize = 6;
-/// The least width for one time.
+/// The least width of the column that each distinct time gets on an axis.
 const COLUMN: f64 = 72.0;
-/// The height of a cart, and the distance between the lines of writes that share a time.
+/// The height of a cart. `APART` is the distance between the lines of writes that share a time.
 const CART: f64 = 22.0;
 const APART: f64 = 9.0;
 /// The least and greatest height of a line of text.
@@ -62,7 +62,7 @@ fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
         .then(|| (words::offset(world.names().endpoint(by), shown, cause), offset_us))
 }
 
-/// A write and its place on both axes.
+/// A write and its place on the real-time axis and on the timestamp axis.
 struct Write<'a> {
     entry: &'a Entry<'a>,
     real_us: Option<i64>,
@@ -288,8 +288,8 @@ impl Write<'_> {
     }
 }
 
-/// Labels each line of a write whose clock was wrong, where the label covers no other label or line. Returns a label
-/// that found no place, if any.
+/// Labels the line of each write whose clock was wrong with the clock's offset, at a place that covers no other label or
+/// line. Returns the text and hue of a label that found no place, if any.
 fn offsets<'a>(
     sheet: &mut Sheet<'_>,
     lineage: &Lineage<'_>,

@@ -32,7 +32,8 @@ fn is_brief(lineage: &Lineage<'_>) -> bool {
         && !defies_counters(lineage)
 }
 
-/// Returns true if the compared versions are concurrent, although their counters order them.
+/// Returns true if the two compared versions are concurrent, although their clocks' counters alone would put one before the
+/// other.
 pub(super) fn defies_counters(lineage: &Lineage<'_>) -> bool {
     lineage.pair.is_some_and(|pair| needs_dots(lineage, pair))
 }
@@ -133,7 +134,7 @@ impl Comparison {
     }
 }
 
-/// Returns an item that a merge brought back, and who had removed it.
+/// Returns an item that a merge of siblings brought back into the cart, and the name of the client that had removed it.
 pub(super) fn returned<'a>(lineage: &Lineage<'a>, merge: &Entry<'a>) -> Option<(&'a str, &'a str)> {
     let all = lineage.moment.index.versions.get(&lineage.moment.key.id)?;
     let siblings = || merge.written.parents.iter().map(|at| &all[*at]);

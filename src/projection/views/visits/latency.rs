@@ -33,7 +33,7 @@ impl Axis {
         }
     }
 
-    /// Draws one panel's dots and percentiles. Returns the figures that it has written.
+    /// Draws one panel's latency dots and percentiles. Returns the text of the numbers that it has drawn.
     pub(super) fn draw(
         &self,
         sheet: &mut Sheet<'_>,

@@ -36,8 +36,8 @@ pub(super) fn moved(scope: &mut Scope<'_>, given: &Moved, place: &Place<'_>) -> 
     Some(Expected::Ring { claim, copies: given.copies.unwrap_or(false), is })
 }
 
-/// Validates an expected number or range: for actual values from `least` to `most`, it must be able to both pass and
-/// fail.
+/// Validates an expected number or range. Reports an error unless the expectation can both pass and fail, given that the
+/// actual value is between `least` and `most`.
 pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: Measure,

@@ -15,7 +15,8 @@ pub(super) struct Observed {
     sent: [u64; MessageKind::ALL.len()],
     /// How many of the traffic's messages were sent, and neither delivered nor lost yet.
     outstanding: u32,
-    /// A hash of when and how each request ended. It stands in for the dropped events in the fingerprint.
+    /// A hash of when and how each of the traffic's requests ended. The trace drops the traffic's events, so the run's
+    /// fingerprint uses this hash instead.
     digest: u64,
     /// The number of the traffic's last event that made a node act.
     trigger: Option<u32>,
@@ -66,7 +67,7 @@ impl Observed {
 }
 
 impl Shop {
-    /// Returns the traffic's messages by kind.
+    /// Returns how many messages of each kind the shop's traffic has sent, leaving out kinds with none.
     pub(crate) fn sent(&self) -> impl Iterator<Item = (MessageKind, u64)> {
         MessageKind::ALL.into_iter().zip(self.observed.sent).filter(|(_, count)| *count > 0)
     }
@@ -89,7 +90,7 @@ impl Shop {
         }
     }
 
-    /// Returns true if the message belongs to the traffic.
+    /// Returns true if the message is part of the shop's traffic.
     pub(crate) fn owns(&self, message: &Message) -> bool {
         self.is_own(Subject::of_message(message), None)
     }

@@ -22,7 +22,7 @@ pub(super) struct Visit {
     began: SimTime,
     /// When its current request began.
     asked_at: SimTime,
-    /// The number of the earliest visit that wrote something which this visit read or should have read.
+    /// The number of the earliest visit whose write this visit read or should have read.
     first_visit: u32,
     put: Option<SentPut>,
 }
@@ -75,7 +75,7 @@ impl Shop {
         Some(Request::get(number, Phase::Reload, visit.key))
     }
 
-    /// Takes note that a request was sent to a node. A put begins when that first happens.
+    /// Notes that a request was sent to a node. A visit's put counts as begun the first time that it's sent.
     pub(super) fn note_sent(&mut self, op: OpId, now: SimTime) {
         let Some((number, Phase::Save)) = visit_of(op) else { return };
         let Some(visit) = self.visits.get_mut(&number).filter(|it| it.put.is_none()) else {
@@ -193,8 +193,8 @@ impl Shop {
     }
 }
 
-/// Returns the limit that a cart exceeds, if any: on siblings or on clock entries. Every request costs time and memory
-/// in proportion to both counts.
+/// Returns the limit that a cart exceeds, if any: too many siblings, or too many clock entries. The limits exist because
+/// every request costs time and memory in proportion to both counts.
 fn limit_of(cart: &Record) -> Option<Closing> {
     let siblings = (cart.siblings.len() > CART_SIBLINGS_MAX).then_some(Closing::Siblings);
     siblings.or((cart.clock.entries().len() > CART_CLOCK_MAX).then_some(Closing::Clock))

@@ -42,7 +42,7 @@ pub(super) fn next_coordinator(
 #[derive(Properties, PartialEq)]
 pub(super) struct CoordinatorChoiceProps {
     pub client: u16,
-    /// `None` lets the client pick a node.
+    /// The chosen coordinator. `None` lets the client pick a node.
     pub chosen: Option<u16>,
     pub coordinators: Rc<[NodeName]>,
     pub asks_directly: bool,

@@ -165,7 +165,8 @@ async fn bytes_of(file: File) -> Option<Vec<u8>> {
     gloo_file::futures::read_as_bytes(&file).await.ok()
 }
 
-/// Calls a method that takes callbacks for its result and its error.
+/// Calls the JavaScript method `name`, which takes a success and an error callback. Returns its result, or `None` on an
+/// error.
 async fn reply(object: &JsValue, name: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |resolve, reject| {
         drop(call(object, name, &Array::of2(&resolve, &reject)))

@@ -15,7 +15,8 @@ use strum::VariantArray;
 use yew::prelude::*;
 
 pub(crate) const OPEN_RISKS: &str = "open-risks";
-/// The longest level name that fits a phone's bar at a field's font size. `LOCAL_QUORUM`, for example, doesn't.
+/// The most letters of a consistency level's name that fit in the quorum bar on a phone, at a field's font size.
+/// `LOCAL_QUORUM`, for example, doesn't fit.
 const LEVEL_LETTERS_MAX: usize = 6;
 const MENU: &str = "quorum-menu";
 
@@ -26,7 +27,7 @@ pub(crate) struct QuorumBarProps {
     pub has_levels: bool,
     /// Whether the run uses last write wins, although its preset uses vector clocks.
     pub has_other_rule: bool,
-    /// Why the sloppy switch has no effect.
+    /// Why the switch for sloppy quorums has no effect, or `None` if it has one.
     pub idle_sloppy: Option<&'static str>,
     pub preset: &'static str,
     pub form: BarForm,

@@ -16,7 +16,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct RowProps {
     pub row: Rc<StepRow>,
-    /// Whether it begins after the playhead.
+    /// Whether the row's step begins after the playhead.
     pub is_ahead: bool,
     pub is_current: bool,
     /// Whether the step belongs to a lecture's scene. If so, its row can't be opened before it has played.

@@ -15,10 +15,11 @@ use yew::prelude::*;
 pub(super) const TEXT_AREA: &str = "story-text";
 pub(super) const TEXT_BUTTON: &str = "open-text";
 const NOTES: &str = "story-notes";
-/// How long typing must stop to count as a pause. It's longer than a slow typist's gap between two keys of a word.
+/// How long typing must stop to count as a pause. It's longer than a slow typist's gap between two keystrokes within a
+/// word.
 const PAUSE_MS: u32 = 400;
-/// The longest result that fits on one line. A longer one gets two lines, and beyond `TWO_LINES_LETTERS` it's shown
-/// below the text.
+/// The longest result, in characters, that fits on one line. A longer result gets two lines, and one longer than
+/// `TWO_LINES_LETTERS` is shown below the text.
 const ONE_LINE_LETTERS: usize = 14;
 const TWO_LINES_LETTERS: usize = 26;
 

@@ -19,7 +19,7 @@ use yew::prelude::*;
 const LEAST: i32 = 80;
 /// A press this close to an arrow's head picks that arrow, rather than one that starts there.
 const GRIP: i32 = 120;
-/// How far to the right of an event a dragged head snaps.
+/// How far to the right of an event a dragged arrow's head snaps, in tenths of a pixel.
 const AFTER: i32 = 140;
 /// A drag scrolls the window once the pointer is this close to its edge.
 const EDGE: i32 = 240;
@@ -53,7 +53,7 @@ impl DragProps {
         })
     }
 
-    /// Lists the visible places that the head can snap to: each one's x, event and name.
+    /// Lists the visible places that the dragged arrow's head can snap to, as (x, trace event, name).
     fn places(&self) -> impl Iterator<Item = (i32, u32, &Rc<str>)> {
         let window = self.sequence.window;
         self.picked.iter().flat_map(|it| &it.places).filter_map(move |(event, name)| {

@@ -33,7 +33,7 @@ pub(super) struct Holding {
     pub events: Range<u32>,
     pub state: State,
     value: String,
-    /// The index of the request that wrote it.
+    /// The index of the request that wrote the value that the replica holds.
     pub written_by: Option<usize>,
 }
 
@@ -136,7 +136,8 @@ impl Replicas {
         all.iter().all(is_true).then_some(found)
     }
 
-    /// Starts a new stretch on each replica's band whose value or state changes at this event.
+    /// Records what each replica holds at `event`. If a replica's value or state has changed, a new segment begins on its
+    /// band in the History view.
     fn note(&mut self, moment: Moment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
         let policy = &moment.history.world().cluster().policy;
         let copies = all.iter().filter_map(|it| it.copy.as_ref());

@@ -46,8 +46,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Draws a round trip as one stroke, with a mark on each replica that answered. In narrow columns, two
-    /// requests' arrows would be a tangle.
+    /// Draws a Paxos round trip as one stroke, with a mark on each replica that answered. Separate arrows for two requests
+    /// would be unreadable in narrow columns.
     pub(super) fn votes(&mut self, round: &Round<'_>, is_second: bool) {
         let (x, start) =
             (self.grid.x(round.left.midpoint(round.right)), self.grid.client(is_second));

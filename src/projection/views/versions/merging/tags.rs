@@ -47,7 +47,8 @@ fn rows_in(height: f64) -> usize {
     truncate::<usize>((height - HEAD - FOOT + 0.5) / ROW).min(ROWS_MAX)
 }
 
-/// Lists a copy's items in the order they were first added, and those that it has removed.
+/// Lists the rows of a set's copy: its items in the order they were first added, including the removed items for which
+/// `shows_removed` is true.
 fn rows(copies: &Copies<'_>, state: &Crdt, shows_removed: impl Fn(&str) -> bool) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for item in copies.updates.all().filter_map(|op| op.update()?.item()) {
@@ -137,8 +138,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, room: Slot, copies: &Copies<'_>) -> St
     all.collect::<Vec<_>>().join(" ")
 }
 
-/// Stacks two copies' boxes, and draws arrows to the merged copy at their right. Returns the three boxes, and the area
-/// left for explanations.
+/// Places the boxes of two copies one above the other, and draws arrows to the merged copy's box at their right. Returns
+/// the three boxes, and the area left for explanations.
 fn stack(sheet: &mut Sheet<'_>, room: Slot, lists: &[List]) -> (Vec<Slot>, Slot) {
     let fitted =
         |list: &List, most: f64| height(list.rows.as_ref().map_or(1, Vec::len).min(rows_in(most)));

@@ -10,8 +10,8 @@ use std::collections::BTreeSet;
 const WRITES: u32 = 4;
 const SERVERS: u32 = 3;
 
-/// Plays the history that `choices` encodes. Each write picks a server, and then reads a replica that holds the
-/// first few writes of every server.
+/// Plays the history that `choices` encodes. Each write picks a server, and then reads a replica that holds the first few
+/// writes of every server. Returns each write's version, with the indexes of the writes that it had seen.
 fn play(mut choices: u32) -> Vec<(Version, BTreeSet<usize>)> {
     let mut choose = |count: u32| {
         let choice = choices % count;
