@@ -7,7 +7,7 @@ use std::{fs, io};
 /// The names of the articles. Each `NAME.md`, in any folder of `docs/`, becomes `NAME.html`.
 pub const NAMES: [&str; 2] = ["guide", "systems"];
 
-/// The anchor of the part whose paragraphs each define a term.
+/// The anchor of the article's section in which each paragraph defines a term.
 const TERMS: &str = "terms";
 
 /// How many characters of a table fit across a phone.
@@ -118,7 +118,7 @@ fn deployed(address: &str) -> Option<String> {
     NAMES.contains(&name).then(|| format!("{name}.html{fragment}"))
 }
 
-/// Returns the content of a paragraph in italics.
+/// Returns the HTML inside the block if it's a paragraph entirely in italics, which is how captions are written.
 fn caption(block: &[Event]) -> Option<String> {
     match block {
         [_, Event::Start(Tag::Emphasis), inner @ .., Event::End(TagEnd::Emphasis), _] => {
@@ -151,7 +151,7 @@ fn figure(path: &str, alt: &str, caption: &str, read: Reader) -> io::Result<Stri
     ))
 }
 
-/// Gives a definition the ID that the lesson list links to.
+/// Renders a paragraph that defines a term. It gets the HTML ID `term-NAME`, which the lesson list links to.
 fn term(block: &[Event]) -> String {
     let name = block.split(|event| *event == Event::End(TagEnd::Strong)).next().unwrap_or(block);
     let start = format!("<p class=\"term\" id=\"term-{}\">", anchor(&text(name)));

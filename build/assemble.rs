@@ -113,7 +113,8 @@ fn articles(root: &Path) -> Result<String> {
     Ok(format!("{html}<script>{}</script>\n", read(&root.join("www/single-file.js"))?))
 }
 
-/// Embeds a file that opens in its own tab. Browsers refuse to navigate to a data URL.
+/// Returns HTML that embeds `text` as a blob URL, for a file that opens in its own tab. A data URL won't do, because
+/// browsers refuse to navigate to one.
 fn blob(id: &str, media_type: &str, text: &str) -> String {
     format!(
         "<link id=\"{id}\" data-text='{}'><script>{{
@@ -161,7 +162,7 @@ fn read(file: &Path) -> Result<String> {
     fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))
 }
 
-/// Lists matching file names, sorted so that builds are reproducible.
+/// Lists the names of the files in `folder` that end with `ending`, sorted so that builds are reproducible.
 fn names(folder: &Path, ending: &str) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for entry in fs::read_dir(folder)? {

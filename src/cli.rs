@@ -172,7 +172,8 @@ impl CommandOutput {
         self.print_with(contained(&output).as_bytes())
     }
 
-    /// Prints bytes in any encoding, in place of the output.
+    /// Writes the bytes `output`, which needn't be UTF-8, to stdout instead of the stored text. Then prints the diagnostics
+    /// and returns the exit code.
     fn print_with(mut self, output: &[u8]) -> ExitCode {
         // Ignore a broken pipe, which is normal when piping to `head`.
         if let Err(error) = stdout().write_all(output).and_then(|()| stdout().flush())
@@ -186,7 +187,8 @@ impl CommandOutput {
     }
 }
 
-/// Escapes the direction controls in JSON, so that programs read them and terminals don't obey them.
+/// Replaces Unicode's text-direction control characters in JSON with `\u` escapes. A JSON parser still reads the same text,
+/// but a terminal doesn't reorder the output.
 fn escape_controls(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
     for letter in json.chars() {

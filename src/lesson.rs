@@ -146,7 +146,7 @@ struct Other {
 enum OtherSource {
     /// The answer is what the question's script gives if these steps run first.
     Changed(Script),
-    /// Written in the file.
+    /// The lesson file states the answer.
     Given(Answer),
 }
 

@@ -23,7 +23,7 @@ pub const SCENARIO_BYTES_MAX: u32 = 1_048_576;
 pub(crate) const FILE_BYTES_MAX: u32 = 2 * SCENARIO_BYTES_MAX + 3;
 /// The characters of a link's compressed run. Incompressible data grows by just over a third in base64.
 pub(crate) const LINK_PACKED_MAX: usize = 2 * SCENARIO_BYTES_MAX as usize;
-/// Settings per hand-written link. Each one parses a scenario.
+/// The most settings in a hand-written link. Applying each setting costs one parse of a scenario.
 pub(crate) const LINK_SETTINGS_MAX: usize = 64;
 /// Decimal places in an expectation's number, which is stored in millionths.
 pub(crate) const DECIMAL_PLACES_MAX: usize = 6;
@@ -52,9 +52,9 @@ pub(crate) const VISITS_MAX: u32 = 200_000;
 pub(crate) const VISITS_PER_SECOND_MAX: u16 = 1_000;
 /// Jobs a second per node: one in each microsecond.
 pub(crate) const CAPACITY_MAX: u32 = 1_000_000;
-/// Visits under way at once.
+/// The most shop visits under way at once.
 pub(crate) const SHOPPERS_MAX: u16 = 2_000;
-/// The number of seconds in which visits may begin: four hours. The shop keeps totals for each second.
+/// The most seconds of a run in which shop visits may begin: four hours. The shop keeps totals for each second.
 pub(crate) const SHOP_SECONDS_MAX: usize = 14_400;
 /// The siblings that a shopper may read. Riak refuses writes beyond the same number (`max_siblings`).
 pub(crate) const CART_SIBLINGS_MAX: usize = 100;
@@ -135,9 +135,10 @@ pub const WATCHES_MAX: u32 = 64;
 pub const JUDGED_OPERATIONS_MAX: usize = 256;
 /// Total steps across one expectation's trial runs.
 pub const TRIAL_STEPS_MAX: u64 = 50_000;
-/// Candidate operations tried when binding an expectation's names.
+/// The most candidate operations that are tried when binding an expectation's `as` names to operations.
 pub const CHOICES_MAX: u32 = 100_000;
-/// Total operations checked or tried as candidates, across all events and watched expectations.
+/// The most operations that expectations checked after every event may examine or try as candidates, summed over all events
+/// and all such expectations.
 pub const WATCHED_OPERATIONS_MAX: u64 = 2_000_000;
 
 const _: () = assert!(WATCHED_OPERATIONS_MAX > CHOICES_MAX as u64);

@@ -41,7 +41,7 @@ const READABLE_MAX: usize = 1_500;
 const EFFORT: u8 = 9;
 /// A deflate block without data (RFC 1951, section 3.2.4).
 const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xFF, 0xFF];
-/// The most ignored parts of a link that are reported. `LETTERS_MAX` limits the characters shown of each.
+/// The most parts listed in the message about a link's ignored parts. `LETTERS_MAX` caps the characters shown of each.
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
@@ -433,7 +433,7 @@ impl PartReader {
         Ok(())
     }
 
-    /// Applies `step=` to a built-in lesson, or returns it for an embedded one.
+    /// Applies the link's `step=` to a built-in lesson. For a lesson embedded in the link, returns the step's number.
     fn take_step(&mut self) -> Option<u32> {
         let written = self.step.take()?;
         match (&mut self.opens, written.parse()) {
@@ -444,7 +444,7 @@ impl PartReader {
         None
     }
 
-    /// Applies `seed=` to a practice question.
+    /// Applies the link's `seed=` part to the practice question that the link opens, or else lists the part as ignored.
     fn take_seed(&mut self) {
         let Some(part) = self.seed.take() else { return };
         let value = part.split_once('=').map_or("", |(_, value)| value);

@@ -104,7 +104,8 @@ impl Run {
         self.send(client, "merge", json!({"key": key, "rule": "union"}))
     }
 
-    /// Sends the client's later puts, gets and merges to this node only. Until then, it picks a node for each.
+    /// Sends the client's later puts, gets and merges to this node only. A client that hasn't been connected picks a node
+    /// for each request.
     pub fn connect(&mut self, client: &str, node: &str) -> Result<(), Problem> {
         let names = self.history().world().names();
         position("client", client, &names.clients)?;

@@ -42,7 +42,7 @@ pub enum StageView {
 }
 
 impl StageView {
-    /// In the order of the page's switch.
+    /// All views, in the order that the page's view switch lists them.
     pub(crate) const ALL: &[Self] = &[
         Self::Ring,
         Self::Sequence,

@@ -13,7 +13,7 @@ use quorumscope::time::{SimDuration, SimTime};
 
 const END: SimTime = SimTime(20_000_000);
 
-/// A cluster and its visits.
+/// A traffic benchmark: a cluster's setup, and the settings of the shop that runs on it.
 pub struct Shop {
     pub name: &'static str,
     setup: Setup,
@@ -21,12 +21,12 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// A thousand visits to five nodes that are infinitely fast.
+    /// Returns the benchmark of a thousand visits to five infinitely fast nodes.
     pub fn usual(latency_ms: u64) -> Self {
         Self { name: "traffic", setup: puts::setup(5, latency_ms), traffic: Traffic::default() }
     }
 
-    /// 150 visits a second to twelve nodes, whose queues overflow.
+    /// Returns the benchmark of 150 visits a second to twelve nodes, whose queues overflow.
     pub fn overloaded(latency_ms: u64) -> Self {
         let mut setup = puts::setup(12, latency_ms);
         setup.policy.capacity = Some(100);

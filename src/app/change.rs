@@ -39,7 +39,7 @@ impl From<ChangeMsg> for Msg {
     }
 }
 
-/// A finished message, and what can be done with it.
+/// A finished message that the user has picked, and the ways to drop or delay it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Picked {
     pub message: u64,
@@ -63,7 +63,7 @@ pub(crate) struct ChangeLine {
     pub offers: Vec<(&'static str, StoryMsg)>,
 }
 
-/// What the stage needs while its messages can be changed.
+/// The stage's state for dropping or delaying finished messages. It exists only while the user may do that.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ChangePanel {
     pub picked: Option<Rc<Picked>>,
@@ -110,8 +110,8 @@ impl Model {
         })
     }
 
-    /// Returns the line that describes a setting that the user has just changed, with a button that moves the change
-    /// into the setup.
+    /// Returns the line that replaces the headline when the user has just changed a setting. The line has a button that
+    /// moves the change into the setup, so that it applies from the run's start.
     fn line_of_setting(&self) -> Option<ChangeLine> {
         let (run, index) = (&self.history, self.history.done().len().checked_sub(1)?);
         let last = run.last_done().filter(|it| it.at == self.time)?;
@@ -190,7 +190,8 @@ impl Model {
         })
     }
 
-    /// Drops a message, or delivers it after a trace event.
+    /// Replays the story with one finished message changed. Delivers the message after the trace event `after`, or drops it
+    /// if `after` is `None`.
     pub(super) fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
         let finished = FinishedFlight::of(&self.history, FlightId(message))?;
         let fate = match after {

@@ -220,7 +220,7 @@ impl Model {
         Some(format!("{}&part={}", Page::Assignment.link(&assignment.code()), at + 1))
     }
 
-    /// Requests the lessons that the page needs and hasn't asked for.
+    /// Fetches the built-in lessons that the homework page needs and hasn't requested yet.
     pub(super) fn fetch_for_homework(&mut self) {
         let Catalog::There(listed) = &self.lessons.catalog else { return };
         let homework = &mut self.homework;

@@ -68,7 +68,7 @@ impl Model {
         Some(lessons.catalog.list(lessons.path, &lessons.progress))
     }
 
-    /// Returns true if the awaited lesson arrived, but this build can't read it.
+    /// Returns true if the lesson that was being fetched has arrived, but this build of the page can't read it.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn needs_reload(&self) -> bool {
         let awaited = self.lessons.current.awaited.as_ref();
@@ -218,7 +218,8 @@ impl Model {
         self.correct_name();
     }
 
-    /// Handles the result of fetching a lesson. Ignores stale responses.
+    /// Opens the lesson `name` from its fetched `text`, which is `None` if the fetch failed. Does nothing if the page is no
+    /// longer waiting for that lesson.
     fn open_fetched(&mut self, name: &str, text: Option<String>) {
         let awaited = self.lessons.current.awaited.as_mut().filter(|awaited| awaited.name == name);
         let Some(awaited) = awaited else { return };
@@ -381,8 +382,8 @@ impl Model {
         self.lessons.kept.merge(stored);
     }
 
-    /// Returns the link at which a new tab resumes the course: the link to the open lesson, or to the lesson list. Both
-    /// lead on, because a lesson's last screen and the list each offer the next lesson.
+    /// Returns the link at which a new tab resumes the course: the link to the open lesson, or to the lesson list. Either
+    /// link works after a lesson is finished too, because both a lesson's last screen and the list offer the next lesson.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn unfinished_lesson(&self) -> Option<String> {
         if self.shows_list() && self.homework.page.is_none() && !self.lessons.progress.is_empty() {
@@ -404,15 +405,15 @@ impl Model {
         self.lessons.kept = state::kept::KeptAnswers::read(stored);
     }
 
-    /// Returns the quorum mode to write next to a lesson's R and W.
+    /// Returns the quorum mode (strict or sloppy) to show next to a lesson's R and W, or `None` if the lesson shows none.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn lesson_mode(&self) -> Option<crate::dynamo::policy::QuorumMode> {
         let Offer { counts: [_, has_r, has_w], knows_mode, .. } = self.offer();
         self.system().mode.filter(|_| knows_mode && (has_r || has_w))
     }
 
-    /// Lists the rules that the lesson has switched off. Strict quorums are left out once [`Self::lesson_mode`]
-    /// names them.
+    /// Lists the rules that the lesson has switched off. The quorum mode is left out if `lesson_mode` returns it, because
+    /// the page then shows it next to R and W.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn rules_switched_off(&self) -> Vec<crate::dynamo::policy::Knob> {
         let open = self.shown_lesson().filter(|open| open.exercise.is_none());

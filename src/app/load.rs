@@ -16,7 +16,7 @@ use crate::sim::traffic::{Shop, Traffic};
 use crate::text::page::{scale, shop};
 use std::rc::Rc;
 
-/// A slowed node's capacity is divided by this.
+/// The factor by which slowing a node down divides its capacity.
 const SLOWDOWN: u32 = 5;
 /// The shop opens with at most this percentage of the visits that the nodes could serve.
 const OPENING_PERCENT: u64 = 70;

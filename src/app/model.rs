@@ -62,8 +62,8 @@ pub struct Model {
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) open_demo: Option<OpenDemo>,
-    /// Where to return to in the demo after a what-if. It's kept here because it outlives the demo's run, which
-    /// switching systems replaces.
+    /// Where to return to in the demo after a what-if. It's kept in the model rather than with the demo's run, because
+    /// switching systems replaces that run.
     pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
     pub(super) notices: Notices,
@@ -100,7 +100,7 @@ pub struct Playhead {
     pub at_edge: bool,
     /// True if the run is idle.
     pub quiet: bool,
-    /// True if acting here creates a branch.
+    /// True if the playhead is in the run's past, where a new command creates a branch.
     pub in_past: bool,
 }
 
@@ -282,7 +282,7 @@ impl Model {
         self.selection.withheld = self.withheld();
     }
 
-    /// Switches to the start of another run. Undo restores the current one.
+    /// Replaces the current run with `history`, shown at its start. Undo brings the replaced run back.
     pub(super) fn replace(&mut self, header: Header, history: History) {
         let before = self.put_on_stage(header, history);
         self.keep_replaced(before, self.history.commands().len());

@@ -56,7 +56,8 @@ impl ClocksForm {
         self.text = Some(text);
     }
 
-    /// Compares the clocks of a link, or the example if it has none.
+    /// Fills the form with `text`, the clocks from a link, and compares them. Compares the example's clocks if `text` is
+    /// empty.
     pub(super) fn open(&mut self, text: &str) {
         self.text = Some(text.to_owned()).filter(|text| !text.is_empty());
         self.compare();

@@ -13,7 +13,8 @@ use crate::text::page::history::EXAMPLE;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The greatest distance from a time in use to the next free time that a bar's end can move to, in tenths of a pixel.
+/// How far a bar's end moves at most when it goes from a time that the history uses to the unused time next to it, in
+/// tenths of a pixel.
 const STEP: i32 = 160;
 /// The most requests in a history that gets the full limit of search steps. Longer ones get fewer, because each step
 /// looks at every request, and every key press starts a search.
@@ -55,7 +56,7 @@ pub(crate) struct HistoryForm {
     drag: Option<BTreeMap<u64, i32>>,
 }
 
-/// How the typed text was understood.
+/// What the page shows to confirm how it understood a typed history.
 pub(crate) struct Reading {
     pub summary: String,
     /// One line for each client, listing its requests. Empty if that would only repeat the typed text.
@@ -78,8 +79,8 @@ impl HistoryForm {
         self.problem = None;
     }
 
-    /// Changes the typed history and rewrites its text. Does nothing if the text has an error, because that's
-    /// unfinished work.
+    /// Applies `change` to the typed history and rewrites the text to match. Does nothing while the text has an error, so
+    /// that the user's unfinished typing isn't overwritten.
     fn edit(&mut self, change: impl FnOnce(&mut TypedHistory) -> Option<()>) -> Option<()> {
         let old = &self.judged.as_ref().filter(|_| self.problem.is_none())?.history;
         let mut history = old.clone();
@@ -163,7 +164,8 @@ impl Model {
         (self.panel == Panel::OwnHistory && !self.is_in_lesson()).then_some(&self.history_form)
     }
 
-    /// Opens the card. An empty text keeps what was typed before, or else gives the example.
+    /// Opens the card for typing a history, with `text` in it. If `text` is empty, the card keeps what was typed before, or
+    /// shows the example if nothing was.
     pub(super) fn open_history(&mut self, text: &str) {
         let form = &mut self.history_form;
         if !text.is_empty() || form.text.is_empty() {
@@ -205,8 +207,8 @@ impl Model {
         }
     }
 
-    /// Returns the times that a bar's end can move to, each with its position in the picture. They're the times in use,
-    /// and those one unit before and after.
+    /// Returns the times that a bar's end can move to, each with its position in the picture. They're the times that the
+    /// history already uses, and the times one unit before and after each of those.
     fn times(&self) -> BTreeMap<u64, i32> {
         let mut used = BTreeMap::new();
         for button in &self.scene().stage.drawing.buttons {

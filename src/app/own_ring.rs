@@ -41,7 +41,7 @@ impl RingForm {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OwnRingCard {
     pub text: String,
-    /// Why the last attempt failed.
+    /// Why the last attempt to start a run from the typed ring failed.
     pub problem: Option<String>,
     /// The current ring's range and N, as text. `None` unless the setup specifies the ring's tokens.
     pub summary: Option<String>,

@@ -16,7 +16,8 @@ use crate::sim::world::World;
 use crate::text::page::risks as words;
 use std::rc::Rc;
 
-/// How much work the search for answers does in each frame, in steps. This many take about 10 ms in a browser.
+/// How many steps the search for the "What can go wrong?" answers takes in each frame. This many take about 10 ms in a
+/// browser.
 const STEPS_IN_A_FRAME: u64 = 2_000;
 
 /// Plays a risk's example.
@@ -99,7 +100,7 @@ impl RiskReport {
     }
 }
 
-/// The cached report and its panel, with the header and the cluster that they were made for.
+/// The cached "What can go wrong?" report and its panel, with the run's header and the cluster that they were computed for.
 #[derive(Debug)]
 struct Known {
     header: Rc<Header>,

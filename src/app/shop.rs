@@ -7,11 +7,11 @@ use crate::sim::command::Command;
 use crate::sim::traffic::{Shop, Traffic};
 use crate::text::page::shop as words;
 
-/// The speed multiplier at which the default speed is real time.
+/// The multiplier that turns the default playback speed into real time: one simulated second per real second.
 const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
 
-/// The extra speed multiplier while a lesson waits for the last visits after the shop has closed. Its chart hardly
-/// changes then.
+/// The extra speed multiplier while a lesson waits for the last visits after the shop has closed. The lesson's chart hardly
+/// changes during that wait.
 const AFTER_CLOSING: u64 = 4;
 
 /// What the shop's card and its button show.
@@ -66,7 +66,7 @@ impl Model {
         has_changed
     }
 
-    /// Returns the speed multiplier, if the traffic sets the pace.
+    /// Returns the playback speed multiplier while shop traffic makes the run play in real time, and otherwise `None`.
     pub(in crate::app) fn traffic_pace(&self) -> Option<u64> {
         let hurries = |shop: &Shop| self.is_in_lesson() && !shop.is_open();
         in_real_time(&self.history)

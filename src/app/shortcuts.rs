@@ -130,7 +130,7 @@ impl KeyChoice {
         !key.is_single() || !(self.all_off || self.off.contains(key.shown))
     }
 
-    /// Enables or disables one character key.
+    /// Toggles the shortcut key whose label is `shown` between enabled and disabled.
     pub fn switch(&mut self, shown: &'static str) {
         if !self.off.remove(shown) {
             self.off.insert(shown);

@@ -37,7 +37,8 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StoryMsg {
-    /// Opens a row and goes to its end, or closes it again.
+    /// Expands a step's row and moves the playhead to the step's end. If the row is already expanded and the playhead is
+    /// there, collapses it.
     Toggle(StepId),
     Edit(StepId, RowEdit),
     /// Moves the playhead to a row's end, and opens **Add a step**.
@@ -90,8 +91,8 @@ impl From<TextMsg> for Msg {
 }
 
 impl Model {
-    /// Makes actions in the bar and on the stage insert steps. Without this, acting in the past only creates a branch,
-    /// as the released API does.
+    /// Makes the user's actions in the bar and on the stage insert steps into the list of steps. Until this is called, an
+    /// action in the past creates a branch instead, which is what users of the released API expect.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn follow_list_rules(&mut self) {
         self.steps.is_on = true;
@@ -122,7 +123,8 @@ impl Model {
         }
     }
 
-    /// Says why the run can't be replayed, if it can't.
+    /// Returns the reason why the run can't be replayed with edited steps: it has traffic, is too long, or has messages
+    /// delivered by hand. Returns `None` if it can be.
     fn lock_of_run(&self) -> Option<Lock> {
         let (run, world) = (&self.history, self.history.edge_world());
         let holds_all = || run.commands().iter().any(|it| *it.command == Command::HoldAll);
@@ -143,8 +145,8 @@ impl Model {
             && self.lock().is_none()
     }
 
-    /// Returns true if actions in the bar and on the stage add steps to the list. In a demo they make a what-if
-    /// instead.
+    /// Returns true if the user's actions in the bar and on the stage add steps to the list of steps. In an unedited demo,
+    /// such an action starts a what-if instead.
     pub(in crate::app) fn adds_steps(&self) -> bool {
         self.steps.is_on && !self.is_scene_as_opened() && self.can_edit()
     }

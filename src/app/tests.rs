@@ -298,8 +298,8 @@ fn risk_messages() -> impl Strategy<Value = Msg> {
     prop::sample::select(<Risk as strum::VariantArray>::VARIANTS).prop_map(|it| ShowRisk(it).into())
 }
 
-/// Sends a message. A delay's target is changed to one that the message's menu offers, since a random number would
-/// rarely be valid.
+/// Sends `msg` to the model. If `msg` delays a network message, first changes the event to wait for to one that the page
+/// offers, since a random event number would rarely be valid.
 fn send(model: &mut Model, mut msg: Msg) {
     if let Msg::Change(ChangeMsg::Delay { message, after }) = &mut msg
         && let Some(picked) = changes::pick(model, *message).filter(|it| !it.places.is_empty())

@@ -182,7 +182,8 @@ pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
     Vec::new()
 }
 
-/// Returns true if the message can change what a put would write or replace while that put waits for the user's choice.
+/// Returns true if `msg` could change what a waiting put would write or replace. A put waits when the page has asked the
+/// user to make a choice about it.
 fn outdates_choice(msg: &Msg) -> bool {
     !matches!(
         msg,

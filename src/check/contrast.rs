@@ -48,8 +48,8 @@ pub(crate) enum Contrast {
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
     pub ledger: Ledger,
-    /// Maps each request whose step the varied run kept to its ID in that run. Without this map, requests are paired by
-    /// client and kind.
+    /// Maps a request's ID in the original run to its ID in the varied run, for each request whose step the varied run
+    /// kept. Without this map, requests are paired by client and kind.
     pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
 }
 

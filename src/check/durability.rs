@@ -66,7 +66,8 @@ struct PossibleWrite<'a> {
 }
 
 impl<'a> PossibleWrite<'a> {
-    /// Returns the write's state after the first `until` events.
+    /// Returns the write `op` as it stood after the first `until` trace events, or `None` if it can't have taken effect by
+    /// then.
     fn of(op: &'a OpRecord, until: u32) -> Option<Self> {
         let ended = op.completed_event.filter(|end| *end < until);
         let sent = op.sent.map(|(_, event)| event).filter(|event| *event < until);
@@ -85,15 +86,16 @@ impl<'a> PossibleWrite<'a> {
 }
 
 struct Survivors<'a> {
-    /// The writes in creation order, so that none replaces a later one.
+    /// The writes in the order in which they were created. A write can therefore only replace writes that come before it in
+    /// this list.
     writes: Vec<PossibleWrite<'a>>,
     held: BTreeSet<OpId>,
     holds_initial: bool,
     /// The dots of the surviving seeded versions.
     seeds: Vec<Dot>,
-    /// Whether a write also replaces everything acknowledged before it was invoked.
+    /// Whether a write also replaces every write that was acknowledged before it began.
     by_time: bool,
-    /// Events from this number on are ignored.
+    /// The first trace event to ignore. All later events are ignored too.
     until: u32,
 }
 

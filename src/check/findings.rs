@@ -64,15 +64,15 @@ impl Finding {
 /// The results for one run's recent replies.
 #[derive(Debug, Default)]
 pub struct Findings {
-    /// The branch, key and trace length at the last call.
+    /// The branch, key and trace length up to which the findings were last updated.
     position: Option<(BranchId, KeyId, u32)>,
     /// What was found for each reply checked so far, keyed by the reply's trace event and its request.
     checked: BTreeMap<(u32, OpId), Option<Finding>>,
 }
 
 impl Findings {
-    /// Returns the last few findings up to the cursor, newest first. They always include the last of the `lost` writes,
-    /// even if it's old, because a write can be lost long after its reply.
+    /// Returns the last few findings up to the cursor, newest first, each with its request. The result always includes the
+    /// last of the `lost` writes, even if that write is old, because a write can be lost long after its reply.
     pub fn newest(
         &mut self,
         history: &History,

@@ -76,7 +76,8 @@ fn agree(world: &World, key: Key, nodes: [NodeId; 2]) -> bool {
     }
 }
 
-/// Returns what will repair two replicas that differ and reach each other.
+/// Returns how two replicas that differ, but can reach each other, will be repaired: by anti-entropy, only by a read, or
+/// never.
 fn repair(world: &World) -> Forecast {
     let cluster = world.cluster();
     match cluster.policy.anti_entropy {

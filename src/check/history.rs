@@ -66,8 +66,8 @@ pub enum OperationOutcome {
     Unknown,
     /// Still running when the history ends. Treated like `Unknown`.
     Pending,
-    /// An implicit delete caused by a value expiring. Treated like `Unknown`, except that it replaces only
-    /// that value.
+    /// An implicit delete that happens when a value expires. Treated like `Unknown`, except that it replaces only the
+    /// expired value.
     ByItself,
 }
 
@@ -105,7 +105,7 @@ pub enum HistoryError {
     OutcomeContradictsCompletion(OperationId),
     /// A sequence number of this operation reaches [`Moment::SEQUENCE_LIMIT`].
     SequenceTooLarge(OperationId),
-    /// This operation's `made` is before its invocation or after its acknowledgment.
+    /// This operation's `made` moment is before its invocation or after its acknowledgment.
     MadeOutOfTime(OperationId),
     /// A context entry isn't an earlier write, or is a write that was refused.
     NotAnEarlierWrite {
@@ -204,8 +204,8 @@ impl KeyHistory {
         Self { returned: Some(of), ..self }
     }
 
-    /// Makes these writes compare-and-set operations: each takes effect only while the register holds the
-    /// given value, or nothing. A failed one belongs in the history as a read.
+    /// Turns the writes in `conditions` into compare-and-set operations. Each takes effect only if the register holds the
+    /// given value, or is empty if that is `None`. A compare-and-set that failed should be listed in the history as a read.
     #[must_use]
     pub fn with_conditions(self, conditions: BTreeMap<OperationId, Option<ValueId>>) -> Self {
         Self { conditions, ..self }

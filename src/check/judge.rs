@@ -210,8 +210,8 @@ fn operation(
     }
 }
 
-/// Returns the read that stands for a conditional write's last attempt, if its condition failed after a retry. Such a
-/// request is two operations: the earlier attempt is a write with an unknown outcome.
+/// Returns a read that models the last attempt of a conditional write, if the condition failed on a retry. The checkers see
+/// such a request as two operations: a write with an unknown outcome for the earlier attempt, and this read.
 fn read_of_retry(op: &OpRecord, values: &mut Values) -> Option<Operation> {
     (op.has_failed_condition() && op.is_write()).then(|| Operation {
         id: OperationId(op.op.with_attempt(1).0),
@@ -249,7 +249,8 @@ pub(super) fn was_refused(op: &OpRecord) -> bool {
     matches!(op.outcome, Some(Outcome::Unavailable | Outcome::NotLeader))
 }
 
-/// Returns false for a pending write that hasn't been sent yet.
+/// Returns true if the checkers should consider `op`. That's every operation except a pending write that hasn't been sent
+/// yet.
 pub(super) fn may_count(op: &OpRecord) -> bool {
     !op.is_write() || op.sent.is_some() || op.outcome.is_some()
 }
@@ -262,7 +263,7 @@ fn moment((at, event): (SimTime, u32)) -> Moment {
 pub(super) struct Held {
     /// The IDs of the surviving writes. Seeded versions appear as [`OperationId::INITIAL`].
     pub writes: BTreeSet<OperationId>,
-    /// The dots of the surviving seeded versions.
+    /// The dots of the initial (seeded) versions that still survive.
     pub seeds: Vec<Dot>,
 }
 

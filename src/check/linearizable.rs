@@ -16,8 +16,8 @@ use super::table::{Read, Table};
 use super::zones;
 use crate::sort::Sorted;
 
-/// The number of placements the search tries before giving up. This also bounds its memory, since each
-/// placement stores one link.
+/// How many times the search may place an operation in an order before it gives up. This also bounds its memory, because
+/// each placement stores one linked-list entry.
 pub const STEP_LIMIT: u32 = 500_000;
 
 /// The outcome of the linearizability check.

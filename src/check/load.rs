@@ -16,7 +16,7 @@ pub struct Part {
     pub whole: u128,
 }
 
-/// The low bits of a position that arc lengths ignore.
+/// How many low bits of a ring position are dropped when measuring an arc's length.
 const BITS_LEFT_OUT: u32 = 32;
 
 /// Returns the nodes that own tokens.

@@ -31,7 +31,7 @@ pub(crate) struct LostUpdate {
     pub event: u32,
 }
 
-/// An item that a put took out of an acknowledged cart, whether or not its client knew it.
+/// An item that a put removed from an acknowledged cart, whether or not the put's client had seen the item.
 #[derive(Clone, Copy)]
 struct Dropped<'a> {
     item: &'a Rc<str>,
@@ -160,7 +160,9 @@ fn unseen(
     Some(LostUpdate { put: put.op, write, items, event })
 }
 
-/// Returns true if `put` replaces the plain value of `write` in the ordinary way, without a race.
+/// Returns true if `put` is an ordinary overwrite of `write` and not a race. That means `write` stored a plain value and
+/// was acknowledged before `put` began, and the last get by the client of `put`, if any, returned that write or a newer
+/// one.
 fn overwrites(ledger: &Ledger, put: &OpRecord, write: &OpRecord) -> bool {
     let is_last_get = |op: &&OpRecord| {
         (op.client, op.key, op.kind) == (put.client, put.key, OpKind::Get)
@@ -175,7 +177,8 @@ fn overwrites(ledger: &Ledger, put: &OpRecord, write: &OpRecord) -> bool {
         && ledger.before(put.op).rfind(is_last_get).is_none_or(is_current)
 }
 
-/// Orders writes as the store does. Of equal timestamps, a tombstone wins, and then the larger value.
+/// Returns a sort key that orders writes as the store does. If timestamps are equal, a tombstone wins, and otherwise the
+/// larger value.
 fn rank(write: &OpRecord) -> (i64, bool, Option<&Value>, u32) {
     match (write.resolution, &write.written) {
         (Some(Resolution::Timestamp | Resolution::Siblings), Some(version)) => {

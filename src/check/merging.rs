@@ -52,7 +52,7 @@ impl Fault {
     }
 }
 
-/// A key's updates before a trace event.
+/// The updates that a set or a counter received before the trace event `until`.
 #[derive(Clone, Copy)]
 pub(crate) struct Updates<'a> {
     pub ledger: &'a Ledger,
@@ -72,7 +72,8 @@ fn amount(op: &OpRecord) -> i64 {
     op.update().map_or(0, Update::amount)
 }
 
-/// Returns true if a remove had seen an add. The add must also have come first, since a later add could reuse the tag.
+/// Returns true if `remove` had seen `add`: the remove covers the add's tag, and the add came first. The order matters
+/// because a later add could reuse the tag.
 pub(crate) fn saw(remove: &Run, add: &Run) -> bool {
     let tag = add.applied.effect.dot();
     add.event < remove.event && tag.is_some_and(|tag| remove.applied.effect.covers(tag))
@@ -105,7 +106,7 @@ impl<'a> Updates<'a> {
         self.adds(item).rfind(|(_, run)| run.applied.effect.dot() == Some(tag))
     }
 
-    /// Returns the last remove of `item` that may have dropped the tag of `add`.
+    /// Returns the last remove of `item` that had seen `add`, and so may have dropped the tag that `add` gave the item.
     pub fn remove_of(self, item: &str, add: &Run) -> Option<&'a OpRecord> {
         self.removes(item).rfind(|remove| remove.runs(self.until).any(|run| saw(run, add)))
     }
@@ -143,7 +144,8 @@ impl<'a> Updates<'a> {
         })
     }
 
-    /// Returns the totals that the clients' requests and replies allow, once all copies have merged.
+    /// Returns the range of totals that the counter may have once all copies have merged. An acknowledged increment counts
+    /// at least once, a refused one never, and any other at most once for each attempt.
     pub fn bounds(self) -> RangeInclusive<i64> {
         let (mut least, mut most) = (0_i64, 0_i64);
         for op in self.all() {
@@ -242,7 +244,8 @@ pub(crate) fn surviving(world: &World, at: SimTime, key: KeyId) -> Option<Rc<Rec
     reconcile::of_answers(versioning, world.surviving_copies(key, at))
 }
 
-/// Lists what is wrong with a set or a counter as of `at`. The ledger may extend past `world`.
+/// Lists what is wrong with a set or a counter at time `at`. Ignores anything in `ledger` that happened after the state
+/// `world`.
 pub(crate) fn faults(
     ledger: &Ledger,
     world: &World,
@@ -269,7 +272,8 @@ pub(super) fn missed_by(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
     Some(Updates::of_read(ledger, read).missed(state, read.invoked_event).last()?.0)
 }
 
-/// Judges a set or a counter. The fields that only a register has are undecided or empty.
+/// Returns the verdict for a key that holds a set or a counter. The verdict's fields that apply only to registers, such as
+/// linearizability, are left undecided or empty.
 pub(super) fn verdict(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Verdict {
     let id = |op: OpId| OperationId(op.0);
     let reads =

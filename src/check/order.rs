@@ -19,8 +19,8 @@ use std::collections::BTreeMap;
 pub enum VersionOrder {
     /// A write replaces the writes its context covers, directly or indirectly.
     Causal,
-    /// A write also replaces those acknowledged before it was invoked. Applies to last write wins, blind
-    /// overwrites and a single leader.
+    /// Besides the writes that its context covers, a write replaces all writes acknowledged before it was invoked. Applies
+    /// to last write wins, blind overwrites and a single leader.
     LastWriteWins,
 }
 
@@ -92,7 +92,8 @@ impl Supersession {
     }
 }
 
-/// The acknowledged writes in completion order. `reaches[n]` holds the first `n` and everything they replace.
+/// The acknowledged writes in completion order. `reaches[n]` is a bit set of the first `n` of these writes and every write
+/// that they replace.
 struct ByTime {
     acknowledged: Vec<(u64, usize)>,
     reaches: Vec<Vec<u64>>,
@@ -122,7 +123,7 @@ fn union(set: &mut [u64], other: &[u64]) {
     }
 }
 
-/// Returns the acknowledged writes in completion order.
+/// Returns the acknowledged writes in completion order, each as (position of its completion, index in `writes`).
 fn by_completion(writes: &[TableWrite]) -> Vec<(u64, usize)> {
     let mut acknowledged: Vec<(u64, usize)> = writes
         .iter()

@@ -50,7 +50,7 @@ impl Regularity {
     }
 }
 
-/// Checks each answered read independently.
+/// Checks whether the key behaves like a regular register, judging each answered read on its own.
 pub fn regular(history: &KeyHistory) -> Regularity {
     let table = Table::new(history);
     let irregular_reads = table

@@ -28,8 +28,8 @@ impl<Id: Copy> Returned<Id> {
     }
 }
 
-/// Returns the writes that a read's reply shows or implies. Returns `None` if the key behaved as a register, which keeps no
-/// siblings, at any time before the reply.
+/// Returns the writes that a read's reply shows or implies. Returns `None` if the key acted as a register at any time
+/// before the reply, meaning that it kept one version instead of siblings.
 pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId>> {
     let end = read.completed_event?;
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);

@@ -100,9 +100,9 @@ pub(crate) enum Cause {
     OnlyNode,
     NoLeader,
     NoMajority,
-    /// The put's quorum and the get's share no replica.
+    /// The put's quorum and the get's quorum share no replica.
     Gap,
-    /// The put's quorum and the get's share a replica, but the rule for conflicts lets the older copy win.
+    /// The put's quorum and the get's quorum share a replica, but the rule for conflicts lets the older copy win.
     OlderCopyWins,
     /// A put is saved as a hint, on no replica.
     OnlyHint,
@@ -112,7 +112,7 @@ pub(crate) enum Cause {
     OtherCenter,
     FollowerBehind,
     LeaderBehind,
-    /// The second get doesn't hear from any of the replicas that have the put.
+    /// A first get sees a put, but a later get doesn't hear from any of the replicas that have that put.
     OtherReplicas,
     OlderPutWins,
     HigherTimestamp,
@@ -133,7 +133,7 @@ pub(crate) struct Assessment {
     /// The fewest nodes that must be down, or disks that must be lost, for the risk to happen. It's set only if the example
     /// uses exactly that many.
     pub count: Option<usize>,
-    /// For a Yes, a story that shows the risk. For a No, the best failed attempt to show it.
+    /// If the answer is `Yes`, a story that shows the risk. If it's `No`, the best failed attempt to show the risk.
     pub story: Option<Story>,
 }
 
@@ -147,18 +147,18 @@ impl Assessment {
     }
 }
 
-/// The search for all six answers, which can pause between two runs.
+/// The search that answers, for each of the six risks, whether the settings allow it. It can pause between two trial runs.
 #[derive(Debug)]
 pub(crate) struct Survey {
     roles: Roles,
     search: Option<Search>,
-    /// The answers so far, in the order of the questions.
+    /// The answers so far, one for each risk, in the order in which the risks are asked about.
     pub assessments: Vec<Assessment>,
 }
 
 impl Survey {
-    /// Prepares the search that answers all six questions about what can go wrong. `setup` needs two clients, and a network
-    /// that loses nothing.
+    /// Prepares the search that finds out which of the six risks the settings allow. `setup` needs two clients, and a
+    /// network that loses nothing.
     pub fn new(preset: &'static str, setup: &Setup) -> Self {
         Self { roles: Roles::new(preset, setup), search: None, assessments: Vec::new() }
     }

@@ -46,13 +46,14 @@ pub(super) struct Rows {
 }
 
 impl Rows {
-    /// Returns true if some row lacks a cell. Otherwise each put should replace the whole row, and a mix of
-    /// two is an anomaly.
+    /// Returns true if some row lacks one of the key's cells. If every row has all cells, each put should replace the whole
+    /// row, so a row that mixes cells of two puts is an anomaly.
     pub fn are_partial(&self) -> bool {
         self.values.iter().any(|row| row.len() < self.names.len())
     }
 
-    /// Returns one cell's history. Each text of the cell is identified by the ID of the first row that holds it.
+    /// Returns the history of the cell `name`, as if the cell were a key. The value ID of each of its texts is the ID of
+    /// the first row that has that text in this cell.
     fn of_cell(&self, history: &KeyHistory, name: &str) -> Option<KeyHistory> {
         let cell = |value: &ValueId| {
             let text = self.values.get(value.0 as usize)?.get(name)?;
@@ -101,7 +102,8 @@ impl Rows {
         }
     }
 
-    /// Searches for one order of all requests. An order for each cell wouldn't show that puts are atomic.
+    /// Checks linearizability by searching for one order of all requests on whole rows. A separate order for each cell
+    /// wouldn't show that puts are atomic.
     pub fn linearizable(&self, history: &KeyHistory, step_limit: u32) -> Linearizability {
         let mut rows = self.values.clone();
         let mut ids: BTreeMap<Row, ValueId> = rows.iter().cloned().zip((0..).map(ValueId)).gather();
@@ -122,9 +124,9 @@ impl Rows {
         compare_and_set::search_among(history, &marked, step_limit, Some(&mut overlay))
     }
 
-    /// Returns the history's operations with each expiry turned into removals of the expired put's cells, and the cells of
-    /// each removal. A cell that another put set to the same text gets a removal of its own, because that other put may own
-    /// the cell by now.
+    /// Rewrites each expiry as writes that remove the expired put's cells. Returns the history's operations after that
+    /// rewrite, and the cells that each removal deletes. If another put set a cell to the same text, that cell gets a
+    /// separate removal, because it may hold the other put's write by then.
     fn with_marked_expiries(&self, history: &KeyHistory) -> (Vec<Operation>, Vec<Row>) {
         let puts = history.operations().iter().filter_map(|put| match put.kind {
             OperationKind::Write { value } => Some((put.id, &self.values[value?.0 as usize])),

@@ -18,8 +18,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::linearizable::{Access, Replies};
 use super::table::{INITIAL, NEVER, RegisterContent, Table};
 
-/// The size of a configuration's bit set, at 64 concurrent operations per word. The search gives up beyond
-/// that.
+/// The number of 64-bit words in a bit set of running operations, which has one bit per operation. The search gives up if
+/// more operations run concurrently than the set has bits.
 const WORDS: usize = 4;
 
 /// What the search found.
@@ -33,7 +33,7 @@ pub(super) enum Searched {
     GaveUp { order: Vec<Access> },
 }
 
-/// A bit set of the running operations that a configuration has placed.
+/// A bit set of the running operations that one `Configuration` of the search has already put into its order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct PlacedOperations([u64; WORDS]);
 
@@ -54,7 +54,8 @@ impl PlacedOperations {
 /// What the register holds, as that content's number. `None` if no later read returns that content.
 type Holding = Option<u32>;
 
-/// A state consistent with the history so far, plus the tail of the linked list of operations that led to it.
+/// One candidate state of the search that fits the history so far: the register's value, the running operations already
+/// ordered, and the last entry in the linked list of the operations that led here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
     holding: Holding,
@@ -74,7 +75,8 @@ struct Running {
 /// The search gave up.
 struct OutOfSteps;
 
-/// The search state. Orders are backward linked lists, so configurations share prefixes.
+/// The state of the search for a linearization. Each candidate order of operations is a linked list that points backward,
+/// so orders that begin alike share those entries.
 pub(super) struct Search<'table> {
     table: &'table Table<'table>,
     replies: &'table Replies,
@@ -158,7 +160,8 @@ impl<'table> Search<'table> {
         Searched::Ordered(self.order())
     }
 
-    /// Returns the distinct configurations in which this reply's operation is placed.
+    /// Processes the reply at index `answered`. Returns the distinct configurations whose order includes that reply's
+    /// operation. An empty result means that the reply can't be linearized.
     fn take_reply(&mut self, answered: usize) -> Result<Vec<Configuration>, OutOfSteps> {
         let replied = self.replies.in_order[answered];
         let completed = match replied {
@@ -186,7 +189,8 @@ impl<'table> Search<'table> {
         self.shown_until[content as usize] > answered
     }
 
-    /// Forgets the register contents that no later read returns, and the writes of those contents that never complete.
+    /// Drops state that no longer matters after the first `answered` replies. It forgets each register value that no later
+    /// read returns, and each write of such a value that never completes.
     fn retire(&mut self, answered: usize) {
         let shown_until = &self.shown_until;
         let is_shown = |content: u32| shown_until[content as usize] > answered;
@@ -206,7 +210,8 @@ impl<'table> Search<'table> {
         }
     }
 
-    /// Starts the operations invoked up to `position`. On a tie, requests come before replies.
+    /// Marks as running the operations that were invoked up to `position` in the history. An operation invoked exactly at
+    /// `position` is included, so it starts before a reply at the same position.
     fn begin_until(&mut self, position: u64, answered: usize) -> Result<(), OutOfSteps> {
         while let Some((_, event)) = self.to_begin.pop_if(|(invoked, _)| *invoked <= position) {
             let (number, completed) = match event {
@@ -241,7 +246,8 @@ impl<'table> Search<'table> {
         Ok(())
     }
 
-    /// Extends each configuration's order with running writes until it includes `target`, and returns the results.
+    /// Returns every configuration that can be reached by appending running writes to a current configuration's order,
+    /// until that order includes the operation `target`.
     fn place(
         &mut self,
         target: Running,
@@ -339,7 +345,8 @@ impl<'table> Search<'table> {
     }
 }
 
-/// Returns the content number of a read's result, or `None` for siblings or an unwritten value.
+/// Returns the number that `numbers` assigns to the value that a read returned. Returns `None` for a write, and for a read
+/// that returned siblings or a value that nobody wrote.
 fn shown_number(
     table: &Table<'_>,
     numbers: &BTreeMap<RegisterContent, u32>,

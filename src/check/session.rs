@@ -48,8 +48,8 @@ pub struct BackwardRead {
 /// A read that shows a write but misses something the writer had already written or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DetachedWrite {
-    /// The earlier write that `read` misses. If the client of `write` had only read that earlier write, this is the
-    /// client's read.
+    /// The earlier operation, by the client of `write`, whose result `read` misses. It's either that client's own write, or
+    /// the read through which that client saw the missed write.
     pub before: OperationId,
     /// The write that the read shows. Its client made it after the operation `before`.
     pub write: OperationId,
@@ -192,7 +192,8 @@ impl<'table> Judge<'table> {
         found.writes_follow_reads.extend(detached_from(seen));
     }
 
-    /// Returns the latest entry of `known` that the read doesn't reflect.
+    /// Returns the latest of the session's `known` constraints that the read violates, by reflecting none of that
+    /// constraint's writes.
     fn first_not_reflected<'known>(
         &self,
         read: &Read<'_>,
@@ -252,7 +253,8 @@ impl<'table> Judge<'table> {
         read.shown().into_iter().filter_map(oblige).collect()
     }
 
-    /// Adds `new` unless it is already implied, and removes the entries it implies.
+    /// Adds the constraint `new` to a session's `known` constraints, and removes those that `new` implies. Does nothing if
+    /// a known constraint already implies `new`.
     fn learn(&self, known: &mut Vec<Known>, new: Known) {
         if known.iter().any(|old| self.implies(old, &new)) {
             return;

@@ -99,7 +99,7 @@ fn register<'a>(
     }
 }
 
-/// Maps each write to the writes whose context includes it, in invocation order.
+/// Returns, for each write, the indexes of the writes whose context includes it, in invocation order.
 fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
     let numbers: BTreeMap<OperationId, usize> =
         table.writes.iter().enumerate().map(|(number, write)| (write.id, number)).gather();

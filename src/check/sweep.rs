@@ -61,14 +61,14 @@ impl From<&Totals> for Tally {
     }
 }
 
-/// The replays of one run, finished or not.
+/// The replays of one run that compare R and W settings, including those that haven't finished.
 #[derive(Debug)]
 pub(crate) struct Sweep {
     pub plan: Plan,
     /// One for each finished replay, in the order of [`Plan::settings`].
     pub tallies: Vec<Tally>,
-    /// With several data centers, each setting's result while the last data center is down. This trial runs before the
-    /// one in `tallies`.
+    /// Each setting's result from a replay in which the last data center is down. Used only with several data centers. A
+    /// setting gets this replay before its ordinary one, whose result is in `tallies`.
     pub outages: Vec<Tally>,
     replay: Option<Replay>,
 }

@@ -127,8 +127,9 @@ impl Inquiry {
         self
     }
 
-    /// Returns what is being explained. The reply to a merge that restores items becomes a
-    /// [`Question::Merge`], and a delay becomes its [`Question::Reply`].
+    /// Returns the question being explained, which may differ from the one asked. A question about the reply to a merge
+    /// that restores items becomes a [`Question::Merge`]. A question about a request's delay becomes the
+    /// [`Question::Reply`] for that request.
     pub fn question(&self) -> Question {
         self.evidence.question
     }

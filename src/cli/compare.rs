@@ -52,7 +52,7 @@ struct Row {
     outage: Option<Outage>,
 }
 
-/// The trial without the far data center.
+/// One setting's results in the trial in which the far data center is down.
 #[derive(Debug, Serialize)]
 struct Outage {
     visits: u32,

@@ -63,7 +63,7 @@ fn formats() -> impl TypedValueParser<Value = Target> {
         .try_map(move |name| all().find(|it| it.name() == name).ok_or(name))
 }
 
-/// Counts from 1, and includes both ends.
+/// A range of steps to export. Steps count from 1, and both ends are included.
 #[derive(Clone, Copy, Debug)]
 struct StepRange {
     first: usize,

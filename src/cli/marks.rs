@@ -34,7 +34,7 @@ pub(super) struct Options {
     output: Option<PathBuf>,
 }
 
-/// The marks or the filled-in gradebook, and what to say about them.
+/// The output of `marks`: the bytes of the marks table or filled-in gradebook, and a summary to print.
 struct Sheet {
     bytes: Vec<u8>,
     summary: String,
@@ -54,7 +54,8 @@ pub(super) fn marks(options: &Options) -> ExitCode {
     })
 }
 
-/// Fails, without printing, if the output file can't or mustn't be written.
+/// Marks the hand-ins, and prints the result or writes it to the output file. Returns an error, without printing anything,
+/// if the output file can't or mustn't be written.
 fn deliver(options: &Options) -> Result<ExitCode, String> {
     let output = options.output.as_deref().map(OutputFile::check).transpose()?;
     let mut inputs = Inputs::default();

@@ -6,7 +6,7 @@ use std::io::{self, ErrorKind, Read, Seek, Write};
 use std::path::{Path, PathBuf, is_separator};
 use tempfile::{Builder, NamedTempFile};
 
-/// As many symbolic links as Linux follows.
+/// The most symbolic links that are followed in one path. Linux has the same limit.
 const LINKS_MAX: usize = 40;
 
 /// The file that `--output` names, checked to be writable when the command began.

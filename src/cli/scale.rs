@@ -49,7 +49,7 @@ pub(super) fn scale(options: &Options) -> CommandOutput {
     }
 }
 
-/// Measures under the settings that the file ends with.
+/// Plays the scenario `file`, and returns the scaling plot measured under the settings in force at its end.
 fn measured(file: &str) -> Result<ScalePlot, LoadError> {
     let source = Source::read(file)?;
     let parsed = source.scenario()?;

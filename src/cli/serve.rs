@@ -12,11 +12,12 @@ use std::{env, thread};
 /// The single-file page. It's empty if `build/main.rs` skipped it.
 const PAGE: &str = include_str!(concat!(env!("OUT_DIR"), "/quorumscope.html"));
 
-/// Browsers store runs and lesson progress per port, so every start tries the same one first.
+/// The port that the server tries first on every start. It's fixed because browsers store runs and lesson progress per
+/// port.
 const USUAL_PORT: u16 = 8321;
 /// The longest fragment to pass to a browser's launcher. Windows limits a command to 8,191 characters.
 const FRAGMENT_BYTES_MAX: usize = 8_000;
-/// The path that forwards the browser to a longer one.
+/// The path of a page that redirects the browser to a link that is too long to pass to the browser's launcher.
 const FORWARD: &str = "open";
 const REQUEST_BYTES_MAX: u64 = 256 * 1024;
 const IDLE_LIMIT: Duration = Duration::from_secs(60);
@@ -70,7 +71,8 @@ pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
     }
 }
 
-/// Returns a page that goes on to the fragment. A `Location` header has a size limit too.
+/// Returns an HTML page that redirects to the app with this URL fragment. An HTTP redirect won't do, because a `Location`
+/// header has a size limit.
 fn forwarding_page(fragment: &str) -> String {
     // The fragment is percent-encoded, so `&` is its only special character.
     let fragment = fragment.replace('&', "&amp;");

@@ -65,7 +65,8 @@ impl Source {
         Ok(source)
     }
 
-    /// Works like [`Self::read_text`], and plays a story to make its scenario.
+    /// Works like [`Self::read_text`], but if the text is a typed story, plays it and converts it to a scenario. Doesn't
+    /// print the story's warnings.
     pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
         let source = Self::read_text(argument)?;
         if source.link.is_some() || !notation::is_meant(&source.text) {

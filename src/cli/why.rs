@@ -35,7 +35,8 @@ pub(super) struct Options {
 struct Report {
     at_us: u64,
     headline: Option<Rc<str>>,
-    /// The headline of the last request, if that is explained because `headline` has no question.
+    /// The headline of the last request. Set only if the report explains that request, which it does when `headline` has no
+    /// question to explain.
     last_request: Option<Rc<str>>,
     verdicts: Vec<ReportedFinding>,
     question: Option<Rc<str>>,
@@ -50,7 +51,7 @@ struct Report {
     has_visits: bool,
 }
 
-/// The page's second question, about a slow request, with its answer in one sentence.
+/// The follow-up question that the page asks about why a request was slow, with its answer in one sentence.
 #[derive(Debug, Serialize)]
 struct Delay {
     question: Rc<str>,
@@ -132,7 +133,8 @@ fn find_request<'a>(
     }
 }
 
-/// Shows the key of `request`, or else of the last request, as the page does.
+/// Builds the report that explains `request`, or else the run's latest result. Like the page, it describes one key: that of
+/// `request`, or else that of the last request.
 fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&OpRecord>) -> Report {
     let world = history.world();
     let (names, happened) = (world.names(), world.trace_length());

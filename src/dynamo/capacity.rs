@@ -10,7 +10,7 @@ use crate::time::SimDuration;
 
 /// The capacity that the page offers, in jobs a second. A job then takes 10 ms, about as long as a message travels.
 pub(crate) const WATCHABLE: u32 = 100;
-/// How many full queues a node serves in a second. So a queue holds a quarter of a second's jobs.
+/// How many full queues of jobs a node serves in a second. With 4, a queue holds a quarter of a second's jobs.
 const QUEUES_A_SECOND: u32 = 4;
 /// The default replica time-out when nodes have a capacity. It must outlast a full queue.
 const REPLICA_TIMEOUT: SimDuration = SimDuration::from_ms(400);
@@ -22,13 +22,13 @@ const HINTS_IN_A_QUEUE: usize = 6;
 pub(crate) enum JobKind {
     Read,
     Write,
-    /// A write that can be dropped safely, because its sender will resend it. It enters a queue only if that is less
-    /// than half full.
+    /// A write that can be dropped safely, because its sender will resend it. A node accepts it only while the node's queue
+    /// is less than half full.
     Handoff,
 }
 
 impl JobKind {
-    /// Returns the job that a message asks of its receiver, if any.
+    /// Returns the kind of job that a message's receiver must do for it, or `None` if the message needs no job.
     pub(crate) fn of(message: &Message) -> Option<Self> {
         match message.kind() {
             MessageKind::Get | MessageKind::Digest => Some(Self::Read),
@@ -57,7 +57,7 @@ impl Cluster {
         own.or(self.policy.capacity).filter(|per_second| *per_second > 0)
     }
 
-    /// Returns true if any node has a capacity.
+    /// Returns true if any node has a capacity, which is a limit on the jobs that it serves per second.
     pub(crate) fn has_capacity(&self) -> bool {
         self.policy.capacity.is_some() || !self.capacities.is_empty()
     }
@@ -71,7 +71,7 @@ impl Cluster {
 }
 
 impl Policy {
-    /// Lengthens the time-outs, so that a node with a queue isn't taken for dead.
+    /// Lengthens the time-outs, so that a node that is busy with its queue isn't suspected of being down.
     pub(crate) fn allow_for_queues(&mut self) {
         self.replica_timeout = self.replica_timeout.max(REPLICA_TIMEOUT);
         self.request_timeout = self.request_timeout.max(REQUEST_TIMEOUT);

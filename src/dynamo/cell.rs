@@ -45,7 +45,7 @@ pub struct Cell {
     pub content: Content,
     /// The start of the grace period, if the cell is a tombstone.
     pub written_at: SimTime,
-    /// The operation that wrote it.
+    /// The operation that wrote the cell.
     pub origin: OpId,
 }
 

@@ -13,7 +13,8 @@ use std::sync::Arc;
 /// The owner of a clock entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
-    /// A coordinator and its epoch.
+    /// A coordinating node and its epoch. A node that has lost its history of a key starts a new epoch, so that it doesn't
+    /// reuse counters.
     Node(NodeId, u16),
     /// A client that numbers its own writes.
     Client(ClientId),

@@ -73,7 +73,7 @@ impl fmt::Display for Update {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum DataType {
-    /// Whatever a put writes.
+    /// An ordinary value, which a put writes as a whole. It's neither a set nor a counter.
     #[default]
     Plain,
     Set,
@@ -131,7 +131,8 @@ enum State {
 }
 
 impl Crdt {
-    /// Applies an update to a copy. Returns `None` for a remove that has no context and finds no item.
+    /// Applies an update to the copy `before`, and returns the new state and the update's effect. Returns `None` for a
+    /// remove that has no context and finds no item.
     pub(crate) fn updated(
         before: Option<&Self>,
         (update, context): (&Update, &VectorClock),
@@ -165,7 +166,7 @@ impl Crdt {
         if let State::Counter(counter) = &self.0 { Some(counter) } else { None }
     }
 
-    /// Returns only one actor's column of a counter.
+    /// Returns a copy of this counter that has only `actor`'s own subtotal (its column). Returns `None` for a set.
     pub(crate) fn column_of(&self, actor: Actor) -> Option<Self> {
         Some(Self(State::Counter(self.counter()?.only(actor))))
     }
@@ -190,7 +191,7 @@ impl Crdt {
         self == other || self.merged(other) == *self
     }
 
-    /// Returns true if an update has reached this copy, even if a later one has undone it.
+    /// Returns true if this copy includes the update `run`, even if a later update has undone it.
     pub(crate) fn has_run(&self, run: &Applied) -> bool {
         match (&self.0, &run.effect) {
             (State::Set(set), Effect::Made(tag)) => set.clock().contains(*tag),

@@ -9,7 +9,8 @@ use std::rc::Rc;
 /// A data center's index, in the order of the scenario file.
 pub(crate) type CenterId = u8;
 
-/// The client ID for the shop's reloads from the last data center. Every other client that isn't listed uses the first.
+/// The client ID that shoppers use to reload their carts from the last data center. Any other client without a listed data
+/// center is in the first one.
 pub(crate) const FAR_CLIENT: ClientId = ClientId(u16::MAX);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,9 +40,9 @@ pub(crate) struct DataCenters {
     pub centers: Vec<DataCenter>,
     /// The racks of all data centers.
     pub racks: Vec<Rack>,
-    /// Indexed by node ID.
+    /// Each node's rack and whether it's staying, indexed by node ID.
     nodes: Vec<Slot>,
-    /// Indexed by client ID. All other clients use the first data center.
+    /// Each client's data center, indexed by client ID. Clients beyond the end of the list use the first data center.
     clients: Vec<CenterId>,
 }
 
@@ -142,7 +143,7 @@ impl DataCenters {
         self.remove(old);
     }
 
-    /// Stops counting a node toward its rack's size. It keeps its place, because it still sends messages.
+    /// Stops counting a node toward its rack's size. The node stays assigned to its rack, because it still sends messages.
     pub fn remove(&mut self, node: NodeId) {
         if let Some(slot) = self.nodes.get_mut(usize::from(node.0)) {
             slot.stays = false;

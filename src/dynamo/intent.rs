@@ -6,8 +6,9 @@ use super::value::Value;
 use super::version::Record;
 use std::fmt;
 
-/// Makes a put or get depend on what is stored. Repeating such a request isn't harmless, so each of a
-/// client's attempts counts as a new request.
+/// What a put or get does beyond a plain write or read: check a condition, read serially, or update a set or counter. Its
+/// effect depends on what is stored, so repeating it isn't harmless, and each of a client's attempts counts as a new
+/// request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Intent {
     /// A put that is only stored if the condition holds.
@@ -38,7 +39,8 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Returns the condition that the key still has this copy's value, or `Absent` if the copy has none.
+    /// Returns the condition that the key still has the value in `copy`. Returns `Absent` if there is no copy, or it has no
+    /// value.
     pub(crate) fn of(copy: Option<&Record>) -> Self {
         copy.and_then(|copy| copy.values().next()).cloned().map_or(Self::Absent, Self::Equals)
     }

@@ -160,7 +160,8 @@ impl MembershipView {
         (change.stage == ChangePhase::Transferring).then_some(view)
     }
 
-    /// Returns the view after `node` has finished its part, or `None` if the change isn't waiting for it.
+    /// Returns the view after `node` has finished its work in the current stage of a membership change, or `None` if the
+    /// change isn't waiting for that node.
     pub fn without(&self, node: NodeId, n: u8) -> Option<Self> {
         let change = self.change.as_ref()?;
         let place = change.awaited.binary_search(&node).ok()?;
@@ -184,13 +185,14 @@ impl MembershipView {
         Some(view.advanced(n))
     }
 
-    /// Returns true if this view has a higher version, or the same version with fewer nodes to wait for.
+    /// Returns true if this view has a higher version than `other`, or the same version while its membership change waits
+    /// for fewer nodes.
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let awaited = |view: &Self| view.change.as_ref().map_or(0, |change| change.awaited.len());
         (self.version, awaited(other)) > (other.version, awaited(self))
     }
 
-    /// Advances through the stages until one has to wait for a node.
+    /// Advances the membership change through its stages, until a stage has to wait for a node or the change is complete.
     fn advanced(mut self, n: u8) -> Self {
         while let Some(change) = self.change.take_if(|change| change.awaited.is_empty()) {
             self.version = self.version.next();
@@ -315,8 +317,8 @@ impl MembershipView {
         })
     }
 
-    /// Calls `of` with a key's primaries on the old and the new ring, for every token and every pinned preference list.
-    /// Returns the distinct nodes that it picks, sorted by id.
+    /// Calls `of` with the primaries on the ring that reads use and on the change's other ring, once for every token and
+    /// every pinned preference list. Returns the distinct nodes that `of` picks, sorted by id.
     fn everywhere(&self, n: u8, of: &Found<'_>) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let (read, other) = (&self.ring, &change.other);
@@ -330,8 +332,9 @@ impl MembershipView {
         by_number(found)
     }
 
-    /// Returns true if `node` refuses a write sent with this ring version, because the coordinator would
-    /// count copies that readers won't look at.
+    /// Returns true if `node` refuses a write that was sent with the outdated ring `version`, because the node isn't a
+    /// replica of the key on every ring now in use. Otherwise the coordinator would count a copy that readers won't look
+    /// at.
     pub fn refuses_write(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         if version >= self.joint_since() {
             return false;

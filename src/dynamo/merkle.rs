@@ -35,7 +35,7 @@ pub struct Shape {
 }
 
 impl Shape {
-    /// A shape for small data sets: 4 * 4 leaves, so finding one key takes ten queries.
+    /// A shape for small data sets, with three levels and 4 * 4 leaves. Finding one differing key takes ten queries.
     pub const SMALL: Self = Self::new(4, 3).unwrap();
 
     /// Creates a shape with `width` children per node and `levels` levels, including the root and the leaves.
@@ -61,7 +61,7 @@ impl Shape {
         self.levels
     }
 
-    /// Returns the number of nodes on a level. The root is on level 0.
+    /// Returns the number of tree nodes on a level. The root is on level 0.
     pub const fn nodes_on(self, level: u8) -> u32 {
         (self.width as u32).saturating_pow(level as u32)
     }
@@ -70,7 +70,7 @@ impl Shape {
         self.nodes_on(self.levels - 1)
     }
 
-    /// Returns the index of the node on `level` that covers the key.
+    /// Returns the index of the tree node on `level` that covers the key.
     pub(crate) fn index_above(self, key: Key, level: u8) -> u32 {
         leaf_of(self, key) / self.nodes_on(self.levels - 1 - level)
     }
@@ -132,7 +132,7 @@ impl MerkleTree {
         self.hash_at(0, 0)
     }
 
-    /// Returns a node's hash, or [`EMPTY`] if the node doesn't exist or has no keys below it.
+    /// Returns a tree node's hash, or [`EMPTY`] if the tree node doesn't exist or has no keys below it.
     pub fn hash_at(&self, level: u8, index: u32) -> u64 {
         let Some(hashes) = self.levels.get(usize::from(level)) else { return EMPTY };
         hashes.binary_search_by_key(&index, |(at, _)| *at).map_or(EMPTY, |at| hashes[at].1)
@@ -144,7 +144,7 @@ impl MerkleTree {
         found.map_or(&[], |at| &self.leaves[at].1)
     }
 
-    /// Returns the keys that a node's hash covers, leaf by leaf.
+    /// Returns the keys that a tree node's hash covers, leaf by leaf.
     pub(crate) fn keys_below(&self, level: u8, index: u32) -> impl Iterator<Item = Key> {
         let leaves = self.shape.nodes_on(self.shape.levels - 1 - level);
         let first = self.leaves.partition_point(|(leaf, _)| leaf / leaves < index);

@@ -55,7 +55,7 @@ pub enum ReadsFirst {
     No,
     /// A delete without a context. The coordinator reads one first if the policy requires it.
     Yes,
-    /// The context has been read.
+    /// The delete has already read its context.
     Done,
 }
 
@@ -169,7 +169,8 @@ pub enum Message {
         home: Option<Rc<Record>>,
         /// The latest term that the replica has promised. A leader with an older term can't count this acknowledgement.
         term: Term,
-        /// Which of the client's attempts the copy includes. 0 unless the key's leader tells attempts apart.
+        /// The number of the client's attempt that the copy includes. It's 0 unless the key's leader distinguishes between
+        /// attempts.
         attempt: u8,
     },
     /// Starts a term. Asks the replica for its copy and a promise to reject older terms.
@@ -184,7 +185,7 @@ pub enum Message {
         term: Term,
         record: Option<Rc<Record>>,
     },
-    /// Refuses a message because a later term was promised.
+    /// Refuses a leader's message, because the replica has promised a later term.
     Deposed {
         op: Option<OpId>,
         key: Key,
@@ -206,7 +207,7 @@ pub enum Message {
     },
     /// Asks a replica to remove a key, because every primary holds only this tombstone.
     Reap {
-        /// The read that found the tombstone.
+        /// The read that found the tombstone on every primary.
         op: OpId,
         key: Key,
         replica: Replica,
@@ -221,7 +222,7 @@ pub enum Message {
         cells: Option<CellNames>,
         /// Whether to reply with a digest instead of the copy.
         digest: bool,
-        /// The answer counts only toward this phase of the request.
+        /// The request's current phase. The replica's answer counts only toward this phase.
         part: Part,
         /// The N that the sender uses for this read.
         n: u8,
@@ -291,7 +292,7 @@ pub enum Message {
 pub struct RelayedWrite {
     /// The receiver's own [`Message::ReplicaPut`].
     pub(crate) put: Message,
-    /// The node that every replica answers.
+    /// The write's coordinator, to which every replica sends its answer.
     pub(crate) coordinator: NodeId,
     /// The replicas that the receiver passes the write on to.
     pub(crate) others: Vec<NodeId>,

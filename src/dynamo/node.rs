@@ -75,7 +75,8 @@ pub struct Cluster {
     pub policy: Policy,
     /// The newest membership view on any node, as an operator sees it. Each node acts on its own view.
     pub view: Rc<MembershipView>,
-    /// Whether delivery is manual. If so, only commands change suspicions or start the work after a read.
+    /// Whether delivery is manual. If so, nodes change their suspicions, and start follow-up work such as read repair, only
+    /// when a command tells them to.
     pub manual: bool,
     /// Whether nodes retry only a few hints at a time. Traffic turns this on, because each retry
     /// would otherwise resend everything that a dead node has missed.
@@ -117,7 +118,8 @@ pub struct Node {
     /// Whether the node was ever a member. Distinguishes a node that has left from one that hasn't joined
     /// yet.
     was_member: bool,
-    /// The epoch and counter of this node's last write, by key and primary.
+    /// The epoch and counter of this node's last write of each key. The `NodeId` is the primary whose copy was written:
+    /// this node, or one that it stood in for.
     counted: BTreeMap<(KeyId, NodeId), ActorCounter>,
     leadership: Leadership,
     anti_entropy: Rc<AntiEntropy>,
@@ -166,8 +168,9 @@ impl Node {
         &self.view
     }
 
-    /// Gives the newest membership view to the node that coordinates for a client, unless that node has a request under
-    /// way. Returns false if the node still has to [learn](Input::Learn) the view.
+    /// Replaces this node's membership view with `view`, unless the node has a request under way. It's called on the node
+    /// that a client uses to coordinate its own requests. Returns false if the node still has to [learn](Input::Learn) the
+    /// view.
     pub(crate) fn adopt_view_if_idle(&mut self, view: &Rc<MembershipView>) -> bool {
         if self.volatile.work.is_empty() {
             self.view = Rc::clone(view);

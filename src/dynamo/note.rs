@@ -96,7 +96,7 @@ pub enum Note {
         asked: Rc<[Replica]>,
         /// The key's first N nodes on the newer ring.
         primaries: Rc<[NodeId]>,
-        /// The previously contacted replicas that still count.
+        /// The replicas that were contacted under the old ring and still count toward the quorum.
         kept: Rc<[Replica]>,
         filled: u8,
         needed: u8,
@@ -223,7 +223,7 @@ pub enum Note {
     },
     /// A coordinator's hint changed state.
     Hint {
-        /// The write, if it's still in flight.
+        /// The write that the hint is for, if that write is still in flight.
         op: Option<OpId>,
         key: KeyId,
         /// The replica that missed the write.
@@ -268,7 +268,7 @@ pub enum Note {
         key: KeyId,
         term: Term,
     },
-    /// The node now leads the key. A majority has promised the term and holds its copy.
+    /// The node now leads the key. A majority of the replicas has promised the term and stored the new leader's copy.
     LeadsKey {
         key: KeyId,
         term: Term,
@@ -322,7 +322,8 @@ pub enum Note {
         /// The keys whose copies differ. Empty if the replicas agree.
         keys: Rc<[KeyId]>,
     },
-    /// The node also sends keys that don't differ, because they share a leaf with one that does.
+    /// During anti-entropy, the node also sends keys whose copies agree, because they share a Merkle tree leaf with a key
+    /// whose copies differ.
     StreamsLeaves {
         peer: NodeId,
         /// How many keys are sent although they don't differ.
@@ -359,16 +360,16 @@ pub enum Note {
     DropsJoiner(NodeId),
     /// The membership change is blocked because these nodes are down.
     ChangeWaits(Rc<[NodeId]>),
-    /// The node was the last to finish a stage, so the ring version advanced.
+    /// The ring version advanced, because this node was the last to finish the current stage of a membership change.
     RingChanged {
         version: RingVersion,
-        /// Whether the change is now complete.
+        /// Whether the membership change is now complete.
         is_settled: bool,
     },
     /// The node learned of a newer ring.
     LearnsRing {
         version: RingVersion,
-        /// Whether that ring has no change in progress.
+        /// Whether the newly learned ring has no membership change in progress.
         is_settled: bool,
     },
     Suspects(NodeId),

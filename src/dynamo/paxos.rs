@@ -131,7 +131,9 @@ pub(crate) struct Acceptor {
 }
 
 impl Acceptor {
-    /// Promises to reject lower ballots, unless it has promised a higher one.
+    /// Handles a Paxos prepare: promises to reject ballots lower than `claim`'s, and returns this replica's past proposals.
+    /// Fails with the conflicting claim if the replica has promised a higher ballot, or has committed a write whose
+    /// timestamp is at least as late.
     pub(crate) fn prepare(&mut self, claim: Claim) -> Result<Past, Claim> {
         if let Some(promised) = self.promised.filter(|it| it.ballot >= claim.ballot && *it != claim)
         {

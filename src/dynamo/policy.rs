@@ -219,8 +219,8 @@ impl Policy {
         self.topology != Topology::SingleLeader
     }
 
-    /// Returns the rule that replicas use to merge copies. With leaders, timestamps replace arrival order,
-    /// because messages can be reordered.
+    /// Returns the rule that replicas use to merge copies. With leaders, last-arrival-wins becomes last-write-wins, because
+    /// the network can reorder a leader's messages.
     pub fn versioning_of_copies(&self) -> Versioning {
         match self.versioning {
             Versioning::LastArrivalWins if self.has_leaders() => Versioning::LastWriteWins,

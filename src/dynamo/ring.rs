@@ -180,8 +180,8 @@ impl Ring {
         )
     }
 
-    /// Returns the candidate stand-ins in order, normally the rest of the walk. With [`Repeats::Kept`], it
-    /// uses the remaining *tokens*, so a node can stand in twice or also be a primary
+    /// Returns the candidate stand-ins in order: normally the nodes that follow the first `n` in the preference list. With
+    /// [`Repeats::Kept`], it returns the owner of each remaining *token*, so a node can stand in twice or also be a primary
     /// (`riak_core_apl:get_apl_ann`).
     pub fn stand_ins(
         &self,

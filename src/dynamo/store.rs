@@ -156,8 +156,7 @@ impl Store {
         expired
     }
 
-    /// Discards the contents that expired values had, so that even a coordinator with a slower clock can't read them
-    /// anymore.
+    /// Discards the contents of expired values, so that even a coordinator with a slower clock can't read them anymore.
     pub(super) fn seal_expired(&mut self) {
         for kept in self.own.values_mut() {
             kept.record = kept.record.without_lapsed();

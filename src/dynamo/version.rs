@@ -52,7 +52,8 @@ impl Version {
         }
     }
 
-    /// Returns the cells. A version from another policy is converted to a row with one writer.
+    /// Returns the version as a row of cells. A version without cells, written under another policy, becomes a row with one
+    /// writer.
     fn to_row(&self) -> Row {
         let Self { timestamp_us, written_at, origin, .. } = *self;
         let plain = || Row::written(&self.value, Stamp { timestamp_us, written_at, origin });
@@ -215,7 +216,8 @@ impl Record {
         self.taken.as_ref()?.last().copied()
     }
 
-    /// Returns the log position, key and ID of this copy's last write, if it comes before `position`.
+    /// Returns the log position, key and ID of this copy's last write, if that write comes before `position` in the
+    /// leader's log.
     pub(crate) fn logged_before(&self, key: KeyId, position: u64) -> Option<(u64, (KeyId, OpId))> {
         let write = self.last_taken().filter(|_| self.log_position < position)?;
         Some((self.log_position, (key, write)))

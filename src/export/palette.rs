@@ -34,7 +34,7 @@ impl Look {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Color {
     rgb: u32,
-    /// The palette's color that this is a tint of, and its share.
+    /// The palette color that this color is a tint of. `percent` says how much of it is mixed in.
     hue: u32,
     percent: u32,
 }
@@ -140,7 +140,7 @@ impl Palette {
 
 #[cfg(test)]
 impl Palette {
-    /// Lists the colors by their names in `www/tokens.css`.
+    /// Lists the colors, each with the name of its CSS variable in `www/tokens.css`.
     fn tokens(&self) -> Vec<(&'static str, u32)> {
         let roles = [
             ("ink", self.ink),
@@ -161,7 +161,7 @@ impl Palette {
 
 #[cfg(test)]
 impl Color {
-    /// Writes a color of [`Look::White`] with the page's tokens, so that it follows the theme.
+    /// Formats a color of [`Look::White`] in terms of the page's CSS variables, so that it follows the theme.
     pub(crate) fn themed(self) -> String {
         if self.hue == WHITE.ground.rgb {
             return "var(--panel)".to_owned();
@@ -178,7 +178,7 @@ impl Color {
 mod tests {
     use super::*;
 
-    /// Returns the value of a token's first definition.
+    /// Returns the value in the first definition of the CSS variable `name`.
     fn token<'a>(css: &'a str, name: &str) -> &'a str {
         let (_, rest) = css.split_once(&format!("--{name}: ")).expect(name);
         rest.split_once(';').expect(name).0

@@ -60,7 +60,7 @@ pub(crate) trait Rasterizer {
 /// The bytes of an encoded file or of an image's pixels, or the error from the library that failed to produce them.
 pub(crate) type Encoded<T = Vec<u8>> = Result<T, Box<dyn std::error::Error>>;
 
-/// The moments to export.
+/// The moments of a run to export as a sequence of pictures or a GIF.
 #[derive(Debug)]
 pub(crate) struct Series {
     kind: SeriesKind,

@@ -42,7 +42,7 @@ impl From<Look> for SlideStyle {
 pub(crate) struct Part {
     /// The trace event at which a sequence diagram begins.
     pub first: u32,
-    /// The trace event of the step that the caption names.
+    /// The trace event of the step that the picture's caption names.
     pub last: Option<u32>,
 }
 
@@ -76,8 +76,8 @@ pub(super) struct Slide {
     unit: i32,
     /// The extra room below the stage for tall carts, which hang over the stage's bottom edge however tall the stage is.
     spare: i32,
-    /// A lower bound on the picture's `unit`. It's set if the stage fits no slide, so that the picture grows around the
-    /// stage instead.
+    /// A lower bound on the picture's `unit`. It's set if the stage doesn't fit at any slide size, so that the picture
+    /// grows around the stage instead.
     outer_unit: i32,
     /// The width beyond 16:9 that a still picture needs for its sequence diagram.
     widening: i32,
@@ -119,7 +119,8 @@ impl Slide {
         }
     }
 
-    /// Lays the stage out again with this `unit` and at least this `spare` room, and returns its new height.
+    /// Lays the stage out again with `unit` as the slide's unit of length and at least `spare` room below the stage.
+    /// Returns the stage's new height.
     fn resize(&mut self, view: &View<'_>, unit: i32, spare: i32) -> i32 {
         (self.unit, self.spare, self.widening) = (unit, spare, 0);
         self.widen(view);

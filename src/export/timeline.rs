@@ -16,7 +16,7 @@ use crate::text::terms::Terms;
 use crate::text::width::width;
 use crate::time::SimTime;
 
-/// The picture's width, in tenths of a pixel, as are the margins around the lanes.
+/// The picture's width, in tenths of a pixel. The margins `LEFT_MIN`, `RIGHT`, `TOP` and `BOTTOM` use the same unit.
 const WIDTH: i32 = 9_600;
 const LEFT_MIN: i32 = 900;
 const RIGHT: i32 = 300;
@@ -179,7 +179,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Names the landmarks in two rows above the lanes. The most severe get room first.
+    /// Labels the timeline's landmarks in two rows above the lanes. The most severe landmarks are placed first, and those
+    /// that don't fit get no label.
     fn landmarks(&mut self) {
         let at = self.placer();
         let Self { timeline, colors, until, end, .. } = *self;

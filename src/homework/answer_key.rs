@@ -23,7 +23,7 @@ pub(crate) struct AnswerKey {
     board: Option<SavedBoard>,
 }
 
-/// A lesson's question, with the world that the lesson's own scripts have produced by then.
+/// A lesson's question, with the world as the lesson's own scripts have left it when the question is asked.
 #[derive(Debug)]
 pub(crate) struct Asked {
     /// The number of the question's lesson step, counted from 1.
@@ -65,7 +65,7 @@ impl AnswerKey {
         Self { lesson, questions, board }
     }
 
-    /// Returns one row per question, with the receipt's answer.
+    /// Returns one review row per question, each with the answer that the student's `receipt` records.
     pub fn rows(&self, receipt: &Receipt) -> Vec<ReviewRow> {
         self.questions.iter().map(|asked| asked.row(receipt.answers.get(&asked.step))).collect()
     }

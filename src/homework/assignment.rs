@@ -36,7 +36,7 @@ pub(crate) struct SetLesson {
 }
 
 impl Assignment {
-    /// Decodes a link's code.
+    /// Decodes an assignment from the code in its link.
     pub(crate) fn read(code: &str) -> Option<Self> {
         Self::parse(&link::unpack(code).ok()?)
     }

@@ -42,7 +42,7 @@ impl Filled {
 }
 
 impl Gradebook {
-    /// Reads a CSV file, or says what to give instead.
+    /// Reads a gradebook from a CSV file. The error tells the teacher what kind of file to provide instead.
     pub fn read(bytes: &[u8]) -> Result<Self, &'static str> {
         if bytes.starts_with(b"PK\x03")
             || bytes.starts_with(b"\xd0\xcf")
@@ -177,8 +177,8 @@ impl Gradebook {
         first.is_some_and(|row| self.roster.issued(row, Issuer::Moodle).is_some())
     }
 
-    /// Returns the column's maximum mark, if the sheet states it. Each learning system puts it in its own place,
-    /// whatever the language.
+    /// Returns the column's maximum mark, if the sheet states it. Each learning system puts the maximum in a different
+    /// place, which doesn't depend on the sheet's language.
     fn maximum(&self, column: usize) -> Option<&str> {
         let rows = &self.sheet.rows;
         let first = *self.students.first()?;

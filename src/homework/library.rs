@@ -62,7 +62,7 @@ impl Library {
         self.lessons.insert(key.to_owned(), text.ok_or(LoadFailure::NotFetched).and_then(read));
     }
 
-    /// Adds the lessons that an assignment carries.
+    /// Adds the teacher's own lessons, whose text is included in `assignment`.
     pub(crate) fn add_own(&mut self, assignment: &Assignment) {
         for lesson in assignment.lessons.iter().filter(|lesson| lesson.own.is_some()) {
             let key = format!("{OWN}{}", lesson.key);

@@ -38,7 +38,8 @@ pub(crate) struct Marking {
     pub assignment: Assignment,
     pub origin: Origin,
     pile: Pile,
-    /// The title and answer key of each lesson that has been solved so far. `None` if the teacher's copy is missing.
+    /// The title and answer key of each lesson whose key has been computed so far. An entry is `None` if the teacher's copy
+    /// of that lesson is missing.
     keys: Vec<Option<(String, AnswerKey)>>,
     /// The marks of each file that has been marked so far.
     pub rows: Vec<MarkedRow>,
@@ -225,8 +226,8 @@ impl Marking {
     }
 }
 
-/// What detects a duplicate file: an identifying text, which is equal for a file and its duplicate, and a function that
-/// words the note on the duplicate from the first file's name.
+/// What is needed to report a duplicate file. The string identifies a hand-in, and is equal for a file and its duplicate.
+/// The function takes the first file's name and returns the note for the duplicate.
 type Duplicate = (String, fn(&str) -> String);
 
 /// Returns the key of the receipt's lesson. If the receipt includes a lesson's file, the key comes from that file, and the

@@ -69,7 +69,7 @@ pub(crate) fn same_name(student: &str) -> String {
 }
 
 /// Normalizes a name for seeding the student's practice questions. It keeps Unicode text-direction controls, because
-/// stored answers depend on them.
+/// removing them would change the questions that stored answers belong to.
 fn seed_name(student: &str) -> String {
     tidy(student).to_lowercase()
 }

@@ -152,7 +152,7 @@ pub fn trace_of(seed: u64, further: bool) -> Trace {
     play(seed, further.as_ref()).1.trace
 }
 
-/// Returns a seed's run as a history, up to its last command.
+/// Plays a seed's run up to its last command, and returns it as a `History`.
 pub fn history_of(seed: u64) -> History {
     let (scenario, harness, _) = play(seed, Further::draw(seed).as_ref());
     let mut history = History::new(scenario.setup());
@@ -352,7 +352,7 @@ impl Harness {
         self.observe(before)
     }
 
-    /// Checks that live stale-read detection agrees with the final verdict.
+    /// Checks that the stale reads detected while the run plays are the same as those in the final verdict.
     fn check_staleness(&self) -> CheckResult {
         let compared = stale::compare(self.trace.events(), &self.world, |_| None);
         compared.map(|_| ()).map_err(|detail| Violation::new("stale", detail))

@@ -258,7 +258,8 @@ fn compared(run: Observed<'_>, from: u32) -> Answer {
     hashes(asked.collect())
 }
 
-/// Sorts hashes level by level.
+/// Builds an answer from Merkle tree hashes, each given as its first and last leaf. Sorts them level by level from the
+/// root, and drops duplicates.
 pub(super) fn hashes(mut all: Vec<(u32, u32)>) -> Answer {
     all.order_by_key(|(first, last)| (Reverse(last.abs_diff(*first)), *first));
     all.dedup();

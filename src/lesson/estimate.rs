@@ -34,7 +34,8 @@ impl Estimate {
         Self::AsLong(saturate(times))
     }
 
-    /// Rounds a node's `load` to a multiple of its fair share of `all`.
+    /// Estimates how many times its fair share a node's `load` is, rounded to a whole number. The fair share is `all /
+    /// nodes`.
     pub(super) fn times(load: usize, all: usize, nodes: usize) -> Self {
         match load {
             0 => Self::None,

@@ -119,8 +119,8 @@ pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> A
     })
 }
 
-/// Parses one of a lesson's wrong answers as an estimate. Returns the answer, or `None` if it's invalid, and a description
-/// of the valid form for an error message.
+/// Parses one of a lesson's wrong answers as an estimate. Returns a pair: the answer (`None` if it's invalid), and a
+/// description of the valid form for use in an error message.
 pub(super) fn literal(word: KeysWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
         KeysWord::Busiest => {

@@ -84,7 +84,7 @@ pub(crate) struct TestCase {
     pub script: Script,
 }
 
-/// The maximum number of iterations spent playing out an attempt.
+/// The iteration limit for the loops that play a puzzle attempt to its end.
 const LOOKS_MAX: u32 = 50_000;
 
 impl Puzzle {

@@ -37,19 +37,19 @@ impl Lesson {
         run
     }
 
-    /// Returns the run after the file's script.
+    /// Plays the script of the lesson's scenario, and returns the run on which the lesson begins.
     pub(super) fn beginning(&self) -> LessonRun {
         let played = scenario::play_at_most(&self.scenario, LESSON_STEPS_MAX);
         let operations = played.op_names.into_keys().collect();
         LessonRun { history: played.history, at: played.ended_at, operations }
     }
 
-    /// Returns a view of the run at `at`, given the operations that the file has started.
+    /// Returns a view of the run at time `at`. `operations` lists the operations that the lesson's file has started so far.
     pub fn moment<'a>(&self, history: &'a History, at: SimTime, operations: &[OpId]) -> Moment<'a> {
         Moment::new(&self.scenario, history, at, operations)
     }
 
-    /// Starts `script` at time `at`. Any later events stay on another branch.
+    /// Starts `script` at time `at`. If `history` already has events after `at`, they stay on another branch.
     pub fn perform(
         &self,
         script: &Script,

@@ -160,7 +160,8 @@ impl Text {
     }
 }
 
-/// Turns `{{text}}` into a literal `{text}`, unless it looks like a mistyped placeholder.
+/// Turns `{{text}}` into a literal `{text}`. Fails if `text` names a placeholder, because the author probably meant single
+/// braces.
 fn braces(written: &str, scope: &Scope<'_>) -> Result<Part, String> {
     let name = written.trim();
     match part(name, scope) {
@@ -171,7 +172,7 @@ fn braces(written: &str, scope: &Scope<'_>) -> Result<Part, String> {
     }
 }
 
-/// Resolves a placeholder.
+/// Parses a placeholder's name, such as `g1.values`, into the part of a text that it stands for.
 fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
     let name = &*without_overrides(name);
     match name {

@@ -94,8 +94,8 @@ impl TrafficFact {
         })
     }
 
-    /// Formats this fact about the visits of one opening of the shop. `back` says which opening: 0 is the latest, 1 the one
-    /// before it, and so on.
+    /// Formats this fact for the visits of one period in which the shop was open. `back` picks the period: 0 is the latest,
+    /// 1 the one before it, and so on.
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
         let totals = run.history().visits_of_opening(back);
         let in_ms = |latency: Option<SimDuration>| match latency {

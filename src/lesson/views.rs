@@ -85,7 +85,7 @@ impl Lesson {
         puzzle.and_then(|it| it.rungs.as_deref()).or(held).unwrap_or_default()
     }
 
-    /// Returns true if a step's script asks for this key.
+    /// Returns true if a request in any step's script reads or writes this key.
     pub(crate) fn has_key(&self, key: &str) -> bool {
         let scripts = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
         let mut commands = scripts.flat_map(Script::commands);
@@ -101,8 +101,7 @@ impl Lesson {
             .filter(|_| self.view(part) == StageView::Load)
     }
 
-    /// Returns true if the step at index `part` asks how the puts' 99th-percentile latency changed, and plays no script
-    /// of its own.
+    /// Returns true if the step at index `part` plays no script and asks how the puts' 99th-percentile latency changed.
     pub(crate) fn asks_tail(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
         if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())

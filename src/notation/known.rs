@@ -16,7 +16,7 @@ pub(super) enum Role {
 pub(super) struct Known {
     nodes: Vec<String>,
     clients: Vec<String>,
-    /// How many of `clients` the story's setup lists.
+    /// How many of the names in `clients` are listed in the story's setup.
     listed: usize,
     /// Each name's role and its index in `nodes` or `clients`. It's stored under both its own spelling and its lower
     /// case.
@@ -112,10 +112,10 @@ fn words_at(parts: &[Part], pick: fn(usize) -> bool) -> BTreeSet<String> {
 pub(super) static KEYWORDS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| words_at(&[Part::Start, Part::Request, Part::Detail, Part::Step], |_| true));
 
-/// The words that follow a client's name.
+/// The verbs that can follow a client's name in a request's line.
 pub(super) static VERBS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| words_at(&[Part::Request], |at| at == 1));
 
-/// The words that begin a line without a client.
+/// The words that can begin a step's line, unless the line begins with a client's name.
 pub(super) static OPENERS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| words_at(&[Part::Start, Part::Step], |at| at == 0));

@@ -258,7 +258,8 @@ pub(super) fn is_worded(statement: &Statement) -> bool {
     start(tokens, &known).line().is_some_and(is_step)
 }
 
-/// Splits off a remark in parentheses that ends a statement.
+/// Splits off a remark in parentheses at the end of a statement. Returns the tokens before the remark and a message about
+/// it, or `None` if there is no such remark.
 pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
     let at = tokens
         .iter()

@@ -87,7 +87,7 @@ pub(crate) fn line_of(step: &Step, names_keys: bool) -> String {
     started(&step.start, &line.text()).trim_start().to_owned()
 }
 
-/// Writes the story that `run` plays. `scenario` has its setup.
+/// Prints the story of `run` as text. `scenario` provides the story's setup.
 pub(crate) fn print(
     scenario: &Scenario,
     run: &History,
@@ -216,8 +216,8 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// Returns the number, counted from 1, of the request whose message entry `at` acts on. Returns `None` if that request
-    /// is the latest one before the entry.
+    /// Finds the request that sent the message which the entry at index `at` acts on, and returns that request's number,
+    /// counted from 1. Returns `None` if it's the last request before the entry.
     fn other_request(&self, at: usize) -> Option<usize> {
         let own = self.entries[at].step.target()?.request?;
         let is_request = |it: &&Entry<'_>| !it.is_omitted && it.step.command.request().is_some();
@@ -288,8 +288,8 @@ impl<'a> Printer<'a> {
         lines
     }
 
-    /// Returns the kind of value that the printed story needs in order to be read back. If the run has both numbers and
-    /// carts, it's numbers, because a list is read as a cart in any story.
+    /// Returns the kind of value that the printed story must declare in order to be parsed correctly. If the run has both
+    /// numbers and carts, returns numbers, because a list is parsed as a cart in any story.
     fn values(&self) -> Option<ValueKind> {
         let keys = self.entries.iter().filter_map(|it| it.step.command.request()).map(|it| &it.key);
         let kinds = Vec::from_iter(keys.filter_map(|key| ValueKind::of_key(self.run, key)));
@@ -351,8 +351,9 @@ impl<'a> Printer<'a> {
         (0..count).find(|it| Self::action(self.run, *it) != Self::action(again, *it))
     }
 
-    /// Adds detail to the printed step whose command, at `index`, came out differently in the replay `again`. `culprit` is
-    /// the entry that produced the replay's command at that index. Returns false if there's no more detail to try.
+    /// Adds detail to a printed step, because replaying the printed text (`again`) gave a different command at `index` than
+    /// the original run. `culprit` is the index of the entry that produced the replay's command. Returns false if there's
+    /// no more detail to try.
     fn mend_step(
         &mut self,
         index: usize,

@@ -76,8 +76,8 @@ fn knob(name: &str) -> Option<Knob> {
     Knob::ALL.iter().copied().find(|it| it.name() == name)
 }
 
-/// Converts a typed rule to a link's setting, replacing "on" with the usual value. Returns `None` if it switches on
-/// what `policy` already has on.
+/// Converts a typed rule to a setting as a link spells it, replacing "on" with the rule's usual value. Returns `None` if
+/// `value` is "on" and `policy` already has the rule on.
 pub(super) fn setting<'a>(name: &str, value: &'a str, policy: &Policy) -> Option<Setting<'a>> {
     let switch =
         SWITCHES.iter().find(|it| it.0.name() == name && ["on", "yes", "true"].contains(&value));

@@ -336,7 +336,8 @@ impl Preamble {
     }
 }
 
-/// Returns a setting's place in the order of applying them. A setting limits the values of those that come later.
+/// Returns a sort key for the order in which settings are applied, lowest first. The order matters because an earlier
+/// setting limits the values that later ones may have.
 fn rank(given: &Given) -> usize {
     match given {
         Given::Rule(name, _) => Setting { name: name.clone(), value: "" }.rank(),

@@ -22,7 +22,8 @@ use crate::time::SimTime;
 use action::Writer;
 use std::rc::Rc;
 
-/// How many times a text may say "the leader", because each use plays the story so far to find it.
+/// The most times that a typed story may say "the leader". There is a limit because each mention replays the story so far
+/// to find out which node leads.
 const LEADERS_MAX: usize = 16;
 
 pub(super) struct Composer<'a> {
@@ -217,7 +218,7 @@ impl<'a> Composer<'a> {
         }
     }
 
-    /// Adds a line's steps, and returns its warnings.
+    /// Adds the steps for one parsed line of the story. Returns the line's warnings, or its error message.
     fn add(&mut self, parsed: &Parsed) -> Result<Vec<String>, String> {
         if self.end.is_some() {
             return Err(words::AFTER_THE_END.to_owned());
@@ -329,8 +330,8 @@ impl<'a> Composer<'a> {
     }
 }
 
-/// Returns true if a typed story may contain the command. Traffic and manual delivery set their own pace, and messages
-/// have no numbers before they're played.
+/// Returns true if a typed story may contain the command. It may not contain shop traffic or manual delivery, which set
+/// their own pace. Nor may it name a message by ID, because messages get their IDs only when the story is played.
 pub(super) fn is_for_story(command: &Command) -> bool {
     command.message().is_none()
         && !matches!(

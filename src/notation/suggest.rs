@@ -6,7 +6,8 @@ use super::tokens::{Kind, Token, joined};
 use crate::text::forms::quoted;
 use crate::text::notation as words;
 
-/// The most tokens in a line for which similar lines are tried. A longer line gets only an example.
+/// The most tokens that an invalid line may have for its error to suggest a corrected line. The error for a longer line
+/// shows only an example.
 const TOKENS_MAX: usize = 16;
 
 /// Returns the error for a line that matches no form, with a suggested line. If `has_time` is false, it skips the search

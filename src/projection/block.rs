@@ -105,7 +105,7 @@ impl<'a> Block<'a> {
         (self.least[Axis::Down as usize] - room.height).max(0)
     }
 
-    /// Places every block in `room`, and returns how far they reach below it (the [`Self::overflow`]).
+    /// Lays out this block and its descendants in `room`. Returns how far they reach below `room`, which equals `overflow`.
     pub(crate) fn arrange(self, room: Area) -> i32 {
         let overflow = self.overflow(room);
         let size = [room.width, room.height + overflow];

@@ -53,7 +53,7 @@ pub struct SceneCache {
     step: Option<StepPicture>,
     /// The last complete scene. The cache's `step` field records whether this scene's panels are still current.
     scene: Option<Scene>,
-    /// The previous scene's messages, reused while only their positions change.
+    /// The messages drawn in the previous scene. They are reused as long as only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
@@ -68,7 +68,7 @@ struct StepPicture {
     until: Option<SimTime>,
     since: SimTime,
     picture: Rc<Picture>,
-    /// The time from the shown request's start to its time-out. Set only while the request is waiting.
+    /// The period from the shown request's start to its time-out. Set only while the request is waiting.
     wait: Option<Range<SimTime>>,
     /// What the labels of messages may not cover.
     obstacles: Vec<Area>,
@@ -106,7 +106,7 @@ impl SceneCache {
         scene
     }
 
-    /// Sets what the stage shows besides the run.
+    /// Sets the stage's `Extras`, such as a plot or messages to hide. A change discards the cached picture.
     pub(crate) fn show(&mut self, extras: Extras) {
         if self.extras != extras {
             self.extras = extras;
@@ -121,8 +121,8 @@ impl SceneCache {
         });
     }
 
-    /// Adds the traffic strip to the scene if the run has a shop. Also uses the traffic's headline, unless the stage is
-    /// about something else.
+    /// Adds the traffic strip to the scene if the run has a shop. Also sets the headline to the one about the traffic,
+    /// unless the stage shows the History view or a preview of the keys.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
         if view.history.edge_world().shop().is_some() && self.extras.focus.chart.is_none() {
             let (strip, headline) = self.strip.draw(view.history, view.selection);

@@ -11,10 +11,10 @@ use crate::sim::world::World;
 use crate::text::page::{self, carts};
 use std::rc::Rc;
 
-/// A message with more siblings than this shows their number.
+/// A message with more siblings than this shows how many it carries, instead of their values.
 const SIBLINGS_MAX: usize = 3;
 
-/// Returns the values in a message. A put's acknowledgment and a client's delete show none.
+/// Returns the values to show on a message. Returns none for a put's acknowledgment or a client's delete request.
 pub fn carried(
     index: &TraceIndex,
     world: &World,

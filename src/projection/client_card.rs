@@ -48,14 +48,15 @@ pub struct ClientCards<'a> {
 /// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.
 const FAILURE: SimDuration = SimDuration::from_ms(13);
 
-/// Returns the end of a failed request's minimum display time.
+/// Returns the time until which a client's card must keep showing that a request failed or was stale. Returns `None` for
+/// any other request.
 fn failure_until(index: &TraceIndex, ended: Ended) -> Option<SimTime> {
     let has_failed = ended.outcome != Outcome::Ok || index.stale.contains_key(&ended.op);
     let at = index.ledger.get(ended.op)?.completed_at.filter(|_| has_failed)?;
     Some(at + FAILURE)
 }
 
-/// Returns the next time a card switches from a failure to a pending request.
+/// Returns the next time at which a client's card stops showing a failure and shows the client's pending request instead.
 pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<SimTime> {
     let waiting = world.clients().iter().filter(|client| !client.pending.is_empty());
     let until = waiting.filter_map(|client| failure_until(index, client.ended?));

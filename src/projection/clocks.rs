@@ -64,7 +64,8 @@ pub(super) fn counters(world: &World, of: &VectorClock) -> String {
     page::clock(&clock(world.names(), of))
 }
 
-/// Formats the writer's context, if the version's plain counters would claim more than the writer had seen.
+/// Formats the context that the version's writer had seen. Returns `None` unless a plain vector clock for the version would
+/// include writes that the writer never saw.
 pub(super) fn saw(world: &World, order: Order, version: &Version) -> Option<Rc<str>> {
     needs_dot(order, version).then(|| page::saw(&clock(world.names(), version.past())).into())
 }

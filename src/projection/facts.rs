@@ -89,7 +89,8 @@ pub(super) struct ClientRow {
     /// The context that the client's pending put has sent, or else the one that its next put would send.
     pub context: Option<String>,
     pub latest: Option<OpId>,
-    /// The pending request that the client's card names, unless it's the request that the stage is about.
+    /// The quorum progress of the pending request that the client's card shows. `None` if the stage is already about that
+    /// request.
     pub waits_for: Option<QuorumProgress>,
 }
 
@@ -288,8 +289,8 @@ impl Facts {
     }
 }
 
-/// Returns how many whole days a node's last outage lasted. It's only reported from the node's return until the second
-/// request after that.
+/// Returns how many whole days a node's last outage lasted. Returns `None` if it lasted less than a day, if the node isn't
+/// back yet, or if two requests have begun since its return.
 fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> Option<u64> {
     const DAY_US: u64 = 86_400_000_000;
     let world = history.world();
@@ -301,7 +302,8 @@ fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> O
     (days > 0 && last_but_one.is_none_or(|it| it.invoked_event < end)).then_some(days)
 }
 
-/// Returns true if the request is selected, or nobody has acted since it ended.
+/// Returns true if the request is still running or is selected, if the last command was a request, or if the user hasn't
+/// acted since the request ended.
 fn is_current(Moment { index, history, selection, .. }: Moment<'_>, op: OpId) -> bool {
     let is_last_command = history.last_done().is_some_and(|it| it.command.request().is_some());
     let Some(end) = index.ledger.get(op).and_then(|it| it.completed_event) else { return true };
@@ -313,7 +315,8 @@ fn is_current(Moment { index, history, selection, .. }: Moment<'_>, op: OpId) ->
     !later.any(|event| matches!(&event.kind, TraceKind::Commanded(command) if is_action(command)))
 }
 
-/// Returns false for a command that only moves messages along.
+/// Returns false if the command only steers what is already under way, such as delivering or dropping a message, or forcing
+/// a time-out. Returns true for any other command.
 const fn is_action(command: &Command) -> bool {
     !matches!(
         command,
@@ -340,7 +343,8 @@ impl NodeRow {
         }
     }
 
-    /// Returns true if the node's carts aren't all meant for the same replicas.
+    /// Returns true if the node keeps its versions of the key for different replicas, such as one in its own copy and one
+    /// as a stand-in.
     pub fn has_mixed_carts(&self) -> bool {
         self.carts.windows(2).any(|pair| pair[0].kept_for != pair[1].kept_for)
     }

@@ -47,7 +47,8 @@ const QUEUE_MAX: u16 = 3;
 /// The grid step used to search for free room for a pill beside its route, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
-/// The presenter view moves pills aside instead of shrinking them, but only up to this many messages.
+/// The most messages for which the presenter view moves overlapping pills aside. With more messages, it shrinks the pills
+/// instead.
 const REFUGEES_MAX: usize = 12;
 
 /// A message with its route and label computed.
@@ -66,14 +67,15 @@ pub struct Prepared {
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
-    /// Whether a lesson holds playback at this message.
+    /// Whether a lesson has paused playback at this message.
     is_deciding: bool,
     /// The position beside the route for a message that a lesson has paused at, if the route has no room for its pill.
     aside: Option<Point>,
     /// Free positions on and beside the message's route, in the presenter view. If the message's pill would overlap
     /// something, it moves to one of them instead of shrinking.
     refuges: Rc<[Point]>,
-    /// How much of the whole journey `course` covers, in thousandths. A partition can cut the journey short.
+    /// How much of the way from sender to recipient `course` covers, in thousandths. It's less than 1,000 if a partition
+    /// stops the message early.
     way: u16,
     /// The width and height of the message's pill, in tenths of a CSS pixel.
     pill: (i32, i32),
@@ -176,7 +178,8 @@ impl Preparing<'_> {
         }
     }
 
-    /// Gives a pill the longest text that its route has room for, and finds where it's readable.
+    /// Sets the text of a message's pill to the longest wording that its route has room for. Also records the part of the
+    /// route where the pill overlaps nothing.
     fn choose_text(&self, world: &World, shown_key: &str, this: &mut Prepared) {
         let message = (&this.flight.envelope.message, &this.label);
         let texts = if let Some(key) = cargo::other_key(world, message.0, shown_key) {

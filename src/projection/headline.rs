@@ -138,8 +138,8 @@ impl<'a> Headlines<'a> {
         Headline { cure: None, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
-    /// Returns the lost write that `subject` is about, and a headline for it, if the write lost to a later timestamp or
-    /// a higher number.
+    /// Returns the lost write that `subject` is about, and a headline for it. Returns `None` unless the write lost to
+    /// another write's timestamp or to a higher vector clock counter.
     fn lost_by_rank(self, subject: Subject) -> Option<(OpId, String)> {
         let write = match subject {
             Subject::LostWrite(write) => write,

@@ -6,7 +6,8 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::world::{Host, World};
 
-/// Counts the node's own copies, without those that it keeps for others. `None` in a run with few keys.
+/// Counts the keys that a node stores for itself, leaving out those that it keeps for other nodes. Returns `None` in a run
+/// with few keys.
 pub(super) fn of(world: &World, host: &Host) -> Option<KeyCount> {
     let are_carts = world.filled().is_used() || world.shop().is_some();
     world

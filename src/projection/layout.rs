@@ -34,9 +34,10 @@ pub struct Layout {
     pub size: Size,
     pub may_grow: bool,
     pub has_shoppers: bool,
-    /// Whether any client's messages are drawn. Otherwise the shoppers' card is only a caption.
+    /// Whether any client's messages are drawn. If not, the shoppers' card is only a caption.
     pub has_senders: bool,
-    /// Whether nodes get power buttons where there is room, and a client shows only its name and result.
+    /// Whether to use the desktop layout: nodes get power buttons where there is room, and a client shows only its name and
+    /// result.
     pub is_desk: bool,
     /// Whether the stage is on a projector.
     pub is_large: bool,
@@ -56,7 +57,7 @@ pub struct Layout {
     /// Whether the discs stand around `center`, with arrows between them.
     pub is_circle: bool,
     pub client_form: ClientForm,
-    /// Indexed by client ID. If the branch has traffic, the shoppers' card comes last.
+    /// The area of each client's card, indexed by client ID. If the branch has traffic, the shoppers' card comes last.
     pub clients: Vec<Area>,
     /// The space that the clients leave for the nodes.
     pub region: Area,
@@ -84,7 +85,7 @@ impl Selection {
 }
 
 impl Layout {
-    /// Returns a stage on which nothing has a place yet.
+    /// Returns an empty layout, in which no node or client has been positioned yet.
     pub(crate) fn blank(selection: &Selection, history: &History) -> Self {
         let Selection { stage, needs, is_large, .. } = *selection;
         let edge = history.edge_world();
@@ -154,7 +155,8 @@ impl Layout {
         self.is_desk && !self.presents
     }
 
-    /// Returns the point `distance` from the ring's center, `turn` turns clockwise from the top.
+    /// Returns the point at `distance` from the ring's center. `turn` is its direction, as a fraction of a full turn
+    /// clockwise from the top.
     pub fn at(&self, turn: f64, distance: f64) -> PointF {
         self.center.at_turn(turn, distance)
     }
@@ -190,7 +192,8 @@ impl PointF {
         Point { x: tenths(self.x), y: tenths(self.y) }
     }
 
-    /// Returns the point `distance` away, `turn` turns clockwise from straight up.
+    /// Returns the point at `distance` from this one. `turn` is its direction, as a fraction of a full turn clockwise from
+    /// straight up.
     #[must_use]
     pub fn at_turn(self, turn: f64, distance: f64) -> Self {
         let (sine, cosine) = sine_cosine(turn);

@@ -39,7 +39,7 @@ pub struct LiveVersions {
     common: Vec<Rc<str>>,
     /// Items that some stored copies have and others lack.
     disputed: Vec<Rc<str>>,
-    /// See [`HeldValue::peers`].
+    /// The key's values that can appear in the same picture, each with its number of items. See [`HeldValue::peers`].
     peers: Rc<[(Rc<str>, usize)]>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
@@ -114,8 +114,8 @@ impl LiveVersions {
         }
     }
 
-    /// Adds the values of the key's recent versions to `peers`, if the picture shows those versions. A value is only
-    /// shortened as far as it still differs from all `peers`.
+    /// Adds the values of the key's recent versions to `peers`, if the picture shows those versions. `peers` lists the
+    /// values that a shortened value must be told apart from.
     #[must_use]
     pub(crate) fn with_ancestors(self, source: Source<'_>) -> Self {
         let known = source.index.versions.get(&source.key).filter(|_| self.shows_clocks);
@@ -165,13 +165,14 @@ impl LiveVersions {
         self.shows_stamps.then(|| self.timestamp(version).into())
     }
 
-    /// Formats a version's timestamp, so that it reads differently from the key's other ones.
+    /// Formats a version's timestamp, precisely enough to tell it from the key's other timestamps.
     pub(super) fn timestamp(&self, version: &Version) -> String {
         let us = version.timestamp_us;
         page::time_stamp(if self.has_close_stamps { us } else { carts::in_whole_ms(us) })
     }
 
-    /// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
+    /// Formats the clock or timestamp that orders a version. Returns `None` if a leader's log or the order of arrival
+    /// orders the versions.
     fn clock(&self, world: &World, version: &Version) -> Option<Rc<str>> {
         let text = match clocks::order(world) {
             Order::Events | Order::Clocks | Order::VersionClocks => {

@@ -87,7 +87,8 @@ impl StatusView<'_> {
         by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect()
     }
 
-    /// Reports what a replica is missing and whether an update is in flight.
+    /// Returns a status that lists the items missing from a replica's copy, and says whether a message is bringing it an
+    /// update. Returns `None` if the node isn't a replica of the key or lacks nothing.
     fn lacks(&self, host: &Host) -> Option<NodeStatus> {
         let id = host.node.id();
         if !self.primaries.contains(&id) {

@@ -229,7 +229,7 @@ fn clients(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     clients.map(|client| (client.id.0, Rc::clone(world.names().client(client.id)))).collect()
 }
 
-/// The most clients that a menu lists. `PEERS_MAX` is the same limit for peers.
+/// The most clients that a menu lists. `PEERS_MAX` is the most peers that a menu lists.
 const CLIENTS_MAX: usize = 4;
 const PEERS_MAX: usize = 12;
 

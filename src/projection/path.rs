@@ -19,7 +19,7 @@ pub struct RequestPath(Vec<PathStep>);
 enum PathStep {
     /// The request is sent or forwarded.
     Passed(Passed),
-    /// A node starts coordinating it.
+    /// This node starts coordinating the request.
     Begun(NodeId),
 }
 
@@ -74,7 +74,8 @@ impl RequestPath {
         }
     }
 
-    /// Records that a node started coordinating, unless this is a later phase of its own request.
+    /// Records that `node` started coordinating the request. Records nothing if the node is only starting a later phase of
+    /// a request that it already coordinates.
     fn begin(&mut self, node: NodeId, part: Part) {
         let had_begun =
             || self.0.iter().any(|step| matches!(step, PathStep::Begun(by) if *by == node));
@@ -176,7 +177,8 @@ impl RequestPath {
         self.0[..at].iter().any(is_copy)
     }
 
-    /// Returns a hop's result. For a duplicated message, the best result wins.
+    /// Returns how a hop ended. If its message was duplicated, returns the best outcome of any copy: arrived, then waiting,
+    /// then under way, then lost.
     fn end_of(&self, world: &World, passed: &Passed) -> HopEnd {
         let copies = self.passed().filter(|other| other.is_copy(passed));
         let ends: Vec<HopEnd> = copies.map(|copy| copy.end_at_cursor(world)).collect();

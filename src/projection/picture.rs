@@ -46,9 +46,9 @@ pub(super) struct Arranged {
     pub layout: Layout,
     pub drawing: Drawing,
     pub slots: Slots,
-    /// Additions to the nodes' notes.
+    /// Extra texts to show in the note beside a node, each with that node's ID.
     pub remarks: Vec<(NodeId, Remark)>,
-    /// Whether the shown request's messages leave arrows.
+    /// Whether the messages of the request being shown stay on the stage as arrows.
     pub has_arrows: bool,
     pub headline: Option<Headline>,
 }

@@ -160,7 +160,7 @@ impl<'a> RequestView<'a> {
         found
     }
 
-    /// Returns true if the request failed, and a command has come since.
+    /// Returns true if the request ended without being acknowledged, and the trace has a command after that end.
     pub(super) fn is_old_failure(&self, index: &TraceIndex, trace: &[TraceEvent]) -> bool {
         let failure =
             index.ledger.get(self.operation.request.op).filter(|it| !it.is_acknowledged());

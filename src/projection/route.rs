@@ -32,7 +32,7 @@ impl Route {
         self.from.towards(self.to, part)
     }
 
-    /// Returns the fractions at which the route enters and leaves `area`.
+    /// Returns where the route enters and leaves `area`, as fractions of its length, or `None` if it misses `area`.
     pub fn part_within(self, area: Area) -> Option<(f64, f64)> {
         let tenths = |length: i32| f64::from(length) / 10.0;
         let (mut first, mut last) = (0.0_f64, 1.0_f64);

@@ -18,7 +18,8 @@ use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
-/// How long the stage stays with a named client's key after its request, while shoppers keep coming.
+/// How long the stage keeps showing a named client's key after that client's request, before it returns to the shop's
+/// ongoing traffic.
 const RESULT_SHOWN: SimDuration = SimDuration::from_s(5);
 
 /// Returns the shop if the run should play in real time. A watched visit and a named client's request play in slow

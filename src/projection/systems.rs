@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The most rows in a list. A longer list drops its oldest requests or its newest skipped steps, and a note says so.
 const ROWS_MAX: usize = 100;
 
-/// A complete run, with its cursor at the end.
+/// One of the two runs in a comparison of systems. It's complete, with its cursor at the end.
 #[derive(Clone, Copy)]
 pub(crate) struct Side<'a> {
     pub history: &'a History,
@@ -57,7 +57,8 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// Names the nodes that store a key at the start, or returns `None` if all do because one node leads.
+    /// Returns the names of the nodes that store `key` at the start of the run. Returns `None` if the system has a single
+    /// leader, since every node then stores every key.
     fn replicas(self, key: &str) -> Option<Vec<&'a Rc<str>>> {
         let world = self.history.beginning();
         let (cluster, names) = (world.cluster(), world.names());

@@ -29,7 +29,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 use viewport::{BAR_WIDTH, Viewport, bars};
 
-/// Minimum width per individually drawn message, in tenths of a pixel.
+/// The timeline width that each message needs for messages to be drawn one by one, in tenths of a pixel.
 const STROKE_ROOM: i32 = 10;
 /// The greatest distance between a lost message's cross and its receiver's lane.
 const CROSS_DISTANCE_MAX: i32 = 200;
@@ -46,8 +46,8 @@ pub struct TimelineKey {
     has_background: bool,
     is_by_event: bool,
     hidden: Option<FlightRole>,
-    /// The playhead's position in folded time. Set only if it's among the steps of one instant, where its time alone is
-    /// ambiguous.
+    /// The playhead's position on the timeline's folded time axis. Set only if more steps follow the playhead at the same
+    /// simulated instant, because the time alone doesn't locate it then.
     playhead: Option<u64>,
     whole: Stretch,
     /// The range shown in the lanes. It doesn't affect the overview.

@@ -73,7 +73,8 @@ pub struct Outage {
     pub events: (u32, Option<u32>),
 }
 
-/// The index of one branch, up to the last event read.
+/// Lookup tables built from one branch's trace, such as its requests, messages and log lines. They cover the events indexed
+/// so far.
 #[derive(Debug)]
 pub struct TraceIndex {
     branch: BranchId,
@@ -102,7 +103,7 @@ pub struct TraceIndex {
     odd_reads: BTreeMap<OpId, Finding>,
     /// Whether the stage hides the verdicts on reads, because a lesson or a question may ask for them.
     pub(super) withholds_verdicts: bool,
-    /// Messages, sorted by ID.
+    /// One entry for each message, sorted by message ID.
     pub tracks: Vec<Track>,
     /// Whether a partition is in effect.
     is_cut: bool,
@@ -124,7 +125,7 @@ pub struct TraceIndex {
     /// one version.
     pub merged_copies: BTreeMap<KeyId, Vec<Vec<Value>>>,
     letters: BTreeMap<KeyId, letters::Letters>,
-    /// The merges of each set and counter.
+    /// For each key that is a set or a counter, the merges of its copies.
     pub(super) merges: BTreeMap<KeyId, updates::Merges>,
     /// Each node's outages, indexed by node ID. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,

@@ -74,7 +74,7 @@ impl Selection {
         Self { request: None, node: None, message: None, compared: Vec::new(), ..self.clone() }
     }
 
-    /// Adds a version to the compared pair, or removes it. A third pick replaces the first.
+    /// Picks a version for comparison, or unpicks it if it's already picked. Picking a third version drops the oldest pick.
     pub(crate) fn compare(&mut self, version: u32) {
         match self.compared.iter().position(|picked| *picked == version) {
             Some(at) => drop(self.compared.remove(at)),

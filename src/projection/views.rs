@@ -45,7 +45,7 @@ pub(super) struct Moment<'a> {
     pub selection: &'a Selection,
     pub key: Key,
     pub live: &'a LiveVersions,
-    /// The key's lost writes.
+    /// The acknowledged writes to the shown key that have been lost.
     pub lost: &'a [OpId],
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
@@ -55,7 +55,7 @@ pub(super) struct Moment<'a> {
 }
 
 impl Moment<'_> {
-    /// Returns the kind of value that all of the run's keys hold, which decides what texts call them.
+    /// Returns the kind of value that the run's keys hold as a whole. It decides whether texts say "carts" or "keys".
     fn all_values(&self) -> ValueKind {
         ValueKind::of_all_keys(self.history).unwrap_or(self.extras.values)
     }

@@ -13,7 +13,7 @@ pub(super) fn voters(names: &Names, only: Option<CenterId>) -> Option<String> {
     Some(words::voters(all.centers.len(), only.map(|center| all.name(center))))
 }
 
-/// Says which regions would vote in a Paxos transaction that began now at `at`.
+/// Says which data centers would vote in a Paxos transaction if the node or client `at` began one now.
 pub(super) fn next_voters(world: &World, at: Endpoint) -> Option<String> {
     let is_local = world.cluster().policy.serial_consistency == SerialConsistency::LocalSerial;
     let center = world.names().several_centers()?.center_of(at);

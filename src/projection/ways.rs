@@ -22,7 +22,7 @@ pub(super) trait Ways: Debug {
     /// Returns how far along `way` a partition stops a message, as a fraction of its length.
     fn cut(&self, from: Endpoint, to: Endpoint, way: &Curve) -> Option<f64>;
 
-    /// Returns the arrow of a link that has a rule. Its two directions get different lanes.
+    /// Returns the arrow that marks a link with a fault rule. The link's two directions get different lanes.
     fn link(&self, from: Endpoint, to: Endpoint) -> Curve {
         self.way(from, to, if from < to { FlightRole::Request } else { FlightRole::Reply })
     }
@@ -42,8 +42,8 @@ pub(super) trait Ways: Debug {
     }
 }
 
-/// The fraction of the free height above a row of discs that a reply's path takes. The next two constants are the same for
-/// requests and links.
+/// The height of a reply's path above a row of discs, as a fraction of the free space there. `REQUEST_LANE` and `LINK_LANE`
+/// are the heights for requests and for links.
 const REPLY_LANE: f64 = 0.5;
 const REQUEST_LANE: f64 = 0.72;
 const LINK_LANE: f64 = 0.98;
@@ -78,7 +78,8 @@ impl Arcs {
         bezier([start, pull(0.12), pull(0.88), end]).collect()
     }
 
-    /// Returns the path from a client beside the picture to a disc: along the gutter, and then above the row.
+    /// Returns the path from a client's card, at the side of the picture, to a node's disc. The path runs along the gap
+    /// beside the card, and then above the row of discs.
     fn along_gutter(&self, card: Area, disc: Area, lane: f64) -> Vec<PointF> {
         let layout = &self.layout;
         let inward = if card.left < disc.left { 1.0 } else { -1.0 };

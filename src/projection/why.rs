@@ -164,8 +164,9 @@ fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
     light
 }
 
-/// Lists the outcomes, in both runs, of the last requests that lead up to the question, and then the question's answer.
-/// `played` has the run and its fork at the same moment, so that a request isn't still waiting in only one of them.
+/// Compares a run with its fork: lists the outcome in both of each of the last requests before the question, and then the
+/// question's answer in both. `played` has the run and the fork at the same moment, so that a request can't appear
+/// unfinished in one merely because less time has passed there.
 pub fn outcomes(
     inquiry: &Inquiry,
     trial: &Trial,

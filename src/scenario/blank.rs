@@ -180,8 +180,8 @@ fn lists_tokens(cluster: &Cluster) -> bool {
     cluster.tokens.is_some() && !cluster.places_only_keys()
 }
 
-/// Sets the quorum and the time-outs explicitly where their defaults would adapt to the number of nodes or the distance
-/// between data centers.
+/// Writes the quorum and the time-outs of `policy` into `cluster` explicitly, in the cases where the defaults would
+/// otherwise adapt to the number of nodes or the distance between data centers.
 fn pin_keyspace(cluster: &mut Cluster, policy: &Policy, scenario: &Scenario) {
     let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > scenario.setup.names.nodes.len();
     if cluster.data_centers.is_some() {

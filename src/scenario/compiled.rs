@@ -130,7 +130,7 @@ impl Claims {
             .collect()
     }
 
-    /// Returns the counts of the shop's visits that the trials' `traffic` expectations ask for.
+    /// Returns the expected visit counts from every `traffic` expectation in the trials.
     pub(crate) fn tried_visits(&self) -> impl Iterator<Item = &format::VisitCounts> {
         self.trials().flat_map(|(_, trial)| &trial.expect.forms).filter_map(|form| match form {
             Expected::Traffic(counts) => Some(&**counts),

@@ -18,7 +18,7 @@ const UNITS: [(&str, u64); 6] = [
     ("d", 86_400_000_000),
 ];
 
-/// Describes a duration in error messages.
+/// The words that tell the user, in an error message, what a valid duration looks like.
 pub const DURATION: &str = "a duration such as \"5ms\" (units: us, ms, s, m, h, d)";
 pub const SIGNED_DURATION: &str =
     "a duration such as \"5ms\" or \"-5ms\" (units: us, ms, s, m, h, d)";
@@ -166,7 +166,7 @@ pub(super) fn suggest_duration(text: &str, may_be_negative: bool) -> Option<Stri
     }
 }
 
-/// Returns the length of a unit in any of its spellings.
+/// Returns the length of a time unit in microseconds. Accepts any of the unit's spellings.
 fn unit_us(written: &str) -> Option<u64> {
     if WEEKS.contains(&written) {
         return parse_us("7d");

@@ -67,7 +67,8 @@ impl Problem {
         self
     }
 
-    /// Moves a problem of an embedded file to its `place` in the outer file, `text`.
+    /// Converts a problem in an embedded file to a problem in the outer file. `text` is the outer file, and `place` is
+    /// where the embedded file is in it.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn embedded_in(self, text: &str, place: &Place<'_>) -> Self {
         let mut path = place.path();
@@ -153,7 +154,8 @@ impl Problems {
     }
 }
 
-/// Returns the message for an unknown name, with the nearest valid names and the closest match.
+/// Returns the error message for an unknown name. It lists the valid names that are most like `name`, and suggests the
+/// closest one if `name` looks like a typo.
 pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
     let plural = if what == "node or client" { "nodes and clients" } else { &format!("{what}s") };
     if known.is_empty() {

@@ -145,7 +145,7 @@ impl Runner<'_> {
         self.script.observed(self.history)
     }
 
-    /// Updates the watches after an event.
+    /// Checks the expectations that apply after every event, such as `once` and `always`.
     fn watch(&mut self) {
         if self.script.watches.is_empty() {
             return;

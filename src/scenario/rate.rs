@@ -12,13 +12,13 @@ use std::borrow::Cow;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DriftRate {
-    /// Negative if the clock loses time.
+    /// The microseconds that the clock gains a day. Negative if it loses time.
     pub us_per_day: i64,
 }
 
 impl DriftRate {
-    /// Parses a rate such as "4 s a day", "-1ms/min" or "50 ppm". Returns `None` unless it's a whole number of
-    /// microseconds a day, within the limit.
+    /// Parses a rate such as "4 s a day", "-1ms/min" or "50 ppm". Returns `None` unless it's a whole number of microseconds
+    /// a day, and at most `RATE_MAX` in either direction.
     pub(crate) fn read(text: &str) -> Option<Self> {
         let text = seen(text).to_lowercase();
         let in_ppm = text.strip_suffix("ppm").or(text.strip_suffix("parts per million"));

@@ -69,7 +69,7 @@ struct VersionReport {
     /// previous writes.
     #[serde(skip_serializing_if = "Option::is_none")]
     dot: Option<(String, u64)>,
-    /// What the writer had seen.
+    /// The vector clock of the writes that this version's writer had seen.
     #[serde(skip_serializing_if = "Option::is_none")]
     past: Option<Clock>,
     timestamp: i64,

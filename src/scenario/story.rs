@@ -33,8 +33,8 @@ pub(crate) struct ReadStory {
 }
 
 impl Scenario {
-    /// Returns the story of `run`, which was played from this file. It uses the saved story if that fits the run, and
-    /// guesses steps for any other commands.
+    /// Returns the story of `run`, which was played from this file. Uses the file's saved story if it fits the run, and
+    /// guesses a step for each command that no saved step covers.
     pub(crate) fn story_of(&self, run: &History) -> PlayedStory {
         let saved = self
             .read_story()

@@ -25,7 +25,7 @@ pub(super) struct Wording {
     pub field: Option<String>,
 }
 
-/// Durations that real databases configure in seconds.
+/// The duration fields that real databases configure in seconds.
 const IN_SECONDS: [&str; 2] = ["ttl", "tombstone_grace"];
 
 /// Builds the error message for the raw JSON `written`, found at `path`.

@@ -269,8 +269,8 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         visitor.visit_newtype_struct(self)
     }
 
-    /// Returns true if the types in `kinds` may parse leniently; serde's flag is reused for that. Always false for a
-    /// number like `1.500`, which could be 1.5 or 1500.
+    /// Returns true if the types in `scenario::kinds` may parse this value leniently. It reuses serde's "human readable"
+    /// flag for that purpose. Always false for a number like `1.500`, which could be 1.5 or 1500.
     fn is_human_readable(&self) -> bool {
         !self.is_strict && !is_grouped(self.text)
     }

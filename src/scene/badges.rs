@@ -64,7 +64,7 @@ impl Stage {
         self.letters * 4 / 5
     }
 
-    /// Returns the areas of the stage's fixed texts, which excludes the labels of moving messages.
+    /// Returns the areas of the stage's fixed texts. The labels of moving messages aren't included.
     pub(crate) fn texts(&self) -> impl Iterator<Item = Area> {
         let nodes = self.nodes.iter().flat_map(|it| &it.marks);
         let clients = self.clients.iter().flat_map(|it| &it.marks);

@@ -56,9 +56,9 @@ pub enum NodeStatus {
     KeepsFor(Vec<Rc<str>>),
     /// Its copy is out of date.
     Lacks {
-        /// The missing items. May be empty.
+        /// The items that the node's out-of-date copy lacks. May be empty.
         items: Vec<Rc<str>>,
-        /// Whether an update is in flight.
+        /// Whether an update for the out-of-date copy is in flight to the node.
         is_coming: bool,
     },
     /// Its view of the ring is out of date.

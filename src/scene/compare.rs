@@ -40,7 +40,7 @@ pub(crate) struct SettingCell {
     pub description: String,
 }
 
-/// One way in which visits go wrong, and how often.
+/// One way in which visits go wrong, such as stale reads, and how often it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
     pub name: &'static str,
@@ -51,6 +51,6 @@ pub(crate) struct Measure {
     pub is_zero: bool,
     /// False if there was nothing to count.
     pub has_data: bool,
-    /// Whether this problem occurred, and is of a kind that is worse than a stale read.
+    /// Whether some visits had the problem that this measure counts, and that problem is worse than a stale read.
     pub is_severe: bool,
 }

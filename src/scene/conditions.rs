@@ -50,7 +50,7 @@ pub(crate) enum Undecided {
     Outvoted,
     NoMajority,
     Queued,
-    /// Too few replicas were up for the commit.
+    /// Too few replicas were up for the commit phase of Paxos.
     Uncommitted,
 }
 

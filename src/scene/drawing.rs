@@ -104,7 +104,7 @@ impl Anchor {
 /// A line of text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
-    /// Already shortened to fit.
+    /// The label's text, already shortened to fit.
     pub text: Rc<str>,
     /// The anchor point, on the baseline.
     pub place: Point,

@@ -3,7 +3,7 @@
 use super::Spotlight;
 use std::rc::Rc;
 
-/// A step in the first minute.
+/// One step of the first-minute intro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Beat {
@@ -38,14 +38,14 @@ impl Beat {
     }
 }
 
-/// A beat's text and highlights.
+/// The text and highlights for one step (beat) of the first-minute intro.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FirstMinuteScene {
     pub beat: Beat,
     pub headline: Rc<str>,
     /// An explanation or instruction.
     pub detail: Rc<str>,
-    /// The button's label. The first beat has no button.
+    /// The label of the button that continues the intro. `None` in the first step, which has no button.
     pub onward: Option<Rc<str>>,
     pub light: Spotlight,
 }

@@ -77,19 +77,19 @@ pub struct FlightGlyph {
     /// The recipient's name.
     pub to: Rc<str>,
     pub label: FlightLabel,
-    /// What its pill says: the values it carries if they fit, and otherwise its label.
+    /// The text on the message's pill: the values that the message carries if they fit, and otherwise the message's label.
     pub text: Rc<str>,
-    /// The values it carries, in full.
+    /// The values that the message carries, in full.
     pub cargo: Option<Rc<str>>,
-    /// The color of the version it carries, if there is exactly one.
+    /// The color of the version that the message carries, if it carries exactly one.
     pub color: Option<VersionLetter>,
-    /// The colors of the live siblings it carries.
+    /// The colors of the live siblings that the message carries.
     pub versions: Vec<VersionLetter>,
     pub role: FlightRole,
     pub status: FlightStatus,
     pub selected: bool,
     pub shape: FlightShape,
-    /// The width of its pill, in tenths of a CSS pixel.
+    /// The width of the message's pill, in tenths of a CSS pixel.
     pub width: i32,
 }
 

@@ -31,7 +31,7 @@ pub(crate) enum Purpose {
     Lesson,
     /// An exported still, or one picture of a series.
     Slide,
-    /// A scene's picture while the page loads.
+    /// The still picture that a lecture scene's link shows while the page loads.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program draws them"))]
     Poster,
     /// A figure in the guide. A test draws them.
@@ -62,7 +62,7 @@ pub(crate) struct Focus {
     pub upcoming: Vec<Command>,
     /// The number of requests that were sent before this lesson step and its setup began.
     pub earlier_requests: u32,
-    /// The first trace event after the setup of the step or the puzzle.
+    /// The first trace event after the setup of the current lesson step or puzzle has played.
     pub first_event: Option<u32>,
     /// The earliest request that the lesson step either highlights or sends itself.
     pub first_request: Option<OpId>,

@@ -29,7 +29,8 @@ impl Guarantee {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct RungChoice {
     pub guarantee: Guarantee,
-    /// The index of the proof to draw. A guarantee has several if each reader may see its own order.
+    /// The index of the proof to draw. A guarantee that lets each reader see its own order of writes has one proof per
+    /// reader.
     pub proof: usize,
 }
 
@@ -63,7 +64,7 @@ pub(crate) struct Handle {
     pub time: u64,
     /// The handle's position along the time axis, in tenths of a pixel.
     pub place: i32,
-    /// Whether time runs downward.
+    /// Whether the time axis is vertical, with time running downward.
     pub is_upright: bool,
 }
 

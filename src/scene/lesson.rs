@@ -6,11 +6,11 @@ use std::rc::Rc;
 /// The state of the lesson list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonList {
-    /// Loading.
+    /// The list of lessons is still loading.
     Coming,
     /// Loading failed with this message.
     Failed(Rc<str>),
-    /// Loaded.
+    /// The list of lessons has loaded.
     There {
         path: LessonPath,
         /// The path's lessons, in order.
@@ -33,7 +33,7 @@ pub struct RecordingPanel {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedStep {
-    /// The recorded action.
+    /// A description of the action that the author recorded for this step.
     pub deed: Rc<str>,
     /// The kind of question this step supports, if any.
     pub asks: Option<RecordedQuestion>,
@@ -46,7 +46,7 @@ pub struct RecordedStep {
     /// The right answer, computed from the run.
     pub right: Rc<str>,
     pub wrong_answers: Vec<RecordedAnswer>,
-    /// The `value` of the chosen wrong answer.
+    /// The wrong answer that the lesson's author chose to offer, identified by its `RecordedAnswer::value`.
     pub wrong: Rc<str>,
     /// The explanation shown for the wrong answer.
     pub because: Rc<str>,
@@ -237,7 +237,7 @@ pub struct LessonCard {
     pub(crate) recap: Vec<Rc<str>>,
 }
 
-/// Asks the learner to start a step's script.
+/// A sentence and a button that ask the learner to start a lesson step's script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Invitation {
     pub sentence: Rc<str>,
@@ -370,7 +370,7 @@ pub struct TaskCard {
     pub is_done: bool,
     /// Whether the page performed the task for the learner.
     pub is_shown: bool,
-    /// Whether the learner tried but didn't complete it.
+    /// Whether the learner tried the task but didn't complete it.
     pub is_missed: bool,
 }
 
@@ -381,8 +381,8 @@ pub struct PuzzleCard {
     pub moves_most: u32,
     /// A description of the allowed moves.
     pub allowed: Rc<str>,
-    /// A description of the allowed moves that are only in menus. It replaces `allowed` if the puzzle has a pad of
-    /// buttons for the others.
+    /// A description of the allowed moves that are available only in menus. The page shows it instead of `allowed` if the
+    /// puzzle has a pad of buttons for the other moves.
     pub(crate) in_menu: Option<Rc<str>>,
     /// Whether the result still depends on messages in flight, or on a test.
     pub is_checking: bool,

@@ -4,7 +4,7 @@ use crate::dynamo::ids::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A cluster's work in its last few seconds of traffic.
+/// How busy a cluster was during its last few seconds of traffic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Load {
     /// Each node's load, indexed by node ID.
@@ -111,7 +111,8 @@ pub(crate) struct Score {
 /// A plot of how many visits a second two systems can save at most, for each cluster size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ScalePlot {
-    /// The plot's lines: the run's system and the one it's compared with, and then both again with one hot cart.
+    /// The plot's lines: one for the run's system and one for the system that it's compared with, then the same two systems
+    /// with one hot cart.
     pub lines: Vec<ScaleLine>,
     /// How many jobs each node can serve in a second.
     pub capacity: u32,

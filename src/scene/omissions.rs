@@ -33,7 +33,8 @@ pub(crate) enum Omit {
     IdleClients,
     /// Writes that don't use Paxos, so that the Quorum view keeps showing a Paxos proposal instead.
     PlainPuts,
-    /// Which clients wrote the copies of a set or a counter, and the copies' last merge.
+    /// In the Versions view of a set or a counter: which client wrote each copy, and the copies that went into the last
+    /// merge.
     Meetings,
 }
 

@@ -7,15 +7,15 @@ pub(crate) struct Pad {
     /// Each of these clients gets a row of `buttons`.
     pub clients: Vec<u16>,
     pub buttons: Vec<PadButton>,
-    /// Whether it matters which node a client asks.
+    /// Whether to let the user choose each client's coordinator, because the choice matters for the task.
     pub has_via: bool,
     /// The keys to switch between. Empty if there's only one, or if the user picks the key in the picture.
     pub keys: Vec<Rc<str>>,
     /// Whether each row of buttons names its key, because the user picks the key in the picture.
     pub names_key: bool,
     pub has_settings: bool,
-    /// Whether the pad offers a partition, because the task needs several nodes on each side. A node's menu can't do
-    /// that.
+    /// Whether to offer a button for a partition. It's set if the task needs several nodes on each side, since a node's
+    /// menu can't create such a partition.
     pub has_cut: bool,
 }
 

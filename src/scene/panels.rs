@@ -30,12 +30,12 @@ pub struct ClientPanel {
     pub context: Vec<ClockEntry>,
     /// The siblings in the last reply.
     pub siblings: Vec<Sibling>,
-    /// Whether the client's last answer was a get's, with siblings.
+    /// Whether the client's last reply came from a get and contained siblings.
     pub(crate) can_merge: bool,
     /// Whether the client has had a reply, even an empty one.
     pub has_read: bool,
     pub replaces: Replaces,
-    /// Set if its last read of the key was stale.
+    /// The explanation of the client's last read of the key, if that read was stale.
     pub stale: Option<Rc<StaleReadPanel>>,
     /// Clock skew in microseconds.
     pub offset_us: i64,
@@ -43,7 +43,7 @@ pub struct ClientPanel {
     pub clock_decides: bool,
     /// Whether the client coordinates all its requests itself, so that it has no node to choose.
     pub(crate) asks_directly: bool,
-    /// `None` if the system has no conditional puts.
+    /// The client's choice to put only if the key is unchanged. `None` if the system has no conditional puts.
     pub(crate) condition: Option<super::conditions::ConditionPanel>,
     pub(crate) form: KeyForm,
 }
@@ -104,9 +104,9 @@ pub struct QuorumPanel {
     pub w: u8,
     /// Minimum number of replicas that hold an acknowledged put.
     pub stored: u8,
-    /// The largest N: the number of nodes.
+    /// The largest N that the user can choose, which is the number of nodes.
     pub n_most: u8,
-    /// The largest R and W.
+    /// The largest value that the user can choose for R or W.
     pub answers_most: u8,
     /// Whether N must equal the number of nodes, as it does with a single leader.
     pub is_n_fixed: bool,
@@ -125,11 +125,11 @@ pub struct QuorumPanel {
 /// The number of server failures tolerated in the worst case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tolerance {
-    /// Failures that puts tolerate.
+    /// How many nodes can fail while puts still succeed.
     pub writes: usize,
-    /// Failures that gets tolerate.
+    /// How many nodes can fail while gets still succeed.
     pub reads: usize,
-    /// Disk losses that a just-acknowledged put survives.
+    /// How many disks can be lost without losing a put that was just acknowledged.
     pub data: usize,
 }
 
@@ -189,7 +189,7 @@ pub enum QuorumVerdict {
     LeaderReads { risk: LeaderRisk },
     /// R + W <= N in a cluster with leaders: a read may ask a follower that is behind.
     FollowerReads,
-    /// R or W counts by data center.
+    /// R or W is a level that counts answers per data center, such as `LOCAL_QUORUM`.
     ByDataCenter {
         /// Whether a read overlaps the writes from its own data center.
         locally: bool,
@@ -205,7 +205,7 @@ pub enum LeaderRisk {
     SemiSyncTimeout,
     /// A new leader may lack an acknowledged write.
     Failover,
-    /// Every new leader has all acknowledged writes, but writes stop until there is one.
+    /// Every new leader has all acknowledged writes, but after a leader fails, writes stop until a new one takes over.
     Outage,
 }
 
@@ -281,9 +281,9 @@ pub struct CoordinationPanel {
     pub part: Part,
     /// Whether this phase is a read or a write.
     pub kind: RequestKind,
-    /// Responses required, as reported by the coordinator.
+    /// How many responses the quorum requires, as reported by the coordinator.
     pub needed: u8,
-    /// Responses counted, as reported by the coordinator.
+    /// How many responses have counted toward the quorum, as reported by the coordinator.
     pub filled: u8,
     pub counted: Counted,
     /// The outcome as the coordinator sees it.
@@ -317,7 +317,7 @@ pub enum RequestEnding {
     NoLeader,
     /// A delete's initial read got too few responses.
     NotRead,
-    /// Too few replicas were repaired in time.
+    /// A blocking read repair updated too few replicas in time.
     NotMended,
     /// The client timed out even though a coordinator reached its quorum.
     AnswerMissed,
@@ -334,7 +334,7 @@ pub enum RequestEnding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
     pub who: Rc<str>,
-    /// The nodes it's waiting for, and their states.
+    /// The nodes that the waiting client or node expects a response from, as (name, state).
     pub whom: Vec<(Rc<str>, NodeState)>,
     /// The deadline, if any.
     pub until: Option<SimTime>,
@@ -361,9 +361,9 @@ pub struct ReplicaProgress {
     pub color: NodeColor,
     pub part: AskedPart,
     pub answer: ReplicaAnswer,
-    /// False if it responded but doesn't count toward the quorum.
+    /// False if the replica responded, but its response doesn't count toward the quorum.
     pub counts: bool,
-    /// True if it responded after the quorum was met, so the client didn't wait for it.
+    /// True if the replica responded after the quorum was met, so the client didn't wait for this response.
     pub is_late: bool,
 }
 
@@ -454,9 +454,9 @@ pub struct NodePanel {
     /// Clock skew in microseconds.
     pub offset_us: i64,
     pub member_status: MemberStatus,
-    /// The share of the ring it owns, in thousandths.
+    /// The share of the ring that the node owns, in thousandths.
     pub share_thousandths: u32,
-    /// The hash ranges for which it's the first replica, or else a text that only counts them.
+    /// The hash ranges for which the node is the first replica, or else one text that gives only their number.
     pub ranges: Vec<String>,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,
@@ -475,17 +475,17 @@ pub struct NodePanel {
     pub ring_is_old: bool,
     /// Suspicion level for each peer known through gossip: phi times log10(e), in thousandths.
     pub phis: Vec<(Rc<str>, u64)>,
-    /// The nodes it believes are down.
+    /// The nodes that this node believes are down.
     pub suspects: Vec<Rc<str>>,
     pub role: LeaderRole,
-    /// The node it believes is the leader, in a single-leader cluster.
+    /// The node that this node believes is the leader, in a single-leader cluster.
     pub leader: Option<Rc<str>>,
-    /// Whether its menu offers a cleanup.
+    /// Whether the node's menu offers a cleanup.
     pub(crate) can_clean_up: bool,
     /// The clients that can send requests to the node, as (ID, name). Empty once the node has left.
     pub clients: Vec<(u16, Rc<str>)>,
     /// The node's anti-entropy peers, as (ID, name): the nodes that it shares a range with.
     pub fellows: Vec<(u16, Rc<str>)>,
-    /// Its current or most recent anti-entropy exchange. Always `None` on wasm32.
+    /// The node's current or most recent anti-entropy exchange. Always `None` on wasm32.
     pub tree: Option<TreePanel>,
 }

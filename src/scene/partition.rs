@@ -35,12 +35,12 @@ pub struct PartitionPanel {
 /// A group of endpoints with identical connectivity during a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StandingGroup {
-    /// One-based, in the order the groups were cut off.
+    /// The group's number, counted from 1 in the order in which the groups were cut off.
     pub number: u16,
     pub members: Vec<NamedEnd>,
-    /// Groups it can't send to.
+    /// The numbers of the groups that this group can't send to.
     pub cannot_reach: Vec<u16>,
-    /// Groups it can send to but not receive from.
+    /// The numbers of the groups that this group can send to but not receive from.
     pub cannot_hear: Vec<u16>,
 }
 
@@ -91,7 +91,7 @@ pub struct PartitionTag {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutLine {
     pub id: u32,
-    /// An SVG path.
+    /// The line of the cut, as an SVG path.
     pub path: Rc<str>,
     /// For a one-way cut, an SVG arrow in the direction that still works.
     pub arrows: Rc<str>,

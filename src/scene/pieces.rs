@@ -41,7 +41,7 @@ pub(crate) enum Subject {
     },
     /// The way that a message took.
     Arrow {
-        /// `None` for a connection that failed.
+        /// The message's ID, or `None` if the arrow stands for a failed connection.
         message: Option<u64>,
         from: End,
         to: End,
@@ -64,10 +64,11 @@ pub(crate) enum NodeLook {
     Left,
 }
 
-/// A stage's pieces.
+/// The parts of the stage that the page animates, each tagged with what it stands for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StagePieces {
-    /// Each node's pieces, indexed by node ID. The node's glyph holds the same marks as one flat list.
+    /// Each node's pieces (the parts that the page animates), indexed by node ID. The node's `NodeGlyph` holds the same
+    /// marks as one flat list.
     pub nodes: Vec<Rc<[Piece]>>,
     pub arrows: Rc<[Piece]>,
     /// The hub and its slots. The hub's text is in the stage's `middle` field.

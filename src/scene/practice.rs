@@ -44,7 +44,8 @@ impl PracticeKind {
         }
     }
 
-    /// Reads a name in any letter case, in the singular or the plural. No name means the default.
+    /// Parses the name of a practice topic, in any letter case and in the singular or the plural. An empty name gives the
+    /// default topic.
     pub(crate) fn meant(name: &str) -> Option<Self> {
         let stem = |name: &str| name.trim_end_matches(['s', 'S', '.', ')']).to_ascii_lowercase();
         let found = Self::ALL.into_iter().find(|kind| stem(kind.name()) == stem(name.trim()));

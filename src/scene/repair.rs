@@ -5,9 +5,9 @@ use std::rc::Rc;
 /// One hash of a Merkle tree.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TreePlace {
-    /// 0 for the root.
+    /// The hash's level in the tree. The root is at level 0.
     pub level: u8,
-    /// Counted from the left, starting at 0.
+    /// The hash's position in its level, counted from the left and starting at 0.
     pub index: u32,
 }
 
@@ -16,8 +16,8 @@ pub struct TreePlace {
 pub struct RepairChoice {
     /// The two replicas to show. `None` means those of the latest comparison, or else the key's first two replicas.
     pub pair: Option<[u16; 2]>,
-    /// How many commands had run when `pair` was picked. If a later command starts a comparison, the view shows its
-    /// replicas instead.
+    /// How many commands had run when `pair` was picked. If a later command starts a comparison, the view shows that
+    /// comparison's replicas instead of `pair`.
     pub picked_after: usize,
     /// The hash that was pressed.
     pub pinned: Option<TreePlace>,
@@ -34,7 +34,8 @@ pub struct ShownTrees {
     /// The hashes drawn for each replica, level by level.
     pub places: Vec<TreePlace>,
     pub pinned: Option<TreePlace>,
-    /// The key that the user can change: a key that the pinned hash covers, or else any key that both replicas share.
+    /// The key that the Repair card offers to change: one that the pinned hash covers, or else any key that both replicas
+    /// share.
     pub key: Option<Rc<str>>,
     /// Whether the right replica stores `key`.
     pub right_has_key: bool,

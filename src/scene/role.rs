@@ -12,7 +12,7 @@ pub(crate) enum Role {
     /// A box with a thin neutral outline.
     #[strum(serialize = "panel-box")]
     Panel,
-    /// A box outlined in the hue.
+    /// A box outlined in its shape's hue.
     Frame,
     /// A dashed outline: something missing or down.
     Ghost,
@@ -24,7 +24,7 @@ pub(crate) enum Role {
     Rack,
     /// A pale fill.
     Soft,
-    /// A full fill, also for arrowheads.
+    /// A fill in the full, opaque hue. Arrowheads use it too.
     Solid,
     /// A ring's arc in a pale hue.
     Faint,

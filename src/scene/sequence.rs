@@ -11,19 +11,20 @@ use std::rc::Rc;
 pub(crate) struct Sequence {
     /// The part of the stage that scrolls sideways, right of the lanes' heads.
     pub window: Area,
-    /// The scroll position: how much of the diagram lies left of the window.
+    /// The scroll position: how much of the diagram lies left of the window, in tenths of a CSS pixel.
     pub offset: i32,
-    /// The largest offset, which is the one that shows the playhead.
+    /// The largest value of `offset`, the scroll position. At this position, the window shows the playhead.
     pub offset_max: i32,
     /// How wide the diagram's unit of length is drawn, in thousandths of a pixel.
     pub zoom: i32,
-    /// How many requests are out of sight: earlier ones, and later ones.
+    /// How many requests are scrolled out of sight, as `[before the window, after the window]`.
     pub hidden: [usize; 2],
-    /// How much wider an exported still must be to show all its events.
+    /// How much wider an exported picture would have to be to show all its events, in tenths of a CSS pixel.
     pub lacking_width: i32,
     /// Each lane's node or client, and the y of its middle, from top to bottom.
     pub lanes: Vec<(End, i32)>,
-    /// The first trace event of each column, and its x. One column beyond each edge is included.
+    /// The first trace event of each visible column, and the column's x coordinate. The nearest column beyond each edge of
+    /// the window is included too.
     pub columns: Vec<(u32, i32)>,
     pub bands: Vec<SequenceBand>,
     /// The messages that have arrived or are lost.
@@ -36,7 +37,7 @@ pub(crate) struct Sequence {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SequenceBand {
     pub node: u16,
-    /// The range of trace lengths for which the band describes the node.
+    /// The stretch of the run that the band covers, as a range of trace lengths (the number of events that have happened).
     pub events: Range<u32>,
     pub state: NodeState,
     /// Each version that the node holds: its value, and the ID of the replica that it's meant for.
@@ -65,7 +66,7 @@ impl Sequence {
     /// Returns the part of the window that shows these trace events. It has no width if none is in sight.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn area_of(&self, events: &Range<u32>) -> Area {
-        /// How far left of its column a request's bar begins.
+        /// How far left of its column a request's bar begins, in tenths of a CSS pixel.
         const OVERHANG: i32 = 80;
         let (first, last) = (self.window.left, self.window.left + self.window.width);
         let x = |event: u32| match self.columns.iter().find(|it| it.0 >= event) {
@@ -87,8 +88,8 @@ pub(crate) struct SequenceFocus {
     /// The scroll position that the user chose. With `None`, the view follows the playhead.
     pub offset: Option<i32>,
     pub old_arrival: Option<OldArrival>,
-    /// The trace's length in the first picture of an exported series. From there to the branch's edge, all pictures
-    /// share their scale and lanes.
+    /// In an exported series of pictures, the trace's length in the first picture. All pictures from that point to the end
+    /// of the branch use the same scale and lanes.
     pub series_start: Option<u32>,
     /// An export leaves out what came before this trace event.
     pub first_event: u32,
@@ -96,7 +97,7 @@ pub(crate) struct SequenceFocus {
     pub is_example: bool,
 }
 
-/// When a message arrived before the user changed it.
+/// A message that the user changed, and the time at which it arrived before that change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct OldArrival {
     pub message: u64,

@@ -7,12 +7,12 @@ use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use std::rc::Rc;
 
-/// A view's own part of the stage.
+/// The part of the stage that is specific to the current view: its shapes, buttons and clickable areas.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Drawing {
-    /// Painted first. Messages and their routes pass over these.
+    /// The shapes painted first. Messages and their routes pass over them.
     pub below: Vec<Shape>,
-    /// Painted over the routes. Message labels avoid these boxes and texts.
+    /// The shapes painted over the messages' routes. Message labels avoid the boxes and texts among them.
     pub above: Vec<Shape>,
     pub buttons: Vec<StageButton>,
     /// The actions on racks and data centers, if the stage has no room for their buttons.
@@ -40,7 +40,8 @@ impl Drawing {
 pub struct KeyDot {
     pub key: Rc<str>,
     pub place: Point,
-    /// Whether the shown membership change gives the key a new replica, among the replicas that the view counts.
+    /// Whether the membership change being shown gives the key a new replica. Only the replicas that the Keys view counts
+    /// are considered.
     pub is_moved: bool,
     /// Whether a read or a write would fail, even with stand-ins.
     pub lacks_quorum: bool,
@@ -53,7 +54,7 @@ pub struct LoadBar {
     pub keys: usize,
 }
 
-/// Marks that share a color.
+/// A group of drawing elements (`Mark`s) that share a color.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shape {
     pub hue: Hue,
@@ -89,7 +90,7 @@ pub enum SpotTarget {
     Key,
     /// The key whose dot is nearest to the pointer.
     Dots,
-    /// The keys that a hash covers.
+    /// The keys that one hash in a Merkle tree covers.
     Hash(TreePlace),
 }
 
@@ -143,6 +144,6 @@ impl StageAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RerunAction {
     Crash(super::conditions::CrashAt),
-    /// Runs the cluster behind this point of the plot of visits against nodes.
+    /// Runs the cluster that was measured for the point with this index, in the plot of visits against nodes.
     RunPoint(usize),
 }

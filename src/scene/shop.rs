@@ -17,7 +17,7 @@ pub struct Strip {
     pub(crate) marks: Vec<StripMark>,
     /// The totals since the last change. `None` while a lesson's question is open.
     pub(crate) figures: Option<Rc<Figures>>,
-    /// A label for the range of the latency lane.
+    /// The label for the latency chart's scale, which reads "latency from 0 to" and the top of the scale.
     pub(crate) slowest: Rc<str>,
     /// The worst fate of any visit on the strip, and the latest second that has it, as (second, fate).
     pub(crate) worst: Option<(u64, Fate)>,
@@ -41,10 +41,10 @@ pub(crate) struct SecondBar {
     pub text: Rc<str>,
 }
 
-/// A fault or a change of settings.
+/// A marker on the shop's traffic strip at the time of a fault or a change of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StripMark {
-    /// Its position, in thousandths of the strip's width.
+    /// The marker's position, in thousandths of the strip's width.
     pub place: u32,
     /// The lines of its label, which is drawn to the right, over the seconds that it describes. Empty if those seconds
     /// leave too little room.

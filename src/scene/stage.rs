@@ -60,7 +60,7 @@ pub struct Stage {
     /// The hub's rim, which shrinks as the time-out nears. It changes every frame.
     pub(crate) countdown: Rc<[Shape]>,
     pub partition_tag: Option<Rc<PartitionTag>>,
-    /// Whether there is a partition, even in a view without its tag.
+    /// Whether the network is partitioned. It's set even in a view that doesn't label the partition.
     pub(crate) is_partitioned: bool,
 }
 
@@ -146,13 +146,13 @@ pub struct Arc {
 /// An arc's role in the walk that builds the preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArcPart {
-    /// Not part of the walk. Drawn faint.
+    /// The clockwise walk that picks the key's replicas doesn't reach this arc. It's drawn faint.
     Outside,
-    /// Makes its owner the replica at this one-based position.
+    /// The arc makes its owner the replica at this one-based position in the preference list.
     Replica(u8),
-    /// Its owner is already in the list.
+    /// The arc is skipped, because its owner is already in the preference list.
     Skipped,
-    /// Its owner stands in for a suspected replica.
+    /// The arc's owner stands in for a suspected replica.
     StandIn,
 }
 
@@ -165,7 +165,7 @@ pub struct KeyMark {
     pub place: Point,
     /// The key's name, and its hash if there's room.
     pub labels: Vec<Label>,
-    /// The clockwise walk as an SVG path with an arrow at its end.
+    /// An SVG path that runs clockwise along the ring from the key to its replicas, and ends in an arrow.
     pub walk: Rc<str>,
     #[deprecated(note = "use `labels`")]
     #[doc(hidden)]

@@ -27,7 +27,7 @@ pub struct Stroke {
 /// The part of a stroke under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StrokePart {
-    /// The line between the two ends.
+    /// The line between the stroke's two ends.
     Way,
     Start,
     End,

@@ -17,7 +17,7 @@ pub struct SystemPanel {
     pub(crate) mode: Option<QuorumMode>,
     /// Whether followers catch up from a leader's log, rather than by hints.
     pub(crate) has_log: bool,
-    /// All other settings.
+    /// The settings that have no field of their own in this panel.
     pub knobs: Vec<KnobRow>,
     /// The rules that the real system runs but that are off here, each with the value that switches it on.
     pub(crate) switched_off: Vec<(Knob, KnobValue)>,
@@ -37,8 +37,8 @@ pub struct SystemPanel {
 /// The possible numbers of partitions in Riak's ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RingSizes {
-    /// Each number of partitions, with the tokens per node that produce it. The current size is paired with the current
-    /// tokens per node.
+    /// The choices, each as (number of partitions, tokens per node that produce that number). The current number of
+    /// partitions is paired with the current tokens per node.
     pub choices: Vec<(u16, u16)>,
 }
 

@@ -14,7 +14,8 @@ pub struct Knot {
 /// A monotonic, piecewise linear scale. Idle periods are compressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
-    /// The points that define the scale. Two knots have the same time if that instant's events are drawn side by side.
+    /// The (time, x) points that define the scale. Two of them have the same time if that instant's events are drawn side
+    /// by side.
     knots: Rc<[Knot]>,
     /// The playhead's position, if it's within an instant whose events are drawn side by side.
     playhead: Option<Knot>,
@@ -45,7 +46,7 @@ impl TimeScale {
         self.playhead.filter(|knot| knot.at == time).map_or(end, |knot| knot.x.max(0).min(end))
     }
 
-    /// Returns the x coordinate after all events of an instant.
+    /// Returns the x coordinate of `time`. If that instant's events are drawn side by side, returns the right end of them.
     pub(crate) fn end_of(&self, time: SimTime) -> i32 {
         match self.around(|knot| knot.at <= time) {
             (Some(left), Some(right)) => {

@@ -47,7 +47,8 @@ impl Timeline {
             .map_or_else(|| self.scale.x_of(at), |step| step.1)
     }
 
-    /// Returns the event nearest to `x`, if `x` is within an instant whose events are drawn side by side.
+    /// Returns the number of the trace event drawn nearest to `x`. Returns `None` unless `x` lies in an instant that the
+    /// timeline widens to draw its simultaneous events side by side.
     pub(crate) fn step_near(&self, x: i32) -> Option<u32> {
         Some(self.steps_at(self.scale.time_at(x)).min_by_key(|step| step.1.abs_diff(x))?.0)
     }
@@ -59,7 +60,7 @@ pub struct Overview {
     pub scale: TimeScale,
     /// A histogram of sent messages.
     pub bars: Vec<Bar>,
-    /// Only the more severe landmarks.
+    /// The landmarks shown on the overview, which are only the more severe ones.
     pub landmarks: Vec<Landmark>,
 }
 
@@ -85,7 +86,7 @@ pub struct IdleGap {
     /// The gap's center.
     pub x: i32,
     pub length: SimDuration,
-    /// Whether there is room to show the length.
+    /// Whether there is room to label the gap with its duration.
     pub has_label: bool,
 }
 
@@ -93,7 +94,7 @@ pub struct IdleGap {
 pub struct Lane {
     /// Name of the client or node.
     pub name: Rc<str>,
-    /// `None` for a client.
+    /// The color of the lane's node. `None` for a client's lane.
     pub color: Option<NodeColor>,
     pub y: i32,
     /// Periods when the lane's node was down or paused, as (left, right, state) in tenths of a pixel.
@@ -172,10 +173,10 @@ pub struct LogLine {
 /// A log line's importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Importance {
-    /// A single message.
+    /// A log line about a single message.
     Detail,
-    /// A protocol step.
+    /// A log line about a protocol step.
     Step,
-    /// An outcome or a fault. Only these are announced to screen readers.
+    /// A log line about an outcome or a fault. Only these lines are announced to screen readers.
     Outcome,
 }

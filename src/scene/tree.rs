@@ -5,10 +5,10 @@ use crate::dynamo::node::Progress;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// An ongoing or finished exchange.
+/// The panel that shows an ongoing or finished anti-entropy exchange, in which two nodes compare Merkle trees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreePanel {
-    /// The initiator. The hashes shown come from its tree.
+    /// The node that started the anti-entropy exchange. The hashes shown come from its Merkle tree.
     pub node: Rc<str>,
     pub peer: Rc<str>,
     pub begun: SimTime,
@@ -19,18 +19,18 @@ pub struct TreePanel {
     pub keys: Vec<(Rc<str>, Difference)>,
 }
 
-/// A node of the tree.
+/// A node of a Merkle tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TreeCell {
-    /// Zero if the subtree has no keys.
+    /// The hash of this node's subtree, or zero if the subtree has no keys.
     pub hash: u64,
     pub found: TreeFound,
 }
 
-/// The result of comparing a tree node.
+/// The result of comparing a Merkle tree node's hash with the peer's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TreeFound {
-    /// Not compared, because its parent matched or the exchange hasn't reached it.
+    /// The tree node wasn't compared, because its parent's hashes matched or the exchange hasn't reached it.
     Nothing,
     /// Waiting for the peer's hash.
     Asked,

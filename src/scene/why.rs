@@ -108,7 +108,7 @@ pub(crate) struct SystemReplay {
     pub skipped: Rc<[SkippedStep]>,
 }
 
-/// A step that the other system skips or does differently.
+/// A step that is skipped or done differently when the run is replayed on another system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SkippedStep {
     pub step: Rc<str>,

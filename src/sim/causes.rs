@@ -88,7 +88,7 @@ impl TraceEvent {
     }
 }
 
-/// Returns the events that led to a coordinator's decision, oldest first.
+/// Returns the numbers of the trace events that led to a coordinator's `decision`, oldest first.
 fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) -> Vec<u32> {
     let is_start = |event: &TraceEvent| match &event.kind {
         TraceKind::Invoked(asked, _) => asked.op == request,
@@ -141,7 +141,7 @@ fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) ->
     causes.into_iter().map(|(number, _)| number).collect()
 }
 
-/// Returns the latest event for a matching message between two nodes, in either direction.
+/// Returns the latest event about a message between the two nodes, in either direction, for which `fits` is true.
 fn last_message(
     past: &[TraceEvent],
     one: NodeId,
@@ -157,7 +157,7 @@ fn last_message(
     })
 }
 
-/// Returns the event in which a node stored this copy.
+/// Returns the last event in `past` in which the node `holder` stored `copy` for the key `of`.
 fn stored<'a>(
     past: &'a [TraceEvent],
     holder: Endpoint,

@@ -113,8 +113,8 @@ pub struct Client {
     /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
     drift: Drift,
-    /// A node without data that coordinates for a client that contacts the replicas directly. Set once the client has
-    /// done so.
+    /// A `Node` without data that acts as the client's own coordinator when the client contacts the replicas directly.
+    /// `None` until the client first does so.
     pub(super) coordinator: Option<Rc<Node>>,
     /// The random stream for picking coordinators.
     pub stream: Stream,

@@ -85,7 +85,8 @@ impl ClientOp {
         }
     }
 
-    /// Returns what the request asks for beyond a plain put or get.
+    /// Returns what makes the request special: a condition, a serial read, or an update of a set or counter. Returns `None`
+    /// for a plain put, get or merge.
     pub(crate) fn intent(&self) -> Option<Intent> {
         match self {
             Self::Get { .. } | Self::Put { .. } | Self::Merge(_) => None,
@@ -135,10 +136,11 @@ pub struct Seed {
 impl Seed {
     /// The default timestamp, older than any write's.
     pub const OLDEST_US: i64 = i64::MIN;
-    /// The actor in the default clock.
+    /// The name of the actor in an initial value's default vector clock.
     pub(crate) const WRITER: &str = "seed";
 
-    /// Returns true if this seed wins over `other` as the key's initial value.
+    /// Returns true if this initial value wins over `other`: its timestamp is later, or the timestamps are equal and its
+    /// clock dominates.
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let order = (self.timestamp_us, self.clock.dominates(&other.clock));
         order > (other.timestamp_us, false)

@@ -69,17 +69,17 @@ pub(crate) fn is_own_cart(command: &Command) -> bool {
 /// The carts that a run's fills have stored so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Filled {
-    /// The largest count of any fill.
+    /// The most carts that any fill command has asked for.
     pub count: u16,
     /// The carts that were written or seeded before a fill reached them.
     taken: Rc<BTreeSet<u16>>,
-    /// The carts in `taken` that started as an [`own_cart`].
+    /// The carts in `taken` whose initial data came from [`own_cart`].
     own: Rc<BTreeSet<u16>>,
 }
 
 impl Filled {
-    /// Records the run's next command, as `note` does. If it's a fill, returns the numbers of the carts that it stores,
-    /// in order.
+    /// Records the run's next command, as `note` does. Returns the numbers of the carts that the command stores, in order,
+    /// if it's a fill, and otherwise an empty list.
     pub(crate) fn follow(&mut self, command: &Command) -> Vec<u16> {
         let count = if let Command::Fill(count) = command { *count } else { 0 };
         let carts = self.missing(count).collect();

@@ -19,7 +19,7 @@ pub enum Loss {
     Partition,
     /// The receiver was down, or either endpoint crashed.
     Down,
-    /// A command or link rule dropped it.
+    /// A command or link rule dropped the message.
     Dropped,
     /// The receiver's queue had no room.
     Overload,
@@ -44,7 +44,7 @@ pub enum Handling {
     Hold,
     /// Lets the message arrive at its original time, or immediately if that has passed.
     Release,
-    /// Adds a second copy at the same position.
+    /// Adds a second copy of the message, at the same point of its journey.
     Duplicate,
     /// Reschedules the message to arrive at this time.
     Delay(SimTime),
@@ -72,7 +72,8 @@ pub struct Flight {
     /// When the message would have arrived or been lost, had it not been held. Set only for a message that is held
     /// individually.
     pub due_at: Option<SimTime>,
-    /// When the message was last held, released or delayed, and its progress at that time in thousandths.
+    /// When the message was last held, released or delayed, and how far it had traveled by then, in thousandths of the
+    /// distance to its receiver.
     pub resumed: Option<(SimTime, u16)>,
     /// Why the message will be lost, if that is already decided.
     pub drop_reason: Option<Loss>,
@@ -106,12 +107,12 @@ impl Flight {
     /// keeps the message visible.
     const HELD: u16 = 420;
 
-    /// Returns how far the message travels before it arrives or is lost, in thousandths.
+    /// Returns how far the message travels before it arrives or is lost, in thousandths of the distance to its receiver.
     pub fn way(&self) -> u16 {
         if self.drop_reason.is_some() { Self::HALF_WAY } else { Self::WHOLE_WAY }
     }
 
-    /// Returns the message's progress at time `at`, in thousandths.
+    /// Returns how far the message has traveled at time `at`, in thousandths of the distance to its receiver.
     pub fn gone_at(&self, at: SimTime) -> u16 {
         let Some(ends) = self.ends_at else {
             return self.resumed.map_or(Self::HELD, |(_, gone)| gone);

@@ -40,7 +40,7 @@ pub struct BranchId(pub u32);
 /// A command and when it was applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Logged {
-    /// How many steps came before it.
+    /// How many simulation steps came before the command.
     pub after: Cursor,
     pub at: SimTime,
     pub command: Rc<Command>,
@@ -156,7 +156,8 @@ impl History {
         self.branch().id
     }
 
-    /// Returns the branch's fingerprint after running all remaining events at its latest timestamp.
+    /// Returns the fingerprint (the hash of the trace) that the branch would have once all events still due at its latest
+    /// time have run.
     pub fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
         let mut rest = Trace::new();
@@ -179,7 +180,8 @@ impl History {
         self.excerpt().map_or(self.branch().trace.events(), |excerpt| &excerpt.events)
     }
 
-    /// Returns the event number from which the trace is complete. Earlier idle rounds may have been dropped.
+    /// Returns the event number from which the trace is complete. Before it, the events of idle background rounds may have
+    /// been dropped.
     pub fn whole_from(&self) -> u32 {
         self.branch().trace.whole_from()
     }
@@ -190,7 +192,7 @@ impl History {
         trace.summary.and_then(trace.events()).with_traffic(self.edge_world().shop())
     }
 
-    /// Returns the current branch's fingerprint, up to its edge.
+    /// Returns the current branch's fingerprint: a hash of its trace up to the last simulated step.
     pub fn fingerprint(&self) -> u64 {
         self.summary().fingerprint()
     }
@@ -346,7 +348,8 @@ impl History {
         self.here = world;
     }
 
-    /// Saves the world at the edge before the cursor moves away from it.
+    /// Saves the current world as the branch's latest one, if the cursor is at the live edge. Call this before moving the
+    /// cursor.
     fn leave_edge(&mut self) {
         if self.is_at_edge() {
             self.branches[self.place].edge = Some(Rc::clone(&self.here));

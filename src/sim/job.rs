@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-/// One stored read or write, at a node that has a capacity.
+/// One read or write of storage, queued or being served at a node with a capacity (a limit on jobs a second).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
     pub(crate) node: NodeId,
@@ -30,12 +30,13 @@ pub(crate) enum Work {
     Own(Rc<OwnWrite>),
 }
 
-/// What happened to a job. Its message, if it has one, is delivered or lost in the next event.
+/// What happened to a job in a node's queue. When a job leaves the queue, its message, if it has one, is delivered or lost
+/// in the next trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum JobStep {
     Queued,
-    /// The queue had no room.
+    /// The job was dropped because its node's queue was full.
     Dropped,
     Served,
     /// The job was lost because its node crashed.
@@ -61,7 +62,7 @@ impl Job {
         }
     }
 
-    /// Returns the kind of message that asks for such a job.
+    /// Returns the kind of the message that brought this job, or `Put` for a node's own write, which has no message.
     pub(crate) fn message_kind(&self) -> MessageKind {
         self.flight().map_or(MessageKind::Put, |flight| flight.envelope.message.kind())
     }
@@ -130,8 +131,8 @@ impl JobQueue {
         self.jobs.pop_front()
     }
 
-    /// Returns how long the next job takes. The lengths vary by a microsecond, so that the jobs per second match the
-    /// capacity exactly.
+    /// Returns how long the next job takes. Durations differ by up to a microsecond, so that despite rounding the node
+    /// serves exactly `capacity` jobs a second.
     pub(super) fn next_length(&mut self, capacity: Option<u32>) -> SimDuration {
         let Some(per_second) = capacity else { return SimDuration::ZERO };
         let due = 1_000_000 + self.remainder % per_second;

@@ -31,7 +31,7 @@ pub enum LatencyKind {
     Table,
 }
 
-/// The released name of [`LatencyKind`].
+/// Another name for [`LatencyKind`], which earlier releases made public.
 #[doc(hidden)]
 pub use LatencyKind as LatencyLaw;
 
@@ -41,7 +41,7 @@ impl LatencyKind {
 }
 
 impl Latency {
-    /// The released name of [`Self::kind`].
+    /// Returns the same as [`Self::kind`], under the name that earlier releases made public.
     #[doc(hidden)]
     pub fn law(&self) -> LatencyKind {
         self.kind()

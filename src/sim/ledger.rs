@@ -40,9 +40,9 @@ pub struct OpRecord {
     pub key: KeyId,
     /// The value to write. `None` for a read.
     pub value: Option<Value>,
-    /// Whether the result says nothing about the whole value. That's true for a read of selected cells, and for a read
-    /// of a cart that a fill stored later. It's also true for a named client's request for one of the shop's carts,
-    /// since the ledger lacks the shoppers' writes.
+    /// Whether the result can't be checked as the key's whole value. That's true for a read of selected cells, and for a
+    /// read of a cart that a fill command stored only later. It's also true for a named client's request for one of the
+    /// shop's carts, since the ledger lacks the shoppers' writes.
     pub is_partial: bool,
     /// The context that a write sent.
     pub context: VectorClock,

@@ -244,7 +244,8 @@ impl Names {
         self.given_ring.as_ref().map(|given| given.number_at(position))
     }
 
-    /// Returns the given ring if the scenario lists its tokens. Only then does the stage show numbers.
+    /// Returns the ring positions that the scenario specifies, if they include the nodes' tokens. Only then does the stage
+    /// show positions as numbers.
     pub(crate) fn numbered_ring(&self) -> Option<&Rc<GivenRing>> {
         self.given_ring.as_ref().filter(|given| !given.tokens.is_empty())
     }

@@ -95,7 +95,7 @@ impl Members {
 pub(crate) struct Placed<'a> {
     pub world: &'a World,
     pub choice: KeysChoice,
-    /// Sorted by ID. A [`Spread`] has the same order.
+    /// The stored keys, sorted by ID. A [`Spread`] lists their replicas in the same order.
     pub keys: Vec<Key>,
     /// Node names by ID, including nodes that only the preview has.
     pub names: Vec<Rc<str>>,

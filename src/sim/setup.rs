@@ -13,7 +13,7 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Probability {
     pub of: u32,
-    /// Never zero.
+    /// The fraction's denominator. It's never zero.
     pub out_of: u32,
 }
 

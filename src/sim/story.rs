@@ -100,7 +100,7 @@ pub(crate) enum Basis {
     OwnCarts(Vec<Seed>),
     /// The network settings before the step. The step applies only the fields that it changed.
     Network(Box<Network>),
-    /// Marks a get that named nodes which couldn't serve it, even when the step was recorded.
+    /// Marks a get whose list of nodes to contact was already unusable when the step was recorded.
     UnfitContact,
     /// For a merge, how many versions its client held.
     Versions(usize),
@@ -145,7 +145,7 @@ pub(crate) struct PlayedStory {
     pub commands: usize,
     /// When the story ended. That can be after the last event, if it ended with a wait for the cluster to recover.
     pub ends_at: SimTime,
-    /// The position in the run of each of a scene's cues, and then of its end.
+    /// The position in the run at each cue of a lecture's scene, followed by the position at the scene's end.
     pub stops: Vec<Stop>,
     pub deviations: Vec<Deviation>,
     /// The total time spent waiting for the cluster to recover after what-ifs that end an outage, such as restarts and
@@ -232,7 +232,8 @@ impl PlayedStory {
         self.steps.iter().all(|it| it.is_guessable)
     }
 
-    /// Returns a step ID for the run's command at this index, which comes after the story's last step.
+    /// Returns a step ID for a command that was added to the run after the story's last step. `command` is its index among
+    /// the run's commands.
     pub fn id_of_later(&self, command: usize) -> StepId {
         StepId(self.story.next_id.0 + command - self.commands)
     }

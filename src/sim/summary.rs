@@ -50,7 +50,7 @@ impl Write for Fnv {
 /// Totals for a prefix of the trace, including events that were later thinned out.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
-    /// The number of events covered.
+    /// How many trace events, from the start of the run, this summary covers.
     pub until: u32,
     fingerprint: Fnv,
     sent: BTreeMap<MessageKind, u64>,
@@ -66,7 +66,7 @@ impl Summary {
         }
     }
 
-    /// Returns a copy extended to the end of `events`.
+    /// Returns a copy of this summary that also counts those `events` that it doesn't cover yet.
     #[must_use]
     pub fn and_then(&self, events: &[TraceEvent]) -> Self {
         let mut summary = self.clone();

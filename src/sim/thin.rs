@@ -39,7 +39,8 @@ impl Trace {
         summary.until = summary.until.max(until);
     }
 
-    /// Thins the summarized events, starting at number `from`. Returns the bytes freed.
+    /// Drops the background events that changed nothing, from event number `from` to the last event that the summary
+    /// covers. Returns the bytes freed.
     pub(super) fn thin(&mut self, from: u32) -> u64 {
         let first = place(&self.events, from);
         let stays = stays(&self.events[..first], &self.events[first..]);

@@ -50,7 +50,7 @@ pub(crate) fn cart_name(cart: u16) -> Rc<str> {
     Rc::from(format!("{PREFIX}{cart}"))
 }
 
-/// Returns the cart's number, if a shop can have a key of this name.
+/// Returns the number in a shop cart's key, such as 7 for `shop:7`. Returns `None` for any other key.
 pub(crate) fn cart_number(key: &str) -> Option<u16> {
     key.strip_prefix(PREFIX).filter(|digits| !digits.starts_with(['0', '+']))?.parse().ok()
 }

@@ -8,7 +8,7 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// One node's work in any period.
+/// The work that one node did in some period, such as one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct NodeUsage {
     pub reads_us: u64,
@@ -97,7 +97,7 @@ impl Usage {
         by_second(period).for_each(|(second, us)| *self.at(second, node).time_mut(kind) -= us);
     }
 
-    /// Estimates the bytes that it doesn't share with `earlier`.
+    /// Estimates the bytes of this usage record that aren't shared with `earlier`.
     pub(super) fn bytes_beside(&self, earlier: &Self) -> u64 {
         if Rc::ptr_eq(&self.0, &earlier.0) {
             return 0;

@@ -105,8 +105,8 @@ enum Event {
         attempt: u8,
         event: u32,
     },
-    /// A connection attempt times out. Ignored if `count` no longer matches the client's attempt or the
-    /// node's incarnation.
+    /// A connection attempt times out. Ignored if `count` no longer matches the connecting client's attempt number, or the
+    /// connecting node's incarnation.
     Unconnected {
         connection: Rc<Connection>,
         count: u32,

@@ -19,8 +19,8 @@ pub(crate) fn could_mean(shown: &str, text: &str) -> bool {
     rest.is_some_and(|rest| !rest.is_empty())
 }
 
-/// Returns an excerpt, such as "Meet…on Friday", that can't be mistaken for another text in `all`. If no such excerpt
-/// `fits`, the text's number in `all` sets it apart.
+/// Returns an excerpt of `text`, such as "Meet…on Friday", that can't be mistaken for another text in `all`. If `fits`
+/// accepts no such excerpt, the result is told apart by the number of `text` in `all`.
 pub(crate) fn excerpt(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
     match row::cells(text) {
         Some(cells) => row::excerpt(text, &cells, all, fits),

@@ -40,7 +40,8 @@ fn views() -> String {
     format!("Write {} or {}.", others.join(", "), last.concat())
 }
 
-/// Gives advice on an unknown option in a link. `suggestion` is empty, or a question that starts with a semicolon.
+/// Returns advice on an option in a link that the page doesn't know. `suggestion` is empty, or a question that starts with
+/// a semicolon and suggests a known option.
 pub(crate) fn unknown(name: &str, suggestion: &str) -> String {
     match suggestion {
         "" => {
@@ -71,7 +72,8 @@ pub(crate) fn repeated(name: &str) -> String {
     format!("Set {name} only once.")
 }
 
-/// Makes a sentence of the reason why a value is invalid.
+/// Turns `why`, the reason that a link's value is invalid, into a sentence: capitalizes it, shortens it if needed, and ends
+/// it with punctuation.
 pub(crate) fn invalid(why: &str) -> String {
     // The reason may quote a value of any length.
     let mut letters = why.chars();

@@ -101,7 +101,8 @@ pub const fn no_title() -> &'static str {
     "Run"
 }
 
-/// Formats a time in seconds with three decimals. A late one begins with its days, hours and minutes.
+/// Formats a time in seconds with three decimals. A time late in a long run also gets days, hours and minutes, as in "2 h 5
+/// min 3.000 s".
 pub fn time(time: SimTime) -> String {
     let minutes = if time.as_us() < super::log::LONG_US { 0 } else { time.as_us() / 60_000_000 };
     let us = time.as_us() - minutes * 60_000_000;
@@ -226,7 +227,7 @@ pub fn agreement(agreement: Agreement) -> &'static str {
     }
 }
 
-/// Like [`agreement`], but names the replicas that are behind.
+/// Describes whether the replicas agree, like [`agreement`], but names the replicas that are behind.
 pub fn who_is_behind(state: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> {
     match (state, behind) {
         (Agreement::Diverged, [one]) => Cow::Owned(format!("{one} is behind")),

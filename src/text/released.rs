@@ -167,8 +167,8 @@ pub fn versions_left_out(count: u32) -> String {
     format!(" {count} older not shown")
 }
 
-/// Names the writes of `actor` that a writer hadn't seen. `anything` is true if the text follows a list of writes that
-/// it had seen.
+/// Names the writes of `actor` that a writer hadn't seen. Set `anything` if the text follows a list of writes that the
+/// writer had seen: the text then begins with "not" instead of "has not seen".
 pub fn but_not(actor: &str, range: (u64, u64), anything: bool) -> String {
     let unseen = unseen(actor, range);
     if anything { format!("not {unseen}") } else { format!("has not seen {unseen}") }

@@ -13,7 +13,7 @@ const SPELLED_MAX: usize = 10;
 /// About how many letters fit on a node's disc. A name that has no form this short gets a number instead.
 const DISC_LETTERS: usize = 3;
 
-/// Names that can appear in one picture.
+/// The names that can appear together in one picture, each with short forms that tell it from the others.
 #[derive(Debug)]
 pub(crate) struct ShortNames {
     names: Vec<Rc<str>>,
@@ -114,8 +114,8 @@ fn words(name: &str) -> Vec<&str> {
     name.split_inclusive(is_separator).collect()
 }
 
-/// Returns the words of `own` that differ among names with the same number of words, such as "db1" in
-/// "db1.example.org".
+/// Returns the words of the name `own` that set it apart from other names with as many words. For "db1.example.org" beside
+/// "db2.example.org", it returns "db1".
 fn core(own: &[&str], all: &[Vec<&str>]) -> String {
     let varies = |at: &usize| all.iter().any(|it| it.len() == own.len() && it[*at] != own[*at]);
     let mut core: String = (0..own.len()).filter(varies).map(|at| own[at]).collect();

@@ -25,7 +25,7 @@ pub(crate) struct Terms {
     pub reads: [&'static str; 2],
 }
 
-/// The terms of Dynamo and Riak.
+/// The words that the page uses to describe Dynamo and Riak.
 const SIBLINGS: Terms = Terms {
     backlog: "hint",
     kept_as: "as a hint",
@@ -37,21 +37,21 @@ const SIBLINGS: Terms = Terms {
     reads: ["read", "read"],
 };
 
-/// The terms of Cassandra.
+/// The words that the page uses to describe Cassandra.
 const TIMESTAMP: Terms = Terms {
     versions: "versions",
     delete_rule: "Its tombstone wins over every value with an older timestamp.",
     ..SIBLINGS
 };
 
-/// The terms of Riak with `last_write_wins`.
+/// The words that the page uses to describe Riak with `last_write_wins`.
 const ARRIVAL: Terms =
     Terms { delete_rule: "Its tombstone replaces whatever a replica holds.", ..TIMESTAMP };
 
-/// A write that a leader sends again, from its log.
+/// The noun for a write that a leader sends again from its log.
 pub(crate) const LOG_ENTRY: &str = "log entry";
 
-/// The terms of MySQL.
+/// The words that the page uses to describe MySQL.
 const LEADER: Terms = Terms {
     backlog: LOG_ENTRY,
     kept_as: "in its log",
@@ -63,7 +63,7 @@ const LEADER: Terms = Terms {
     ..SIBLINGS
 };
 
-/// The terms of DynamoDB.
+/// The words that the page uses to describe DynamoDB, such as "strongly consistent read".
 const PARTITION_LEADER: Terms =
     Terms { reads: ["strongly consistent read", "eventually consistent read"], ..LEADER };
 

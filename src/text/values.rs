@@ -8,7 +8,7 @@ pub(crate) const SWITCHED: &str = "A new run has started. Undo brings the old on
 pub(crate) const ALREADY_WRITTEN: &str =
     "A run or a lesson keeps the values that it was written with.";
 
-/// What a repeated put adds to its cart.
+/// The items that repeated puts add to a cart, so that each put writes something new.
 pub(crate) const MORE_ITEMS: [&str; 8] =
     ["eggs", "jam", "tea", "rice", "figs", "ham", "oil", "nuts"];
 

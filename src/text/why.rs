@@ -67,7 +67,7 @@ pub fn first_difference(at: SimTime) -> String {
     format!("First difference at {}", moment(at))
 }
 
-/// Formats a step's time. A step that lasts a whole request gets "from" before it.
+/// Formats a step's time. If `is_lasting`, the step lasts for a whole request, and "from" goes before the time.
 pub(crate) fn time(at: SimTime, is_lasting: bool) -> String {
     if is_lasting { format!("from {}", moment(at)) } else { moment(at) }
 }
@@ -76,7 +76,8 @@ pub fn only_in(is_fork: bool, event: &str) -> String {
     format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
 }
 
-/// Adds that a fork's later commands, including faults, waited `delay` for a slower request.
+/// Appends to `difference` that the fork's later commands, including faults, were postponed by `delay` to wait for a slower
+/// request.
 pub(crate) fn with_delay(difference: &str, delay: crate::time::SimDuration) -> String {
     let delay = super::log::length(delay);
     format!("{difference} With the change, later steps and faults wait {delay} for replies.")
@@ -334,7 +335,8 @@ impl<'a> Wording<'a> {
         question.op().and_then(|op| self.ledger.get(op)?.update()).is_some()
     }
 
-    /// Names the write whose copy a step is about, or "the repair" if the copy comes from read repair.
+    /// Names the write that produced the copy in this step of the explanation, or returns "the repair" if the copy comes
+    /// from read repair.
     fn cargo(self, step: &Step) -> String {
         step.write.map_or_else(|| "the repair".to_owned(), |write| self.written(write))
     }

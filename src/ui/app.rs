@@ -294,7 +294,7 @@ impl App {
         }
     }
 
-    /// Updates the model and performs its requests.
+    /// Updates the model with `msg`, and then carries out what the model asks the browser to do.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
         if msg.uses_drafts() {

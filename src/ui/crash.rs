@@ -19,7 +19,8 @@ pub(crate) fn note_run(run: Rc<Snapshot>) {
     LATEST.set(Some(run));
 }
 
-/// Copies the run out of Wasm memory, in case a trap bypasses the panic hook.
+/// Stores the serialized run in `window.lastRun`, outside Wasm memory, so that it survives a trap that bypasses the panic
+/// hook.
 pub(crate) fn keep_run(text: &str) {
     leave("lastRun", text);
 }

@@ -15,7 +15,7 @@ pub(crate) struct AppLink {
     pub offer: Offer,
     /// The type of each client's key.
     pub data_types: Rc<[DataType]>,
-    /// What the key on the stage holds.
+    /// Whether the selected key holds carts or other values.
     pub values: ValueKind,
 }
 
@@ -39,7 +39,7 @@ impl AppLink {
         Self { values, ..self }
     }
 
-    /// Returns a link whose changes to settings apply from the run's start.
+    /// Returns a copy of this handle whose changes to settings apply from the run's start.
     pub(crate) fn for_setup(&self) -> Self {
         Self { is_for_setup: true, ..self.clone() }
     }

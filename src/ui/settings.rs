@@ -55,7 +55,7 @@ impl Settings {
         }
     }
 
-    /// Sets the root element's attributes.
+    /// Applies the theme and the text size to the page, by setting `data-theme` and `data-size` on the root element.
     pub(crate) fn apply(self) {
         let root = browser::document().and_then(|document| document.document_element());
         if let Some(root) = root {

@@ -230,7 +230,7 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
 
 #[derive(Clone, Copy, Default, PartialEq)]
 struct RoomOptions {
-    /// Whether this is the workbench's stage, with a mouse.
+    /// Whether this is the workbench's stage on a screen with a mouse and a side column.
     is_desk: bool,
     /// Whether the presenter view's minimum font size applies.
     presents: bool,

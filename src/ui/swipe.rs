@@ -32,8 +32,8 @@ impl Swipe {
         matches!(self, Self::Across(..))
     }
 
-    /// Decides the direction once the finger has moved far enough. A vertical swipe that reaches the stage goes on to
-    /// draw a partition there.
+    /// Decides the swipe's direction once the finger has moved far enough. A vertical swipe that reaches the stage is
+    /// passed on to the stage, where it draws a partition.
     pub(crate) fn follow(&mut self, event: &PointerEvent) {
         if !is_finger(event) {
             return;

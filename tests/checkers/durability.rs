@@ -12,7 +12,7 @@ use crate::notation::{history, ids, moment};
 
 const INITIAL: u32 = OperationId::INITIAL.0;
 
-/// Name, version order, history, surviving writes, lost writes.
+/// A test case: (name, version order, history, surviving writes, writes expected to be lost).
 type Lost = (&'static str, VersionOrder, &'static str, &'static [u32], &'static [u32]);
 
 const LOST: &[Lost] = &[

@@ -82,7 +82,7 @@ fn case(seed: usize) -> Case {
     Case { file, things: [nodes, clients, values.iter().map(spelled).collect()].concat() }
 }
 
-/// Returns true if filling in the ellipses can give `whole`.
+/// Returns true if `cut` could be a shortened form of `whole`, with each ellipsis standing for some of its characters.
 fn reads_as(cut: &str, whole: &str) -> bool {
     let Some((start, rest)) = cut.split_once('…') else { return cut == whole };
     whole.strip_prefix(start).is_some_and(|it| (1..=it.len()).any(|at| reads_as(rest, &it[at..])))
@@ -101,7 +101,8 @@ impl Case {
         (meanings > 1).then(|| format!("\"{text}\" has {meanings} meanings"))
     }
 
-    /// `owners` has the node or the client that each short name has stood for so far.
+    /// Lists the texts on the stage that were shortened until they became ambiguous. `owners` maps each short name to the
+    /// node or client that it has stood for so far.
     fn faults(&self, stage: &Stage, owners: &mut BTreeMap<String, String>) -> Vec<String> {
         let mut faults = Vec::new();
         let nodes = stage.nodes.iter().map(|it| (&it.name, &it.marks[..], "disc-name"));

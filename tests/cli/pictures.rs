@@ -72,7 +72,8 @@ impl Still {
     }
 }
 
-/// Writes a run of Alice and Bob, in which each step has a second to finish. Requests are Alice's unless they say so.
+/// Returns a scenario file with the clients Alice and Bob, in which each step has a second to finish. Alice sends every
+/// request that names no client.
 pub fn run(cluster: &Value, steps: &[Value]) -> String {
     let mut script = Vec::new();
     for mut step in steps.iter().cloned() {

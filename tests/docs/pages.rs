@@ -24,7 +24,7 @@ pub struct Page {
     pub text: String,
     pub links: Vec<String>,
     pub anchors: Vec<String>,
-    /// The page's inline code spans, each with the text between the previous span and it.
+    /// The page's inline code spans. Each comes with the text that precedes it, back to the previous span.
     pub spans: Vec<Span>,
     pub blocks: Vec<Block>,
 }

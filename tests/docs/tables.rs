@@ -76,7 +76,8 @@ fn field_rows(schema: &Value, prefix: &str) -> String {
     rows
 }
 
-/// Flattens nested unions. If a schema has a type, its unions are only constraints.
+/// Lists a schema's alternatives, flattening nested `anyOf` and `oneOf` unions. A schema with its own `type` counts as one
+/// alternative, because its unions only constrain that type.
 fn alternatives(schema: &Value) -> Vec<&Value> {
     match schema["anyOf"].as_array().or(schema["oneOf"].as_array()) {
         Some(all) if schema["type"].is_null() => all.iter().flat_map(alternatives).collect(),

@@ -87,7 +87,8 @@ impl Change {
         text
     }
 
-    /// Returns true for one mutation in sixteen.
+    /// Returns true if the test should also produce a report for the mutated file. Reports are slow, so only one mutation
+    /// in sixteen gets one.
     pub fn asks_for_report(self) -> bool {
         self.place.is_multiple_of(16)
     }
@@ -200,7 +201,7 @@ fn nth<'a>(tree: &'a mut Value, place: &mut usize) -> Option<&'a mut Value> {
     }
 }
 
-/// Returns an unexpected value.
+/// Returns a JSON value that a scenario file is unlikely to expect, such as `null` or a huge number. `with` selects which.
 fn odd(with: u32) -> Value {
     let pick = with / 32;
     match with % 24 {

@@ -54,7 +54,8 @@ fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     }
 }
 
-/// Returns whether the text was valid, and the peak memory in bytes.
+/// Parses and plays the scenario `text`, with a report if `reports` is set. Returns whether the text was valid, and the
+/// peak memory in bytes.
 fn run(text: &str, reports: bool) -> Result<(bool, usize), String> {
     ALLOCATOR.reset_peak_usage();
     let accepted = match scenario::parse(text) {

@@ -64,7 +64,7 @@ pub fn onward(model: &mut Model) {
     watch(model);
 }
 
-/// Enters `was` if `is_right`, and a different answer otherwise.
+/// Answers the open question: with the correct answer `was` if `is_right`, and with a different answer otherwise.
 fn answer(model: &mut Model, was: &str, is_right: bool) {
     let LessonPart::Asks(form) = card(model).part.clone() else { panic!("a question") };
     match form {
@@ -173,7 +173,8 @@ fn every_lesson_is_gone_through_with_right_answers_and_with_wrong_ones() {
     }
 }
 
-/// Questions about a second put's clock, as (file prefix, answer fields, answer).
+/// Test cases for a question about a second put's clock. Each has the JSON fields that begin the lesson file, the actors
+/// that the answer form offers, and the correct answer.
 const CLOCKS: [(&str, &[&str], &str); 5] = [
     (r#""script": []"#, &["A", "B", "C"], "A:2"),
     (
@@ -286,7 +287,8 @@ fn a_failed_fetch_is_reported_and_can_be_retried() {
     assert!(!elsewhere.iter().any(|one| matches!(one, Request::Fetch(LessonFile::Lesson(_)))));
 }
 
-/// The list is fetched separately, so it must match the lessons. It must also put prerequisites first.
+/// Checks that `www/lessons.json`, which the page fetches separately, matches the lesson files and lists prerequisites
+/// first.
 #[test]
 fn the_list_says_what_the_lessons_say() {
     let listed: Vec<Listed> =

@@ -125,7 +125,8 @@ fn each_data_center_shows_what_the_level_needs_there() {
     }
 }
 
-/// Reads ask the nearest replicas, so Bob's avoids Alice's quorum whenever the levels allow it.
+/// A read asks the nearest replicas. Bob's read therefore misses the replicas that confirmed Alice's write whenever the
+/// consistency levels allow that.
 #[test]
 fn a_promised_overlap_happens_for_every_pair_of_levels() {
     for (w, r) in LEVELS.into_iter().flat_map(|w| LEVELS.map(|r| (w, r))) {

@@ -118,7 +118,7 @@ fn a_write_is_reported_with_its_own_version() {
     );
 }
 
-/// The search over matching operations is bounded.
+/// Checks that an expectation gives up and fails if its `as` names could be bound to too many combinations of operations.
 #[test]
 fn a_choice_among_very_many_operations_is_given_up() {
     let put = r#"{"put": {"client": "Bob", "value": "v", "context": "none"}},"#.repeat(60);
@@ -204,8 +204,8 @@ fn failed_temporal_expectations_report_the_time() {
     );
 }
 
-/// Checkers are slow, so they run after every event only up to a limited number of operations. An expectation
-/// that wasn't checked must not pass.
+/// Checks that an expectation fails if the run has too many operations to check it after every event. The checkers are
+/// slow, so they stop at a limit, and an unchecked expectation must not pass.
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
@@ -278,7 +278,8 @@ fn an_explicit_preference_list_gives_all_keys_to_its_first_node() {
     hold_values("expectations: a share that holds", &[&all[0].1], &["greatest_over_mean 4"]);
 }
 
-/// An undecided expectation doesn't count as false, or its negation would pass.
+/// Checks that `not` fails around an expectation that is undecided because it has too many `as` bindings to try. If
+/// undecided counted as false, the negation would pass.
 #[test]
 fn too_many_choices_decide_nothing_within_not() {
     let put = r#"{"put": {"client": "Bob", "value": "v", "context": "none"}},"#.repeat(60);

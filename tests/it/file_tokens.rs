@@ -167,7 +167,8 @@ impl Token {
         if is_duration { self.text.to_uppercase() } else { self.text.clone() }
     }
 
-    /// Rewrites a keyword with `write`.
+    /// Returns the token's text, rewritten with `write` if it's the value of a field that takes a keyword, such as
+    /// `quorum_mode`.
     pub fn word(&self, write: impl Fn(&str) -> String) -> String {
         match self.content() {
             Some(word) if !self.is_name && OF_WORDS.contains(&&*self.field) => {

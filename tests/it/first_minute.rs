@@ -40,7 +40,8 @@ fn names(model: &Model, node: &NodeGlyph) -> bool {
     detail.split(|letter: char| !letter.is_alphanumeric()).any(|word| *word == *node.name)
 }
 
-/// Sends `act` and plays until the intro waits for input. Each beat must finish within ten seconds.
+/// Sends `act`, plays until the introduction waits for input, and returns the step (`Beat`) at which it stopped. Playback
+/// must get there within ten seconds.
 fn play(model: &mut Model, act: FirstMinuteMsg, clock: &Msg) -> Beat {
     update(model, act);
     for _ in 0..10_000_000 / FRAME_US {

@@ -7,7 +7,8 @@ use quorumscope::app::{
 };
 use quorumscope::scenario;
 
-/// A link, the cluster that it opens as `preset nodes N/R/W`, and what its notice must name.
+/// Test cases. Each has a link, the cluster that the link must open (written as `preset nodes N/R/W`), and the texts that
+/// the page's notice must contain.
 const LINKS: &[(&str, &str, &[&str])] = &[
     ("preset=cassandra&nodes=5&n=3&r=1&w=1", "cassandra 5 3/1/1", &[]),
     ("W=ALL&R=One&Preset=Riak", "riak 6 3/1/3", &[]),

@@ -232,8 +232,8 @@ fn wiping_every_replica_of_some_carts_is_reported_as_a_loss() {
     );
 }
 
-/// Xu, System Design Interview, chapter 5: from ten servers to eleven, 10 keys in 11 move under hash mod N,
-/// and about 1 in 11 on a ring.
+/// Checks a claim from Xu, System Design Interview, chapter 5: from ten servers to eleven, 10 keys in 11 move under hash
+/// mod N, and about 1 in 11 on a ring.
 #[test]
 fn ten_servers_become_eleven() {
     let mut model = filled(1_000);

@@ -108,17 +108,18 @@ const NEVER: [(&str, &[&str]); 5] = [
     ("app", &["yew", "web_sys"]),
 ];
 
-/// The engine's types don't define the file format, so these layers don't use serde.
+/// The engine's layers, which must not use serde, because their types don't define the file format.
 const WITHOUT_SERDE: [&str; 3] = ["dynamo", "sim", "check"];
 
 /// The engine's files that may use serde, because scenario files spell outcomes and policy choices as the engine does.
 const NAMES_IN_FILES: [&str; 3] =
     ["dynamo/message/outcome.rs", "dynamo/policy/fields.rs", "dynamo/policy/text.rs"];
 
-/// Stands for a path that doesn't name its module: a group or a glob at the crate's root.
+/// The placeholder for a group or glob import at the crate's root, such as `crate::*`, which names no module. It's worded
+/// as advice for the failure message.
 const UNNAMED: &str = "the crate's root; write `crate::module::...`";
 
-/// The only exempt line. It keeps the released path `sim::pbs` working.
+/// The only source line that is exempt from the layer rules. It keeps the released path `sim::pbs` working.
 const RELEASED_PATH: &str = "pub use crate::lab::pbs;";
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
@@ -193,7 +194,8 @@ fn every_module_uses_only_the_layers_above_it() {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// Branches for manual delivery add protocol code that automatic delivery never exercises.
+/// Checks that the protocol code gains no new branches for manual delivery, because automatic delivery never exercises such
+/// branches.
 #[test]
 fn the_protocol_gains_no_branches_for_manual_delivery() {
     let files = rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/dynamo"));

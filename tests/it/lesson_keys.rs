@@ -5,7 +5,8 @@ use quorumscope::app::{LessonMsg, Model};
 use quorumscope::{lesson, scenario};
 use serde_json::{Value, json};
 
-/// Returns a file with four keys. On this ring, A is the first replica of three and C of one.
+/// Returns a lesson file with these `steps` and four keys. A is the first replica of three of the keys, and C of the
+/// fourth.
 fn file(steps: Value) -> Value {
     let seed = |key| json!({"seed": {"key": key, "value": "v"}});
     json!({"version": 1, "script": (["a", "b", "c", "d"].map(seed)),

@@ -31,7 +31,7 @@ struct Seen {
     place: String,
     whole: u64,
     longest_idle: u64,
-    /// The page's messages about skipped time.
+    /// The notices that the page showed about skipping time.
     told: Vec<String>,
 }
 

@@ -37,7 +37,7 @@ struct Recipe {
     parts: BTreeMap<String, [i32; 3]>,
 }
 
-/// Plays a step. Returns the model and the sender and receiver of each request.
+/// Plays the lesson's step that `recipe` names. Returns the model, and the (sender, receiver) pair of each request message.
 fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={lesson}&step={}", recipe.step));
@@ -99,13 +99,15 @@ fn disc(at: Point, radius: i32, fill: &str) -> String {
     )
 }
 
-/// Rewrites a path of discs as strokes of no length, which take a quarter of the bytes.
+/// Rewrites each disc in an SVG path as a zero-length stroke, which a round line cap draws as a dot. The result takes a
+/// quarter of the bytes.
 fn dots(path: &str) -> Option<String> {
     let dot = |disc: &str| Some(format!("M{}h0", disc.split_once('m')?.0));
     path.split('M').skip(1).map(dot).collect()
 }
 
-/// Draws an arrow between two parts, unless it would be too short or cross another part.
+/// Draws an arrow between two parts of a lesson's picture, such as nodes or clients. Returns `None` if the arrow would be
+/// too short or cross another part.
 fn arrow(from: Area, to: Area, parts: &BTreeMap<&String, Area>) -> Option<String> {
     let start = from.grown(50).edge_towards(to.middle());
     let end = to.grown(50).edge_towards(from.middle());
@@ -191,7 +193,8 @@ impl Recipes {
         (Area::around(band.center, size, size), out)
     }
 
-    /// Draws the Keys view's ring, dots and bars. Only its large number would be legible, so other texts go.
+    /// Draws the Keys view's ring, dots and bars. Of the view's texts, it keeps only the large number, because the others
+    /// would be too small to read.
     fn keys(&self, stage: &Stage) -> (Area, String) {
         let mut out = String::new();
         for shape in &stage.drawing.below {
@@ -307,7 +310,8 @@ impl Recipes {
         (Area { left: 0, top, width: stage.size.width, height: stage.size.height - top }, out)
     }
 
-    /// Draws the Repair view's trees. Their digits would be too small, so the colors and signs tell the story.
+    /// Draws the Repair view's Merkle trees. The hashes' digits would be too small to read, so only colors and signs show
+    /// which hashes differ.
     fn trees(&self, stage: &Stage) -> (Area, String) {
         let spots = || stage.drawing.spots.iter().map(|spot| spot.area);
         let top = spots().map(|area| area.top).min().expect("hashes") - 150;

@@ -75,7 +75,8 @@ fn a_link_to_a_step_matches_playing_up_to_it() {
     }
 }
 
-/// Plays a script as the page does, in frames of one millisecond. It skips idle time.
+/// Plays a script as the page does, in frames of one millisecond, skipping idle time. Returns the time at which it ended
+/// and the IDs of the operations so far.
 fn shown(
     lesson: &Lesson,
     script: &quorumscope::scenario::Script,

@@ -59,7 +59,8 @@ fn put(item: &str) -> Command {
     })
 }
 
-/// Returns a write every five minutes, with one node down for most of the run.
+/// Returns timed commands for a run of `until_s` seconds: a put every five minutes, and a crash and restart that keep one
+/// node down for most of the run.
 fn commands(until_s: u64) -> Vec<(SimTime, Command)> {
     let writes = (0..until_s / 300).map(|number| (at_s(number * 300), put(&format!("{number}"))));
     let mut commands: Vec<_> = writes.collect();

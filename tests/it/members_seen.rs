@@ -93,7 +93,7 @@ fn gossip_is_shown_only_with_all_messages() {
     walk_both_ways(&mut model);
 }
 
-/// The joining node sends the new ring to all other nodes at once.
+/// A scenario in which F joins a cluster of five nodes, and sends the new ring to all of them at once.
 const JOIN: &str = r#"{
   "version": 1,
   "cluster": {"preset": "cassandra", "nodes": 5},

@@ -1,6 +1,6 @@
 //! Mistakes in expectations. The results are pinned in `mistakes.txt`.
 
-/// Scripts in the same format as in `mistakes.rs`.
+/// Scripts with mistakes in their expectations, each as (description of the mistake, steps), as in `mistakes.rs`.
 pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
     (
         "a count of nothing",

@@ -27,7 +27,7 @@ fn last_notice(model: &Model) -> String {
     model.notices().last().map(|notice| notice.text.to_string()).unwrap_or_default()
 }
 
-/// Asserts that the saved run matches the current one.
+/// Asserts that saving the run and opening it again gives the same network settings and the same log.
 fn plays_again(model: &Model) {
     let saved = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");
     let again = scenario::play(&saved).history;
@@ -188,7 +188,7 @@ fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
     }
 }
 
-/// Some link rules would mask others, so the latest choice must win.
+/// Checks that a new rule for a link replaces the earlier ones, which could otherwise mask it.
 #[test]
 fn the_latest_link_rule_wins() {
     let mut model = Model::new();

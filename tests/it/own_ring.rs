@@ -29,7 +29,7 @@ fn ranges(model: &mut Model, node: u16) -> Vec<String> {
     model.scene().node.as_ref().expect("a panel").ranges.clone()
 }
 
-/// Plays the run to its end, and asserts that the headline has these parts.
+/// Plays the run to its end, and asserts that the headline contains every string in `parts`.
 fn ends_with_headline(model: &mut Model, parts: &[&str]) {
     update(model, TimeMsg::JumpToEnd);
     let headline = model.scene().headline.as_ref().expect("a headline").text.replace('\u{a0}', " ");

@@ -138,7 +138,8 @@ fn the_partition_form_shows_the_current_groups() {
     assert_eq!(standing, PartitionDraft::default());
 }
 
-/// With the MySQL preset: writes two carts, adds servers, crashes the leader and promotes any follower.
+/// Checks that acknowledged carts survive a failover with the MySQL preset. Writes two carts, adds servers, crashes the
+/// leader and promotes any follower.
 #[test]
 fn acknowledged_carts_survive_any_promotion() {
     let prepared = || {

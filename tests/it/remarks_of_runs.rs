@@ -5,7 +5,7 @@ use crate::mistakes::script;
 use crate::wording::hold_values;
 use quorumscope::scenario::{self, Problem};
 
-/// Returns the messages of the failed expectations, and the warnings.
+/// Plays a script with these steps. Returns the messages of the failed expectations, and the run's warnings.
 fn told(steps: &str) -> (Vec<String>, Vec<Problem>) {
     let scenario = scenario::parse(&script(steps)).expect("a well-formed file");
     let played = scenario::play(&scenario);

@@ -23,7 +23,7 @@ const SHAPES: [&str; 6] =
 /// A stage size that is wide enough to show the hash digits of a Merkle tree with 16 leaves.
 const WIDE: Size = Size { width: 20_000, height: 8_000 };
 
-/// Returns the left and the right tree's text at each place, read off the picture.
+/// Returns the texts that the picture shows for each hash, by (level, index): the left tree's text, then the right tree's.
 fn hashes(stage: &Stage) -> BTreeMap<(u8, u32), Vec<String>> {
     let mut found: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for spot in &stage.drawing.spots {
@@ -45,11 +45,11 @@ fn counts(stage: &Stage) -> Vec<usize> {
     top.text.split(' ').filter_map(|word| word.parse().ok()).collect()
 }
 
-/// What A's messages and B's replies have said so far.
+/// What nodes A and B have told each other so far while comparing their Merkle trees.
 #[derive(Default)]
 struct Said {
     hashes: BTreeMap<(u8, u32), u64>,
-    /// The hashes of the Merkle tree, as (level, index), that A has gone on to look below.
+    /// The Merkle tree's hashes, as (level, index), whose children or keys node A has asked for.
     opened: BTreeSet<(u8, u32)>,
     carts: BTreeSet<u32>,
 }

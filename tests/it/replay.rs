@@ -34,7 +34,7 @@ fn every_file_holds_what_it_claims() {
     FOLDERS.into_iter().for_each(check_folder);
 }
 
-/// Each file's pinned name, event count and fingerprint.
+/// One line per scenario file, with the file's name and the event count and fingerprint that its run must have.
 const RUNS: &str = include_str!("runs.txt");
 
 fn line(path: &Path) -> String {

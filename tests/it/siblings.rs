@@ -34,7 +34,8 @@ fn copies(world: &World) -> impl Iterator<Item = &Rc<Record>> {
     })
 }
 
-/// Replays a run, checking every reply and all copies after each step. Returns the number of siblings seen.
+/// Replays a run, checking every reply and all copies after each step. Returns how many of the checked copies had siblings,
+/// counting a copy again at each step.
 fn watch(name: &str, played: &Played) -> usize {
     let mut world = World::clone(played.history.beginning());
     let (mut trace, mut siblings) = (Trace::new(), 0);

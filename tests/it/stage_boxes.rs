@@ -223,7 +223,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
 /// views.
 const QUIET_SAMPLE: usize = 11;
 
-/// Returns a run's layout errors, each with the first step that shows it.
+/// Returns a map from each layout error in a run to the first step that shows the error.
 pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let stages = STAGES.iter().flat_map(|stage| VIEWS.map(|view| (*stage, view)));

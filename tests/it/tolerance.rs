@@ -18,7 +18,8 @@ fn cluster(preset: &'static str, count: u8, is_sloppy: bool) -> Model {
     model
 }
 
-/// Kills `failures` nodes, starting with the leader and the replicas. Returns true if a retry succeeds.
+/// Kills `failures` nodes, starting with the leader and the replicas. Returns true if `request` then succeeds within three
+/// tries.
 fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
     let mut nodes = model.scene().stage.nodes.to_vec();
     nodes.sort_by_key(|node| (!node.role.leads, node.replica.unwrap_or(u8::MAX)));
@@ -59,7 +60,7 @@ fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// Cuts the coordinator off from all other nodes, but not from its clients.
+/// Tests the worst case, in which a put's coordinator is cut off from all other nodes, but not from its clients.
 #[test]
 fn a_saved_cart_is_on_more_disks_than_the_page_says_it_can_lose() {
     for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {

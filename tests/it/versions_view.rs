@@ -27,7 +27,7 @@ fn selection(history: &History) -> Selection {
     Selection { key: key.unwrap_or_default(), view: StageView::Versions, ..Selection::default() }
 }
 
-/// Returns a selection for each of the page's stages, and for the stages of an embedded figure.
+/// Returns one selection for each stage size to test: the page's sizes, and two sizes of an embedded figure.
 fn selections(history: &History) -> Vec<Selection> {
     let embedded = [(3_600, 2_700), (7_000, 3_400)]
         .map(|(width, height)| (Size { width, height }, false, StageNeeds::default()));
@@ -52,7 +52,7 @@ fn ids(stage: &Stage) -> Vec<u32> {
     stage.drawing.buttons.iter().map(|button| id(button.action)).collect()
 }
 
-/// Returns the layout errors, including small letters and a verdict that is cut.
+/// Returns the stage's layout errors, including text that is too small and a verdict whose end is cut off.
 fn all_faults(stage: &Stage, selection: &Selection) -> Vec<String> {
     let (mut found, labels) = (faults(stage), labels(stage));
     let least = selection.needs.least_letters.max(110);
@@ -169,7 +169,7 @@ fn a_fast_clock_reverses_the_order_of_the_writes() {
     assert_eq!(places("+5 s").len(), 1);
 }
 
-/// Opens a lesson's step, and returns the Versions view's description before and after the answer.
+/// Opens a lesson's step, and returns the Versions view's description before and after the step's answer is revealed.
 fn around_answer(lesson: &str, step: usize) -> [String; 2] {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={lesson}&step={step}"));

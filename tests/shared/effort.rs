@@ -23,7 +23,7 @@ pub fn small_or<T>(small: T, large: T) -> T {
     if is_small() { small } else { large }
 }
 
-/// Returns one case in `one_in` for a small sample, and otherwise all of them.
+/// Returns every `one_in`th case if the tests take a small sample, and otherwise all cases.
 pub fn thinned<T>(cases: impl IntoIterator<Item = T>, one_in: usize) -> impl Iterator<Item = T> {
     cases.into_iter().step_by(small_or(one_in, 1))
 }

@@ -54,9 +54,9 @@ struct State {
     /// The number of operations each client has started.
     begun: [usize; 2],
     has_crashed: bool,
-    /// Which writes were acknowledged when the read began.
+    /// The writes that had been acknowledged when the read began.
     owed: Vec<OpId>,
-    /// The commands so far.
+    /// The commands that led to this state.
     path: Option<Rc<Path>>,
     /// Cached fingerprints of nodes and clients. Most steps leave them unchanged.
     parts: Vec<(Part, u64)>,
@@ -70,7 +70,7 @@ struct Path {
     before: Option<Rc<Path>>,
 }
 
-/// A node with its health, or a client.
+/// A separately fingerprinted part of the world's state: a node with its health, or a client.
 #[derive(Clone)]
 enum Part {
     Node(Health, Rc<Node>),

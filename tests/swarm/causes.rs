@@ -37,7 +37,8 @@ fn causes<'a>(trace: &'a [TraceEvent], event: &TraceEvent) -> Vec<&'a TraceEvent
     numbers.map(|number| find(trace, number).expect("an event of the trace")).collect()
 }
 
-/// Finds the first event containing `text`, and matches its further causes against the `expected` prefixes.
+/// Finds the first event whose description contains `text`. Asserts that the descriptions of its secondary causes start
+/// with the `expected` prefixes, in order.
 #[track_caller]
 fn assert_causes(trace: &[TraceEvent], text: &str, expected: &[&str]) {
     let event = trace.iter().find(|event| event.kind.to_string().contains(text)).expect(text);

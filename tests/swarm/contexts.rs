@@ -44,7 +44,7 @@ fn writes_in(copy: Option<&Record>) -> Writes {
 /// What a put's client knew when it sent the put.
 #[derive(Default)]
 struct Knowledge {
-    /// The writes that it had read or written, and those that their writers had seen.
+    /// The writes that the client had read or made, and the writes that their writers had seen.
     seen: Writes,
     /// The writes that the client's previous get returned.
     last_read: Writes,

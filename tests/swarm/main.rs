@@ -33,7 +33,7 @@ const FURTHER_SEEDS: u64 = 2_000;
 /// The seeds with racks and data centers.
 const DATA_CENTER_SEEDS: Range<u64> = 1_000_000_000..1_000_000_300;
 
-/// The seeds with capacities.
+/// The seeds for runs in which the nodes have limited capacity.
 const CAPACITY_SEEDS: Range<u64> = 2_000_000_000..2_000_000_600;
 
 /// Regression seeds for cases that occur a few times per million seeds.
@@ -168,7 +168,7 @@ fn how_many(all: u64) -> u64 {
     asked.map_or(usual, |asked| asked.parse().expect("a count of seeds"))
 }
 
-/// Runs `seeds` in parallel on all cores.
+/// Calls `run` for each of `seeds`, in parallel on all cores, and asserts that none fails.
 fn hold(seeds: Range<u64>, run: fn(u64) -> Result<u64, Box<Failure>>) {
     let next = AtomicU64::new(seeds.start);
     let work = || {

@@ -127,7 +127,8 @@ fn files(seed: u64) -> (Value, Value, Planted) {
     (without, with, part)
 }
 
-/// Plays a file, unless its system has no such step or setting. Returns Dave's request and its result.
+/// Plays a scenario file. Returns the run, the question about its last request (Dave's), and that request's result. Returns
+/// `None` if the file is invalid because its system lacks a step or setting that it uses.
 fn play(file: &Value) -> Option<(Played, Question, Answer)> {
     let played = scenario::play(&scenario::parse(&file.to_string()).ok()?);
     let ledger = Ledger::of(played.history.trace());

@@ -75,7 +75,8 @@ fn has_answered(history: &History, node: NodeId, request: OpId, until: u32) -> b
     })
 }
 
-/// Returns a word in `text` that belongs to none of the policies that the run has had.
+/// Returns a term in `text` that doesn't apply to any policy that the run has had, such as "sibling" in a run without
+/// vector clocks.
 fn foreign_word(history: &History, text: &str) -> Option<&'static str> {
     let commands = || history.commands().iter().map(|logged| &*logged.command);
     let later =

@@ -20,7 +20,8 @@ fn played(text: &str) -> (Scenario, Played) {
     (scenario, played)
 }
 
-/// Returns a run of requests and faults, with a long `pass` after every few.
+/// Returns a scenario of random requests and faults, with a long pause after every few. `pass` is the kind of step that
+/// makes the pause, such as `wait` or `advance`.
 fn random_run(preset: &str, seed: u64, pass: &str) -> String {
     let mut stream = Stream::new(seed, StreamPurpose::Tokens);
     let mut below = |limit: usize| stream.below(limit as u64) as usize;
@@ -64,7 +65,7 @@ fn random_run(preset: &str, seed: u64, pass: &str) -> String {
         .to_string()
 }
 
-/// Lists each node's values, hints, members and lasting suspicions.
+/// Lists each node's values, its hints, the members that it knows, and the peers that it has given up on.
 fn state(world: &World) -> Vec<Value> {
     let nodes = || world.hosts().iter().map(|host| &host.node);
     let of_node = |node: &std::rc::Rc<quorumscope::dynamo::node::Node>| {

@@ -11,7 +11,8 @@ use quorumscope::sim::random::{Stream, StreamPurpose};
 use crate::data::{Case, each, number};
 use serde_json::Value;
 
-/// The figure's cluster, unless a case overrides it: 30 nodes and three replicas.
+/// The number of nodes in the cluster of the paper's figure 8, unless a test case overrides it. That cluster has three
+/// replicas per key.
 const NODES: u16 = 30;
 const COPIES: u8 = 3;
 /// Rings sampled per data point. Rings with few tokens vary more and need more samples.
@@ -69,7 +70,7 @@ impl Figure {
         mean / *loads.iter().max().unwrap() as f64
     }
 
-    /// Returns the mean efficiency of rings with `x` tokens in total.
+    /// Returns the mean efficiency (mean load divided by maximum load) of random rings with `x` tokens in total.
     fn mean_efficiency(self, x: u64, make: impl Fn(u16, &mut Stream) -> Ring) -> f64 {
         let rings = (30_720 / x).clamp(RINGS_MIN, RINGS_MAX);
         let each = u16::try_from(x / u64::from(self.nodes)).unwrap();

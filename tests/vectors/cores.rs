@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::data::{Case, each, has_only, small_or_zero, text};
 
-/// Reads an optional number from a core's state.
+/// Reads the optional number `field` from a test vector's `state`.
 fn limit(state: &Value, field: &str) -> Option<u16> {
     state[field].as_u64().map(|_| small_or_zero(&state[field]))
 }

@@ -74,7 +74,7 @@ fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Tra
     op
 }
 
-/// Returns the fraction of reads that see a write, if each read starts the duration `after` later than the write's commit.
+/// Returns the fraction of reads that see the preceding write, if each read starts `after` the write was acknowledged.
 fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     let (mut world, mut trace) = (world(quorum, fit), Trace::muted());
     let key = world.names().as_ref().clone().add_key("x");
@@ -103,8 +103,8 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     f64::from(fresh) / f64::from(RACES)
 }
 
-/// The engine uses one latency distribution for both directions and all message kinds, so only cases with a
-/// single distribution apply.
+/// Checks that the engine's share of fresh reads matches the PBS model's. The engine uses one latency distribution for both
+/// directions and all message kinds, so cases with several distributions are skipped.
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_engine_itself_is_as_stale_as_the_model_says() {

@@ -261,7 +261,8 @@ fn a_scenario_has_the_ring_it_asks_for() {
     assert_eq!(tokens(cassandra), (80, KeyHash::Murmur3));
 }
 
-/// Assigning partitions to the nodes round-robin gives one node two adjacent partitions where the ring wraps around.
+/// Checks that assigning partitions to the nodes round-robin gives one node two adjacent partitions where the ring wraps
+/// around.
 #[test]
 fn sixteen_partitions_over_five_nodes_end_with_two_copies_on_one_machine() {
     let in_turn: Vec<u8> = (1..=5).cycle().take(16).collect();

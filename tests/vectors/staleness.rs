@@ -27,12 +27,12 @@ fn pbs_k() {
     });
 }
 
-/// Races per set of distributions.
+/// How many write-and-read races are sampled for each set of latency distributions.
 const RACES: u32 = 300_000;
 const SEED: u64 = 2012;
 
-/// The tolerances for comparing with the paper's published values. Its authors drew their own random samples, and don't
-/// state how precise their values are.
+/// The tolerance for comparing latencies with the paper's published values. It's needed because the authors drew their own
+/// random samples, and don't state how precise their values are.
 const LATENCY_TOLERANCE: f64 = 0.07;
 const PROBABILITY_TOLERANCE: f64 = 0.02;
 const TIME_TOLERANCE: f64 = 0.25;

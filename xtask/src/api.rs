@@ -13,8 +13,8 @@ use std::fs;
 const LIST: &str = "tests/released/api.txt";
 const LITERALS: &str = "tests/released/literals.txt";
 
-/// The number of paths in hidden modules. They were released, so they stay, but page internals get no more,
-/// except for a released enum's plain variant, or a variant of a library enum that they re-export. This also
+/// The number of public paths in hidden modules. They stay public because they were released. Raise this number only for a
+/// released enum's new variant without fields, or for a new variant of a re-exported library enum. Checking the count also
 /// catches any other path that was listed by hand.
 const HIDDEN: usize = 3563;
 
@@ -26,7 +26,7 @@ type Paths = BTreeSet<String>;
 #[derive(Default)]
 struct Public {
     all: Paths,
-    /// Those of hidden modules and of everything in them.
+    /// The paths of hidden modules and of everything in them.
     hidden: Paths,
     /// The documented structs that programs can write as literals, each as `path { field, field }`.
     literals: Paths,
@@ -81,7 +81,8 @@ fn addable(listed: &Paths, public: &Public) -> Paths {
     &(&public.all - &public.hidden) - listed
 }
 
-/// Fails if a listed struct has changed, or if programs could write a new one as a literal.
+/// Fails if a struct in `listed` has changed its fields, or if other crates could write an unlisted struct as a literal. A
+/// struct that they write as a literal can never gain a field.
 fn compare_literals(listed: &Paths, public: &Public) -> Result<()> {
     let broken = Vec::from_iter(listed - &public.literals);
     ensure!(

@@ -18,7 +18,7 @@ const NAMES: [&str; 6] = [
     "microsoft-edge",
 ];
 
-/// Default install locations on macOS and Windows.
+/// The default paths of Chromium, Chrome and Edge on macOS and Windows.
 const PLACES: [&str; 6] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",

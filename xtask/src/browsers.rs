@@ -9,13 +9,13 @@ use std::path::PathBuf;
 
 /// A program that the tests need.
 struct Needed {
-    /// The environment variable that passes its path to the tests. Users can override it.
+    /// The environment variable that passes the program's path to the tests. Users can override it.
     variable: &'static str,
     /// Executable names to look for on PATH, in order.
     names: &'static [&'static str],
     /// A description for error messages.
     what: &'static str,
-    /// The Debian package that has it.
+    /// The Debian package that provides the program.
     package: &'static str,
 }
 

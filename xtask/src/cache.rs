@@ -59,7 +59,8 @@ fn folder_in(
     Ok(place)
 }
 
-/// Calls `wait` only if another process holds the lock. On Windows, locking a file twice never returns.
+/// Calls `wait` only if `attempt` failed because another process holds the lock. On Windows, locking a file twice would
+/// block forever.
 fn lock_once(
     attempt: Result<(), TryLockError>,
     wait: impl FnOnce() -> io::Result<()>,

@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use duct::cmd;
 use std::path::{Path, PathBuf};
 
-/// The programs' folder inside the one that [`install`] is given.
+/// The folder that holds the installed programs, relative to the folder that is passed to `install`.
 pub const PROGRAMS: &str = if cfg!(windows) { "env/Library/bin" } else { "env/bin" };
 
 /// Installs `name=version` in `root`, and returns the folder of its programs.

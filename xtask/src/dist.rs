@@ -123,7 +123,8 @@ pub fn single_file_for_tests() -> Result<PathBuf> {
     Ok(path::absolute(workspace::scratch()?)?.join(SINGLE_FILE))
 }
 
-/// Builds `dist/` and the single file from the same wasm. `finish` may still change `dist/`.
+/// Builds `dist/` and the single-file page from the same wasm. Calls `finish` once both are written, so that it can make
+/// further changes to `dist/`.
 fn build_dist(build: Build, finish: impl FnOnce() -> Result<()>) -> Result<()> {
     sources::build_stamped(&workspace::dist(), || {
         run_trunk(&build, &workspace::dist())?;
@@ -215,7 +216,7 @@ fn install(missing: &[&Tool], progress: &Progress) -> Result<()> {
 enum Build {
     /// Incremental and barely optimized.
     Preview,
-    /// Runs wasm-opt only if its folder is given.
+    /// A release build. It runs wasm-opt only if `wasm_opt` gives the tool's folder.
     Release { wasm_opt: Option<PathBuf> },
 }
 

@@ -14,7 +14,8 @@ use std::fs;
 /// Playwright's CLI, relative to `tests/e2e`.
 pub const PLAYWRIGHT: &str = "node_modules/@playwright/test/cli.js";
 
-/// Tells a test where the command-line program is, to compare its output with the page's.
+/// The environment variable that tells a test where the command-line program is, so that the test can compare the program's
+/// output with the page's.
 const PROGRAM: &str = "QUORUMSCOPE_PROGRAM";
 
 #[derive(Args)]
@@ -94,7 +95,7 @@ mod tests {
     use crate::workspace;
     use std::fs;
 
-    /// Playwright exits with success when tests are skipped.
+    /// Checks that no browser test is marked as skipped, because Playwright exits with success when tests are skipped.
     #[test]
     fn no_test_is_skipped() {
         let mut read = 0;

@@ -5,7 +5,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
-/// Writes `content` into `folder`, and returns the file's name.
+/// Writes `content` to a file in `folder` named `{stem}-{hash of content}{ending}`, and returns that name.
 pub fn write(folder: &Path, stem: &str, ending: &str, content: &[u8]) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     content.hash(&mut hasher);

@@ -37,7 +37,7 @@ pub fn run(options: &Options) -> Result<()> {
     install(options)?.test()
 }
 
-/// The two installed programs.
+/// The program, installed twice for testing: once from a git URL and once from the package.
 struct Installs {
     folder: PathBuf,
     /// How long each install took, in sentences.

@@ -14,8 +14,8 @@ const RULES: [&str; 4] =
 /// The tests run on each mutant: the fast suites and the pinned swarm seeds.
 const TESTS: [&str; 5] =
     ["--lib", "--test=it", "--test=checkers", "--test=vectors", "--test=swarm"];
-/// The statistical tests, and two exhaustive tests of error messages and layout. They take longer than all
-/// the others combined.
+/// The tests that mutation testing skips: the statistical tests, and two exhaustive tests of error messages and layout.
+/// They take longer than all the others combined.
 const LEFT_OUT: [&str; 4] = ["balance", "staleness", "mistakes_anywhere", "stage_boxes"];
 /// Number of swarm seeds to run in addition to the pinned ones.
 const SEEDS: &str = "10";
@@ -26,10 +26,10 @@ const MIN_CAUGHT: u32 = 90;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Counts {
     caught: u32,
-    /// The tests timed out.
+    /// The number of mutants for which the tests timed out.
     hung: u32,
     missed: u32,
-    /// The mutant didn't compile.
+    /// The number of mutants that didn't compile.
     unviable: u32,
     /// All mutants, including any left untested by an interrupted run.
     listed: u32,
@@ -131,7 +131,7 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
         .env(crate::stages::LARGE_SAMPLES, "1")
 }
 
-/// Returns the result and the command that produced it.
+/// Returns a summary of a mutation test: the command to repeat it, how many mutants were tested, and their outcomes.
 fn report(counts: Counts, shard: Option<&str>) -> String {
     let command = match shard {
         Some(shard) => format!("cargo xtask mutants --shard {shard}"),

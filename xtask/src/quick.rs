@@ -18,7 +18,7 @@ pub struct Options {
     browser: bool,
 }
 
-/// Cheap stages come first, so that most mistakes show within a minute.
+/// The stages of the quick check, in the order they run. Cheap ones come first, so that most mistakes show within a minute.
 const STAGES: [Stage; 8] = [
     Stage::Format,
     Stage::JavaScript,

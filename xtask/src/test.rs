@@ -29,7 +29,7 @@ pub struct Options {
 
 const NATIVE_CHECKS: [Stage; 4] =
     [Stage::Format, Stage::ClippyNative, Stage::PublicPaths, Stage::XtaskTests];
-/// These don't need the built page.
+/// The lint stages for the page's code. They can run before the page is built.
 const PAGE_LINTS: [Stage; 2] = [Stage::JavaScript, Stage::ClippyWasm];
 const PAGE_CHECKS: [Stage; 2] = [Stage::PageSize, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
@@ -76,7 +76,7 @@ pub fn run(options: &Options) -> Result<bool> {
     report.close()
 }
 
-/// Reports everything that is missing, before the long stages.
+/// Fails with a list of all missing tools, such as Node or a browser. It runs before the slow test stages.
 fn require_tools(options: &Options) -> Result<()> {
     let mut missing = Vec::from_iter(Node::find().err());
     if !options.skip_browser {
@@ -92,7 +92,8 @@ fn require_tools(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Compiling and splitting the page keep only one core busy, so they run in the background.
+/// Builds the page while it runs the native checks and tests. Compiling and splitting the page keep only one core busy, so
+/// they run in the background.
 fn build_and_test_natively(report: &mut Report, options: &Options) -> Result<()> {
     // Run these first, because concurrent calls of rustup or npm conflict.
     rust::ready_for_lints()?;

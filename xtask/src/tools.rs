@@ -14,9 +14,10 @@ use std::time::Duration;
 enum Source {
     /// The tool is compiled with `cargo install`.
     Crate,
-    /// conda-forge's package of the same name, or else the crate.
+    /// The tool comes from conda-forge's package of the same name. If that fails, its crate is compiled.
     CondaForge,
-    /// Our own packer is compiled instead. It contains the part of the tool that we use (`build/bindgen.rs`).
+    /// The project's own packer (`build/bindgen.rs`) is compiled instead of the tool. It contains the part of the tool that
+    /// the project uses.
     Packer,
 }
 
@@ -24,7 +25,7 @@ enum Source {
 pub struct Tool {
     package: &'static str,
     version: &'static str,
-    /// The executables we use.
+    /// The names of the tool's executables that the tasks use.
     programs: &'static [&'static str],
     /// The Cargo features that the executables need, separated by commas.
     features: &'static str,
@@ -86,7 +87,7 @@ impl Tool {
         }
     }
 
-    /// Returns `program-version`.
+    /// Returns the name of the tool's first program and its version, joined by a hyphen.
     pub fn name(&self) -> String {
         format!("{}-{}", self.programs[0], self.version)
     }
@@ -129,7 +130,7 @@ impl Tool {
         })
     }
 
-    /// Downloads the official binaries with cargo-binstall. Returns true if they run.
+    /// Downloads the tool's official binaries with cargo-binstall. Returns true if they run on this machine.
     fn download(&self, binstall: &Path, root: &Path) -> bool {
         let package = format!("{}@{}", self.package, self.version);
         let built = ["--strategies", "crate-meta-data", "--no-symlinks", "--no-confirm"];

@@ -9,7 +9,8 @@ use crate::scene::Classic;
 use crate::text::page::controls as words;
 
 impl Model {
-    /// Sets W and R to a classic setting, and makes the quorum strict. Returns true if the run changed.
+    /// Sets W and R to a textbook choice, such as majorities or write-all, and makes the quorum strict. Returns true if the
+    /// run changed.
     pub(in crate::app) fn choose_classic(&mut self, classic: Classic) -> bool {
         let panel = projection::quorum_panel(self.history.world());
         let (w, r) = classic.counts(panel.answers_most);

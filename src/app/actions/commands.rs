@@ -94,7 +94,7 @@ impl Model {
         true
     }
 
-    /// Returns true if a demo or a lesson step paused here, and the user isn't handling one of its messages.
+    /// Returns true if a demo or a lesson has paused playback at this point, and the user has no message selected.
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
         let is_busy_demo = self.open_demo.is_some() && self.traffic_pace().is_some();
@@ -319,7 +319,8 @@ impl Model {
         if is_held && lacks { Some(Rc::clone(name)) } else { None }
     }
 
-    /// Rebuilds the node from the most recently promoted other leader. Returns false if there isn't one.
+    /// Rebuilds `node` as a follower of the most recently promoted leader other than itself. Returns false if there is no
+    /// such leader.
     pub(in crate::app) fn follow(&mut self, node: u16) -> bool {
         let Some(leader) = self.history.world().leader_besides(NodeId(node)) else { return false };
         self.act(Command::Follow(NodeId(node), leader))

@@ -34,7 +34,7 @@ impl Model {
         self.selection.key = key;
     }
 
-    /// Adds the items in `text`, which commas separate as in a step's value.
+    /// Adds the comma-separated items in `text` to the client's cart.
     pub(in crate::app) fn add_item(&mut self, client: u16, text: &str) {
         if !list::items(text, &[]).into_iter().all(|item| self.editor.add_item(client, item)) {
             self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));

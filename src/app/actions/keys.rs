@@ -34,7 +34,8 @@ pub(crate) struct KeysPanel {
 #[cfg(any(test, target_arch = "wasm32"))]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TokenSlider {
-    /// The tokens per node that each of the slider's stops previews. `None` stands for the run's own ring.
+    /// For each of the slider's stops, the number of tokens per node that it previews. `None` stands for the run's own
+    /// ring.
     pub stops: Vec<Option<u16>>,
     /// The slider's position, as an index into `stops`.
     pub at: usize,
@@ -127,8 +128,8 @@ impl Model {
         self.look_at(key);
     }
 
-    /// Starts a run with the preview's tokens, nodes and carts. If only the nodes differ, they join or leave
-    /// this run instead, so that the keys can be seen moving.
+    /// Starts a run with the tokens, nodes and carts that the Keys view previews. If only the nodes differ, they join or
+    /// leave the current run instead, so that the user can watch the keys move. Returns true if the run changed.
     pub(in crate::app) fn use_preview(&mut self) -> bool {
         let choice = self.selection.keys;
         let filled = self.history.world().filled().count;

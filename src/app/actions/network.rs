@@ -33,7 +33,8 @@ impl Model {
         })
     }
 
-    /// Parses and sets one parameter of a latency distribution.
+    /// Parses `text` and sets it as parameter number `place` of a route's latency distribution. Returns true if the network
+    /// changed.
     pub(in crate::app) fn type_latency(&mut self, route: Route, place: usize, text: &str) -> bool {
         let Some(delay) = self.read_delay(text) else { return false };
         let mut is_crossed = false;
@@ -50,7 +51,7 @@ impl Model {
         has_changed
     }
 
-    /// Parses and sets the loss or duplication rate.
+    /// Parses `text` and sets it as the network's loss or duplication rate. Returns true if the network changed.
     pub(in crate::app) fn type_share(&mut self, chance: Chance, text: &str) -> bool {
         let Some(share) = self.read_share(text) else { return false };
         self.set_network(|network| match chance {

@@ -134,7 +134,8 @@ impl Model {
         is_sent
     }
 
-    /// Says what keeping only the sibling `kept` drops, if anything.
+    /// Returns a text that says what the client would lose by keeping only the sibling with the ID `kept`, or `None` if it
+    /// would lose nothing.
     pub(in crate::app) fn loss_of_keeping(&self, client: u16, kept: u32) -> Option<String> {
         let mut others = self.held_siblings(client);
         let kept = others.remove(others.iter().position(|sibling| sibling.id == kept)?);

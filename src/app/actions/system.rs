@@ -243,7 +243,7 @@ impl Model {
         keeps
     }
 
-    /// Starts an empty run of a scenario, keeping the remaining clients' drafts.
+    /// Starts an empty run of `scenario`. The clients that are also in the new run keep their drafts.
     pub(super) fn begin(&mut self, scenario: Scenario, notice: &'static str) {
         let history = History::new(scenario.setup());
         let typed = self.editor.drafts().to_vec();

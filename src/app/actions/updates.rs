@@ -42,7 +42,7 @@ impl Draft {
     }
 }
 
-/// Returns the item that a client adds if its field is empty.
+/// Returns the item that a client adds to a set if the user hasn't typed one.
 pub(crate) fn usual_item(client: u16) -> &'static str {
     ITEMS[usize::from(client) % ITEMS.len()]
 }

@@ -56,7 +56,7 @@ impl Model {
             || self.sides().is_some_and(|sides| sides.scene.is_none())
     }
 
-    /// Lists the questions about a node and the key on the stage.
+    /// Lists the **Why?** questions that the page offers about this node and the selected key.
     pub fn prompts(&self, node: u16) -> Vec<Prompt> {
         let world = self.history.world();
         let mut cache = self.cache.borrow_mut();
@@ -115,7 +115,7 @@ impl Model {
         self.other_system.take_if(|replay| replay.run != stamp || self.why.is_some());
     }
 
-    /// Applies a playback control or an animation frame to the clock that both sides of a comparison share.
+    /// Applies a playback control or an animation frame to the playhead that both runs of the side-by-side view share.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
         let us_per_second = self.playback.speed().us_a_second();
         self.change_comparison(|it| match msg {

@@ -124,7 +124,7 @@ fn first_version(tokens: &[Token]) -> usize {
     tokens.len()
 }
 
-/// Splits a version into its name and its clock.
+/// Splits the tokens of one typed version into its name, if it has one, and the tokens of its clock.
 fn split_name(tokens: &[Token]) -> (Option<String>, &[Token]) {
     let after_brackets = tokens.windows(2).position(|pair| pair == [Close, Assign]);
     let open = after_brackets.map(|at| at + 2).or(tokens.iter().position(|it| *it == Open));

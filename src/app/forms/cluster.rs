@@ -71,7 +71,8 @@ pub(in crate::app) fn number_in<T: FromStr>(field: &str) -> Result<Option<T>, T:
     }
 }
 
-/// Splits on commas and semicolons, or without any on whitespace. Returns `None` if there are no names.
+/// Splits a list of names on commas and semicolons, or on whitespace if it has neither. Returns `None` if there are no
+/// names.
 fn names(text: &str, known: &[Rc<str>]) -> Option<Vec<String>> {
     let separators: &[char] = if text.contains(SEPARATORS) { &SEPARATORS } else { &[' ', '\t'] };
     let names = Vec::from_iter(list::split(text, separators, known).into_iter().map(str::to_owned));

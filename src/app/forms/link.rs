@@ -3,7 +3,7 @@
 use crate::app::ClusterMsg;
 use crate::scene::{LinkChange, NamedEnd};
 
-/// The form's input. `from` and `to` index the list of endpoints.
+/// The input of the form that changes a network link. `from` and `to` index the list of endpoints.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkDraft {
     pub from: usize,

@@ -14,7 +14,7 @@ use entries::{Entry, Kind};
 pub(in crate::app) use entries::{written_key, written_node};
 use std::collections::BTreeMap;
 
-/// A valid ring.
+/// A hash ring that the user typed, parsed and checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::app) struct TypedRing {
     pub range: RingRange,
@@ -99,7 +99,8 @@ fn at_most(count: usize, most: u32, what: &'static str) -> Result<(), Mistake> {
     if count > most as usize { Err(Mistake::TooMany { what, most }) } else { Ok(()) }
 }
 
-/// Returns the entry of a kind that may only be given once.
+/// Returns the typed entry of this `kind`, or `None` if there isn't one. Fails if the kind is given again with different
+/// numbers.
 fn single(all: &[Entry], kind: Kind) -> Result<Option<&Entry>, Located> {
     let mut found = all.iter().filter(|entry| entry.kind == kind);
     let Some(first) = found.next() else { return Ok(None) };

@@ -20,7 +20,7 @@ pub(crate) struct TaskStatus {
     pub hint: &'static str,
     /// A warning about the marks that the student would lose by pressing the main button again.
     pub warning: Option<&'static str>,
-    /// Whether the main button leads back to the checklist.
+    /// Whether the lesson's main button ends this task and leads back to the assignment's checklist.
     pub is_last: bool,
 }
 
@@ -29,7 +29,7 @@ pub(crate) struct Checklist<'a> {
     /// The student's name. Empty until they have typed it.
     pub student: &'a str,
     pub items: Vec<ChecklistItem>,
-    /// The link to hand in.
+    /// The link that the student hands in to the teacher.
     pub hand_in: String,
 }
 
@@ -211,7 +211,8 @@ impl Model {
         }
     }
 
-    /// Moves between an assignment's practice questions. Returns false for all other messages.
+    /// Handles `Onward` and `Back` on an assignment's practice question, by opening the next or previous question, or else
+    /// the checklist. Returns true if it handled `msg`.
     pub(in crate::app) fn update_task(&mut self, msg: &LessonMsg) -> bool {
         let Some((Task::Practice(kind, number), open)) = self.task() else { return false };
         let next = match msg {

@@ -108,8 +108,8 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
 }
 
 impl Model {
-    /// Returns the open question's picture as SVG. `asked` has the indices of the commands that earlier questions played,
-    /// so that the picture doesn't show how those ended.
+    /// Returns the open question's picture as SVG. `asked` has the indices of the commands that earlier questions played.
+    /// The picture avoids showing how those commands ended.
     fn paper_picture(&mut self, asked: &[usize]) -> String {
         let view = self.selection.view;
         // The ring shows the same copies, but not how an earlier request ended.

@@ -23,7 +23,7 @@ pub(in crate::app) struct Homework {
     pub(super) paper: Paper,
 }
 
-/// The gradebook that the teacher gave, and the column that they picked.
+/// The gradebook that the teacher supplied, and the column that the teacher picked in it.
 #[derive(Debug)]
 pub(crate) struct Grading {
     pub file: String,

@@ -2,10 +2,10 @@
 
 use crate::scene::PracticeKind;
 
-/// Something that a student opens from the checklist.
+/// A lesson or a practice question that a student opens from an assignment's checklist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Task {
-    /// Indexes the assignment's lessons.
+    /// A lesson, by its index among the assignment's lessons.
     Lesson(usize),
     /// A question, numbered from 1 within its kind.
     Practice(PracticeKind, u8),

@@ -94,7 +94,8 @@ impl Browser {
         self.model.lesson().expect("a lesson").card.part.clone()
     }
 
-    /// Gives the first option, the first node or `number`, and returns whether the card calls that right.
+    /// Answers the current question with the first option, the first node, `number` or the clock A:1, whichever its form
+    /// takes. Returns true if the lesson's card marks the answer as right.
     fn answer(&mut self, number: &str) -> bool {
         let LessonPart::Asks(form) = self.part() else { panic!("no question") };
         self.send(match form {
@@ -147,7 +148,8 @@ fn set(parts: impl IntoIterator<Item = HomeworkMsg>) -> String {
     teacher.address.strip_prefix("homework=").expect("a code").to_owned()
 }
 
-/// Marks the hand-ins, and returns each one's marks by part. The list is empty for a hand-in that isn't marked.
+/// Grades the hand-ins, and returns each one's marks for each part of the assignment. A hand-in that isn't graded gets an
+/// empty list.
 fn marks(assignment: &str, hand_ins: &[&str]) -> Vec<Vec<usize>> {
     let mut teacher = Browser::at(&TeachingPage::Marks.link(assignment));
     for (at, link) in hand_ins.iter().enumerate() {

@@ -220,7 +220,8 @@ impl Model {
         self.history.commands().iter().any(|it| (from.cursor..to.cursor).contains(&it.after))
     }
 
-    /// Returns the view in which the run opens on this screen.
+    /// Returns the view in which the run opens. On a large screen, a built-in demo may choose a different view from the
+    /// run's own.
     pub(in crate::app) fn opening_view(&self) -> StageView {
         let demo = self.open_demo.as_ref().filter(|_| self.selection.is_large);
         demo.and_then(|it| it.slot.built_in()?.projected_view).unwrap_or_else(|| self.own_view())
@@ -298,8 +299,8 @@ impl Model {
         self.scripted_demo().is_some_and(|demo| demo.stop_at(self.here()).is_some())
     }
 
-    /// Returns true if playback has reached the end of its cue or inserted step. A run with traffic never goes idle, so
-    /// it would otherwise play on.
+    /// Returns true if playback has reached the end of the demo's current cue, or of the step that was just inserted.
+    /// Playback must stop there explicitly, because a run with traffic never goes idle.
     pub(in crate::app) fn has_finished_cue(&self) -> bool {
         let until = self.open_demo.as_ref().and_then(|demo| demo.until);
         until.is_some_and(|until| self.here() >= until) || self.has_finished_step()

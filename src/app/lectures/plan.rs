@@ -23,8 +23,8 @@ use std::rc::Rc;
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
-/// How many cues a part's question may move when the part's run is edited and the matching cue is searched for. The limit
-/// is needed because trying each cue takes quadratic time.
+/// The furthest, in cues, that a lecture part's question may move when the part's run is edited. The search for the
+/// question's new cue needs this limit, because trying every cue takes quadratic time.
 const MOVE_MAX: usize = 32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -164,7 +164,7 @@ impl PlanPart {
         self.question_after = near.min_by_key(mismatch);
     }
 
-    /// Returns the cue that a run's question comes before.
+    /// Returns the index of the cue before which the part asks its question, or `None` if the part has no cues.
     pub fn asked_cue(&self) -> Option<usize> {
         let last = self.cue_labels().len().checked_sub(1)?;
         Some(self.question_after.unwrap_or(0).min(last))
@@ -183,7 +183,7 @@ impl PlanPart {
         self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default())
     }
 
-    /// Returns the index of the built-in demo.
+    /// Returns the index in `LECTURE` of the built-in demo that this part plays, or `None` if it plays something else.
     pub fn demo(&self) -> Option<usize> {
         let Source::Demo(name) = &self.plays else { return None };
         let example = meant_example(name).ok()?;

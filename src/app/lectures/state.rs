@@ -88,8 +88,8 @@ pub(in crate::app) struct OpenDemo {
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,
-    /// A sentence about a result that the lecturer's new rule has already changed by the time the demo asks its question,
-    /// if any.
+    /// A sentence about a result that the lecturer's new rule changes before the demo asks its question. `None` if no such
+    /// result changes.
     pub earlier_change: Option<String>,
     /// A sentence that warns if one of the demo's own steps sets the rule that the lecturer changed, and so overrides the
     /// change.
@@ -114,7 +114,7 @@ impl OpenDemo {
         self.stops.iter().rposition(|stop| stop.at == here.at && stop.cursor <= here.cursor)
     }
 
-    /// Returns the lecturer's commands that the script doesn't include yet.
+    /// Returns the commands that the lecturer added: those in `run` from the first one that differs from the demo's script.
     pub fn own_commands<'a>(&self, run: &'a History) -> &'a [Logged] {
         let shared =
             run.commands().iter().zip(&self.script).take_while(|(own, scripted)| own == scripted);
@@ -160,6 +160,6 @@ pub(crate) enum DemoState {
     Over,
     /// The lecturer made a change that the demo can be replayed with, as a what-if.
     Changed,
-    /// The lecturer left the script in a way that can't be replayed as a what-if.
+    /// The lecturer departed from the demo's script in a way that can't be replayed as a what-if.
     Left,
 }

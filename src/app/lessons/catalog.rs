@@ -23,7 +23,7 @@ pub struct Listed {
     /// in a host's own list of lessons.
     #[serde(default)]
     pub is_inserted: bool,
-    /// The title of the chapter that begins with this lesson. It lasts until another begins.
+    /// The title of the chapter that begins with this lesson. The chapter lasts until a later lesson begins another.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chapter: Option<Rc<str>>,
     /// The name of the lesson that solves the problem that this lesson shows.
@@ -86,7 +86,7 @@ fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
     })
 }
 
-/// The core course.
+/// The names of the lessons in the core course, which the page offers as the path for one lecture.
 const CORE_COURSE: [&str; 8] = [
     "one-leader",
     "ring",
@@ -99,7 +99,7 @@ const CORE_COURSE: [&str; 8] = [
 ];
 const TOUR: &str = "tour";
 
-/// The catalog and its loading state.
+/// The list of lessons, and its loading state.
 #[derive(Clone, Debug, Default)]
 pub(in crate::app) enum Catalog {
     #[default]

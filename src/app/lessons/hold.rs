@@ -27,7 +27,8 @@ impl OpenLesson {
         }
     }
 
-    /// Decides whether playback is waiting for the learner to press a button. Returns true if that has changed.
+    /// Updates whether playback is waiting for the learner to press a button. Returns true if it has just begun or stopped
+    /// waiting.
     pub(super) fn follow_hold(&mut self, time: SimTime, is_paused: bool, is_midway: bool) -> bool {
         let is_at_message = self.hold.deciding.is_some_and(|it| it.at == time)
             && matches!(self.script_state, ScriptState::Plays(..));
@@ -43,9 +44,9 @@ fn is_copy(message: &Message) -> bool {
     matches!(message, Message::ReplicaPut { purpose, .. } if *purpose != Purpose::Repair)
 }
 
-/// Returns true if a puzzle's playback should pause, because a client has got its reply since `first_event` while copies
-/// are still in flight. If the puzzle's solution needs a timed move, returns true instead whenever some messages have
-/// arrived and others are still in flight.
+/// Returns true if a puzzle's playback should pause. Usually that's when a client has got its reply since `first_event`,
+/// while copies are still in flight. If the puzzle's solution needs a timed move, it's instead whenever some messages have
+/// just arrived and others are still in flight.
 pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
     let Some(open) = model.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
     else {

@@ -10,7 +10,8 @@ use crate::lesson::LessonRun;
 use crate::sim::world::World;
 
 impl Lessons {
-    /// Fills in the learner's earlier answer to the open part. For a puzzle, returns their solution instead.
+    /// Fills in the learner's earlier answer to the open part of the lesson. If that part is a puzzle that they solved,
+    /// returns the replayed run of their solution, and otherwise `None`.
     pub(super) fn resume_part(&mut self, world: &World) -> Option<LessonRun> {
         // A class mustn't see its teacher's rehearsal.
         if self.current.slot.is_some() {

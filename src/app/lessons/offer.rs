@@ -25,7 +25,8 @@ impl Lessons {
         open.is_some_and(|open| open.lesson.shows_leader_replay(open.at))
     }
 
-    /// Returns true if a view's verdict could give away this step's answer, or the next step's.
+    /// Returns true if the views must hide their verdicts, which could give away the answer to the question in this lesson
+    /// step or the next.
     pub(in crate::app) fn hides_verdict(&self, world: &World) -> bool {
         self.shown().is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));

@@ -12,16 +12,17 @@ use crate::text::page::lesson as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The maximum real time spent playing an idle stretch.
+/// The most real time, in microseconds, that playback spends on a stretch with no visible event.
 const IDLE_US_MAX: u64 = 1_200_000;
-/// The latency that a lone slow message appears to have, once playback has sped it up.
+/// Playback speeds up a lone slow message so that it takes as long on screen as a message with this latency.
 const HOP: SimDuration = SimDuration::from_ms(15);
 /// The shortest stretch that gets a "time passes" caption.
 const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
 /// How many idle stretches play between doublings of the speed, once there have been `SPEED_UP_AFTER` of them.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
-/// The extra speed multiplier during a puzzle's test, which only repeats what the steps have already shown slowly.
+/// The extra speed multiplier during a puzzle's test. The test can play faster because it only repeats what the lesson's
+/// steps have already shown slowly.
 const TEST_PACE: u64 = 3;
 /// The most simulator steps to run ahead when looking for the next visible event.
 const LOOK_AHEAD_MAX: u32 = 50_000;

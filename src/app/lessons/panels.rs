@@ -68,7 +68,8 @@ fn controls_of_command(command: &Command, world: &World) -> Vec<LessonPanel> {
     }
 }
 
-/// Returns the panels needed to make a move. Node actions use the node's menu instead.
+/// Returns the panels that a learner needs for a kind of move. Returns none for actions on a node, which are in the node's
+/// menu.
 fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
     use MoveWord as Move;
     match word {
@@ -91,7 +92,7 @@ fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
     }
 }
 
-/// Maps a `look` target to its panel.
+/// Returns the panel that shows what a lesson step's `look` points at, or `None` if no panel is needed.
 pub(super) fn panel(look: Look) -> Option<LessonPanel> {
     match look {
         Look::Key => Some(LessonPanel::Key),

@@ -169,7 +169,8 @@ impl Model {
         }
     }
 
-    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the first minute.
+    /// Returns the playback speed multiplier at the playhead. Returns `usual` unless a lesson or the "first minute"
+    /// introduction is open.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
         if !self.is_in_lesson() && !self.is_in_first_minute() {
             return usual;
@@ -193,8 +194,8 @@ impl Model {
         false
     }
 
-    /// Prepares a puzzle's run for a move. Returns false if the move only cancels the previous move, which has then
-    /// been undone, so that nothing is left to apply.
+    /// Prepares a puzzle's run for the learner's move `command`. Returns true if the caller should apply the command. If
+    /// the move only cancels the previous one, undoes the previous move and returns false.
     pub(in crate::app) fn prepare_move(&mut self, command: &Command) -> bool {
         let Some(open) = self.shown_lesson().filter(|open| open.phase.board().is_some()) else {
             return true;
@@ -331,7 +332,8 @@ impl Model {
         }
     }
 
-    /// Puts the learner's moves back on the stage. Unless they are known to fail, the test is offered again.
+    /// Leaves a puzzle's test, and puts the run with the learner's moves back on the stage. The test is offered again
+    /// unless it failed.
     pub(in crate::app) fn return_to_moves(&mut self) {
         if self.is_in_lesson()
             && let Some(moves) = self.lessons.open_mut().and_then(OpenLesson::leave_test)

@@ -27,7 +27,7 @@ impl Lessons {
         1 + self.sitting.shuffled % FRESH_SEED_MAX
     }
 
-    /// Adds a first answer to the tally.
+    /// Records whether the learner answered a practice question correctly. Only the first answer to each question counts.
     pub(super) fn count_answer(&mut self, Exercise { kind, seed, .. }: Exercise) {
         let open = self.open().filter(|open| open.is_over());
         if let Some(answered) = open.and_then(|open| open.answers.get(&0)) {

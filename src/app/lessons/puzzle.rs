@@ -16,8 +16,8 @@ use crate::time::SimTime;
 use std::ops::RangeFrom;
 
 impl Lessons {
-    /// Gives each client the cart of its first put in the solution, so that a put changes something. Also turns off
-    /// conditional puts that earlier steps left on.
+    /// Fills each client's draft with the cart that the client first puts in the puzzle's solution, so that a put by the
+    /// learner changes something. Also turns off conditional puts that earlier steps left on.
     pub(super) fn prepare_drafts(&self, editor: &mut Editor) {
         let Some(Part::Puzzle(puzzle)) = self.open().map(|open| open.part()) else {
             return;
@@ -38,8 +38,9 @@ impl Lessons {
         self.shown().is_some_and(|open| open.phase.board().is_some())
     }
 
-    /// Returns the IDs of the learner's own requests, which must finish before a get starts. Returns `None` if the
-    /// solution has a timed move or the puzzle is a teacher's, since overlapping requests may then be the point.
+    /// Returns the IDs of the requests that the learner made in a puzzle. A new get waits for these to finish. Returns
+    /// `None` if the solution has a timed move or the puzzle is a teacher's, since the puzzle may then need overlapping
+    /// requests.
     pub(super) fn awaited_by_get(&self, history: &History) -> Option<RangeFrom<OpId>> {
         let open = self.shown().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
         let Part::Puzzle(puzzle) = open.part() else { return None };
@@ -84,7 +85,8 @@ impl OpenLesson {
         }
     }
 
-    /// Says why the command isn't allowed. Tasks can limit the kind of move, and puzzles also limit their number.
+    /// Returns the message that tells the learner why `command` isn't allowed, or `None` if it is. Tasks and puzzles can
+    /// limit the kinds of move, and puzzles also limit the number of moves.
     pub(super) fn refusal(&self, command: &Command, history: &History) -> Option<String> {
         let allow = self.allowed_moves()?;
         let before = self.phase.board().map_or(0, |board| board.before);

@@ -23,8 +23,9 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Judges the learner's new moves once the cluster is idle, and offers to test them. Returns true if they solve the
-    /// puzzle. A solution counts at once, but wrong moves get their verdict only when the test plays.
+    /// Judges the learner's new moves once the cluster is idle, and offers to play the puzzle's test on them. Returns true
+    /// if they solve the puzzle. A correct solution counts at once, but the learner hears that moves are wrong only when
+    /// the test plays.
     pub(super) fn judge_by_tests(
         &mut self,
         history: &History,
@@ -55,8 +56,8 @@ impl OpenLesson {
         self.phase.board().is_some_and(|board| board.offers_test)
     }
 
-    /// Ends a test case, and starts the pause before the next one, or gives the verdict after the last. Returns false
-    /// if no test has begun.
+    /// Ends the current case of the puzzle's test. Then starts the pause before the next case or, after the last case,
+    /// gives the verdict. Returns false if no test has begun.
     pub(super) fn end_case(&mut self) -> bool {
         self.script_state = ScriptState::Ready;
         let Phase::Puzzle { board, is_shown, .. } = &mut self.phase else { return false };

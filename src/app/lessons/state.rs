@@ -52,7 +52,7 @@ pub(in crate::app) struct Lessons {
     pub(super) sitting: Sitting,
     pub current: CurrentLesson,
     pub(super) pace: Pace,
-    /// The open lesson's card and highlights, until the next change.
+    /// A cache of the open lesson's card and highlights. The next change clears it.
     pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
 }
 
@@ -77,13 +77,13 @@ pub(in crate::app) struct CurrentLesson {
     /// The lesson being fetched.
     pub awaited: Option<Awaited>,
     pub open: Option<Box<OpenLesson>>,
-    /// The inactive run: the workbench during a lesson, and vice versa.
+    /// The run that isn't on the page: the workbench's run during a lesson, or the lesson's run in the workbench.
     pub(super) inactive: Option<Box<InactiveRun>>,
-    /// Set if the open or awaited lesson is part of a lecture.
+    /// The lesson's place in a lecture. Set only if the lesson that is open or being fetched is part of one.
     pub slot: Option<Rc<Slot>>,
 }
 
-/// How playback skips idle periods.
+/// The state that a lesson's playback needs to speed through idle periods.
 #[derive(Debug, Default)]
 pub(super) struct Pace {
     /// The idle period currently playing.
@@ -104,11 +104,12 @@ pub(in crate::app) struct Awaited {
 /// A period with no visible events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Stretch {
-    /// The branch that this stretch was computed for. Together with `done`, it shows whether the run has changed since.
+    /// The branch for which this idle period was computed. Together with `done`, it shows whether the run has changed
+    /// since.
     pub(super) branch: BranchId,
     pub(super) done: usize,
     pub(super) from: SimTime,
     pub(super) until: SimTime,
-    /// The speed multiplier.
+    /// The factor by which playback speeds up during this idle period.
     pub(super) pace: u64,
 }

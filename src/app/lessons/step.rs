@@ -109,7 +109,8 @@ impl Model {
         self.perform();
     }
 
-    /// Returns from a failed test to the learner's moves, or else to the start of the previous step.
+    /// Handles the Back button. After a puzzle's test has failed, it returns to the learner's moves. Otherwise it goes to
+    /// the start of the previous step.
     fn back(&mut self) {
         let Some(open) = self.lessons.open() else { return };
         if open.phase.review().is_none()
@@ -174,8 +175,8 @@ impl Model {
         self.autoplay();
     }
 
-    /// Moves to the live edge. A script may end with a wait after its last event, and rewinding mustn't
-    /// shorten that wait.
+    /// Moves the playhead to the end of the run. If the step's script ends with a wait after its last event, the playhead
+    /// goes to the end of that wait, so that rewinding doesn't shorten it.
     pub(super) fn return_to_step_end(&mut self) {
         self.return_to_described();
         if !self.history.is_at_edge() {
@@ -208,7 +209,7 @@ impl Model {
         }
     }
 
-    /// Replaces the current run and pauses.
+    /// Replaces the current run with `run`, and pauses playback.
     pub(super) fn load_run(&mut self, run: LessonRun) {
         let LessonRun { history, at, operations } = run;
         self.time = at;
@@ -218,7 +219,7 @@ impl Model {
         }
     }
 
-    /// Starts a part. Steps continue the current run; a puzzle gets a new one.
+    /// Starts the lesson's part with the index `at`. A step continues the current run, but a puzzle gets a new run.
     fn enter(&mut self, at: usize) {
         self.close_panels();
         let is_in_lecture = self.lessons.current.slot.is_some();
@@ -287,7 +288,7 @@ impl Model {
         self.type_key_for_all(&key);
     }
 
-    /// Shows the key of the step's first request.
+    /// Switches to the key that the step's first request will use.
     fn look_ahead(&mut self) {
         if self.lessons.open().is_some_and(|open| open.lesson.is_about_requests(open.at)) {
             let next = self.focus().upcoming_requests().next().map(|request| request.key.clone());
@@ -325,7 +326,7 @@ impl Model {
         }
     }
 
-    /// Shows the receipt's summary and replays the puzzle solution beside it.
+    /// Shows the summary of a student's receipt, and replays the student's puzzle solution beside it.
     pub(super) fn show_review(&mut self) {
         let Some(open) = self.lessons.open() else { return };
         let Some((review, outdated)) = open.summarize_receipt() else { return };
@@ -342,7 +343,8 @@ impl Model {
         }
     }
 
-    /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
+    /// Returns true if a practice question is open, and then tells the learner to answer it first. An action could change
+    /// or reveal the answer.
     pub(super) fn must_answer_first(&mut self) -> bool {
         let is_open = self.withheld().is_some() || self.awaits_first_answer();
         if is_open {

@@ -22,7 +22,8 @@ pub enum ClientMsg {
     ForgetContext,
     /// Works like `Put`, but first offers a choice if that would drop a sibling.
     PutOrAsk,
-    /// Answers [`Model::put_choice`](crate::app::Model::put_choice).
+    /// Answers the question about siblings that [`Model::put_choice`](crate::app::Model::put_choice) asks before a put is
+    /// sent.
     AnswerPut(PutAnswer),
     /// A condition, a serial read, or an update of a set or a counter.
     #[expect(private_interfaces, reason = "new messages are no promise")]

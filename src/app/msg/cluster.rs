@@ -10,7 +10,7 @@ use crate::sim::network_preset::NetworkPreset;
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
-    /// A cleanup, a restart of all nodes, or a crash in the past.
+    /// An action that isn't part of the public API, such as a cleanup, a restart of all nodes, or a crash in the past.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(NodeMsg),
     /// Kills the node: memory and timers are lost, stored data stays. In a lesson, its messages in flight are lost too.
@@ -61,7 +61,7 @@ pub enum ClusterMsg {
         /// Whether to cut only traffic from the first group to the second.
         one_way: bool,
     },
-    /// Replaces all partitions with this one.
+    /// Replaces all network partitions with one partition into these sides.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Sides(Sides),
     HealPartitions,
@@ -78,7 +78,7 @@ pub enum ClusterMsg {
         route: Route,
         /// Which parameter to set, as an index into the distribution's bounds.
         place: usize,
-        /// A duration with its unit.
+        /// The latency as the user typed it: a duration with its unit.
         text: String,
     },
     /// Sets the rule for one link.
@@ -105,10 +105,10 @@ pub enum ClusterMsg {
     /// Sets a wall clock's offset from user input.
     TypeClock {
         of: End,
-        /// A duration with its unit.
+        /// The clock's offset as the user typed it: a duration with its unit.
         text: String,
     },
-    /// Turns hold-all on or off. It holds every message between nodes until the user delivers it.
+    /// Turns hold-all on or off. While it's on, every message between nodes is held until the user delivers it.
     HoldAll(bool),
     /// Delivers the oldest held message.
     DeliverNext,
@@ -151,7 +151,7 @@ pub enum MessageMsg {
 pub(crate) enum NodeMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
-    /// Sets a clock's rate from typed text.
+    /// Sets the drift rate of a node's or client's clock from the text that the user typed.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
     TypeDrift(End, String),
     RestartAll,

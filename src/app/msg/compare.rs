@@ -6,7 +6,7 @@ use super::Msg;
 pub enum CompareMsg {
     /// Opens the panel and starts replaying the run with each R and W.
     Start,
-    /// Runs the next slice of the replays.
+    /// Runs the next batch of work on the replays that compare R and W settings.
     Work,
     Cancel,
     /// Sets R and W to those of the table cell with this index. Cells are counted row by row.

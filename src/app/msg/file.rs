@@ -38,11 +38,11 @@ pub enum FileMsg {
     /// A link was copied, but it only works on this computer.
     LocalLinkCopied,
     BrowserFailed(BrowserFailure),
-    /// Sets the text of the form for your own ring.
+    /// Sets the text in the form where users describe a ring of their own.
     TypeRing(String),
     /// Starts a new run with the ring that was typed in the form.
     UseRing,
-    /// An action in the form for typed clocks.
+    /// An action in the form where users type vector clocks to compare.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(ClocksMsg),
 }
@@ -59,7 +59,7 @@ pub enum BrowserFailure {
     File,
 }
 
-/// An action in the form for your own clocks.
+/// An action in the form where users type vector clocks to compare.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ClocksMsg {
     Type(String),

@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonMsg {
-    /// Switches tabs. `Tab::Lessons` returns to the open lesson, or from there to the list.
+    /// Switches tabs. `Tab::Lessons` returns to the open lesson. If that lesson is already showing, it goes to the list of
+    /// lessons.
     ShowTab(Tab),
     /// Filters the lesson list.
     ChoosePath(LessonPath),
@@ -36,7 +37,7 @@ pub enum LessonMsg {
     /// Sets one counter in a vector clock answer.
     SetCounter {
         actor: Rc<str>,
-        /// Zero means no entry.
+        /// The actor's new counter. Zero removes its entry from the clock.
         counter: u64,
     },
     TypeNumber(String),
@@ -77,7 +78,7 @@ pub enum PracticeMsg {
     Shuffle(u32),
     /// Opens a question of this kind.
     Switch(crate::scene::PracticeKind),
-    /// The learner tried to open something that stays closed until they have answered.
+    /// The learner tried to open a part of the page that stays closed until they have answered the question.
     Peek,
 }
 

@@ -14,10 +14,10 @@ pub enum ViewMsg {
     ChooseKeys(KeysChoice),
     /// Shows these two replicas in the Repair view.
     ChoosePair([u16; 2]),
-    /// Shows what a hash covers while the pointer is on it.
+    /// Shows which keys a Merkle tree's hash covers, while the pointer is on that hash.
     PointAtHash(Option<TreePlace>),
-    /// Pins a Merkle tree's hash, which keeps showing what it covers and selects one of its keys. Pinning it again
-    /// unpins it.
+    /// Pins a hash in a Merkle tree, so that the page keeps showing the keys under that hash and selects one of them.
+    /// Pinning the same hash again unpins it.
     PinHash(Option<TreePlace>),
     /// Makes this the key on the stage and in every client's draft.
     SelectKey(Rc<str>),
@@ -27,7 +27,7 @@ pub enum ViewMsg {
     SelectRequest(Option<u32>),
     /// Shows or hides background traffic such as gossip.
     ShowBackground(bool),
-    /// Hides this kind of message on the stage and the timeline.
+    /// Hides this kind of message on the stage and the timeline. With `None`, no kind is hidden.
     Hide(Option<FlightRole>),
     /// Sets the stage's size and layout constraints.
     FitStage(Size, StageNeeds),
@@ -51,16 +51,16 @@ pub enum ViewMsg {
 /// A change to the timeline's visible range. Positions and widths are in tenths of a pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WindowMove {
-    /// Zooms around `x` by a factor of `after / before`.
+    /// Zooms the timeline around the position `x` by a factor of `after / before`.
     Zoom {
-        /// Measured from the left edge.
+        /// The position to zoom around, in tenths of a pixel from the timeline's left edge.
         x: i32,
         before: u32,
         after: u32,
     },
     /// Zooms in (true) or out around the playhead, or around the center if the playhead is off screen.
     Closer(bool),
-    /// Pans by this distance. Negative values go back in time.
+    /// Pans the timeline by this distance, in tenths of a pixel. Negative values go back in time.
     Pan(i32),
     /// Pans so that the range starts at this time.
     Begin(SimTime),

@@ -7,12 +7,12 @@ use crate::time::SimTime;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WhyMsg {
     Ask(Question),
-    /// Asks about the request with this number. For a lost write it asks why it was lost, and otherwise why it got its
-    /// reply.
+    /// Asks for an explanation of the request with this number. For a lost write, the question is why the write was lost.
+    /// For any other request, it's why the request got the reply that it did.
     AskAbout(u32),
     /// Asks for an explanation of what the headline is about.
     AskAboutStage,
-    /// Runs the next slice of the forks.
+    /// Simulates the next few steps of the forks that the explanation needs.
     Work,
     /// Shows the alternative with this index next to the run.
     Compare(usize),

@@ -14,7 +14,7 @@ const RUNS_MAX: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct EarlierRun {
     pub label: Rc<str>,
-    /// What [`Snapshot::text`] returned.
+    /// The serialized run and playhead, as returned by [`Snapshot::text`].
     pub text: Rc<str>,
 }
 
@@ -108,7 +108,8 @@ impl EarlierRuns {
         self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Drops the oldest run to free space. Returns false if the only runs left are the newly displaced ones.
+    /// Drops the oldest run to free storage space. Returns false instead if the only runs left are those that the current
+    /// save overwrites, since this list has their only copy.
     pub(crate) fn drop_oldest(&mut self) -> bool {
         self.runs.len() > self.displaced && self.runs.pop().is_some()
     }

@@ -12,7 +12,7 @@ use crate::text::log;
 use std::mem::swap;
 
 impl Model {
-    /// Swaps the current run with `inactive` and pauses.
+    /// Swaps the current run with `inactive`, and pauses playback.
     pub(in crate::app) fn exchange(&mut self, inactive: &mut InactiveRun) {
         self.return_from_visit();
         swap(&mut self.opening, &mut inactive.opening);
@@ -44,8 +44,8 @@ impl Model {
         }
     }
 
-    /// Keeps a replaced run for undo if the user acted in it. `begun_with` is the new run's initial command
-    /// count.
+    /// Keeps `run`, which a new run has just replaced, so that undo can restore it. A run in which the user did nothing
+    /// isn't kept. `begun_with` is the new run's initial command count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<InactiveRun>, begun_with: usize) {
         // An unchanged example of a risk, or a used preview, must not evict the user's run.
         let commands = run.history.commands();

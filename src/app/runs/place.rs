@@ -31,7 +31,8 @@ impl Model {
         json::or_panic(json::compact(&place))
     }
 
-    /// Restores the playhead, drafts and view. A run that is loading gets them afterward. Ignores invalid text.
+    /// Restores the playhead, drafts and view from `text`, which `place` produced. If a run is still loading, they're
+    /// restored once it has loaded. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
         if let Some(opening) = &mut self.opening {
             opening.place = Some(text.to_owned());

@@ -19,7 +19,7 @@ use std::rc::Rc;
 pub(in crate::app) struct Return {
     pub position: TakenBack,
     pub time: SimTime,
-    /// Two drafts for each client: its draft at `position`, and its draft right after Undo or Redo moved away from
+    /// Two snapshots of each client's form: as it was at `position`, and as it was right after Undo or Redo moved away from
     /// `position`.
     pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
@@ -38,7 +38,7 @@ impl KeptStory {
         Self { played, commands: commands.iter().map(|it| Rc::clone(&it.command)).collect() }
     }
 
-    /// Counts how many of the first commands of `run` are the same as this story's, by pointer.
+    /// Counts the commands at the start of `run` that are also this story's first commands. Compares them by pointer.
     pub fn shared_with(&self, run: &History) -> usize {
         let both = self.commands.iter().zip(run.commands());
         both.take_while(|(own, other)| Rc::ptr_eq(own, &other.command)).count()
@@ -61,17 +61,17 @@ pub(in crate::app) struct Summary {
     pub sides: [Rc<str>; 2],
     /// The sentence that compares the run before the edit with the run after it. `None` if either story has no steps.
     pub comparison: Option<Rc<str>>,
-    /// The time from the replay's last result to the replay's end.
+    /// The period from the last result in the replay of the edited story to the end of that replay.
     pub ending: RangeInclusive<SimTime>,
     /// The request that the headline should be about after the edit, or `None` for the usual headline.
     pub request: Option<OpId>,
-    /// Whether the replay loses a write that was kept before.
+    /// Whether the edited run loses a write that the run before the edit kept.
     pub has_new_loss: bool,
     pub old_arrival: Option<OldArrival>,
     pub old_results: BTreeMap<StepId, Rc<str>>,
     /// Maps each request that both runs have from its ID in the old run to its ID in the replay.
     pub counterparts: BTreeMap<OpId, OpId>,
-    /// The command that makes the same change at the old run's end, as an alternative to changing the setup.
+    /// For an edit of the setup, a command that makes the same change at the end of the unedited run instead.
     pub from_now: Option<Command>,
 }
 
@@ -106,7 +106,8 @@ pub(in crate::app) struct Editions {
     all: Vec<Edition>,
     /// The story and the commands that the run had when it was opened.
     pub opened: Option<KeptStory>,
-    /// How many commands the run had at its last edit before a reload. The run before that edit is gone.
+    /// How many commands the run had right after its last edit, if the page has been reloaded since. The run as it was
+    /// before that edit is no longer available.
     pub edited_before_reload: Option<usize>,
 }
 

@@ -122,7 +122,8 @@ impl Editor {
         selection.key = key;
     }
 
-    /// Marks each client that always writes without a context as blind again, so that it forgets any context it has gained.
+    /// Adds each client that always writes without a context to the selection's `blind_clients` again, so that the client
+    /// forgets any context it has gained.
     pub fn keep_blind(&self, selection: &mut Selection) {
         for (draft, client) in self.drafts.iter().zip(0..) {
             if draft.is_blind && !selection.blind_clients.contains(&client) {

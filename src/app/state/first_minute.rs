@@ -12,7 +12,7 @@ pub(in crate::app) struct FirstMinute {
     /// The most recently clicked node.
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
-    /// The workbench state from before the first minute.
+    /// The workbench's run from before the first-minute intro began.
     pub before: Box<InactiveRun>,
     pub is_replay: bool,
 }

@@ -26,7 +26,7 @@ pub(in crate::app) struct Header {
     pub has_own_title: bool,
     /// True if the run began as an example of what a quorum doesn't prevent.
     pub is_quorum_example: bool,
-    /// True if the run came from a link, a file or storage, and not from starting anew.
+    /// True if the run came from a link, a file or storage. False if the user started a new run.
     pub is_opened: bool,
     /// The text of the scenario file that the run was loaded from, whether from a link or from storage. `None` if the run
     /// hit a limit before the file's end, or didn't come from a file.
@@ -35,7 +35,8 @@ pub(in crate::app) struct Header {
     pub setup: Setup,
     /// True if the run was opened with a script.
     pub has_script: bool,
-    /// The header from before the user began switching systems, if nothing else has changed since.
+    /// The run's header from before the user first switched to another system's preset. It's kept only while nothing else
+    /// has changed.
     pub first_system: Option<Rc<Self>>,
     pub more_nodes: Option<MoreNodes>,
     /// Set while the user edits the steps of a lecture's part.

@@ -47,7 +47,7 @@ impl Measurement {
         Self { plot: Rc::new(plot(&scaling, plan.presets, plan.capacity)), plan, scaling, policy }
     }
 
-    /// Runs one slice. Returns true if the plot has a new point.
+    /// Advances the measurement by one frame's worth of steps. Returns true if the plot has a new point.
     pub fn work(&mut self) -> bool {
         let known = self.scaling.rates.len();
         self.scaling.advance(STEPS_IN_A_FRAME);

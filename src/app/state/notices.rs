@@ -12,15 +12,16 @@ const NOTICES_MAX: usize = 5;
 #[derive(Clone, Copy, Debug, EnumCount)]
 pub(in crate::app) enum Topic {
     Branches,
-    /// A practice question must be answered first.
+    /// The notice that a practice question must be answered first.
     AnswerFirst,
-    /// How much time passed by itself, or why none did.
+    /// The notice that says how much simulated time was skipped, or why none was.
     Time,
-    /// The notice that Undo brings the replaced run back. That's true only until the next action.
+    /// The notice that says Undo will bring back the run that a new run just replaced. It holds only until the user's next
+    /// action.
     NewRun,
-    /// Choosing one of the classic quorum settings has turned sloppy quorums off.
+    /// The notice that choosing one of the classic quorum settings has turned sloppy quorums off.
     Sloppy,
-    /// A long run is loading.
+    /// The notice that a long run is loading.
     Loading,
 }
 

@@ -2,10 +2,10 @@
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {
-    /// The default panel. It shows the cards, or a folded sheet on a phone.
+    /// The default panel. It shows the same cards as `Cards`, except on a phone, where the panel is folded away.
     #[default]
     Home,
-    /// The non-empty cards: request, versions, and the selected node or message.
+    /// The cards for the request, the versions, and the selected node or message. Empty cards are left out.
     Cards,
     Client(u16),
     /// The system, N, R and W, and all other rules.

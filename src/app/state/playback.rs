@@ -14,7 +14,7 @@ pub(in crate::app) struct PlaybackState {
     speed: Speed,
     /// Simulated time left over from the last frame, in millionths of a microsecond.
     carry: u64,
-    /// Whether time advances even though all messages are held.
+    /// Whether playback continues even though every message in the network is held.
     ignores_held: bool,
     fast_forward_end: Option<SimTime>,
     pub hurry: Option<Hurry>,
@@ -55,7 +55,7 @@ impl PlaybackState {
         self.speed = Speed(speed.0.min(fastest));
     }
 
-    /// Moves the speed up or down by this many gears.
+    /// Moves the speed `gears` places along the list of playback speeds: faster if positive, slower if negative.
     pub fn shift_speed(&mut self, gears: i8) {
         self.set_speed(Speed(self.speed.0.saturating_add_signed(gears)));
     }
@@ -73,7 +73,7 @@ impl PlaybackState {
         self.is_holding = is_holding;
     }
 
-    /// Pauses until the next action.
+    /// Pauses playback until the user's next action resumes it.
     pub fn hold(&mut self) {
         self.pause();
         self.is_holding = true;
@@ -102,8 +102,8 @@ impl PlaybackState {
         whole
     }
 
-    /// Returns true if playback should wait for the user to deliver a held message. If the user has pressed Play, returns
-    /// false until `awaits_delivery` has been false once.
+    /// Returns true if playback should wait for the user to deliver a held message. `awaits_delivery` says whether such a
+    /// message is waiting. Pressing Play overrides the wait until the next call in which `awaits_delivery` is false.
     pub fn pauses_for_delivery(&mut self, awaits_delivery: bool) -> bool {
         self.ignores_held &= awaits_delivery;
         awaits_delivery && !self.ignores_held

@@ -6,7 +6,7 @@ use std::rc::Rc;
 /// A put that waits for the user's answer.
 #[derive(Debug)]
 pub(in crate::app) struct WaitingPut {
-    /// The coordinator chosen for this one request.
+    /// The node that the user chose to coordinate this put. The choice applies to this request only.
     pub via: Option<NodeId>,
     /// Whether playback was running when the page asked the user how to put.
     pub was_playing: bool,
@@ -27,13 +27,13 @@ pub struct PutChoice {
 pub struct PutOption {
     pub answer: PutAnswer,
     pub label: &'static str,
-    /// The cart that it writes.
+    /// The items in the cart that this option writes.
     pub items: Vec<Rc<str>>,
     /// The items that other siblings have, but that this option's cart lacks.
     pub dropped: Vec<Rc<str>>,
-    /// A sentence that names the `items`.
+    /// A sentence that tells the user which items this option saves.
     pub saves: String,
-    /// Sentences that name the `dropped` items, and any delete that the put undoes.
+    /// Sentences that tell the user which items this option drops, and which delete it undoes, if any.
     pub drops: String,
 }
 

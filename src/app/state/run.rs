@@ -75,7 +75,7 @@ impl InactiveRun {
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Undone {
     pub to: Return,
-    /// The command's display name.
+    /// The display name of the command that was undone.
     pub action: Rc<str>,
 }
 
@@ -85,7 +85,7 @@ pub(in crate::app) struct Opening {
     pub scenario: Scenario,
     pub player: Player,
     pub link: PageLink,
-    /// Set if the run is a demo.
+    /// The run's place in a lecture or among the built-in demos. Set only if the run is a demo.
     pub slot: Option<Rc<Slot>>,
     /// The playhead, drafts and view from before a reload, as `Model::place` saved them.
     pub place: Option<String>,

@@ -13,8 +13,8 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The simulator steps that each run takes in one frame while it has traffic. Such a step costs only about 3 µs in the
-/// page, because it leaves no trace events to index.
+/// The number of simulator steps that each run takes in one frame while the shop has traffic. Such a step costs only about
+/// 3 µs in the page, because it leaves no trace events to index.
 const TRAFFIC_SLICE_STEPS: u32 = 2_500;
 
 #[derive(Debug)]
@@ -24,7 +24,7 @@ pub(in crate::app) struct SideBySide {
     pub end: SimTime,
     /// What the view says about both runs. `None` until both have been played.
     pub summary: Option<Summary>,
-    /// The request that the stages show at the first difference.
+    /// The request that both stages show where the two runs first differ, as its ID in each run.
     pub differing: Counterparts,
     pub selection: Selection,
     pub now: SimTime,
@@ -66,7 +66,8 @@ impl Replay {
         if self.has_traffic() { TRAFFIC_SLICE_STEPS.max(steps) } else { steps }
     }
 
-    /// Takes one step toward `end`. Returns false once it's there.
+    /// Takes one simulator step, or applies the next command, on the way to the time `end`. Returns false once the run has
+    /// reached `end`.
     pub fn step(&mut self, end: SimTime) -> bool {
         let until = self.script.front().map_or(end, |(at, _)| *at);
         if self.history.next_at().is_some_and(|next| next <= until) {

@@ -21,7 +21,8 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How many trace events to search back for a stored copy. It's more than a frame adds, unless playback hurries.
+/// How many of the latest trace events to search for one that stored a copy. One frame adds fewer events than this, unless
+/// playback is sped up.
 const RECENT_EVENTS: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +61,7 @@ pub(crate) struct StepRow {
     pub(in crate::app) end: Option<Stop>,
 }
 
-/// What the open row lets the user change.
+/// What the user can change about the step whose row is expanded in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OpenStep {
     pub id: StepId,
@@ -147,7 +148,8 @@ fn recent_store(run: &History, world: &World) -> Option<u32> {
 
 #[derive(Debug)]
 pub(in crate::app) struct Rows {
-    /// What the rows were built for: the run's progress, the index of the first listed command, and the lock.
+    /// The cache key of the rows: the run's progress, the index of the first listed command, and the reason why the steps
+    /// can't be edited, if any.
     pub made_at: (Progress, usize, Option<Lock>),
     pub rows: Rc<[Rc<StepRow>]>,
     pub unlisted: [usize; 2],
@@ -158,18 +160,19 @@ pub(in crate::app) struct Rows {
 pub(in crate::app) struct KnownSetup {
     pub header: Rc<Header>,
     pub cluster: Rc<Cluster>,
-    /// What the panel was built for: the branch, its number of commands in force, and the lock.
+    /// The cache key of `panel`: the branch, the number of commands in force on it, and the reason why the steps can't be
+    /// edited, if any.
     pub made_at: (BranchId, usize, Option<Lock>),
     pub panel: Rc<SetupPanel>,
 }
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Steps {
-    /// Whether acting in the past inserts a step into the list. While this is off, as for programs that send only
-    /// released messages, it always creates a branch.
+    /// Whether a user's action in the past inserts a step into the list. While this is off, such an action creates a branch
+    /// instead, as programs that use the released API expect.
     pub is_on: bool,
     pub open: Option<StepId>,
-    /// The end of the inserted step that is playing.
+    /// Where the inserted step that is now playing ends, if one is playing.
     pub until: Option<Stop>,
     /// The run's progress when the carts were last synced with the playhead, and whether the playhead was in the past
     /// then.
@@ -187,8 +190,8 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
-    /// Returns an empty list. `is_on` starts true only in this crate's tests, and the page turns it on. While it's off, as
-    /// for other programs, acting in the past starts a branch instead of inserting a step.
+    /// Returns an empty list. `is_on` starts as false, except in this crate's tests, and the page turns it on. Other
+    /// programs leave it off, so that their actions in the past start a branch instead of inserting a step.
     pub fn new() -> Self {
         Self { is_on: cfg!(test), ..Self::default() }
     }

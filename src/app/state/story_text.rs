@@ -45,7 +45,7 @@ pub(in crate::app) struct StoryText {
     pub read: Rc<str>,
     pub reading: Reading,
     pub results: Vec<Option<StepResult>>,
-    /// The rows of the run's steps that the text lacks.
+    /// The run's steps that the text leaves out, each as its row in the Steps panel.
     pub omitted: Vec<String>,
     pub stamp: Stamp,
     /// The edition that typing has made since the panel opened. The next pause in typing replaces it, so that one Undo

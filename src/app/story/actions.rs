@@ -31,7 +31,7 @@ impl Offered {
     }
 }
 
-/// A clock in the form that sets one.
+/// One node's or client's clock, as listed in the form for setting a clock.
 #[cfg(target_arch = "wasm32")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClockChoice {

@@ -46,8 +46,8 @@ impl Model {
         Rc::new(PlayedStory::empty(self.header.preset, &self.header.setup))
     }
 
-    /// Returns the story to save with `run`, if it needs one. A script with manual delivery needs none, since it is its
-    /// own story.
+    /// Returns the story to save with `run`, or `None` if the run needs no story. A run with manual delivery needs none,
+    /// because its script already serves as the story.
     pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
@@ -58,7 +58,8 @@ impl Model {
         (has_steps && !is_scripted).then(|| self.story_of(run))
     }
 
-    /// Returns the whole story of the file that `header` is from, which played as `run`.
+    /// Returns the whole story of a scenario file. `header` is the file's header, and `run` is the result of playing the
+    /// file.
     pub(in crate::app) fn story_of_file(header: &Header, run: &History) -> PlayedStory {
         header.scenario().story_of(run).until_end_of(run, &header.setup)
     }

@@ -19,7 +19,8 @@ pub(super) enum Place {
     AfterHeal,
 }
 
-/// Returns true if two policies are equal except for their quorum and quorum mode, which the bar sets.
+/// Returns true if two policies are equal except for their quorum and quorum mode, the two settings that the page's bar
+/// controls.
 fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
     *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
 }
@@ -157,7 +158,8 @@ impl Model {
         self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
     }
 
-    /// Stops at the end of an inserted step, and gives the clients the carts that they have at the playhead.
+    /// Stops playback at the end of an inserted step. Also updates each client's cart to the one that the client has at the
+    /// playhead.
     pub(in crate::app) fn follow_story(&mut self) {
         if self.playback.is_paused() {
             self.steps.until = None;

@@ -9,7 +9,8 @@ use crate::scenario::{MoreNodes, Scenario};
 use std::rc::Rc;
 
 impl Header {
-    /// Returns what the setup had before the user removed nodes, unless the remaining nodes have been renamed since.
+    /// Returns the node names and the quorum that the setup had before the user removed nodes. Returns `None` if the
+    /// remaining nodes have been renamed since.
     fn earlier_nodes(&self) -> Option<&MoreNodes> {
         self.more_nodes.as_ref().filter(|it| it.names.starts_with(&self.setup.names.nodes))
     }

@@ -36,7 +36,7 @@ pub(in crate::app) struct Original {
 pub(in crate::app) struct Description {
     /// The edit's name, used for Undo and for the new branch.
     name: String,
-    /// The name of the setup's value that the edit replaced.
+    /// For an edit of the setup, the words that name the old value of the changed setting.
     pub was: Option<String>,
     /// The setup's rules before the edit. `None` if the edit switches to another system.
     pub old_rules: Option<Policy>,

@@ -24,7 +24,7 @@ use std::rc::Rc;
 /// The number of steps in one page of the list of steps. A long run lists only the two pages around the playhead.
 const PAGE: usize = 20;
 
-/// A run and its story, with the state that the rows' results are read from.
+/// A run and its story, with the ledger and world that supply the results shown in the list of steps.
 struct Known<'a> {
     run: &'a History,
     story: &'a PlayedStory,
@@ -34,7 +34,7 @@ struct Known<'a> {
 }
 
 impl Known<'_> {
-    /// Makes a row for each of these commands, without results.
+    /// Makes a row of the list of steps for each command whose index is in `listed`. The rows have no results yet.
     fn rows(&self, listed: Range<usize>) -> Vec<StepRow> {
         let (run, mut names) = (self.run, Names::clone(self.run.beginning().names()));
         let (mut number, mut next_op, mut busy_until, mut rows) = (0, 0, SimTime::ZERO, Vec::new());
@@ -229,7 +229,7 @@ impl Model {
         rows
     }
 
-    /// Returns the position at which a row's step ends. Returns `None` for a demo's step that hasn't begun yet.
+    /// Returns the point in the run at which the step `id` ends. Returns `None` for a demo's step that hasn't begun yet.
     fn end_of_row(&self, id: StepId) -> Option<Stop> {
         let list = self.step_list();
         let at = list.rows.iter().position(|it| it.id == id)?;

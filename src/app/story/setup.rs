@@ -269,8 +269,8 @@ impl Model {
         self.replay_story(original, story, header, description)
     }
 
-    /// Returns the run's setup with the change of the command `setting` applied from the start. `then` is the world that
-    /// the command was applied to. Only the fields that it changed there are copied.
+    /// Returns the run's setup, changed so that the command `setting` holds from the start. `then` is the world that the
+    /// command was applied to. Only the fields that the command changed in `then` are copied to the setup.
     pub(in crate::app) fn setup_with_change(
         &mut self,
         then: &World,

@@ -49,7 +49,8 @@ impl Model {
         .is_some()
     }
 
-    /// Returns the step that made the current partition, if that's the only partition and the last command.
+    /// Returns the step that made the current network partition, if no other partition is in force and no command has
+    /// followed it.
     fn unused_split(&self) -> Option<StepId> {
         let last =
             self.history.last_done().filter(|it| matches!(*it.command, Command::Partition(_)))?;

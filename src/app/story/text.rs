@@ -89,7 +89,7 @@ impl Model {
         }
     }
 
-    /// Returns the run written as text, and the rows that this text leaves out.
+    /// Returns the run written as text, and the rows of the Steps list that this text leaves out.
     fn printed(&self) -> (String, Vec<String>) {
         let scenario = self.header.scenario();
         let story = match self.lock() {

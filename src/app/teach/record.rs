@@ -119,8 +119,8 @@ impl Recording {
         }
     }
 
-    /// Edits a step's question even while it's switched off, since other programs may fill one in before they switch it
-    /// on.
+    /// Applies `edit` to the question of step `at`, even if the question is switched off. A program that uses this library
+    /// may fill in a question before switching it on.
     fn edit_first_option(&mut self, at: usize, edit: StepEdit) {
         let is_asking = self.is_asking(at);
         self.set_asking(at, true);

@@ -15,7 +15,7 @@ fn command_name(model: &Model, place: usize) -> String {
     log::command_name(model.history.world().names(), &model.history.commands()[place].command, None)
 }
 
-/// Returns the run's branch, fingerprint and position.
+/// Returns the run's current branch, its fingerprint, the cursor and the playhead's time.
 fn position(model: &Model) -> (BranchId, u64, Cursor, SimTime) {
     let history = &model.history;
     (history.current(), history.fingerprint(), history.cursor(), model.time)

@@ -92,7 +92,7 @@ fn assert_current(name: &str, text: &str) {
     fs::write(path(name), text).unwrap();
 }
 
-/// Returns the rules that make a figure's colors follow the theme.
+/// Returns the CSS rules that make a figure's colors follow the theme.
 fn color_rules(figure: &Figure) -> impl Iterator<Item = String> {
     let (fill, stroke) = match figure {
         Figure::Path(_, paint) => (paint.fill, paint.stroke.map(|it| it.0)),
@@ -103,7 +103,8 @@ fn color_rules(figure: &Figure) -> impl Iterator<Item = String> {
     })
 }
 
-/// Also checks each run's expectations, which state what its figure's caption claims.
+/// Checks that the guide's figures and their links are up to date. Also checks each run's expectations, which state what
+/// its figure's caption claims.
 #[test]
 fn the_figures_and_their_links_are_current() {
     let (mut links, mut rules) = (String::new(), BTreeSet::new());

@@ -149,7 +149,7 @@ fn a_new_rule_holds_for_every_request_after_the_question() {
     }
 }
 
-/// Plays the partition demo without C and D, so that stand-ins keep siblings to the end.
+/// Plays the partition demo with nodes C and D crashed, so that stand-ins still hold siblings at the end.
 fn with_stand_ins(view: StageView) -> Model {
     let mut model = after_cues(demo_named("partition"), 0);
     update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));

@@ -19,7 +19,7 @@ const CLIENTS: [&str; 3] = ["Mia", "Noor", "Omar"];
 struct Call {
     client: u16,
     is_put: bool,
-    /// The value that it put or got.
+    /// The value that the request put or got.
     value: Option<String>,
     began: u32,
     ended: u32,
@@ -47,7 +47,8 @@ fn get(client: &str) -> Value {
     json!({"get": {"client": client, "key": "x"}})
 }
 
-/// Plays each round's requests at once, and a get after each round. That get shows which of two puts came last.
+/// Plays `rounds` on `system`. The requests of a round are sent at the same time, and a get follows each round to show
+/// which of two puts came last.
 fn played(system: &str, seed: u64, rounds: &[Vec<Value>]) -> Model {
     let pause = || json!({"advance": "2s"});
     let script =

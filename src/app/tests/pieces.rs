@@ -167,7 +167,7 @@ fn the_marks_agree_with_the_trace_in_random_runs() {
     );
 }
 
-/// Plays a script on six evenly spaced nodes. B, C and D keep the cart.
+/// Plays a script on six evenly spaced nodes. B, C and D are the cart's replicas.
 fn six_nodes(script: Value) -> (History, Stage) {
     let cluster = json!({"preset": "dynamo", "nodes": 6, "ring": {"from": 0, "to": 119}, "positions": {KEY: 10}});
     at_end(

@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Plays 50 visits a second on six equal arcs for five seconds, with these steps in between.
+/// Plays five seconds of traffic at 50 visits a second, on a ring of six equal arcs. `steps` run during the traffic.
 fn shop(cluster: Value, steps: Value) -> History {
     shop_until("5s", cluster, steps)
 }

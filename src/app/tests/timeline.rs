@@ -18,8 +18,8 @@ fn played(nodes: &Value, network: &Value, script: &Value) -> History {
     scenario::play(&scenario::parse(&file.to_string()).expect("a valid file")).history
 }
 
-/// Returns a run with one put that takes five messages. The copy for C is lost, and its arrow would cross B's lane
-/// halfway.
+/// Returns a run with manual delivery and one put that takes five messages. The message to C is dropped after the delay
+/// `after`. Its arrow, if drawn in full, would cross B's lane halfway.
 fn by_hand(after: &str) -> History {
     let script = json!([
         {"put": {"id": "p", "client": "Ann", "via": "A", "value": "jam"}},

@@ -12,7 +12,7 @@ fn opened(text: &str) -> Model {
     model
 }
 
-/// Returns a user's file with one command.
+/// Returns the text of a scenario file with this title and one command.
 fn titled(title: &str) -> String {
     format!(
         r#"{{"version": 1, "title": "{title}", "cluster": {{"nodes": 3}}, "script": [{{"crash": "A"}}]}}"#

@@ -14,7 +14,7 @@ const SECONDS: u64 = 12;
 
 /// The size of a transfer of keys or a Merkle tree exchange, including the part that is already done.
 pub(super) struct Bulk {
-    /// The longest chain of messages.
+    /// The number of messages in the longest chain, in which each message waits for the one before.
     hops: u64,
     messages: u64,
     /// The mean latency of the messages in flight.
@@ -70,8 +70,8 @@ impl Bulk {
     }
 }
 
-/// Returns the most hops that a Merkle tree exchange needs if this many keys differ. It compares the hashes on their
-/// paths, then the key lists of their leaves, and then sends all copies at once.
+/// Returns the most message hops that a Merkle tree exchange needs if `keys` keys differ. The exchange compares the hashes
+/// on the paths to those keys, then the key lists of their leaves, and then sends all copies at once.
 fn exchange_hops(shape: Shape, keys: usize) -> usize {
     let differing = |level: u8| keys.min(shape.nodes_on(level) as usize);
     let opened: usize = (0..shape.levels() - 1).map(differing).sum();

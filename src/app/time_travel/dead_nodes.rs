@@ -8,9 +8,9 @@ use crate::projection::CROSS;
 use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};
 
-/// The speed multiplier while a request's messages go to further dead nodes.
+/// The playback speed multiplier while a request that has run into a dead node sends messages to other dead nodes.
 const ASKING: u64 = 4;
-/// The speed multiplier while the request waits for a time-out.
+/// The playback speed multiplier while a request that has run into a dead node waits for a time-out.
 const TIMING_OUT: u64 = 3 * WAITING;
 /// The number of connection attempts between speed-ups of playback. A large ring can take dozens of attempts.
 const FASTER_EVERY: u64 = 4;
@@ -24,7 +24,7 @@ pub(super) enum Search {
 }
 
 impl Search {
-    /// Returns the speed multiplier.
+    /// Returns how many times faster playback runs during this stage of a request's search for live nodes.
     pub(super) fn pace(self) -> u64 {
         match self {
             Self::Connecting { attempts } => WAITING * attempts.div_ceil(FASTER_EVERY),

@@ -21,8 +21,8 @@ use crate::time::{SimDuration, SimTime};
 pub(super) const PACE: u64 = 2_000;
 
 impl Model {
-    /// Returns true if playback may fast-forward through a recovery: at the live edge of the workbench and of most
-    /// puzzles. Scripts keep their own timing.
+    /// Returns true if playback may fast-forward while the cluster recovers from an outage. It may when the playhead is at
+    /// the end of the run, in the workbench and in most puzzles. It may not in a script, which keeps its own timing.
     fn may_hurry(&self) -> bool {
         self.history.is_at_edge()
             && (!self.is_in_lesson() || self.lessons.waits_for_recovery())
@@ -96,8 +96,8 @@ impl Model {
         }
     }
 
-    /// Lets up to `length` pass while there's nothing to watch. Returns false if playback should go on at its
-    /// usual pace instead.
+    /// Fast-forwards by up to `length` of simulated time, and stops early if there's something to watch, such as a waiting
+    /// client. Returns false if it didn't fast-forward, and playback should go on at its usual pace.
     pub(super) fn hurry_on(&mut self, length: SimDuration, steps_max: u32) -> bool {
         if self.playback.hurry.is_none() || self.has_something_to_watch() {
             return false;
@@ -116,7 +116,8 @@ impl Model {
         true
     }
 
-    /// Advances to the next event or expiring suspicion, but not past `until`. Returns false if the run is full.
+    /// Advances to the next event or to the next moment when a suspicion expires, but not past `until`. Returns false if
+    /// the run has reached its size limit.
     pub(super) fn hurry_one_step(&mut self, until: SimTime) -> bool {
         let limit = self.playback.hurry.map_or(until, |hurry| hurry.limit.min(until));
         let trial = self.history.world().next_trial(self.time);
@@ -130,7 +131,7 @@ impl Model {
         true
     }
 
-    /// Returns true while a client waits, or data is on its way to a node that will get it.
+    /// Returns true while a client waits for a reply, or while a message that won't be lost is carrying data to a node.
     pub(super) fn has_something_to_watch(&self) -> bool {
         let world = self.history.world();
         let is_routine = |flight: &Flight| match &flight.envelope.message {

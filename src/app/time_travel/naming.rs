@@ -12,7 +12,7 @@ pub(in crate::app) fn command_name(history: &History, logged: &Logged) -> String
     log::command_name(history.edge_world().names(), &logged.command, flight)
 }
 
-/// Returns the place of a command's event in the whole trace.
+/// Returns the index, in the whole trace, of the event that records the command `logged`.
 pub(in crate::app) fn event_of(history: &History, logged: &Logged) -> Option<usize> {
     let trace = history.whole_trace();
     let from = trace.partition_point(|event| event.at < logged.at);

@@ -8,16 +8,17 @@ use crate::projection::news::{self, Topic};
 use crate::scene::StageView;
 use crate::time::SimDuration;
 
-/// The real time that a round takes at the default speed while news spreads, in milliseconds. `WAITING_MS` applies
-/// otherwise.
+/// The real time that a gossip round takes at the default playback speed while news spreads, in milliseconds. `WAITING_MS`
+/// is the time for a round in which no news spreads.
 const SPREADING_MS: u64 = 2_500;
 const WAITING_MS: u64 = 500;
 /// The length of a round in the Gossip view while nodes that use net ticks have yet to notice a lost connection.
 const NET_TICK_ROUND: SimDuration = SimDuration::from_ms(2_500);
 
 impl Model {
-    /// Returns the speed multiplier while the Gossip view shows news that spreads or nodes that wait.
-    /// Requests and broadcasts keep the usual pace.
+    /// Returns the playback speed multiplier for the Gossip view while news is spreading, or while nodes have yet to notice
+    /// that a peer is up or down. Returns `None` otherwise, and while a request or a broadcast is under way, so that those
+    /// play at the usual speed.
     pub(super) fn rounds_pace(&self) -> Option<u64> {
         if self.selection.view != StageView::Gossip {
             return None;

@@ -11,7 +11,7 @@ use crate::sim::story::{Stop, commands_of_step};
 use std::rc::Rc;
 
 pub(in crate::app) enum Destination<'a> {
-    /// A replay, which becomes a new branch.
+    /// A replayed run to go to. It becomes a new branch.
     Replay {
         run: Box<History>,
         header: Rc<Header>,

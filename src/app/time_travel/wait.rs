@@ -9,7 +9,7 @@ use crate::time::{SimDuration, SimTime};
 const AT_ONCE: u64 = 50_000;
 
 impl Model {
-    /// Waits from the playhead on. Returns true if the run changed.
+    /// Lets `length` of simulated time pass, starting at the playhead. Returns true if the run changed.
     pub(in crate::app) fn wait(&mut self, length: SimDuration) -> bool {
         if !self.act(Command::Wait(length)) {
             return false;
@@ -23,8 +23,8 @@ impl Model {
         true
     }
 
-    /// Plays through the idle part of a wait or an inserted step without animation. Returns false if the playhead
-    /// isn't in one.
+    /// Plays through the idle part of a wait or an inserted step without animation, for at most `steps_max` simulation
+    /// steps. Returns true if it played any.
     pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
         let before = self.history.cursor();
         for _ in 0..steps_max {

@@ -14,7 +14,7 @@ use std::iter::successors;
 const GAP_MIN: SimDuration = SimDuration::from_ms(100);
 /// The most simulated time that playback shows of the events that lead up to a lost write.
 const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
-/// The most real time that waiting takes at the default speed.
+/// The most real time, in seconds, that playback spends on a wait in a shopper's visit, at the default speed.
 const WAIT_SECONDS_MAX: u64 = 3;
 
 #[derive(Clone, Copy, Debug)]
@@ -60,12 +60,14 @@ impl Clip {
         })
     }
 
-    /// Returns the request to select at the cursor.
+    /// Returns the request that the page should select at the cursor: the request of `sample` once it has been invoked, and
+    /// `first` until then.
     pub fn request_at(self, history: &History) -> OpId {
         if history.world().trace_length() > self.sample_event { self.sample.op } else { self.first }
     }
 
-    /// Returns when the next thing happens that playback must not hurry past.
+    /// Returns the time of the next event that matters to the shopper's visit, so that playback doesn't hurry past it. If
+    /// there is none, returns the time when the request ended.
     pub fn next_at(self, history: &History) -> SimTime {
         let mut future = history.whole_trace()[history.trace().len()..].iter();
         let next = future.find(|event| match self.fate {
@@ -75,14 +77,15 @@ impl Clip {
         next.map_or(self.sample.ended, |event| event.at)
     }
 
-    /// Returns the speed multiplier while nothing moves. Even a long time-out passes in a few seconds.
+    /// Returns the factor by which playback speeds up while no message is moving. It's large enough that even a long
+    /// time-out passes in a few seconds.
     pub fn waiting_pace(self) -> u64 {
         let length = self.gap.map_or(self.sample.ended, |gap| gap.0).since(self.start);
         WAITING.max(length.as_us() / (WAIT_SECONDS_MAX * Speed::COMMON_US_A_SECOND))
     }
 
-    /// Returns true if no message that matters to the visit is in flight. For a failed put, only its own messages
-    /// matter.
+    /// Returns true if no message that matters to the shopper's visit is in flight. If the visit's put failed, only that
+    /// put's messages matter.
     pub fn is_waiting(self, history: &History) -> bool {
         !history.world().flights().any(|flight| {
             let message = &flight.envelope.message;

@@ -5,8 +5,8 @@ use super::order::{Budget, Precedence, Searched, find_for_each_client};
 use super::{Access, INITIAL, Order, Request, RequestSet};
 use crate::sort::Sorted;
 
-/// A history with a partial choice of which write each read saw. Each write gets a unique value, and a read counts only
-/// once its write is chosen.
+/// A history in which some reads have been matched to the write that they saw. Each write gets a unique value, and a read
+/// is ignored until it has been matched.
 #[derive(Clone)]
 struct Attribution {
     requests: Vec<Request>,

@@ -11,7 +11,7 @@ pub(crate) enum Link {
     /// The later request read the value that the earlier one wrote.
     Source,
     RealTime,
-    /// A read returned the value from before the write, so it must come first.
+    /// A read returned the value from before a write, so the read must come before that write.
     Missed,
 }
 

@@ -45,8 +45,8 @@ pub(crate) struct TypedHistory {
 pub(crate) enum Assumption {
     NamesOverNumbers,
     NumbersAreClients,
-    /// An indented line without a name was taken as another client, although it may only have wrapped. Holds the first
-    /// such line.
+    /// An indented line without a client's name was taken as a new client, although it may only continue the line above.
+    /// Holds the number of the first such line.
     IndentedClient(usize),
 }
 

@@ -96,13 +96,13 @@ pub(super) fn find(
 struct Search<'a> {
     requests: &'a [Request],
     before: &'a Precedence,
-    /// The requests that an order must include. All others are unanswered writes that nothing waits for.
+    /// The requests that an order must include. The others are unanswered writes that don't have to precede any request.
     required: RequestSet,
     /// For each request, the writes that it could see.
     sources: Vec<RequestSet>,
     budget: &'a mut Budget,
-    /// The search states already tried. A map key is the required requests that were still unordered, and the value of each
-    /// stored key. Its entry lists each full set of unordered requests, required or not, that was tried with it.
+    /// The search states already tried. A state is the required requests that were still unordered, and the value of each
+    /// of the store's keys. It maps to every full set of unordered requests, required or not, that was tried in that state.
     tried: BTreeMap<(RequestSet, Vec<usize>), Vec<RequestSet>>,
 }
 

@@ -50,8 +50,8 @@ struct Keys<'a> {
 }
 
 impl RunHistory {
-    /// Judges all keys that `is_meant` accepts as one history. If the models don't apply to that history, judges only
-    /// the key `fallback`.
+    /// Judges the requests for all keys that `is_meant` accepts as one history. If the consistency models don't apply to
+    /// that history, judges only the requests for the key `fallback`.
     pub fn of(
         history: &History,
         is_meant: &dyn Fn(KeyId) -> bool,

@@ -143,7 +143,8 @@ impl Excerpt<'_> {
         (ops.len() > 1).then_some(Finding::ImpossibleOrder(ops))
     }
 
-    /// Removes each request that `is_optional` accepts, as long as the read still can't be linearized without it.
+    /// Removes each request for which `is_optional` is true, but only if the read being checked still violates
+    /// linearizability after the removal.
     fn shrink(&mut self, is_optional: impl Fn(&OpRecord) -> bool) {
         for index in (0..self.ops.len()).rev() {
             let op = self.ops.remove(index);

@@ -25,7 +25,8 @@ pub(crate) struct Verdicts {
     checked: BTreeMap<OpId, Option<Finding>>,
 }
 
-/// Returns false for a shop's cart. The ledger has only a few of its requests, and the checkers need them all.
+/// Returns true if the checkers can judge the key's requests. They can't for a shop's cart: they need all of its requests,
+/// and the ledger keeps only a few.
 fn can_judge(world: &World, key: KeyId) -> bool {
     world.shop().is_none_or(|shop| !shop.has_key(key))
 }
@@ -60,7 +61,7 @@ impl Judged {
 }
 
 impl Verdicts {
-    /// Judges these requests as of `world`, which belongs to the current branch.
+    /// Returns the verdicts on `requests` as of `world`. `world` must belong to the current branch of `history`.
     pub fn judge(
         &mut self,
         history: &History,

@@ -16,7 +16,8 @@ use crate::time::SimDuration;
 
 /// The delays to try, from the mildest. The first is still below a replica's usual time-out.
 const DELAYS_MS: [u64; 7] = [50, 100, 200, 500, 1_000, 2_000, 5_000];
-/// The delay of slow links in an attempt to disprove a No. It's long enough for a get to overtake a copy.
+/// The delay of slow links in a run that tries to cause a risk which the settings should rule out. It's long enough for a
+/// get to overtake a put's copy.
 const ATTEMPT_DELAY: SimDuration = SimDuration::from_ms(100);
 
 #[derive(Clone, Debug)]
@@ -32,7 +33,8 @@ pub(super) struct Candidate {
     /// Whether only writes are slowed. Answers and repairs then stay fast, so that the requests still succeed.
     slows_only_writes: bool,
     slow_links: Vec<SlowLink>,
-    /// The delay of the slow links. `None` means eight request time-outs, which outlasts the candidate.
+    /// The delay of the slow links. `None` means eight times the request time-out, which is longer than the candidate's
+    /// whole run.
     delay: Option<SimDuration>,
 }
 
@@ -42,11 +44,11 @@ pub(super) struct SlowLink {
     kind: Option<MessageKind>,
 }
 
-/// A change that makes a candidate easier to follow.
+/// A change that makes a candidate (a short run that might show a risk) easier for a reader to follow.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Simplification {
     Drop(SlowLink),
-    /// Slows all messages on a link, in one step.
+    /// Slows all messages on a link instead of only some kinds, so that the story needs only one step for that link.
     Widen([Endpoint; 2]),
     Shorten(SimDuration),
 }
@@ -83,8 +85,8 @@ impl Candidate {
         if nodes.is_empty() { self } else { self.then(Command::Kill(by_number(nodes.to_vec()))) }
     }
 
-    /// Says that only the nodes in `insiders` may learn of the first put, until all the requests added so far have
-    /// ended.
+    /// Returns the candidate with a constraint: only the nodes in `insiders` may learn of the first put, until all the
+    /// requests added so far have ended.
     pub fn kept_among(self, insiders: &[NodeId]) -> Self {
         let secret_for = self.steps.iter().filter(|it| it.0.request().is_some()).count();
         Self { insiders: insiders.to_vec(), secret_for, ..self }
@@ -112,7 +114,7 @@ impl Candidate {
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
     }
 
-    /// Returns true if the run shows what the candidate intends. It doesn't if a put that should still be waiting has
+    /// Returns true if `run` played out as the candidate intends. Returns false if a put that should still be waiting has
     /// ended, or if a slowed message has arrived. A slowed message that arrived during the last request would wrongly seem
     /// to affect the result.
     pub fn is_faithful(&self, run: &History, ledger: &Ledger) -> bool {
@@ -130,8 +132,8 @@ impl Candidate {
         !ends_early && !run.trace().iter().any(|it| is_slow_arrival(&it.kind))
     }
 
-    /// Slows each link over which the first put reached a node outside `insiders` in `run`. Returns true if any such link
-    /// wasn't slow already.
+    /// Slows each link over which, in `run`, the first put reached a node that isn't in `insiders`. Returns true if any
+    /// such link wasn't slow already.
     pub fn stop_leaks(&mut self, run: &History, ledger: &Ledger) -> bool {
         let known = self.slow_links.len();
         let Some(last) = self.secret_for.checked_sub(1).and_then(|at| ledger.iter().nth(at)) else {

@@ -31,7 +31,8 @@ pub(super) fn is_hint_enough(policy: &Policy) -> bool {
 }
 
 impl Margins {
-    /// Returns the worst case for the current members, and for a client in any data center.
+    /// Computes how many failures the cluster's current members tolerate. With data centers, it takes the worst case over
+    /// the data centers that a client could be in.
     pub fn of(world: &World) -> Self {
         let cluster = world.cluster();
         let (policy, members) = (&cluster.policy, &cluster.view.members);

@@ -11,7 +11,8 @@ use crate::sim::setup::Setup;
 use crate::sim::world::World;
 
 pub(crate) const NUMBER_KEY: &str = "x";
-/// The key for candidates with two writers. It holds a cart, because only a cart shows what one writer has lost.
+/// The key used by the candidate runs that have two writers. It holds a cart, because only a cart shows what one writer has
+/// lost.
 pub(crate) const CART_KEY: &str = "cart:42";
 
 #[derive(Debug)]
@@ -64,8 +65,8 @@ impl Roles {
         self.first.cluster().view.ring.primaries(key, self.policy().quorum.n)
     }
 
-    /// Lists the orders in which the replicas may get a put, or go down. For each data center, one order begins with
-    /// its replicas.
+    /// Lists the orders in which the replicas may get a put, or go down. There is one order for each data center, and it
+    /// begins with that data center's replicas.
     pub fn replica_orders(&self) -> Vec<Vec<NodeId>> {
         let (policy, mut replicas) = (self.policy(), self.replicas().to_vec());
         // Such a get asks the first replicas, so those are the ones to miss the put.

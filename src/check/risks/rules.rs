@@ -14,7 +14,7 @@ pub(super) enum Conflicts {
     WallClock,
     /// A leader has put the writes in order.
     Leader,
-    /// The older copy can win, even with right clocks.
+    /// The older copy can win, even if all wall clocks are correct.
     Arbitrary,
 }
 
@@ -47,8 +47,8 @@ pub(super) struct Rules {
     pub repairs_first: bool,
 }
 
-/// Names every level, so that a new one fails to compile here. `margins.rs` and `places.rs` must know how each level
-/// counts.
+/// Lists every `Level`, so that adding one causes a compile error here. The error is a reminder to teach `margins.rs` and
+/// `places.rs` how the new level counts answers.
 fn name_levels(level: Level) {
     let (Level::Count(_)
     | Level::One
@@ -135,7 +135,7 @@ impl Rules {
         Self { conflicts, has_exact_versions, waits_for_r: *notfound_ok, repairs_first }
     }
 
-    /// Returns true if a get returns the latest of the copies that R nodes have.
+    /// Returns true if, under these rules, a get always hears from R nodes and returns the newest of their copies.
     pub fn reads_latest(self) -> bool {
         self.has_exact_versions && self.waits_for_r && self.conflicts != Conflicts::Arbitrary
     }

@@ -10,9 +10,9 @@ use crate::dynamo::quorum::level::Level;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Safeguard {
-    /// A put's quorum and a get's share a replica.
+    /// A put's quorum and a get's quorum always share a replica.
     Overlap,
-    /// A put's quorum and a get's share a replica, even if every other node stands in.
+    /// A put's quorum and a get's quorum share a replica, even if all nodes that aren't replicas act as stand-ins.
     FewStandIns,
     /// A get asks a leader that has every saved put.
     Leader,

@@ -24,8 +24,8 @@ fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> 
     }
 }
 
-/// Adds slow links that decide which replicas a get hears from, if clients ask the replicas directly. `insiders` are
-/// the nodes that have the put.
+/// Returns `steps` with link delays added before each get, to control which replicas the get hears from. Delays are added
+/// only if clients ask the replicas directly. `insiders` are the nodes that have stored the put.
 pub(super) fn steered(
     steps: &[(Command, Pace)],
     insiders: &[NodeId],

@@ -46,8 +46,9 @@ fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Retu
     }
 }
 
-/// Returns true if the key keeps siblings, and the reply accounts for each acknowledged write in `Ledger::frontier`.
-/// The frontier's writes replace all others, so [`missed_write`] would find nothing.
+/// Returns true if the key keeps siblings, and the read returned or replaced every acknowledged write in
+/// `Ledger::frontier`. Those writes replace all of the key's other writes, so the read isn't stale and [`missed_write`]
+/// would find nothing.
 pub(super) fn shows_frontier(ledger: &Ledger, read: &OpRecord) -> bool {
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
     let is_returned = |write: &OpRecord| versions.iter().any(|it| it.origin == write.op);

@@ -20,7 +20,8 @@ pub(crate) const OUTAGE_VISITS: u32 = 200;
 const VISITS_MOST: u32 = 5_000;
 const SECONDS_MOST: u64 = 600;
 
-/// What all replays have in common.
+/// What all the replays of a settings comparison share: the part of the run to replay, and which of the shop's visits
+/// count.
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub settings: Vec<Setting>,
@@ -99,7 +100,7 @@ impl Plan {
             || !self.commands.iter().all(|logged| is_harmless(&logged.command))
     }
 
-    /// Lists the faults as commands. Those that are in force at the start have no time.
+    /// Lists the faults as (time, command). The time is `None` for a fault that is already in force when the replays start.
     pub fn faults(&self) -> impl Iterator<Item = (Option<SimTime>, Rc<Command>)> {
         let nodes = |health| {
             let hosts = self.start.hosts().iter().filter(|host| host.health == health);

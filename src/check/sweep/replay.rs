@@ -16,7 +16,7 @@ use std::rc::Rc;
 /// How many gossip rounds a trial waits for an outage to be noticed. The accrual detector needs at most 37.
 const DETECTION_ROUNDS: u64 = 40;
 
-/// A replay stops after this many steps. 5,000 visits at N = 16 need about 600,000.
+/// The most simulation steps that a replay takes before it stops. For scale, 5,000 visits at N = 16 need about 600,000.
 const STEPS_MAX: u64 = 3_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub(super) struct Replay {
     trace: Trace,
     /// The commands that are still to come.
     commands: VecDeque<Logged>,
-    /// The earliest time of a backup that a later command restores and that isn't taken yet.
+    /// When this replay must take its next backup, so that a later restore command can use it.
     next_backup: Option<SimTime>,
 }
 
@@ -60,8 +60,9 @@ impl Replay {
         replay
     }
 
-    /// Starts a trial under the run's final rules and network. With `is_outage`, the last data center crashes, and the shop
-    /// waits until the nodes notice. Without it, shoppers reload their carts through the last data center.
+    /// Starts an extra test of the replay's R and W, under the run's final rules and network. If `is_outage` is true, the
+    /// last data center crashes, and the shop waits until the nodes notice. If it's false, shoppers reload their carts
+    /// through the last data center.
     fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
         let now = self.world.now();
         self.stage = Stage::MoreVisits;

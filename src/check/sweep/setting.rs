@@ -9,8 +9,8 @@ const EVERY_NUMBER_UP_TO: u8 = 5;
 /// The largest W to compare under a single leader, which rarely waits for more than two followers.
 const SEMI_SYNC_UP_TO: u8 = 3;
 
-/// One R and one W. Each is a number, unless no number can express it: `leader`, `any`, and all levels
-/// with several data centers.
+/// A pair of R and W to compare. Each is a plain number where possible. It's a named level for `leader` and `any`, and
+/// whenever the cluster has several data centers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub r: Level,

@@ -27,7 +27,7 @@ pub(crate) struct Action {
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum ActionKind {
-    /// A command, and the earlier network if the command replaced it.
+    /// A command of the run. If it changed the network's settings, the second field has the settings from before.
     Command(Scripted, Option<Network>),
     Setting(Adjustment),
 }
@@ -164,8 +164,8 @@ impl Action {
         self.places.iter().any(|place| step.places.contains(place))
     }
 
-    /// Returns true if the explanation step for `fact` already names this action. `tests` are the changes that would
-    /// remove that step.
+    /// Returns true if the explanation's step for `fact` already names this action. `tests` are the changes that a fork
+    /// could make to prevent that step.
     pub(super) fn is_told_by(&self, fact: &Fact, event: u32, tests: &[Change]) -> bool {
         let scripted = match &self.kind {
             ActionKind::Command(scripted, _) => scripted,
@@ -193,14 +193,15 @@ impl Action {
     }
 }
 
-/// What an action is for. Actions with an earlier variant are the first to get their own step in an explanation.
+/// What an action is for. The order of the variants is a priority: when an explanation gives actions steps of their own, it
+/// takes those with an earlier variant first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
     Fault,
     Setting,
     /// An operator's action, such as a join or a promotion.
     Operation,
-    /// A request or initial data.
+    /// The action is a client's request, or it stores initial data.
     Work,
     /// The end of a fault.
     Recovery,

@@ -49,8 +49,8 @@ impl Aftermath {
         aftermath
     }
 
-    /// If `script` begins by promoting a node other than the fork's leader, reroutes the requests for that node to the
-    /// fork's leader, until the next promotion.
+    /// Handles a `script` whose first command promotes a node other than the fork's leader. Requests that name the promoted
+    /// node as their coordinator are rerouted to the fork's leader, until the next promotion.
     fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
         let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
             return;

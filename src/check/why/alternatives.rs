@@ -60,7 +60,7 @@ impl Suggestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listing {
     IfItDiffers,
-    /// Show the change if it gives another answer, or if it costs or saves time, as another quorum may.
+    /// Show the change if its fork gives a different answer, or takes more or less time, as a different quorum may.
     IfItDiffersOrDelays,
     /// Always show the change, because a caller asked for it.
     Always,
@@ -164,8 +164,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns true if `change` would merge two puts of which only one may win, because one is conditional or they book a
-    /// seat. A fork with that change still proves that the unseen put mattered, but the change is bad advice.
+    /// Returns true if `change` would merge two puts that must not both succeed, because one is conditional or they book a
+    /// seat. Such a change is bad advice, although its fork still proves that the unseen put mattered.
     fn merges_rivals(&self, change: &Change) -> bool {
         let Change::ReadFirst { write, other, .. } = *change else { return false };
         [write, other].into_iter().filter_map(|op| self.ledger.get(op)).any(|put| {
@@ -353,7 +353,7 @@ impl Candidates<'_> {
         between.filter(|op| op.key == read.key).any(|op| !op.is_write())
     }
 
-    /// Returns true if a rule is off, and means something in this system.
+    /// Returns true if `rule` is off, and this system could switch it on and would use it.
     pub fn could_switch_on(&self, rule: Rule) -> bool {
         let (policy, changed) = (&self.policy, rule.applied_to(&self.policy));
         changed != *policy

@@ -35,7 +35,8 @@ pub(super) struct Candidate {
 pub(super) enum Relevance {
     /// The trace shows that the fact is relevant to the answer.
     Shown,
-    /// Only a fork can show whether the fact is relevant, as with a rule that was off.
+    /// The trace doesn't show whether the fact is relevant to the answer, so a fork has to test it. An example is a rule
+    /// that was switched off.
     Guessed,
 }
 
@@ -53,12 +54,12 @@ pub(super) struct Candidates<'a> {
     pub history: &'a History,
     pub run: &'a Evidence,
     pub ledger: &'a Ledger,
-    /// The rules when the answer came.
+    /// The cluster's rules at the time of the answer that is being explained.
     pub policy: Policy,
-    /// The first event after the answer.
+    /// The number of the first trace event after the answer that is being explained.
     pub end: u32,
     pub write: Option<OpId>,
-    /// The write that a read doesn't show.
+    /// The write that the read being explained has missed, if any.
     pub missed: Option<&'a OpRecord>,
     /// The write whose copies are being traced.
     pub followed: Option<OpId>,
@@ -220,8 +221,8 @@ impl<'a> Candidates<'a> {
         });
     }
 
-    /// Adds a step to the explanation saying that several faults overlapped, if one of them was a randomly lost message. No
-    /// user action caused such a loss, so the explanation can't name an action instead.
+    /// Adds a step to the explanation saying that several faults overlapped. It does so only if one of the faults was a
+    /// randomly lost message: no user action caused that loss, so the explanation can't blame an action instead.
     fn add_overlap(&mut self) {
         if !self.has(|fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Lost, .. })) {
             return;
@@ -331,7 +332,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Returns the event at which `request` met or missed its quorum, or else the event of the result being explained.
+    /// Returns the number of the trace event at which `request` met or missed its quorum. If there is no such event,
+    /// returns the event of the result being explained.
     pub fn decided_at(&self, request: &OpRecord) -> u32 {
         let decides =
             |note: &Note| match (note, request.is_acknowledged() || request.has_failed_condition())

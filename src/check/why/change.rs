@@ -145,7 +145,8 @@ impl Change {
         !matches!(self, Self::Skip(_)) && self.undo().is_none_or(|it| !it.keeps_draws)
     }
 
-    /// Returns the request that commands wait for, because the change makes it slower.
+    /// Returns the request that this change makes slower, if any. In the fork, the commands that originally came after its
+    /// reply wait for that reply.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
         if let Self::Quorum(op, _) | Self::Level(op, _) | Self::AskLeader(op, _) = self {
             Some(*op)
@@ -154,7 +155,8 @@ impl Change {
         }
     }
 
-    /// Returns the fork's version of the command at `event`, or `None` to leave it out.
+    /// Returns `command`, issued at trace event `event`, as it is in a fork with this change. Returns `None` if the fork
+    /// leaves the command out.
     pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
         let mut command = command.clone();
         match (self, &mut command) {

@@ -115,7 +115,8 @@ impl Candidates<'_> {
         other.into_iter().for_each(|other| self.add_separation(write, other));
     }
 
-    /// Adds the siblings on `node` that a put wouldn't have replaced, when the sibling limit refused it.
+    /// Explains a put that the sibling limit refused: adds a fact about the siblings on `node` that the put wouldn't have
+    /// replaced.
     pub fn add_unmerged(&mut self, put: &OpRecord, node: NodeId, event: u32) -> Option<()> {
         let RequestBody::Put { context, value, .. } = &self.sent(put)?.ask else { return None };
         let world = self.history.world_with_events(event);

@@ -20,7 +20,8 @@ fn travel_time(flight: &Flight) -> Option<SimDuration> {
 }
 
 impl Candidates<'_> {
-    /// Returns a request's level, if there are several data centers.
+    /// Returns how a request counts its answers: its consistency level, its quorum and its local data center. Returns
+    /// `None` unless there are several data centers.
     pub fn counting(&self, op: OpId) -> Option<Counting> {
         let (all, record) = (self.run.world.names().several_centers()?, self.ledger.get(op)?);
         let (start, decided) = (record.invoked_event, self.decided_at(record));
@@ -67,8 +68,9 @@ impl Candidates<'_> {
         Some(changes)
     }
 
-    /// Returns whether a stale read's quorum must overlap that of the write it missed, if `request` used `level`. `request`
-    /// is either the read or the write. A level that doesn't force an overlap could only prevent the stale read by luck.
+    /// Returns whether the quorums of a stale read and of the write that it missed would have to overlap if `request` used
+    /// `level`. `request` is either that read or that write. A level that doesn't force an overlap could only prevent the
+    /// stale read by luck.
     fn overlaps(&self, request: &OpRecord, level: Level) -> Option<bool> {
         let (write, read) =
             (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);

@@ -59,8 +59,8 @@ impl Draws {
         self.requests.insert(in_fork, in_run);
     }
 
-    /// Compares the messages that the fork has just sent with the run's, and queues a correction for each that fares
-    /// differently.
+    /// Compares each message that the fork sent in `events` with the same message in the original run. Queues a correcting
+    /// command for each one that is lost or delayed differently.
     pub fn read(&mut self, events: &[TraceEvent]) {
         for flight in sent(events) {
             let id = identity(flight, |op| self.requests.get(&op).copied().unwrap_or(op));
@@ -111,8 +111,8 @@ fn has_chance(history: &History, run: &Evidence) -> bool {
         })
 }
 
-/// Sends a fork's request to the node that its client picked at random in the original run, if the client could reach that
-/// node at once in the fork.
+/// Makes a fork's request use the coordinator that its client picked at random in the original run. Does nothing unless the
+/// client could reach that node at once in the fork.
 pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World, at: SimTime) {
     let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
     let (client, end) = (Endpoint::Client(request.client), Endpoint::from(*node));

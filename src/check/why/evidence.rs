@@ -29,8 +29,8 @@ pub(super) struct Evidence {
     pub ledger: Ledger,
     pub script: Vec<Scripted>,
     pub answer: Answer,
-    /// The question's answer after all events due at `now`. The run's cursor can stop between events of the same time, but
-    /// a fork can't.
+    /// The question's answer once all events due at `now` have run. A fork's answer is compared with this one too, because
+    /// the run's cursor can stop between events of the same time but a fork can't.
     final_answer: Answer,
     /// The items that the merge in question brought back, or that outlived a remove.
     restored: Vec<Rc<str>>,

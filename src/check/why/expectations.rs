@@ -58,8 +58,8 @@ impl<'a> Candidates<'a> {
             .rfind(|op| (op.client, op.key) == (request.client, request.key) && op.is_write())
     }
 
-    /// Adds the key's last write before `request`, or else the client's own last write, if that write failed before any
-    /// node made a version of it.
+    /// Adds a fact about a write that failed before any node made a version of it. Checks the key's last write before
+    /// `request` first, and then the client's own last write.
     pub fn add_failed_writes(&mut self, request: &OpRecord) {
         let last =
             self.ledger.before(request.op).rfind(|op| op.key == request.key && op.is_write());
@@ -81,8 +81,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds that the client of `request` missed the earlier write `unseen` in its last read, and why. Returns `None` if
-    /// that read didn't miss the write.
+    /// Adds the fact that the client of `request` missed the earlier write `unseen` in its last read, and the reasons why.
+    /// Returns `None` if that read didn't miss the write.
     pub fn add_stale_basis(&mut self, request: &OpRecord, unseen: &OpRecord) -> Option<()> {
         let read = last_read(self.ledger, request)
             .filter(|read| unseen.made_event() < read.invoked_event && !read.is_partial)?;

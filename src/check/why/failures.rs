@@ -85,8 +85,8 @@ impl Candidates<'_> {
         self.list.retain(|it| !(repeats(&it.step.fact) && it.step.places == leader));
     }
 
-    /// Returns true if an answer from `node` could have helped `request`. It couldn't if it wouldn't have counted, or if
-    /// the answers were missing in another data center.
+    /// Returns true if an answer from `node` could have helped `request` reach its quorum. Returns false if the answer
+    /// wouldn't have counted, or if the request lacked answers from a data center other than the node's.
     fn could_help(&self, request: &OpRecord, node: NodeId) -> bool {
         let Some(all) = self.run.world.names().several_centers() else { return true };
         match self.decision(request) {

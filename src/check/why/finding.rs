@@ -27,8 +27,8 @@ pub(crate) enum Finding {
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
     /// The node that this fact is about gave this write a vector clock counter that an earlier write already had.
     ReusedCount(OpId),
-    /// The clock of the node that this fact is about had drifted to `offset_us` when the node stamped `write`. `wait` is
-    /// the longest wait during the drift.
+    /// The node that this fact is about stamped `write` while its clock had drifted to `offset_us`. `wait` is the longest
+    /// wait during the drift.
     Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
     /// The nodes that this fact is about kept a copy when they gave up its key's range, and served it when they got the
     /// range back.
@@ -40,12 +40,13 @@ pub(crate) enum Finding {
     ExpiredButKept(OpId),
     /// The node that this fact is about answered a read with `older`, which lost to a write that had expired.
     HiddenByExpired { older: OpId, expired: OpId },
-    /// This write had expired on the nodes that this fact is about. Its grace period was over too, so it no longer hid
-    /// older values.
+    /// `write` had expired on the nodes that this fact is about. The write's grace period was over too, so the write no
+    /// longer hid older values.
     GraceOver { write: OpId, is_purged: bool },
-    /// A refused put's context didn't cover this many siblings.
+    /// The context of the refused `put` didn't cover `siblings` of the stored versions. `has_context` is false if the put
+    /// had no context at all.
     Unmerged { put: OpId, siblings: usize, has_context: bool },
-    /// A row shows only the `kept` cells of `write`. In the `lost` ones, `winner` has a later timestamp.
+    /// A row shows only the `kept` cells of `write`. In the `lost` cells, the write `winner` has a later timestamp.
     CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
     /// The nodes that this fact is about answered "not found". Those answers didn't count, so the read ended short of R.
     Uncounted {
@@ -91,7 +92,7 @@ pub(crate) enum Finding {
     Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
 }
 
-/// What happened on the way to a condition's or a serial read's result.
+/// One thing that happened while a node was deciding a conditional put or a serial read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(strum::IntoStaticStr, strum::VariantNames))]
 pub(crate) enum Deciding {
@@ -162,7 +163,7 @@ pub(crate) enum Wait {
         kind: MessageKind,
     },
     Connection(NodeId),
-    /// These nodes stayed silent. Empty if the timer was for a retry.
+    /// The wait ended with a time-out. Holds the nodes that hadn't answered, which is empty if the timer was for a retry.
     TimeOut(Vec<NodeId>),
 }
 

@@ -40,7 +40,7 @@ pub(super) const EVENTS_PER_STEP: u32 = 10;
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub change: Change,
-    /// The answer that the question has in the fork, or `None` if the fork gave up.
+    /// The fork's answer to the question being explained, or `None` if the fork gave up.
     pub answer: Option<Answer>,
     pub differs: bool,
     /// The question, with the IDs that its subject has in the fork. `None` if the subject doesn't exist there.
@@ -81,12 +81,14 @@ enum Progress {
 enum Move<'a> {
     /// Runs the simulator's next event.
     Step,
-    /// Delivers a message that the script would have delivered if the run had needed it.
+    /// Delivers a held message that a request in the fork still needs. The script doesn't deliver it, because the original
+    /// run didn't need it.
     Deliver(FlightId),
     /// Delivers or drops a message of the fork. Holds the index of its original in `Fork::awaited`, and the fork's message.
     Handle(usize, Rc<Flight>),
     Replay(&'a Scripted),
-    /// Drops or delays a message, so that it's lost or arrives as it did in the original run.
+    /// Repeats a random draw of the original run: drops or delays a message in the fork, so that the message is lost or
+    /// arrives just as it did there.
     RepeatDraw,
 }
 
@@ -102,7 +104,7 @@ pub(super) struct Fork {
     reading: Reading,
     /// The fork's own events that the ledger hasn't read yet. The ledger first reads the events shared with the run.
     trace: Trace,
-    /// Whether the fork gives up at once.
+    /// Whether the fork gives up before its first step, for example because the run has too much traffic to replay.
     is_hopeless: bool,
     /// The events shared with the original run that the fork's ledger hasn't read yet.
     unread: std::ops::Range<u32>,
@@ -113,7 +115,7 @@ pub(super) struct Fork {
     /// How much later the fork's commands are issued than in the original run, because the fork has waited for a slower
     /// request.
     delay: SimDuration,
-    /// The messages that the change has yet to deliver or drop.
+    /// The original run's messages that the fork has yet to deliver or drop as part of its change.
     awaited: Vec<Rc<Flight>>,
 }
 

@@ -96,7 +96,8 @@ impl Candidates<'_> {
         notes.find_map(|(event, by, note)| Some((event, by, fate(note)?)))
     }
 
-    /// Adds that `holder` stored no hint for `target`. All the hints that a write's coordinator skipped share one step.
+    /// Adds to the explanation that `holder` stored no hint for `target`. All the hints that a write's coordinator skipped
+    /// share one step.
     fn add_skipped_hint(&mut self, event: u32, holder: NodeId, target: NodeId) {
         let (write, places) = (self.followed, [holder.into()]);
         let steps = self.list.iter_mut().map(|it| &mut it.step);

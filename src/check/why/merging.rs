@@ -30,7 +30,8 @@ pub(crate) enum MergingFact {
         remove: OpId,
         seen: Vec<Dot>,
     },
-    /// The remove had no context, so the step's node dropped the tags that it knew. It didn't know `unseen`.
+    /// The client sent no context with `remove`, so the step's node dropped the item's tags that it knew, which are `seen`.
+    /// It didn't know the tag `unseen`.
     BlindRemove {
         remove: OpId,
         seen: Vec<Dot>,
@@ -43,9 +44,9 @@ pub(crate) enum MergingFact {
         last: Vec<(OpId, i64)>,
         total: i64,
     },
-    /// The step's node had no tag of the item, and the remove had no context.
+    /// This remove did nothing: its client sent no context, and the step's node had no tag for the item.
     NothingToRemove(OpId),
-    /// These nodes each applied the update, in this order.
+    /// The request `update` was applied more than once: by each of `nodes`, in that order.
     RanAgain {
         update: OpId,
         nodes: Vec<NodeId>,
@@ -137,7 +138,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds what an acknowledged update did.
+    /// Adds explanation steps for what an acknowledged update of a set or counter did: the tag it added, the tags it
+    /// removed, and whether it was applied more than once.
     pub fn add_effect(&mut self, op: &OpRecord) -> Option<()> {
         let run = op.runs(self.end).next_back()?;
         if op.runs(self.end).nth(1).is_some() {

@@ -93,8 +93,8 @@ impl<'a> Candidates<'a> {
         !self.depends_on_luck() && end.since(write.invoked_at) >= REPAIR_TIME
     }
 
-    /// Adds a step saying that `write`, which expired on `node` at event `since`, was past its grace period. It no
-    /// longer hid the older value that the read returned.
+    /// Adds a step saying that a read returned an older value because the grace period of `write` had ended. `write`
+    /// expired on `node` at event `since`.
     fn add_end_of_grace(&mut self, node: NodeId, write: &OpRecord, since: u32, until: u32) {
         let result = self.request().filter(|it| !it.is_write()).and_then(|it| it.record.as_ref());
         if result.is_none_or(|copy| copy.is_deleted())
@@ -191,8 +191,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Explains how a purged key came back to `node` during the events `span`. If an old hint brought it back, adds
-    /// that too.
+    /// Adds explanation steps for how a purged key came back to `node` during the events `span`. If an old hint brought the
+    /// key back, one step says so.
     fn add_return(&mut self, node: NodeId, span: Range<u32>) {
         let of = self.run.key.map(|key| key.id);
         let first = self.notes(span.clone()).find_map(|(event, by, note)| match note {
@@ -325,7 +325,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns the messages that set out to bring a write to a node.
+    /// Returns the messages with a copy of `write` that were sent to `node` before event `until`, whether or not they
+    /// arrived.
     pub fn copies(
         &self,
         node: NodeId,

@@ -137,8 +137,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds a step saying that the coordinator left `node` out of `request` before `until`, because it suspected the
-    /// node. If a real fault was behind that, adds the fault instead. Returns `None` if the trace has no such
+    /// Adds a step saying that the coordinator left `node` out of `request` before event `until`, because it suspected the
+    /// node. If a real fault caused the suspicion, adds the fault instead. Returns `None` if the trace has no such
     /// suspicion.
     pub fn add_skipped(
         &mut self,

@@ -36,8 +36,8 @@ impl Candidates<'_> {
         self.add_separation(put, write);
     }
 
-    /// Adds the write that `winner` replaced, unless `winner` is just a later put by the same client. `standing` lists
-    /// the writes that are still in the row.
+    /// Adds, as a possible cause, that `winner` replaced another write. Skips the case in which `winner` is just a later
+    /// put by the same client. `standing` lists the writes that are still in effect in the row.
     pub fn add_overwrite(&mut self, winner: &OpRecord, standing: Option<&[OpId]>) {
         if let Some(update) =
             lost_updates_of(self.ledger, winner, self.end).find(|it| it.put == winner.op)
@@ -73,8 +73,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// If `put` dropped cells that the previous write had set and `put` didn't name, adds that fact. It applies to a put
-    /// through a leader.
+    /// Handles a `put` of a row through a leader. If the previous write had set cells that `put` doesn't name, `put`
+    /// dropped them, so this adds the overwrite as a possible cause.
     fn add_replaced_cells(&mut self, put: &OpRecord) {
         let cells = |write: &OpRecord| match &write.value {
             Some(Value::Row(cells)) => Some(Rc::clone(cells)),
@@ -90,7 +90,7 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds why `node` has the copy `kept` instead of `write`.
+    /// Adds the possible reasons why `node` holds the copy `kept` instead of the version from `write`.
     pub fn add_outranking(&mut self, node: NodeId, write: &OpRecord, kept: &Record, event: u32) {
         let Some(last) = kept.siblings.last().map(|version| version.origin) else { return };
         let is_kept = |op: &OpId| kept.siblings.iter().any(|version| version.origin == *op);
@@ -105,7 +105,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds the rule by which a node put `winner` above `write`, and the clocks behind their timestamps.
+    /// Adds, as possible causes, the rule by which `node` preferred the write `winner` to `write`, and the clocks that gave
+    /// the two writes their timestamps.
     fn add_ranking(&mut self, node: NodeId, write: OpId, winner: OpId, event: u32) {
         let skip = self.run.command_of(winner).map(|one| Change::Skip(vec![one.event]));
         let Some(loser) = self.ledger.get(write).filter(|it| timestamp(it).is_some()) else {
@@ -122,7 +123,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds a step if a node gave `write` a dot that the clock of the write `earlier` already contained.
+    /// Adds a reused counter as a possible cause, if a node gave `write` a dot that was already in the clock of the write
+    /// `earlier`.
     fn add_reused_count(&mut self, write: OpId, earlier: OpId) -> Option<()> {
         let (write, earlier) = (self.ledger.get(write)?, self.ledger.get(earlier)?);
         let dot @ Dot { actor: Actor::Node(node, _), .. } = write.dot? else { return None };
@@ -147,8 +149,9 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds where a write's timestamp came from, unless it came from a correct clock. `matters` returns true if a clock's
-    /// offset is certainly relevant. Otherwise a fork has to show that the offset is relevant.
+    /// Adds the source of a write's timestamp as a possible cause, unless that source was a correct clock. `matters` takes
+    /// a clock's offset in microseconds, and returns true if the offset is certainly relevant. If it returns false, a fork
+    /// has to show that the offset is relevant.
     pub fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
         let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
         if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)
@@ -182,7 +185,8 @@ impl Candidates<'_> {
         clock.and_then(|of| self.add_drift(write.op, of, stamped, matters));
     }
 
-    /// Adds how far a clock had drifted since it was set, when it stamped a write at the event `stamped`.
+    /// Adds clock drift as a possible cause: how far the clock of the node or client `of` had drifted between being set and
+    /// giving `write` its timestamp. `stamped` is the trace event at which `write` got that timestamp.
     fn add_drift(
         &mut self,
         write: OpId,
@@ -223,7 +227,7 @@ impl Candidates<'_> {
     }
 }
 
-/// Returns a write's timestamp if that is what orders it.
+/// Returns a write's timestamp, or `None` unless timestamps decide the write's conflicts.
 fn timestamp(write: &OpRecord) -> Option<i64> {
     let version =
         write.written.as_ref().filter(|_| write.resolution == Some(Resolution::Timestamp));

@@ -50,7 +50,7 @@ pub enum Question {
     Delay(OpId),
 }
 
-/// The result in a run that a [`Question`] asks about.
+/// The fact that a [`Question`] asks about, as it turned out in one run, such as the values that a read returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// The values that a read returned or a node holds, sorted. A tombstone is listed only if it has a value as a

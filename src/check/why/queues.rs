@@ -27,7 +27,8 @@ fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
 }
 
 impl Candidates<'_> {
-    /// Returns the last job that `fits` between the events `since` and `until`, and what last happened to it.
+    /// Returns the last job between the trace events `since` and `until` for which `fits` is true, and what last happened
+    /// to that job.
     fn last_job(
         &self,
         since: u32,
@@ -50,7 +51,8 @@ impl Candidates<'_> {
         unserved(job, step).filter(|_| !is_paused)
     }
 
-    /// Adds the queue that kept a coordinator from storing a put before `until`.
+    /// Adds a fact to the explanation if the coordinator's own queue kept it from storing the put `request` before the
+    /// trace event `until`.
     pub fn add_unstored(&mut self, request: &OpRecord, until: u32) {
         let is_its = |job: &Job| job.flight().is_none() && job.op() == Some(request.op);
         let last = self.last_job(request.invoked_event, until, is_its);

@@ -27,15 +27,15 @@ pub(super) struct Suspects {
     pub actions: Vec<Rc<Action>>,
     /// How long the request in question took, if that is part of the answer.
     pub duration: Option<SimDuration>,
-    /// Whether a fork can refute a fact. It can't if other shoppers' random draws decide how the fork ends.
+    /// Whether a fork can refute a fact. False if the fork's result depends on other shoppers' random draws.
     pub can_refute: bool,
 }
 
 /// A step's priority when an explanation has too many steps. Earlier variants are kept first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
-    /// The step about the request's wait. It comes first, because other steps may only explain that wait, and make no
-    /// sense without it.
+    /// The explanation's step that says what the request waited for. It has the highest priority, because other steps may
+    /// only explain that wait, and make no sense without it.
     Wait,
     Cause,
     Fault,
@@ -46,14 +46,14 @@ enum Rank {
 /// A user's action that a fork has confirmed as a cause.
 struct Culprit {
     action: Rc<Action>,
-    /// The change that gave another answer in a fork. `None` if the action only made the request slow.
+    /// The change that gave another answer when it was tried in a fork. `None` if the action only made the request slow.
     proof: Option<Change>,
     fork_result: ForkResult,
 }
 
 impl Suspects {
-    /// Returns the explanation's steps in time order. If a fork that it needs isn't in `trials` yet, the error is the
-    /// change that this fork must make.
+    /// Returns the explanation's steps in time order. If a needed fork isn't in `trials` yet, returns `Err` with the change
+    /// to try in that fork.
     pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
         let facts = self.facts.iter().map(|fact| self.test(fact.clone(), trials));
         let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
@@ -97,8 +97,8 @@ impl Suspects {
         Ok(most_telling(facts, culprits, self.question))
     }
 
-    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a fork that it needs hasn't been played yet, the
-    /// error is the change that this fork must make.
+    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a needed fork hasn't been played yet, returns
+    /// `Err` with the change to try in that fork.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
         let mut is_refuted = self.can_refute
             && fact.step.fact.contribution() != Contribution::Decision
@@ -119,8 +119,8 @@ impl Suspects {
         Ok(fact)
     }
 
-    /// Returns true if a fork confirms this fact only when its read returns other values, not when its read fails. Any read
-    /// fails once R is too large, so a failure is evidence only if the original read missed a write.
+    /// Returns true if a fork confirms `fact` only by making the read return other values, and not by making the read fail.
+    /// Any read fails once R is too large, so a failure is evidence only if the original read missed a write.
     fn needs_values(&self, fact: &Candidate) -> bool {
         let is_missed = |it: &Candidate| {
             matches!(it.step.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
@@ -170,7 +170,8 @@ impl Culprit {
         step_for(&self.action, finding, self.proof.clone())
     }
 
-    /// Returns true if a step can mention this action in passing.
+    /// Returns true if the explanation's `step` can mention this culprit's action, so that the action needs no step of its
+    /// own.
     fn fits_into(&self, step: &Step) -> bool {
         let is_later_write = step.fact.is_lasting() && self.action.event < step.event;
         self.action.begins(step)
@@ -283,8 +284,8 @@ fn is_filler(step: &Step, all: &[Step]) -> bool {
     step.is_background() && all.iter().filter(|other| other.fact != step.fact).any(is_implied_by)
 }
 
-/// Drops a setting's starting value from the culprits if a later change of that setting is among them. That change's
-/// step gives the starting value too.
+/// Drops a setting's starting value from `culprits` if a later change of that setting is a culprit too. The explanation's
+/// step about the change already names the starting value.
 fn remove_superseded(culprits: &mut Vec<Culprit>) {
     let adjustments = culprits.iter().filter_map(|it| it.action.adjustment());
     let changed: Vec<_> =
@@ -295,7 +296,8 @@ fn remove_superseded(culprits: &mut Vec<Culprit>) {
     });
 }
 
-/// Returns at most `room` steps for the `culprits`, one each. If there are too many, the remaining ones share one step.
+/// Returns one explanation step for each of the `culprits`, up to `room` steps. If there are more culprits than that, the
+/// ones that don't fit share one of the steps.
 fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.order_by_key(|it| it.action.role());
     let mut steps = Vec::new();

@@ -51,7 +51,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds a write together with the quorum that acknowledged it.
+    /// Adds the fact that `write` was acknowledged, with the number of answers that it needed. If it wasn't acknowledged,
+    /// adds why it failed instead.
     pub fn add_acknowledgment(&mut self, write: &OpRecord) {
         self.write = Some(write.op);
         let is_ok = write.is_acknowledged() && write.completed_event < Some(self.end);

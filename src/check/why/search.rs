@@ -209,7 +209,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Lists the unchanged settings that decided something in the request.
+    /// Lists the settings that still have their default value but may have decided the request's result, such as a
+    /// time-out. Each comes with another value for a fork to try.
     fn deciding_defaults(&self, system: System) -> Option<Vec<DecidingDefault>> {
         let request = self.request()?;
         let (event, mut all) = (self.run.command_of(request.op)?.event, Vec::new());

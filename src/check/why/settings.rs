@@ -19,14 +19,15 @@ pub(crate) enum Parameter {
 /// Where a setting's value came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// It was set before the first request, and differs from the preset's value.
+    /// The setting was changed from the preset's value before the first request.
     Setup,
     Command,
     /// The setting still has the preset's value, and that value decided something in the request being explained.
     Preset,
 }
 
-/// A parameter's value in the run, and the one that a fork puts back.
+/// A setting that an explanation tests as a cause: its value in the run (`after`), and the value that a fork restores
+/// (`before`).
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Adjustment {
     pub parameter: Parameter,
@@ -85,8 +86,8 @@ impl Adjustment {
         }
     }
 
-    /// Returns true if the sentence for `fact` already states this setting's value, so that the setting needs no step of
-    /// its own. An N, R or W that was changed during the run still gets its own step.
+    /// Returns true if the explanation's sentence for `fact` already states this setting's value, so that the explanation
+    /// needs no separate step for the setting. An N, R or W that was changed during the run still gets its own step.
     pub(super) fn is_told_by(&self, fact: &Fact) -> bool {
         use QuorumCount::{R, W};
         match (self.parameter, fact) {

@@ -86,7 +86,7 @@ impl Evidence {
     }
 }
 
-/// Returns whether a request succeeded, and whether it was stale.
+/// Returns (whether the request succeeded, whether it was a stale read).
 fn ending(ledger: &Ledger, op: OpId) -> (bool, bool) {
     let is_ok = ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Ok));
     (is_ok, missed_by(ledger, op, None).is_some())
@@ -115,8 +115,9 @@ impl Candidates<'_> {
         });
     }
 
-    /// Returns a change that raises `request`'s R or W just enough for a shopper's put and reload to overlap. Returns
-    /// `None` if that isn't above `needed`, or if stand-ins answered, since no quorum then guarantees an overlap.
+    /// Returns a change that raises `request`'s R or W just enough for the quorums of a shopper's put and reload to
+    /// overlap. Returns `None` if the new R or W wouldn't exceed `needed`. Also returns `None` if stand-ins answered, since
+    /// no quorum then guarantees an overlap.
     pub fn overlapping(&self, request: &OpRecord, needed: u8) -> Option<Change> {
         let quorum = self.policy.quorum;
         let other = quorum.count(if request.is_write() { quorum.r } else { quorum.w });

@@ -15,10 +15,10 @@ use std::rc::Rc;
 /// One numbered step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The trace event that shows it best.
+    /// The trace event that best shows the step's fact.
     pub event: u32,
     pub at: SimTime,
-    /// The nodes or the client that it happened to. Never empty.
+    /// The nodes or the client that the step's fact happened to. Never empty.
     pub places: Vec<Endpoint>,
     pub fact: Fact,
     /// A change that prevents this step and gives another answer.
@@ -54,11 +54,11 @@ pub(crate) enum Counted {
     Dw,
     /// The leader acknowledged the write alone, because semi-synchronous replication had timed out.
     LeaderAlone,
-    /// A change of members added this many nodes to W.
+    /// A membership change that was under way raised W by this many nodes.
     Pending(u8),
 }
 
-/// What the forks say about a step.
+/// Whether the forks confirm a step of an explanation as a cause, refute it, or leave that open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
     /// A fork without the step's cause gives another answer, or a much faster one.
@@ -101,8 +101,8 @@ impl Step {
         self.source.as_ref()?.reason.as_deref()
     }
 
-    /// Returns true if the step only gives context. Either forks refuted it, or it's unconfirmed and isn't the rule or
-    /// decision behind the answer.
+    /// Returns true if the step only gives context and isn't a cause of the answer. That is so if forks refuted the step,
+    /// or if it's unconfirmed and isn't the rule or decision behind the answer.
     pub fn is_background(&self) -> bool {
         match self.standing {
             _ if self.proof.is_some() => false,
@@ -313,7 +313,7 @@ pub enum Fact {
     Suspected(NodeId),
     /// A fault, an operator's action or an initial value.
     Commanded(Rc<Command>),
-    /// This rule wasn't in force.
+    /// This rule was switched off, as in "anti-entropy was off".
     Without(Rule),
     /// Several faults overlapped. This is the last resort, if no fork confirms a single step.
     OverlappingFaults,
@@ -333,7 +333,7 @@ pub enum Fact {
     },
     /// The leader answered a read.
     FromLeader {
-        /// Whether the read had asked for the leader.
+        /// Whether the client had asked for a read from the leader.
         is_strong: bool,
     },
     /// The step's node couldn't confirm its term for a strongly consistent read.
@@ -373,7 +373,7 @@ pub enum Fact {
     },
     /// Semi-synchronous replication timed out on this write, and the leader acknowledged it alone.
     WaitedInVain(OpId),
-    /// The step's wiped nodes got their data back from this single leader.
+    /// The step's nodes had been wiped, and got their data back from `leader`, the cluster's single leader.
     Refilled {
         leader: NodeId,
     },
@@ -387,7 +387,7 @@ pub enum Fact {
     PassedOn,
     /// The step's nodes weren't replicas yet when the write was made.
     NewReplica,
-    /// This put took out items that a merge brought back.
+    /// This put removed items from the cart, and a merge of siblings later brought them back.
     Removed(OpId),
     /// This write replaced siblings.
     Merged(OpId),
@@ -412,7 +412,7 @@ pub enum Fact {
     FixedList,
     /// Under a single leader, every node is a replica.
     FullCopies,
-    /// A change of members left the key on the step's nodes.
+    /// The key's replicas are still the step's nodes: a membership change didn't move the key.
     Unmoved,
     /// The step's nodes stay the replicas until a change of members has moved the data.
     ChangeUnderWay,
@@ -459,6 +459,6 @@ pub enum Obstacle {
     Lost,
     Late,
     Held,
-    /// The peer suspected the step's nodes, and sent nothing.
+    /// The peer believed that the step's nodes were down, so it sent them nothing.
     Suspected,
 }

@@ -13,12 +13,13 @@ use crate::time::SimDuration;
 
 /// A message is slow if it takes more than this many times its link's mean latency.
 const SLOW: u64 = 3;
-/// The most other causes that a reply's explanation may have and still explain why the request had to wait.
+/// An explanation says why a request had to wait only if it shows at most this many other causes, or if the question is
+/// about the delay.
 const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
     /// Adds a successful request's longest wait to the explanation, unless it was a wait for a message of ordinary speed.
-    /// Any other failed connection that took equally long is added too.
+    /// Also adds each of the request's failed connection attempts that took just as long.
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
@@ -81,8 +82,8 @@ impl<'a> Candidates<'a> {
         slow
     }
 
-    /// Returns true if the explanation can also say why the request was slow. A stale read or many other causes take
-    /// priority, unless the question is about the delay.
+    /// Returns true if the explanation should also say why the request was slow. It always should if the question is about
+    /// the delay. Otherwise it shouldn't if it explains a stale read, or already shows more than `OTHER_CAUSES_MAX` causes.
     fn has_room_for_wait(&self) -> bool {
         let all = self.list.iter();
         let told = all.filter(|it| it.relevance == Relevance::Shown && !it.step.is_background());
@@ -120,8 +121,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Adds a step for the last answer from another data center in `path`, the chain of events that led to `request`'s
-    /// reply.
+    /// Adds a step to the explanation for the last answer that the coordinator got from another data center. Searches
+    /// `path`, the chain of events that led to `request`'s reply.
     fn add_distance(
         &mut self,
         request: &OpRecord,
@@ -173,7 +174,8 @@ impl<'a> Candidates<'a> {
         by_number(silent.collect())
     }
 
-    /// Adds the round trips that a read spent on replicas that were behind. Returns whether there were any.
+    /// Adds a step to the explanation for the extra round trips that a read needed because replicas were behind. Returns
+    /// true if it needed any.
     pub fn add_extra_rounds(&mut self, read: &OpRecord) -> bool {
         let (mut first, mut digests_differed, mut repaired) = (None, false, Vec::new());
         for (event, node, note) in self.notes(read.invoked_event..self.decided_at(read)) {

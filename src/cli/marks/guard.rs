@@ -56,8 +56,9 @@ fn titles(sheet: &[u8]) -> &[u8] {
     sheet.trim_ascii_start().split(|it| matches!(it, b'\r' | b'\n')).next().unwrap_or_default()
 }
 
-/// Returns true if one shell pattern could have matched both `path` and one of the `given` inputs. With `-o *.txt`, the
-/// first match becomes the output file. That file may be the hand-in of a student who forgot the link.
+/// Returns true if one shell pattern could have matched both `path` and one of the `given` inputs. This guards against `-o
+/// *.txt`, where the shell's first match becomes the output file. That would overwrite a student's hand-in, which may not
+/// look like one if the student forgot to include the link.
 fn is_sibling(path: &Path, given: &[PathBuf]) -> bool {
     let is_alike = |it: &PathBuf| {
         it.is_file() && folder_of(it) == folder_of(path) && it.extension() == path.extension()

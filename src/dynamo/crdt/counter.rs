@@ -49,7 +49,8 @@ impl Column {
 #[derive(Clone, Copy, Debug)]
 struct Increment {
     write: OpId,
-    /// How many increments all columns had before this one. With a leader, that's its position in the log.
+    /// The number of increments in all columns before this increment. With a leader, that's this increment's position in
+    /// the log.
     position: u64,
     before: Column,
 }
@@ -59,7 +60,7 @@ pub(crate) struct Counter {
     rule: CounterRule,
     columns: BTreeMap<Actor, Column>,
     /// Each column's last increments, oldest first. They serve as a leader's log, and let the checkers tell apart two
-    /// increments with the same version. Empty under Riak's rule, whose merge can mix two histories of a column.
+    /// increments with the same version. Empty under Riak's rule, because its merge can mix two histories of a column.
     recent: BTreeMap<Actor, Rc<[Increment]>>,
 }
 

@@ -27,12 +27,12 @@ pub const WINDOW: u16 = 1000;
 /// assumed at the first heartbeat. It errs on the long side, because a false suspicion costs more than a late
 /// one.
 pub const LONGEST_INTERVAL: SimDuration = SimDuration::from_ms(2000);
-/// `phi_convict_threshold` in `cassandra.yaml`.
+/// The suspicion level above which a peer counts as down. It matches `phi_convict_threshold` in `cassandra.yaml`.
 pub const THRESHOLD: u16 = 8;
 /// If a node itself pauses for longer than this, it convicts no peers until it has run this long again.
 pub const LONGEST_LOCAL_PAUSE: SimDuration = SimDuration::from_s(5);
 
-/// The number of intervals per shared chunk.
+/// The number of heartbeat intervals in each chunk that clones of an `ArrivalWindow` share.
 const PIECE: usize = 64;
 /// A window's fixed overhead, in 8-byte words.
 const OWN_WORDS: usize = 16;
@@ -41,9 +41,9 @@ const OWN_WORDS: usize = 16;
 /// so full chunks are shared and only the newest one is copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ArrivalWindow {
-    /// Full chunks, oldest first.
+    /// The full chunks of heartbeat intervals, oldest first.
     pieces: VecDeque<Rc<Vec<u64>>>,
-    /// The chunk being filled.
+    /// The newest heartbeat intervals, which don't fill a chunk yet.
     newest: Vec<u64>,
     /// The number of intervals evicted from the front of the window.
     gone: u16,

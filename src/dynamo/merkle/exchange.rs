@@ -15,9 +15,9 @@ use std::rc::Rc;
 pub enum TreeQuestion {
     /// Asks for the hash of a tree node.
     Hash {
-        /// 0 for the root.
+        /// The tree node's level, where 0 is the root.
         level: u8,
-        /// The zero-based index within the level.
+        /// The tree node's zero-based index within its level.
         index: u32,
     },
     /// Asks for the keys in a leaf and their hashes.
@@ -63,9 +63,9 @@ impl MerkleTree {
 /// A tree node whose hashes have been compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Compared {
-    /// 0 for the root.
+    /// The tree node's level, where 0 is the root.
     pub level: u8,
-    /// The zero-based index within the level.
+    /// The tree node's zero-based index within its level.
     pub index: u32,
     /// The hash in the other replica's tree.
     pub remote: u64,

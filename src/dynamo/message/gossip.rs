@@ -18,7 +18,7 @@ pub struct Heartbeat {
 
 pub type EndpointState = (NodeId, Heartbeat);
 
-/// A summary of a view: its version and a hash of the nodes it's waiting for.
+/// A summary of a membership view: its version, and a hash of the nodes that its current change is still waiting for.
 pub type RingDigest = (RingVersion, u32);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,13 +37,13 @@ pub enum GossipMessage {
         wanted: Vec<NodeId>,
         /// The digest from the `Syn`.
         ring: RingDigest,
-        /// The sender's view, if the receiver's differs.
+        /// The sender's membership view, if the receiver's differs.
         view: Option<Rc<MembershipView>>,
     },
     /// Sends the state that the `Ack` requested.
     Ack2 {
         newer: Vec<EndpointState>,
-        /// The sender's view, if the receiver's differs.
+        /// The sender's membership view, if the receiver's differs.
         view: Option<Rc<MembershipView>>,
     },
     /// Broadcasts a ring change.

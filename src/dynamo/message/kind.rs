@@ -72,10 +72,10 @@ message_kinds! {
     /// A request to remove a tombstone.
     Reap: Repair, "reap", "purge request", "purge";
     ForwardAck: Reply, "heard", "receipt";
-    /// The leader's identity and data.
+    /// A node announces that it's the leader, and sends its data.
     LeaderAnnounce: Request, "lead", "leadership announcement";
     LeaderAnnounceAck: Reply, "lead-done", "confirmation";
-    /// A node asks to follow.
+    /// A node asks to become a leader's follower, and requests the leader's data.
     FollowRequest: Request, "follow", "data request";
     /// A node starts a term and asks for a promise.
     TakeOver: Request, "take-over", "new term";

@@ -64,8 +64,9 @@ impl ClientRequest {
         self.update().is_some() && policy.counter_rule() == Some(CounterRule::HigherVersion)
     }
 
-    /// Returns the ID by which nodes recognize a repeat of this request. A plain put's retries share one ID. With an
-    /// intent, each attempt has its own, so a retry runs again but a duplicated message doesn't.
+    /// Returns the ID by which nodes recognize a repeat of this request. A plain put's retries share one ID. A request with
+    /// an `intent`, such as a conditional put, gets a new ID for each attempt, so a retry runs again but a duplicated
+    /// message doesn't.
     pub(crate) fn write_id(&self) -> OpId {
         if self.intent.is_some() { self.op.with_attempt(self.attempt) } else { self.op }
     }

@@ -54,8 +54,8 @@ impl Node {
         self.ask_for_what_is_missing(policy);
     }
 
-    /// Makes a follower fetch its missing data from the leader once it's running. Does nothing on a detached node,
-    /// which follows no leader.
+    /// Makes a follower fetch its missing data from the leader as soon as the follower is running. Does nothing on a
+    /// detached node, which follows no leader.
     pub fn ask_for_what_is_missing(&mut self, policy: &Policy) {
         let is_follower = !self.leads() && !self.leadership.is_detached();
         if policy.topology == Topology::SingleLeader && is_follower {

@@ -20,8 +20,8 @@ impl Node {
         self.store.handed_over_key(key).is_some_and(|key| !self.is_replica(key, n))
     }
 
-    /// Reviews the keys that this node has handed over. It serves a key again if it has become that key's replica again,
-    /// and drops them all if it has left the cluster.
+    /// Reviews the copies that this node has handed over but still stores. If the node has left the cluster, it drops them
+    /// all. Otherwise it resumes serving each key for which it has become a replica again.
     pub(super) fn review_leftovers(&mut self, env: Env<'_>, effects: &mut Effects) {
         for key in self.store.handed_over().collect::<Vec<Key>>() {
             if self.has_left() {

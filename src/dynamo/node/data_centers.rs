@@ -13,13 +13,14 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
 
-/// Returns what the request needs from each data center, or `None` if any replica counts.
+/// Returns how many answers the request needs from each data center, or `None` if it doesn't matter which data centers the
+/// answers come from.
 pub(super) fn center_quorum(env: Env<'_>, request: &ClientRequest) -> Option<Box<CenterQuorum>> {
     let (centers, policy) = (env.cluster.data_centers.as_ref()?, &env.cluster.policy);
     CenterQuorum::of(centers, request.counts_by(policy), request.level(policy))
 }
 
-/// Returns a write's quorum by data center, and how many extra answers it needs for `besides`, the nodes that are
+/// Returns a write's quorum by data center, and how many extra answers the write needs because the nodes in `besides` are
 /// gaining or losing the key.
 pub(super) fn with_pending(
     env: Env<'_>,
@@ -53,8 +54,8 @@ impl Node {
         }
     }
 
-    /// Returns the replicas that count for a read, nearest first. With `needed`, returns only as many as must
-    /// answer.
+    /// Returns the replicas in `plan` whose answers count toward a read's quorum, nearest first. If `needed` is given,
+    /// returns only as many as must answer.
     pub(super) fn nearest_replicas(
         &self,
         env: Env<'_>,
@@ -101,7 +102,8 @@ impl Node {
         }
     }
 
-    /// Sends one copy of a write for all these replicas, which share a remote data center.
+    /// Sends a write to `others`, the replicas in one remote data center, as a single message. One of them receives it and
+    /// relays it to the rest.
     #[cold]
     fn send_through_relay(
         &self,

@@ -26,7 +26,8 @@ pub(super) struct PendingReap {
 }
 
 impl Node {
-    /// Reads the context for a delete (`riak_kv_delete:delete/8` without a vector clock).
+    /// Starts the read that a delete makes first to get its context, as Riak's `riak_kv_delete:delete/8` does when given no
+    /// vector clock.
     pub(super) fn read_first(
         &mut self,
         env: Env<'_>,
@@ -70,8 +71,8 @@ impl Node {
         self.ask_for_copies(env, (request, part), plan, false, effects);
     }
 
-    /// Continues a delete with the context it read. If the key is missing or already deleted, replies without
-    /// writing.
+    /// Continues a delete after its initial read, using the clock of `record` as the context. If the key is missing or
+    /// already deleted, replies without writing.
     pub(super) fn has_read_first(
         &mut self,
         env: Env<'_>,
@@ -122,8 +123,9 @@ impl Node {
         true
     }
 
-    /// Tells the primaries to remove a tombstone if it's all they hold. Does nothing during a membership change,
-    /// because an older copy may be in flight. Also does nothing if N has grown since the read began.
+    /// Tells the primaries to purge a tombstone, if the read `op` found that they hold nothing else for the key. Does
+    /// nothing during a membership change, because an older copy may be in flight. Also does nothing if N has grown since
+    /// the read began.
     pub(super) fn reap(&self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let policy = &env.cluster.policy;
         let forgets = policy.forgets_tombstones() && self.view.is_settled();
@@ -181,7 +183,8 @@ impl Node {
         }
     }
 
-    /// Returns true if the tombstone is unchanged and no membership change is in progress.
+    /// Returns true if the tombstone `found` may be purged: it's still this node's copy of the key, and no membership
+    /// change is in progress.
     fn holds_to_reap(&self, key: KeyId, found: &Record) -> bool {
         let here = self.store.get(key, Replica::own(self.id));
         self.view.is_settled() && here.is_some_and(|here| here.same_as(found))

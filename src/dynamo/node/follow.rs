@@ -14,7 +14,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::{Record, TAKEN_MAX};
 use std::rc::Rc;
 
-/// The leader's identity and the sender's copies.
+/// The contents of a message that tells a node who the leader is. It also carries the sender's copies.
 struct LeaderAnnouncement<'a> {
     leader: NodeId,
     term: u32,
@@ -22,7 +22,8 @@ struct LeaderAnnouncement<'a> {
     asked: Option<u32>,
     /// The sender's copies, sorted by key.
     copies: &'a [(Key, Rc<Record>)],
-    /// The first copy that the receiver missed, for each key whose copy lists only its latest writes. Sorted by key.
+    /// For each key whose copy lists only its latest writes, the first copy of that key that the receiver missed. Sorted by
+    /// key.
     first_missed: &'a [(Key, Rc<Record>)],
 }
 
@@ -31,8 +32,8 @@ impl LeaderAnnouncement<'_> {
         find(self.copies, key)
     }
 
-    /// Returns the copy in which to look for the receiver's writes to the key: the first one that it missed, or else
-    /// the sender's current one.
+    /// Returns the copy of `key` that the receiver should search for its own writes: the first copy that the receiver
+    /// missed, or else the sender's current copy.
     fn oldest_copy_of(&self, key: KeyId) -> Option<&Rc<Record>> {
         find(self.first_missed, key).or_else(|| self.copy_of(key))
     }

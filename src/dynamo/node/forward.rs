@@ -20,26 +20,26 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forwarded {
     pub(crate) request: Rc<ClientRequest>,
-    /// The current target.
+    /// The node that the request was last forwarded to.
     to: NodeId,
-    /// Earlier targets that failed.
+    /// The nodes that the request was forwarded to earlier, and that failed.
     tried: Vec<NodeId>,
-    /// When the current target times out, assuming the connection succeeded.
+    /// When the node that the request was last forwarded to times out, assuming the connection to it succeeded.
     until: SimTime,
 }
 
 impl Forwarded {
-    /// Returns the current target.
+    /// Returns the node that the request was last forwarded to.
     pub fn to(&self) -> NodeId {
         self.to
     }
 
-    /// Returns all targets so far, including the current one.
+    /// Returns every node that the request has been forwarded to, including the latest.
     pub fn tried(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.tried.iter().copied().chain([self.to])
     }
 
-    /// Returns when the current target times out, assuming the connection succeeded.
+    /// Returns when the node that the request was last forwarded to times out, assuming the connection to it succeeded.
     pub fn until(&self) -> SimTime {
         self.until
     }
@@ -72,8 +72,9 @@ impl Node {
         }
     }
 
-    /// Forwards a request. If another node forwarded it here, the two nodes disagree about the ring, so this
-    /// node sends back its view. Each request is forwarded only once per ring version, to prevent loops.
+    /// Forwards a request to the node `to`. If another node forwarded it here, the two nodes disagree about the ring, so
+    /// this node sends that node its own view of the ring. Each request is forwarded only once per ring version, to prevent
+    /// loops.
     pub(super) fn forward(
         &mut self,
         env: Env<'_>,
@@ -210,8 +211,8 @@ impl Node {
         self.coordinate(env, client, &known.request, &tried, effects);
     }
 
-    /// Refuses a request without executing it. A forwarded request's refusal goes to the forwarder. If
-    /// another node may have started the request, the outcome is unknown and that node answers the client.
+    /// Refuses a request without executing it. A forwarded request's refusal goes to the forwarder. If another node may
+    /// have started the request, the outcome is unknown, and answering the client is left to that other node.
     pub(super) fn refuse(
         &self,
         env: Env<'_>,

@@ -19,7 +19,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The number of seeds. The only seed is the member with the lowest id.
+/// The number of gossip seed nodes. The only one is the member with the lowest ID.
 const SEEDS: u64 = 1;
 
 /// A peer's latest heartbeat and arrival history.

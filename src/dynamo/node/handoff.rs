@@ -12,7 +12,7 @@ use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The maximum number of times the retry interval doubles after rounds without progress.
+/// The most times that the interval between handoff rounds doubles after rounds without progress.
 pub(super) const DOUBLINGS_MAX: u8 = 2;
 
 impl Node {

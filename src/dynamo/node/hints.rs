@@ -59,8 +59,8 @@ impl Node {
         true
     }
 
-    /// Stores hints for the suspected primaries that the write skips. If W is `any`, such a hint meets the quorum at
-    /// once.
+    /// Stores hints for the suspected primaries that the write skips. If W is `any`, one such hint is enough to meet the
+    /// quorum at once.
     pub(super) fn keep_hints_for_absent(
         &mut self,
         env: Env<'_>,
@@ -145,8 +145,8 @@ impl Node {
         }
     }
 
-    /// Sends hints to all trusted targets. A departed node isn't told about recoveries, so it tries every
-    /// target.
+    /// Sends hints to every target that this node believes is up. A node that has left the cluster isn't told when peers
+    /// recover, so it tries every target.
     pub(super) fn replay_all_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let mut targets: Vec<NodeId> = self.store.hints().targets().collect();
         targets.retain(|target| {

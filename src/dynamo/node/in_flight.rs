@@ -24,8 +24,8 @@ pub struct RequestInFlight {
     pub view: Rc<MembershipView>,
 }
 
-/// Returns the quorum for one phase of a request. The reads that a delete makes ignore the write quorum that the request
-/// sets for itself.
+/// Returns the quorum for one phase of a request. A delete may read before and after it writes, and those reads ignore any
+/// write quorum that the request specifies.
 pub(super) fn required_of(request: &ClientRequest, part: Part, policy: &Policy) -> Required {
     let quorum = request.counts_by(policy);
     match part {

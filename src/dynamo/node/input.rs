@@ -32,7 +32,8 @@ pub enum Timer {
     Reap(KeyId),
     /// The end of a value's time to live, by the node's wall clock.
     Expiry,
-    /// The single leader's time-out for acknowledgements.
+    /// The end of a single leader's wait for followers to acknowledge a write. If the write is still unacknowledged, the
+    /// leader turns semi-sync off.
     SemiSync,
     /// The time-out after which unreachable peers count as down. Peers that became unreachable together share the
     /// timer's number.
@@ -127,7 +128,7 @@ pub enum Effect {
     Note(Note),
     /// Queues a write to the node's own store, and reports [`Input::Served`] unless the queue drops it.
     Queue(Rc<OwnWrite>),
-    /// Gives the reason for the note just before it.
+    /// Gives the reason for the `Note` effect that comes just before this effect.
     #[expect(private_interfaces, reason = "reasons are no promise")]
     Because(Reason),
 }

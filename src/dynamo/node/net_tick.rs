@@ -82,7 +82,7 @@ impl Node {
         self.arm_net_tick(effects);
     }
 
-    /// Starts the time-out for unreachable members that have none, and stops watching former members.
+    /// Starts the time-out for each unreachable member that has no time-out running, and stops watching former members.
     pub(super) fn arm_net_tick(&mut self, effects: &mut Effects) {
         let timer = self.volatile.outages.timers;
         for (peer, outage) in &mut self.volatile.outages.by_peer {
@@ -106,7 +106,7 @@ impl Node {
         }
     }
 
-    /// Marks the peers as down that were unreachable for the whole time-out.
+    /// Marks the peers that `timer` was running for as down, because they stayed unreachable for the whole time-out.
     pub(super) fn net_tick_overdue(&mut self, env: Env<'_>, timer: u32, effects: &mut Effects) {
         for peer in self.volatile.outages.peers_of(timer).collect::<Vec<_>>() {
             self.volatile.outages.by_peer.insert(peer, Outage::Noticed);

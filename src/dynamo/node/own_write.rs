@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnWrite {
     pub(crate) request: Rc<ClientRequest>,
-    /// The nodes that failed to take the request before.
+    /// The nodes that the request was forwarded to earlier, without success.
     pub(super) tried: Vec<NodeId>,
 }
 

@@ -77,8 +77,8 @@ impl Node {
 }
 
 impl RequestInFlight {
-    /// Returns which replicas had answered when the coordinator gave up, and which hadn't. `awaits_term` says that a
-    /// leader is still confirming its term for this read.
+    /// Returns which replicas had answered when the coordinator gave up, and which hadn't. `awaits_term` is true if the
+    /// coordinator is a leader that is still confirming its term for this read.
     pub(super) fn reason_to_give_up(&self, awaits_term: bool) -> Reason {
         let (needed, filled) = self.progress();
         let goal = match self.coordination {

@@ -167,7 +167,7 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Dispatches the queued requests again.
+    /// Takes the requests that were queued until the key had a leader, and starts coordinating each of them again.
     pub(super) fn begin_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
         for Waiting { request, until } in std::mem::take(&mut tenure.waiting) {
@@ -361,8 +361,8 @@ impl Node {
         group
     }
 
-    /// Returns true if `nodes` are a majority of the key's replicas. During a membership change they must be
-    /// a majority on both rings, so that they overlap any majority on either.
+    /// Returns true if `nodes` are a majority of the key's replicas. During a membership change they must be a majority on
+    /// both the old and the new ring, so that they overlap any majority on either ring.
     pub(super) fn is_majority(&self, key: Key, n: u8, nodes: &[NodeId]) -> bool {
         let other = self.view.change.as_ref().map(|change| &change.other);
         [Some(&self.view.ring), other].into_iter().flatten().all(|ring| {

@@ -23,11 +23,11 @@ pub(super) const DOUBLINGS_MAX: u8 = 5;
 /// The state of a node's outgoing transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Moves {
-    /// Keys still to be streamed, with their new owners.
+    /// The keys still to be streamed, each paired with a new owner that needs it.
     owed: BTreeMap<(KeyId, NodeId), Key>,
-    /// Keys whose current copy has been acknowledged.
+    /// The (key, new owner) pairs for which the new owner has acknowledged the key's current copy.
     moved: BTreeSet<(KeyId, NodeId)>,
-    /// Keys in flight.
+    /// The (key, new owner) pairs whose transfer is in flight.
     flying: BTreeSet<(KeyId, NodeId)>,
     /// The number of consecutive rounds without progress. `None` if no round is scheduled.
     rounds: Option<u8>,
@@ -122,9 +122,10 @@ impl Node {
         effects.note(Note::Forgot { key, replica: Replica::own(self.id) });
     }
 
-    /// Returns true if the node can tell which of its copies are stray: no peer is known to use a newer ring, or the
-    /// node has left and all are stray. Otherwise it must wait for the newer ring, even during an older change, or it
-    /// would send streamed keys back and both nodes would delete them.
+    /// Returns true if the node can tell which of its copies belong on other nodes (are stray). It can if no peer is known
+    /// to use a newer ring, or if it has left the cluster, which makes every copy stray. Otherwise it must wait for the
+    /// newer ring, even during an older change. Without that wait, it would send back the keys that were streamed to it,
+    /// and both nodes would delete them.
     fn knows_what_is_stray(&self) -> bool {
         self.view.version >= self.heard_of || self.has_left()
     }

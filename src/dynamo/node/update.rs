@@ -47,7 +47,8 @@ impl Node {
         }
     }
 
-    /// Returns the record to replicate, or `None` if there's nothing to remove.
+    /// Applies the request's set or counter update to the `local` copy, and returns the record to replicate. Returns `None`
+    /// for a remove that finds nothing to remove.
     fn apply_update(
         &mut self,
         env: Env<'_>,

@@ -61,9 +61,9 @@ pub(crate) enum DecisionStep {
 /// Why a transaction goes back to its first phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Restart {
-    /// A rival had a higher ballot. Holds the rival's request.
+    /// A rival transaction had a higher ballot. The ID is that of the rival's request.
     Overtaken(OpId),
-    /// The transaction has committed this put's unfinished proposal.
+    /// The transaction has committed an earlier put's unfinished proposal. The ID is that of the earlier put.
     Finished(OpId),
     /// These replicas lacked the last commit, and were sent it.
     Lagging(Rc<[NodeId]>),

@@ -10,7 +10,7 @@ pub(crate) enum Reason {
     Believed(RollCall),
     /// A node stopped waiting. It had also asked the nodes in `absent`, but had no answer from them.
     Heard(RollCall),
-    /// This node's crash lost a message.
+    /// A message was lost because this node crashed.
     Down(NodeId),
 }
 

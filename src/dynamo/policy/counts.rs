@@ -33,7 +33,8 @@ impl QuorumCount {
         }
     }
 
-    /// Returns the numbers and named levels that the user can choose from.
+    /// Returns the numbers and named levels that the user can choose from for this setting. `None` leaves the setting
+    /// unset.
     pub fn choices(self, policy: &Policy) -> Vec<Option<Level>> {
         let (quorum, now) = (policy.quorum, self.level(policy.quorum));
         let is_own = |level: Level| match (self, level) {

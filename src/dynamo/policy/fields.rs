@@ -265,10 +265,12 @@ words! {
     /// Whether the search for stand-ins can pick a node that's already in the preference list.
     #[derive(Default)]
     pub enum Repeats {
-        /// Skip the node, so that the list contains distinct machines (section 4.3).
+        /// The search for stand-ins skips nodes that are already in the preference list, so that the list contains distinct
+        /// machines (section 4.3).
         #[default]
         Skipped,
-        /// Reuse the node. One machine can be a primary and stand in for several others (`riak_core_apl`).
+        /// A stand-in may be a node that's already in the preference list. One machine can be a primary and stand in for
+        /// several others (`riak_core_apl`).
         Kept,
     }
 
@@ -389,10 +391,10 @@ words! {
     /// another node, because nothing was sent.
     #[derive(Default)]
     pub enum ClientRetry {
-        /// Give up. The request may still take effect.
+        /// The client gives up without retrying. The request may still take effect.
         #[default]
         None,
-        /// Retry on other nodes, once each. The request may take effect twice.
+        /// The client retries on other nodes, once each. The request may take effect twice.
         Silent,
     }
 }

@@ -28,7 +28,7 @@ impl fmt::Display for Offers {
 }
 
 impl Policy {
-    /// Returns how the cluster keeps counters, or `None` if it has none.
+    /// Returns the rule by which the cluster updates counters, or `None` if it doesn't support counters.
     pub(crate) fn counter_rule(&self) -> Option<CounterRule> {
         let rule = self.offers.counters?;
         match self.topology {

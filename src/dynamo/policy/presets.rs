@@ -178,7 +178,8 @@ impl Policy {
         (is_off && on != off && !self.has_leaders()).then_some(on)
     }
 
-    /// Extends a single leader's request time-out, so that users can see the ten-second semi-sync time-out.
+    /// Raises the request time-out to 30 s if the policy has a single leader. Requests then last long enough for users to
+    /// see the ten-second semi-sync time-out.
     #[must_use]
     pub fn watchable(self) -> Self {
         match self.topology {

@@ -23,7 +23,8 @@ pub struct CenterCopies {
 impl CenterCopies {
     pub(crate) const NONE: Self = Self { copies: [0; DATA_CENTERS_MAX], local: 0 };
 
-    /// Creates the split from each data center's N, which must be at least 1.
+    /// Creates the split of N among data centers. `each` has every data center's number of replicas, which must be at least
+    /// 1.
     pub(crate) fn new(each: impl Iterator<Item = u8>) -> Self {
         let mut new = Self::NONE;
         new.copies.iter_mut().zip(each).for_each(|(copies, n)| *copies = n);
@@ -124,8 +125,8 @@ impl CenterQuorum {
         self.needed[self.index(node)] > 0
     }
 
-    /// Requires one more answer for each of `nodes`, which are gaining or losing the key, unless its data center
-    /// needn't answer. Returns how many answers that adds.
+    /// Requires one more answer from the data center of each of `nodes`, which are gaining or losing the key. Skips a data
+    /// center that the request needs no answers from. Returns how many answers were added in all.
     #[cold]
     pub fn add_pending(&mut self, nodes: &[NodeId]) -> u8 {
         let before = total(self.needed);

@@ -276,7 +276,7 @@ impl GetQuorum {
         self.digests.iter().all(|(_, digest)| *digest == whole)
     }
 
-    /// Returns how many "not found" answers end the read.
+    /// Returns how many replicas must answer "not found" for the read to end with that result.
     fn not_found_limit(&self) -> u8 {
         let most = self.needed.max(self.primaries_needed);
         let unreachable = (self.n + 1).saturating_sub(most).max(1);

@@ -87,16 +87,16 @@ impl Level {
 /// A request's overrides of the cluster's quorum settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Needed {
-    /// R or W.
+    /// The request's own R or W: how many answers it waits for.
     pub answers: Option<Level>,
-    /// PR or PW.
+    /// The request's own PR or PW: how many of the answers must come from primaries.
     pub primaries: Option<Level>,
     /// The write's own DW: how many replicas must store it durably.
     pub stored: Option<Level>,
 }
 
 impl Needed {
-    /// Overrides only R or W.
+    /// Creates an override of a request's R or W, leaving its other quorum sizes at the cluster's values.
     pub const fn answers(level: Level) -> Self {
         Self { answers: Some(level), primaries: None, stored: None }
     }
@@ -149,7 +149,8 @@ impl Required {
         (asked > n).then_some(Shortfall::MoreThanN { n, asked })
     }
 
-    /// Raises the quorum during a membership change. `more` is the number of nodes that gain or lose the key.
+    /// Returns the quorum raised by `more`, for use during a membership change. `more` is the number of nodes that gain or
+    /// lose the key.
     #[must_use]
     pub fn with_more(self, more: u8) -> Self {
         let primaries = match self.primaries {
@@ -178,11 +179,11 @@ impl Required {
 /// The reason a request missed its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortfall {
-    /// Too few answers.
+    /// Fewer replicas answered than the quorum requires.
     Answers,
     /// Too few replicas are up for the key to have a leader, or for Paxos.
     Majority,
-    /// Too few primaries.
+    /// Too few of the key's primaries were available or answered to meet PR or PW.
     Primaries {
         filled: u8,
         /// How many primaries had to answer: PR or PW.

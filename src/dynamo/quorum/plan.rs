@@ -20,7 +20,7 @@ pub struct Replica {
 }
 
 impl Replica {
-    /// Creates a replica whose holder is the primary itself.
+    /// Creates a `Replica` for a primary that holds its own copy, with no stand-in.
     pub const fn own(node: NodeId) -> Self {
         Self { holder: node, primary: node }
     }

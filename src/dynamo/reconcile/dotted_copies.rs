@@ -41,8 +41,9 @@ fn siblings(
     kept
 }
 
-/// Returns true if `version` survives a merge of its `copy` with `other`. It doesn't if `other` has seen its dot but no
-/// longer holds it, unless the two clocks are equal, which indicates a reused dot.
+/// Returns true if `version`, a sibling in `copy`, survives a merge of `copy` with `other`. It's dropped if `other`'s clock
+/// includes its dot but none of `other`'s siblings has that dot. It survives anyway if the two copies' clocks are equal,
+/// which indicates a reused dot.
 fn is_open((copy, version): (&Record, &Version), other: &Record) -> bool {
     let Some(dot) = version.dot else { return true };
     !other.clock.contains(dot)
@@ -216,8 +217,8 @@ mod tests {
             }
         }
 
-        /// Checks reused dots and truncated clocks: reads don't depend on order, no sibling is superseded, at
-        /// least one version survives, and replicas converge.
+        /// Checks that, despite reused dots and truncated clocks, a read doesn't depend on the order of its answers, no
+        /// sibling is superseded, at least one version survives, and replicas converge.
         #[test]
         fn copies_converge_despite_reused_dots(
             acts in prop::collection::vec(with_restored(), 1..16),

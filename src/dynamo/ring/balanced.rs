@@ -52,7 +52,7 @@ fn upper(bits: u128) -> u64 {
 /// Identifies nodes that are balanced together: their data center, and their rack if each rack there holds one copy.
 type GroupId = (u8, Option<usize>);
 
-/// Returns the group that the node is balanced in, and how many copies of each key that group holds.
+/// Returns the group of nodes whose loads are balanced against `node`'s, and how many copies of each key that group holds.
 fn group_of(policy: &Policy, centers: Option<&DataCenters>, node: NodeId) -> (GroupId, usize) {
     let Some(centers) = centers else {
         let n = if policy.topology == Topology::SingleLeader { 1 } else { policy.quorum.n };

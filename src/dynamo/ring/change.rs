@@ -122,7 +122,8 @@ fn counts(tokens: &[Token], members: &[NodeId]) -> Vec<(NodeId, u32)> {
     members.iter().map(|node| (*node, count(*node))).collect()
 }
 
-/// Counts the node's tokens that are fewer than `apart` positions from `at`.
+/// Counts the tokens of `node` that are fewer than `apart` places before or after the token at index `at`, not counting
+/// that token.
 fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
     let count = tokens.len();
     let reach = apart.saturating_sub(1).min(count.saturating_sub(1) / 2);
@@ -130,7 +131,7 @@ fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
     near.filter(|place| tokens[*place].owner == node).count()
 }
 
-/// Picks an element using the upper 64 bits of `draw`.
+/// Picks an element of `from` at random, using the upper 64 bits of the random number `draw`.
 fn pick(draw: u128, from: &[usize]) -> Option<usize> {
     let place = narrow::<usize>(((draw >> 64) * from.len() as u128) >> 64);
     from.get(place).copied()

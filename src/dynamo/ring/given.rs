@@ -41,7 +41,7 @@ impl GivenRing {
         (high * self.size() + ((low * self.size()) >> 64)) >> 64
     }
 
-    /// Returns the number of a token's or key's position.
+    /// Converts a token's or key's `Position` to the number that it has on the given ring.
     pub(crate) fn number_at(&self, position: Position) -> i64 {
         // A ring has at most 2^64 numbers.
         self.from.wrapping_add_unsigned(narrow(self.steps_to(position)))
@@ -90,7 +90,8 @@ impl GivenRing {
         Some(numbers.iter().map(|number| self.position(*number)))
     }
 
-    /// Builds the initial ring. Without given tokens, the nodes are evenly spaced and the first is at `from`.
+    /// Builds the initial ring from the nodes' given tokens. If no tokens are given, the nodes are evenly spaced, and the
+    /// first sits at `self.from`, the ring's lowest number.
     pub(crate) fn ring(&self, nodes: &[Rc<str>]) -> Ring {
         let mut tokens = Vec::with_capacity(nodes.len());
         for (id, name) in (0..).zip(nodes) {

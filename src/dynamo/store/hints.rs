@@ -40,7 +40,7 @@ impl HintLife {
         self.end(grace).is_none_or(|end| now < end)
     }
 
-    /// Returns when the hint expires, if it does.
+    /// Returns when the hint expires, or `None` if it never does. `grace` is the current tombstone grace period.
     pub(crate) fn end(self, grace: Option<SimDuration>) -> Option<SimTime> {
         [self.grace, grace].into_iter().flatten().min().map(|grace| self.kept_at + grace)
     }
@@ -59,7 +59,8 @@ pub struct Hints {
     queues: Vec<Queue>,
     /// How many hints the node has ever stored, including those since removed.
     kept: u64,
-    /// The ring, N and `kept` at the last search for stray hints, whose target is no longer a replica of their key.
+    /// The ring, N and `kept` as they were at the last search for stray hints. A hint is stray if its target is no longer a
+    /// replica of its key.
     searched: Option<(Rc<Ring>, u8, u64)>,
 }
 
@@ -213,7 +214,8 @@ impl Hints {
         self.delivered_of_first(usize::MAX, target, key, record)
     }
 
-    /// Works like [`Self::delivered`], for a hint that [`Self::send_first`] sent.
+    /// Removes an acknowledged hint that [`Self::send_first`] sent with the same `count`, and returns true if it existed.
+    /// Unlike [`Self::delivered`], it searches only where such a hint can be.
     pub(crate) fn delivered_of_first(
         &mut self,
         count: usize,

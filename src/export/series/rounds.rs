@@ -59,9 +59,9 @@ fn rounds_of_requests(trace: &[TraceEvent], ledger: &Ledger) -> BTreeMap<OpId, V
     all
 }
 
-/// Returns a pair for each round: the trace event at which the round's picture ends, and the messages of later rounds,
-/// which the picture hides. A picture ends before any hidden message arrives, so a slow message of its own round may still
-/// be in flight.
+/// Returns a pair for each of the request's rounds of messages: the trace event at which the round's picture ends, and the
+/// messages of later rounds, which the picture hides. A picture ends before any hidden message arrives, so it may show a
+/// slow message of the pictured round still in flight.
 fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     let cut = |at: usize| {
         let later = rounds.iter().skip(at + 1).flatten();
@@ -74,8 +74,8 @@ fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     (0..rounds.len().max(1)).map(cut).collect()
 }
 
-/// Returns one picture (`Shot`) for each round of messages of the requests among `steps`, in time order. Each picture comes
-/// with the messages to hide: those of the request's later rounds.
+/// Splits each request among `steps` into rounds of messages, and returns one picture (`Shot`) per round, in time order.
+/// Each picture comes with the messages to hide, which are those of the request's later rounds.
 pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
     let (trace, first_event) = (history.trace(), steps[0].event(history));
     let ledger = Ledger::of(trace);

@@ -105,7 +105,7 @@ impl Shot {
         Self { key: Some(key), ..Self::new(Position::Event(event.number), event.at, REST) }
     }
 
-    /// Moves the run to this moment, and selects the request's key.
+    /// Moves `run` to this shot's moment, selects the shot's key if it has one, and returns the view to draw.
     pub fn view<'a>(&self, run: &'a mut History, selection: &'a mut Selection) -> View<'a> {
         if let Some(key) = self.key {
             selection.key = Rc::clone(run.edge_world().names().key(key));
@@ -178,7 +178,7 @@ impl Film {
     }
 
     /// Adds an animation's frames strictly between `from` and `to`. A long gap gets a limited number of frames, unless
-    /// `is_busy` is true.
+    /// `is_busy` is true. Returns `None` if the animation would get too long.
     fn pass(&mut self, from: SimTime, to: SimTime, is_busy: bool) -> Option<()> {
         let gap = to.since(from).as_us();
         let least = if is_busy { gap / BUSY_FRAME_US } else { 0 };

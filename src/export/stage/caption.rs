@@ -84,7 +84,7 @@ pub(super) fn draw(
     }
 }
 
-/// Returns the largest font size at which the text fits, and its lines.
+/// Returns the largest font size at which `text` fits the caption, and the text wrapped into lines of width `room`.
 fn fitted(text: &str, unit: i32, room: i32) -> (i32, Vec<String>) {
     let sized = SIZES.map(|(share, most)| (unit * share / 100, most));
     let fits = |(size, most): &(i32, usize)| wrapped(text, *size, room).len() <= *most;

@@ -104,7 +104,7 @@ impl Card {
         }
     }
 
-    /// Returns the color of a text.
+    /// Returns the color of text that has this `role`.
     pub fn ink(&self, role: &str) -> Color {
         let colors = self.colors;
         match role.parse().unwrap_or(Role::Ink) {

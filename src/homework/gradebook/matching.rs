@@ -227,8 +227,9 @@ impl<'a> Index<'a> {
     }
 }
 
-/// Finds the column of group names: the one with the most cells that match a Moodle folder's name. In Moodle's
-/// worksheet, it comes before the column `marks`.
+/// Returns the index of the gradebook's column of group names. Of the columns that could hold groups, it picks the one with
+/// the most cells that match a Moodle folder's name. In Moodle's worksheet, any column before the index `marks` could hold
+/// groups.
 fn group_column(book: &Gradebook, marks: usize, handed_in: &[MarkedRow]) -> Option<usize> {
     let senders = handed_in.iter().map(|it| &it.sender).filter(|it| it.issuer == Issuer::Moodle);
     let mut folders: BTreeSet<String> = senders.map(|it| Clue::Group.key(&it.name)).gather();

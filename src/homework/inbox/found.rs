@@ -35,7 +35,7 @@ impl Found {
         self.iter().filter(|it| it.content.is_work()).count()
     }
 
-    /// Turns the submissions that match `is_extra` into side files, which get no row in the marks. At least one
+    /// Marks the submissions that match `is_extra` as side files, which get no row in the table of marks. At least one
     /// submission keeps its row.
     pub fn set_aside(&mut self, is_extra: impl Fn(&Submission) -> bool) {
         let mut rows = self.iter().filter(|it| it.content != Content::SideFile).count();

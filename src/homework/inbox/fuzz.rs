@@ -41,7 +41,8 @@ impl Dice {
         self.0.below(bound as u64) as usize
     }
 
-    /// Drops, swaps, repeats, inserts and corrupts lines, tags and cells.
+    /// Returns `bytes` with a few random pieces (lines, tags or cells) dropped, swapped, repeated, inserted or corrupted.
+    /// `tokens` has the snippets to insert, separated by `|`.
     fn damage(&mut self, bytes: &[u8], tokens: &str) -> Vec<u8> {
         let tokens = Vec::from_iter(tokens.split('|'));
         let mut pieces =
@@ -79,7 +80,7 @@ fn for_each_seed(case: fn(&mut Dice)) {
     }
 }
 
-/// Checks that the file gives each student one row, with their own address.
+/// Checks that reading the file yields exactly one submission per student, each with that student's own email address.
 fn assert_whole(file: &str, bytes: &[u8]) {
     let mut found = Submission::read(file, bytes);
     found.retain(|it| it.content != Content::SideFile);

@@ -279,8 +279,8 @@ fn work_keys<'a>(found: impl Iterator<Item = &'a Submission>) -> BTreeSet<String
     found.filter(|it| it.content.is_work()).map(|it| it.content.key()).gather()
 }
 
-/// Drops the duplicates among an email's alternatives, such as its plain text and its HTML. Keeps the part with the
-/// most work, and any work that only the others have.
+/// Drops the duplicates among an email's alternative parts, such as its plain text and its HTML. Keeps the part with the
+/// most student work, and any work that only the other parts have.
 fn set_aside_alternatives(file: &str, parts: &mut [Found]) {
     let worth = |part: &Found| (part.works(), part.iter().any(|it| !it.content.is_blank()));
     let Some(best) = (0..parts.len()).max_by_key(|at| worth(&parts[*at])) else { return };

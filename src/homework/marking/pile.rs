@@ -101,7 +101,7 @@ fn account(Submission { sender, .. }: &Submission) -> Option<String> {
     sender.issuer.is_learning_system().then(|| format!("{} {}", sender.id(), sender.name))
 }
 
-/// Gives every file of a Blackboard attempt the sender named in that attempt's record file.
+/// Sets the sender of each file in a Blackboard submission attempt to the student named in that attempt's record file.
 fn name_attempts(all: &mut [Submission]) {
     for group in groups(all, &|it| Sender::attempt(&it.file).map(str::to_owned)).into_values() {
         if let Some(record) = group.iter().find(|at| Sender::is_record(&all[**at].file)) {
@@ -111,8 +111,8 @@ fn name_attempts(all: &mut [Submission]) {
     }
 }
 
-/// Clears a Canvas sender whose files turn out to be several other students'. `cs_101_2026_ada.txt` and
-/// `cs_101_2026_bo.txt` only look like the files of Canvas's student 101.
+/// Clears a sender that was guessed from Canvas-style file names, if the files turn out to belong to several other
+/// students. For example, `cs_101_2026_ada.txt` and `cs_101_2026_bo.txt` only look like the files of Canvas's student 101.
 fn forget_false_ids(all: &mut [Submission]) {
     for group in groups(all, &account).into_values() {
         let sender = &all[group[0]].sender;

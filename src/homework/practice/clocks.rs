@@ -46,9 +46,9 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     }
 }
 
-/// Returns two writes in the order to run them. The second's clock is always ahead in some counter, and in a third of
-/// the questions the first's is too, so they're concurrent. Either client can be first, so all three answers are
-/// equally likely.
+/// Returns two writes in the order to run them. The second write's clock is always ahead in some counter. In a third of the
+/// questions, the first write's clock is ahead in another counter, so the writes are concurrent. Either client can write
+/// first, so all three answers are equally likely.
 fn writes(draw: &mut Draw, nodes: usize) -> [Write; 2] {
     let mut order: Vec<usize> = (0..nodes).collect();
     draw.shuffle(&mut order);

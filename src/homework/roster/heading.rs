@@ -10,8 +10,8 @@ use std::ops::RangeInclusive;
 const SAMPLE: usize = 200;
 /// The fewest digits in a cell that looks like an id. A student's mark has fewer digits.
 const ID_DIGITS_MIN: usize = 4;
-/// The fewest bytes of text around the number in a cell such as Moodle's "Participant 501". A student number may have
-/// letters too, but fewer than this.
+/// The fewest bytes of text around the number in a cell such as Moodle's "Participant 501". A cell with less text may be a
+/// student number that contains letters.
 const PARTICIPANT_BYTES_MIN: usize = 6;
 const YEARS: RangeInclusive<u32> = 1950..=2099;
 const NAME_WORDS_MAX: usize = 6;
@@ -116,8 +116,8 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     }
 }
 
-/// Checks if the sheet's only name column is next to `column` and holds just first names or just last names. If so,
-/// returns its index and the heading that is missing.
+/// If the sheet's only name column is next to `column` and holds just first names or just last names, returns that name
+/// column's index and the heading for the missing half of the name.
 fn missing_half(headings: &[Option<Heading>], column: usize) -> Option<(usize, Heading)> {
     let (beside, half) = [column.saturating_sub(1), column + 1].into_iter().find_map(|at| {
         match headings.get(at)? {

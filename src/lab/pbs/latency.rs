@@ -30,28 +30,30 @@ pub struct LatencyFit {
 }
 
 impl LatencyFit {
-    /// LinkedIn, solid-state disks: every leg.
+    /// The latency of every message, fitted to LinkedIn's production data for solid-state disks in the PBS paper.
     pub const LINKEDIN_SSD: Self = Self {
         pareto_ppm: 912_200,
         pareto_scale_ns: 235_000,
         pareto_shape_milli: 10_000,
         exponential_mean_ns: 602_410,
     };
-    /// LinkedIn, spinning disks: the write request. The other legs match solid-state disks.
+    /// The latency of a write's message to a replica, fitted to LinkedIn's production data for spinning disks in the PBS
+    /// paper. All other messages use `LINKEDIN_SSD`.
     pub const LINKEDIN_DISK_WRITE: Self = Self {
         pareto_ppm: 380_000,
         pareto_scale_ns: 1_050_000,
         pareto_shape_milli: 1_510,
         exponential_mean_ns: 5_464_481,
     };
-    /// Yammer: the write request.
+    /// The latency of a write's message to a replica, fitted to Yammer's production data in the PBS paper.
     pub const YAMMER_WRITE: Self = Self {
         pareto_ppm: 939_000,
         pareto_scale_ns: 3_000_000,
         pareto_shape_milli: 3_350,
         exponential_mean_ns: 357_142_857,
     };
-    /// Yammer: every leg except the write request.
+    /// The latency of every message except a write's message to a replica, fitted to Yammer's production data in the PBS
+    /// paper.
     pub const YAMMER_OTHER: Self = Self {
         pareto_ppm: 982_000,
         pareto_scale_ns: 1_500_000,
@@ -109,7 +111,8 @@ const ROWS_PER_BAND: u64 = 64;
 const PPM_WHOLE: u32 = 1_000_000;
 const _: () = assert!((PPM_WHOLE as u64) << (HALVINGS - 1) <= u32::MAX as u64);
 
-/// Splits the inputs of [`LatencyFit::draw`] into ranges, and returns each range's midpoint and weight.
+/// Splits all `u64` values of [`LatencyFit::draw`]'s `place` into ranges. Returns each range's midpoint, and a weight
+/// proportional to its width.
 fn slices() -> impl Iterator<Item = (u64, u32)> {
     let halves = (1..=HALVINGS).map(|half| (1_u64 << (64 - half), 1_u32 << (HALVINGS - half)));
     let rarest = (0, 1);

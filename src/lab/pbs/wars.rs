@@ -15,14 +15,14 @@ pub struct Legs {
     pub response_ns: u64,
 }
 
-/// The result of one race.
+/// The result of one sampled write and the read that races it: their latencies, and for how long a read would be stale.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Race {
     /// The time from the start of the write to its W-th acknowledgment.
     pub write_latency_ns: u64,
     /// The time from the start of the read to its R-th response.
     pub read_latency_ns: u64,
-    /// How long after the commit a read must start to see the write. Zero if no read is stale.
+    /// The least time after the write's commit at which a read can start and still see the write. Zero if no read is stale.
     pub stale_for_ns: u64,
 }
 

@@ -47,7 +47,7 @@ struct Acknowledged {
     asked: Option<LevelAt>,
 }
 
-/// A request's level, and its coordinator's data center.
+/// A request's consistency level, and its coordinator's data center.
 type LevelAt = (Level, CenterId);
 
 /// A read in progress.
@@ -68,7 +68,7 @@ pub struct Acknowledgements {
     /// aren't checked.
     invoked: BTreeMap<OpId, u32>,
     acknowledged: BTreeMap<KeyId, Vec<Acknowledged>>,
-    /// Whether copies may have been wiped, restored or purged, so that reads can miss writes.
+    /// Whether copies may have been wiped, restored or purged. If so, a read may legitimately miss an acknowledged write.
     has_lost: bool,
     /// Whether a crashed node was replaced, losing any data that only it held.
     replaced_crashed_node: bool,
@@ -81,7 +81,7 @@ pub struct Acknowledgements {
 }
 
 impl Acknowledgements {
-    /// Checks the events since the last call.
+    /// Checks the guarantees for acknowledged writes against `news`, the trace events since the last call.
     pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         self.has_lost |= policy.tombstones_expire && policy.tombstone_grace.is_some();
@@ -279,7 +279,7 @@ impl Written {
     }
 }
 
-/// Returns true if `copy` contains the write or a successor.
+/// Returns true if `copy` contains the write `written`, or a version that supersedes it.
 fn has(versioning: Versioning, copy: &Rc<Record>, written: &Rc<Record>) -> bool {
     reconcile::absorb(versioning, copy, written).same_as(copy)
 }

@@ -63,7 +63,7 @@ struct Line {
     due: SimTime,
 }
 
-/// Checks the queues against the trace.
+/// Each node's job queue, rebuilt from the trace in order to check that the node serves its jobs correctly.
 #[derive(Default)]
 pub struct Queues(BTreeMap<NodeId, Line>);
 

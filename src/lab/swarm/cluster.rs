@@ -63,7 +63,7 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
 pub(super) enum Family {
     /// Vector clocks, with no leader.
     Clocks,
-    /// Timestamps, with hints at the coordinator.
+    /// Timestamps order the versions, and the coordinator keeps the hints, as in Cassandra.
     Timestamps,
     /// One leader for all keys.
     OneLeader,
@@ -141,7 +141,7 @@ pub(super) fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice)
     cluster
 }
 
-/// Enables anti-entropy in a third of the runs.
+/// Returns a random anti-entropy setting for a scenario. It's on in a third of the runs, and null otherwise.
 fn trees(dice: &mut Dice) -> Value {
     match *dice.pick(&["off", "off", "off", "off", "1s", "2s"]) {
         "off" => Value::Null,

@@ -72,7 +72,8 @@ fn push(list: &mut Value, item: Value) {
     }
 }
 
-/// Gives some requests a level that counts by data center, and drops what a scenario file would reject.
+/// Gives some requests a consistency level that counts by data center, such as `LocalQuorum`. Also removes the commands and
+/// quorum overrides that a scenario file would reject.
 pub fn adapt(commands: &mut Vec<Command>, world: &World, dice: &mut Dice) {
     let Some(centers) = &world.names().data_centers else { return };
     commands.retain_mut(|command| match command {

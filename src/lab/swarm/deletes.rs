@@ -20,8 +20,8 @@ use std::rc::Rc;
 
 /// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
-/// The maximum number of attempts to get a delete through without time-outs or duplicates. Some generated
-/// networks cause these even when healed.
+/// The maximum number of attempts to get a delete through without time-outs or duplicate messages. Some generated networks
+/// cause time-outs and duplicates even after they're healed.
 const DELETES_MAX: u32 = 3;
 
 impl Harness {

@@ -226,8 +226,8 @@ fn handling(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Handle(flight, handling))
 }
 
-/// Crashes a node and restores its disk from a snapshot. If leader reads are being checked, only a single
-/// leader's followers are eligible.
+/// Returns commands that crash a random node and restore its disk from an earlier snapshot. If reads from the leader are
+/// being checked, it picks only followers, and only in a cluster with a single leader.
 fn disk(
     workload: &Workload,
     world: &World,

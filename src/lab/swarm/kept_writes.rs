@@ -16,7 +16,8 @@ use std::collections::BTreeSet;
 pub struct ToldToFollow(BTreeSet<NodeId>);
 
 impl ToldToFollow {
-    /// Records the nodes that `events` tell to follow a leader. Returns true if a disk was wiped or restored.
+    /// Records each node that a follow command in `events` tells to follow a leader. Returns true if a command in `events`
+    /// wiped or restored a disk.
     fn look_at(&mut self, events: &[TraceEvent]) -> bool {
         let mut is_disk_lost = false;
         for event in events {

@@ -106,9 +106,9 @@ impl Harness {
         Ok(())
     }
 
-    /// Checks that a strongly consistent read sees all earlier acknowledged writes, and returns a write only
-    /// once the required replicas hold it or a successor. A majority is enough for a new partition leader.
-    /// After a crash, a single leader may return anything in its log.
+    /// Checks that a strongly consistent read sees all earlier acknowledged writes. Also checks that it returns a write
+    /// only once enough replicas hold that write or a later one. With a leader per partition, a majority is always enough,
+    /// as it is for a new leader. After a crash, a single leader may return anything in its log.
     pub(super) fn check_shown(&self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let quorum = policy.quorum;
@@ -174,7 +174,7 @@ impl Held {
     }
 }
 
-/// The state of `check_shown` as it scans the trace.
+/// What `check_shown` has learned from the trace so far about writes, reads and stored copies.
 #[derive(Default)]
 struct Seen {
     /// The number of copies each write needs before a read may return it.

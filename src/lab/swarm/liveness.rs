@@ -26,7 +26,7 @@ const REST_STEPS: u64 = 20_000;
 /// The extra steps allowed for going idle, per request that may run Paxos. Competing proposers can overtake each other
 /// until they time out.
 const TRANSACTION_STEPS: u64 = 2_000;
-/// Long enough for every suspicion to expire.
+/// A wait that is long enough for every node's suspicion of a peer to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
 /// The reads allowed for a key to converge. A read repairs only the replicas that answer in time, so slow
 /// networks need several.
@@ -100,7 +100,8 @@ impl Harness {
         self.rest()
     }
 
-    /// Returns the nodes that aren't permanently off or stranded.
+    /// Returns the nodes that are neither permanently off nor stranded. A stranded node is a former member whose known
+    /// peers are all permanently off.
     pub(super) fn remaining_hosts(&self) -> impl Iterator<Item = &Host> {
         let is_off = |host: &&Host| {
             self.retired.contains(&host.node.id())
@@ -161,7 +162,7 @@ impl Harness {
         Ok(())
     }
 
-    /// Returns the largest N since the node last updated its ring.
+    /// Returns the largest value that N has had since the node last updated its ring.
     fn largest_n_since_news(&self, node: NodeId) -> u8 {
         let (mut n, mut largest) = (self.reached.first_n(), self.reached.first_n());
         for event in self.trace.events() {

@@ -91,8 +91,8 @@ impl LogOrder {
     }
 }
 
-/// Returns the copy that a node held of a key before `events`, or `now` if they didn't change it. One step can release
-/// several row locks, and so make several writes.
+/// Returns the copy that a node held of a key before `events`, or `now` if they didn't change it. It uses the first change
+/// in `events`, because one simulator step can release several row locks and so make several writes.
 fn copy_before<'a>(
     events: &'a [TraceEvent],
     place: (NodeId, KeyId),

@@ -28,7 +28,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 pub(super) const SEEDS: Range<u64> = 4_000_000_000..5_000_000_000;
-/// The rounds of anti-entropy allowed for a key to converge.
+/// The most rounds of anti-entropy that a key may take to converge.
 const SWEEPS_MAX: u32 = 8;
 
 fn draw(seed: u64, dice: &mut Dice) -> Drawn {

@@ -126,8 +126,8 @@ impl Harness {
         Ok(())
     }
 
-    /// Returns true if the cluster runs Paxos, its voters never changed, and no disk was lost. Real Paxos needs that to
-    /// be safe too.
+    /// Returns true if the cluster runs Paxos, its voters never changed, and no disk was lost. Real Paxos is also safe only
+    /// under those conditions.
     fn has_kept_its_voters(&self) -> bool {
         let changes_voters = |command: &Command| match command {
             Command::Join(_) | Command::Leave(_) => true,

@@ -47,7 +47,7 @@ pub type CheckResult = Result<(), Violation>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Operation {
     key: KeyId,
-    /// The versions the writer had read.
+    /// The versions that the client had read before this write.
     past: Versions,
     invoked: u32,
     needed: u8,
@@ -95,7 +95,8 @@ pub struct Observer {
 }
 
 impl Observer {
-    /// Checks the events since the last call, and the resulting world.
+    /// Checks the safety invariants against `news`, the trace events since the last call, and against the `world` after
+    /// them.
     pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         let has_clocks = policy.has_clocks() && !policy.has_leaders();
@@ -252,8 +253,9 @@ impl Observer {
         Ok(())
     }
 
-    /// Caps the key's quorum sizes at `n` after copies were dropped, since writes made under a larger N may
-    /// have only `n` copies left. A copy may also have moved to a replica that a smaller N leaves out.
+    /// Lowers the quorum sizes recorded for the key's operations to at most `n`, after copies were dropped: a write made
+    /// under a larger N may have only `n` copies left. Also raises each operation's recorded N to at least `n`, because a
+    /// copy may have moved to a replica that a smaller N leaves out.
     fn leave_copies(&mut self, key: KeyId, n: u8) {
         for operation in self.operations.values_mut().filter(|operation| operation.key == key) {
             operation.needed = operation.needed.min(n);
@@ -424,7 +426,7 @@ impl Observer {
         }
     }
 
-    /// Checks that the converged record accounts for every version that wasn't purged.
+    /// Checks that the key's converged `record` contains or supersedes every stored version that wasn't purged.
     pub fn check_whole(&self, key: KeyId, record: Option<&Record>) -> CheckResult {
         let Some(past) = self.pasts.get(&key) else { return Ok(()) };
         let here = record.map_or(Versions::NONE, |record| past.accounted(record));
@@ -445,8 +447,7 @@ impl Observer {
 }
 
 impl Operation {
-    /// Returns true if this write's quorum must overlap the read's: R + W > N with no stand-ins, or PR + PW >
-    /// N.
+    /// Returns true if this write's quorum must overlap the quorum of `read`: R + W > N with no stand-ins, or PR + PW > N.
     fn meets(&self, read: &Self, policy: &Policy) -> bool {
         let n = u16::from(self.n.max(read.n));
         let sum = |one: u8, other: u8| u16::from(one) + u16::from(other);
@@ -479,7 +480,8 @@ fn check_siblings(key: KeyId, record: &Record, policy: &Policy) -> CheckResult {
     Ok(())
 }
 
-/// Returns true for message events, the only ones checked in clusters with leaders or without clocks.
+/// Returns true if the event is a message being sent, delivered or lost. In a cluster with leaders or without vector
+/// clocks, the observer checks only these events.
 fn is_about_messages(event: &TraceEvent) -> bool {
     matches!(event.kind, TraceKind::Sent(_) | TraceKind::Delivered(_) | TraceKind::Lost(..))
 }

@@ -20,7 +20,7 @@ use std::rc::Rc;
 struct Asking {
     request: Rc<ClientRequest>,
     part: Part,
-    /// The rules consistent with the request's behavior so far.
+    /// The settings of N, R and W that are consistent with the request's behavior so far.
     rules: Vec<Quorum>,
     /// The key's replicas under the request's N.
     primaries: Rc<[NodeId]>,
@@ -42,7 +42,7 @@ pub fn quorum_after_ring_change(quorum: Quorum, policy: &Policy) -> Quorum {
 }
 
 impl OneRule {
-    /// Checks the events since the last call.
+    /// Checks that each request in `news`, the trace events since the last call, uses a single setting of N, R and W.
     pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         // In other topologies, requests go to a leader and N doesn't change.

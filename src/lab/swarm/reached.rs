@@ -27,7 +27,7 @@ use open::{Open, Plan};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The checker's state.
+/// The state of the availability checker, which compares each request's outcome with what the cluster could have done.
 #[derive(Clone, Debug, Default)]
 pub struct Reached {
     open: BTreeMap<OpId, Open>,

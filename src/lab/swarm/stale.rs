@@ -10,8 +10,9 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the number of stale reads, or describes a mismatch. Every read flagged on completion must be in
-/// the verdict, and rechecking all reads at the end must match the verdict exactly.
+/// Checks the stale reads that are flagged as each read completes against the final verdict. Every flagged read must be in
+/// the verdict, and rechecking all reads at the end must match the verdict exactly. Returns the number of stale reads, or
+/// describes a mismatch.
 pub fn compare(
     events: &[TraceEvent],
     world: &World,

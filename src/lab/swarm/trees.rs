@@ -11,7 +11,8 @@ use crate::time::SimDuration;
 const SWEEPS_MAX: u32 = 8;
 
 impl Harness {
-    /// Runs until all trees are equal, then for one more sweep.
+    /// Runs until all nodes' Merkle trees are equal, then long enough for every pair to compare trees once more. Fails if
+    /// the trees still differ after `SWEEPS_MAX` such sweeps.
     pub(super) fn compare_trees(&mut self, every: SimDuration) -> CheckResult {
         let nodes = self.world.hosts().len() as u64;
         let sweep = SimDuration::from_us(every.as_us() * nodes);

@@ -26,7 +26,7 @@ const SAMPLE: u64 = 120;
 /// Extra seeds, with kinds of fact that the sampled seeds and the scenario files lack. In the first, a node that joined
 /// is replaced.
 const RARE_SEEDS: &[u64] = &[4_000_000_123, 5_000_000_022, 5_000_000_044, 5_000_000_142];
-/// Forks are slow, so they run for one question in this many.
+/// The test runs an explanation's forks for only one question in this many, because forks are slow.
 const FORKED: usize = 61;
 
 #[derive(Default)]
@@ -47,7 +47,8 @@ fn kind(fact: &Fact) -> String {
     format!("{group}/{name}")
 }
 
-/// Lists the kinds of fact that **Why?** still produces.
+/// Lists the names of all kinds of fact that **Why?** can produce. `Fact::Expired` is left out, because it's no longer
+/// produced.
 fn kinds() -> Vec<String> {
     let groups = [
         ("fact", Fact::VARIANTS),

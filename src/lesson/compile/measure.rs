@@ -146,7 +146,8 @@ fn count(scope: &mut Scope<'_>, given: &format::Prediction, place: &Place<'_>) -
     }
 }
 
-/// Returns the `of` field, or reports an error if it isn't in `known`.
+/// Returns the fact that a prediction asks about, from its `of` field. Reports an error and returns `None` if that fact
+/// isn't in `known`.
 fn fact(
     scope: &mut Scope<'_>,
     given: &format::Prediction,
@@ -251,7 +252,7 @@ pub(super) fn literal(
     answer
 }
 
-/// Returns an error message if no ring could produce this value.
+/// Returns an error message if no ring could give the answer `part` for this measure, such as a share of the keys above 1.
 fn out_of_range(measure: &Measure, part: Millionths) -> Option<&'static str> {
     let one = Millionths(Millionths::ONE);
     match measure {

@@ -62,8 +62,8 @@ impl ClientCards<'_> {
         })
     }
 
-    /// Returns the card's text for a read that is older than the client's previous read, or for a stale read among
-    /// simultaneous ones.
+    /// Returns the text for a client's card after a surprising read: one that returned an older value than the client's
+    /// previous read, or a stale one among reads that ran at the same time.
     fn odd_read(&self, client: &Client, ended: Ended) -> Option<CardText> {
         let is_read = |it: &&OpRecord| {
             (it.client, it.key, it.kind, it.outcome)

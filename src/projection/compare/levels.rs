@@ -76,7 +76,8 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
     }
 }
 
-/// Describes how many answers a write at `level` needs, and from which data centers, if it starts in the first one.
+/// Describes how many answers a write at `level` needs, and from which data centers. It assumes that the coordinator is in
+/// the first data center.
 fn needs(sweep: &Sweep, centers: &DataCenters, level: Level) -> String {
     let quorum = sweep.plan.end.cluster().policy.quorum;
     let Some(each) = quorum.centers.needed(level) else { return words::any(level, quorum.n) };

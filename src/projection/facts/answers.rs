@@ -50,8 +50,9 @@ impl Facts {
         self.tell_answers_apart();
     }
 
-    /// Adds the nodes' answers to every value's `peers`, the values that it must look different from. `peers` may lack an
-    /// answer, because no node may still store the answered value.
+    /// Adds the values that the nodes answered with to each displayed value's `peers`, the list of values that it must look
+    /// different from. `peers` can otherwise miss an answered value, since it's possible that no node stores that value any
+    /// more.
     fn tell_answers_apart(&mut self) {
         let answers = self.nodes.iter().flat_map(|row| &row.answered);
         let answers = Vec::from_iter(answers.map(|it| (Rc::clone(&it.text), it.items.len())));

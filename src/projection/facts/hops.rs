@@ -53,7 +53,7 @@ impl Hop {
 pub(super) struct KeptHops {
     pub hops: Vec<Hop>,
     pub errands: Vec<(NodeId, Errand)>,
-    /// The writes that repairs brought to each node.
+    /// The writes that repairs delivered, each as (the receiving node, the write, the kind of repair).
     pub arrivals: Vec<(NodeId, OpId, Errand)>,
 }
 

@@ -135,7 +135,8 @@ pub(crate) struct Call {
 #[derive(Debug)]
 pub(crate) struct ToldFlight {
     pub flight: Rc<Flight>,
-    /// The columns in which the message is in flight. It starts in the last column at or before its sending.
+    /// The columns in which the message is in flight. The span starts in the last column at or before the time when the
+    /// message was sent.
     pub span: Span,
     /// The column in which the message is first drawn. A background message appears only once it has changed a copy.
     pub appears: usize,
@@ -157,7 +158,7 @@ pub(crate) struct Partition {
 }
 
 impl KeyTrace {
-    /// Returns true if the node's previous holding has the same label for the version `held`.
+    /// Returns true if the version `held` would get the same label in `holding` as in the same node's previous holding.
     pub fn repeats(&self, holding: &Holding, held: &Held) -> bool {
         let is_alike = |old: &Held| {
             old == held

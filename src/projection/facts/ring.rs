@@ -67,7 +67,7 @@ pub(crate) struct RingFacts {
     /// The indexes of the clients that made the latest requests, in ascending order.
     pub active_clients: Vec<usize>,
     pub has_shoppers: bool,
-    /// The pairs of a partition's sides where the first can't reach the second.
+    /// Each `(from, to)` pair of sides of a network partition such that side `from` can't reach side `to`.
     pub blocked: Vec<(u16, u16)>,
     /// Set if the ring shows the shop's carts instead of one key.
     pub shop: Option<ShopFacts>,
@@ -162,7 +162,7 @@ impl RingFacts {
         self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
     }
 
-    /// Returns true if some node has several tokens, so a walk can meet it twice.
+    /// Returns true if some node has several tokens, so that a walk around the ring can meet that node twice.
     fn has_virtual_nodes(&self) -> bool {
         let mut is_seen = vec![false; self.names.len()];
         let mut owners = self.ring.tokens().iter().map(|token| usize::from(token.owner.0));

@@ -17,8 +17,9 @@ pub(crate) fn replicas(world: &World, key: Key) -> Vec<NodeId> {
     cluster.view.ring.primaries(key, cluster.policy.quorum.n)
 }
 
-/// Returns the key's replicas, and every other node that stores the key or answers for it at any time on the branch.
-/// Including later ones keeps the discs from moving between steps. The nodes are in ring order, grouped by data center.
+/// Returns the key's replicas, and every other node that stores the key or answers for it at any time on the branch. Nodes
+/// that do so only later are included, so that the discs don't move between steps. The nodes are in ring order, grouped by
+/// data center.
 pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<NodeId> {
     let Moment { index, history, selection, .. } = moment;
     let edge = history.edge_world();

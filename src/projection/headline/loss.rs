@@ -25,7 +25,7 @@ impl Headlines<'_> {
         }
     }
 
-    /// Returns true if the headline warns of a reply that arrived after this event.
+    /// Returns true if `headline` is a warning about a reply, and that reply arrived after the trace event `event`.
     fn is_problem_since(self, headline: &Headline, event: u32) -> bool {
         let Some(Question::Reply(op)) = headline.question else { return false };
         let replied = self.index.ledger.get(op).and_then(|it| it.completed_event);

@@ -56,7 +56,8 @@ pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> 
     Some(lapses(history, &history.world_with_events(end.number + 1), &events[..length], end))
 }
 
-/// Reports the progress of a wait that is still being simulated, once the requests before it have had time to end.
+/// Returns a headline with the progress of a wait that is still being simulated. Returns `None` until one request time-out
+/// has passed, so that earlier requests have time to end.
 pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
     let world = history.world();
     let (passed, length) = world.wait_progress().filter(|_| history.is_at_edge())?;
@@ -67,8 +68,8 @@ pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
 }
 
 impl Headlines<'_> {
-    /// Sums up the last command if it's a wait. After the wait has ended, a headline about a problem or a later event
-    /// takes priority.
+    /// Returns a headline that sums up the last command, if that command is a wait. Once the wait has ended, returns `None`
+    /// if there is a headline about a problem or about a later event.
     pub(super) fn of_wait(self) -> Option<Headline> {
         let Command::Wait(_) = self.history.last_command()? else { return None };
         let (trace, world) = (self.history.trace(), self.history.world());
@@ -121,8 +122,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Explains a read that missed a delete because the nodes that had stored the delete ignored their tombstones, which
-    /// had expired.
+    /// Explains why the read `op` returned a deleted value. Returns `None` unless the tombstone had expired on every
+    /// answering node that had stored the delete.
     pub(super) fn deleted_but_back(self, op: OpId) -> Option<String> {
         let (ledger, world) = (&self.index.ledger, self.history.world());
         let (read, delete) =

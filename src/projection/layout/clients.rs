@@ -6,7 +6,7 @@ use crate::projection::pieces::GAP;
 use crate::projection::pieces::client::{ONE_LINE, TWO_LINES};
 use crate::scene::{Area, ClientForm};
 
-/// Where clients go, and how much they say.
+/// Where the clients' cards go, and how much detail they show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClientStyle {
     /// Full cards in a column.
@@ -26,7 +26,7 @@ const NAME: f64 = 64.0;
 const DOT: f64 = 11.0;
 /// The space between a column of clients and the picture. Their messages travel in it.
 pub(crate) const GUTTER: f64 = 14.0;
-/// The least width that a column of cards leaves to the picture.
+/// The minimum width that must remain for the picture beside a column of clients' cards, in unscaled CSS pixels.
 const BESIDE_CARDS: f64 = 460.0;
 /// The position in the column, counted from the top, of each of the first four clients. A large stage reserves these
 /// positions, called seats, so that a new client doesn't move the others.

@@ -27,8 +27,8 @@ impl Layout {
         layout.zip(parts)
     }
 
-    /// Tries ever smaller scales with each of `count` levels of detail, and returns the first layout that fits. The
-    /// last call of `place` is always for that layout.
+    /// Tries ever smaller scales with each of `count` levels of detail, and returns the first layout that fits. Above the
+    /// preferred scale, it tries only the first `roomy` levels. The last call of `place` is always for the returned layout.
     fn search(&self, count: usize, roomy: usize, place: &mut Placer<'_>) -> Option<Self> {
         let mut attempt = |scale, at, may_grow| {
             let mut layout = Self { scale, may_grow, ..self.clone() };

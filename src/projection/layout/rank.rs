@@ -12,7 +12,7 @@ use crate::scene::{Area, Point};
 /// narrower, the nodes that hold nothing leave the row.
 const COLUMN_MIN: f64 = 75.0;
 const COLUMN_MAX: f64 = 190.0;
-/// The column width of a node that holds nothing. `BUTTON` is the extra width for a power button.
+/// The column width of a node that doesn't hold the key. `BUTTON` is the extra width for a power button.
 const NARROW: f64 = 33.0;
 const BUTTON: f64 = 24.0;
 /// The minimum width at which a stall, the room around a node's disc, gets a power button. A narrower stall keeps all its

@@ -20,14 +20,15 @@ const VERDICT_ROUNDS: u64 = 50;
 pub(in crate::projection) struct Watcher {
     pub node: NodeId,
     pub suspects: bool,
-    /// Whether it suspects the subject because of a script's `suspect` step, rather than its own detector.
+    /// Whether this node suspects the watched peer because of a script's `suspect` step, rather than its own failure
+    /// detector.
     pub is_told: bool,
     /// Whether this node's suspicion of the watched peer has expired, and it hasn't heard from that peer since.
     pub will_retry: bool,
     /// How long this node has waited to hear from the watched peer, or had waited when it gave up. `None` if it isn't
     /// waiting.
     pub waited: Option<SimDuration>,
-    /// How close this node is to suspecting the watched peer, in thousandths.
+    /// How close this node is to suspecting the watched peer, in thousandths. At 1,000, its wait has reached the limit.
     pub near: u64,
 }
 
@@ -42,7 +43,7 @@ fn watchers(world: &World, subject: NodeId) -> impl Iterator<Item = &Host> {
     others.filter_map(|node| world.hosts().get(usize::from(node.0)))
 }
 
-/// Returns true if some node is likely to change its mind about `subject` just by waiting.
+/// Returns true if some node is likely to start or stop suspecting `subject` just because more time passes.
 pub(crate) fn awaits_verdict(history: &History, subject: NodeId, now: SimTime) -> bool {
     let world = history.world();
     let longest = match (detector(world), period(world)) {

@@ -9,16 +9,16 @@ use crate::sim::trace::{TraceKind, find, place};
 use crate::sim::world::{Health, Host, LastChange, World};
 use crate::time::SimTime;
 
-/// How a change reached the nodes.
+/// How a membership change reached the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::projection) enum Way {
     Gossip,
     Broadcast,
-    /// The simulator told every node, because they don't gossip.
+    /// The nodes don't gossip, so the simulator told all of them at once.
     AtOnce,
 }
 
-/// One node that should learn of the change.
+/// A node that should learn of a membership change, and whether it has.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::projection) struct Listener {
     pub node: NodeId,
@@ -115,7 +115,7 @@ impl<'a> Spread<'a> {
         self.knowing() == self.listeners.len()
     }
 
-    /// Counts the nodes that knew at the end of a round.
+    /// Counts the nodes that knew of the membership change at the end of this gossip round.
     pub fn known_by(&self, round: u64) -> usize {
         let knew = |it: &&Listener| it.knows && it.round.unwrap_or(self.round) <= round;
         self.listeners.iter().filter(knew).count()

@@ -9,7 +9,7 @@ use crate::text::page::labels;
 
 /// A dash's length and the distance to the next, in CSS pixels.
 const DASH: (f64, f64) = (8.0, 14.0);
-/// Half the length of an arrow or of a short cut, in CSS pixels.
+/// Half the length of the longest arrow, in CSS pixels.
 const REACH: f64 = 26.0;
 /// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
 const SMALL_TAG: i32 = 240;

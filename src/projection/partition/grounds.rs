@@ -30,8 +30,8 @@ struct Panel {
 }
 
 impl Split {
-    /// Draws a partition: a tinted area for each side, the dashed lines between sides, and the tag. The dashes and the tag
-    /// avoid the areas in `taken`.
+    /// Draws a network partition: a tinted area for each side, the dashed lines between sides, and the tag that labels the
+    /// partition. The dashes and the tag avoid the areas in `taken`.
     pub(in crate::projection) fn behind_nodes(
         layout: &Layout,
         facts: &Facts,

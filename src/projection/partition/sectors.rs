@@ -59,7 +59,8 @@ impl<'a> Sectors<'a> {
         (0..discs.len()).filter_map(sector).collect()
     }
 
-    /// Returns a line from the center to the rim wherever these sides are neighbors.
+    /// Returns a line from the ring's center to its rim wherever a node on partition side `one` is next to a node on side
+    /// `other`.
     pub fn borders(&self, [one, other]: [u16; 2]) -> Vec<Route> {
         let is_border = |node: &usize| {
             let sides = self.side(*node).zip(self.side(node + 1));

@@ -75,7 +75,8 @@ struct Line {
     start: Point,
 }
 
-/// Returns the lines after a chip's items: its clock, what its writer saw, and the copy's states.
+/// Returns the lines of small print that follow a chip's items: the version's clock, the context that its writer had seen,
+/// and the copy's status labels in `states`.
 fn small_print(
     layout: &Layout,
     value: &HeldValue,

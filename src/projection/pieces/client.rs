@@ -151,7 +151,8 @@ impl Card<'_> {
         }
     }
 
-    /// Writes the longest wording that fits, if one does.
+    /// Writes the first of `texts` that fits on the card's next line, or nothing if none fits. `texts` are wordings of one
+    /// remark, longest first.
     fn remark(&mut self, texts: &[String], role: Role) {
         let font = self.layout.font(TEXT_SMALL, 550);
         let height = self.layout.units(LINE);

@@ -8,7 +8,7 @@ use crate::scene::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subj
 /// The gap between a coordinator's disc and the circle around it, in unscaled CSS pixels.
 pub(crate) const HALO: f64 = 3.5;
 
-/// The smallest target that WCAG 2.5.8 allows, in CSS pixels.
+/// The smallest click target that WCAG 2.5.8 allows, in CSS pixels.
 pub(crate) const TARGET: f64 = 24.0;
 
 /// Returns the area of the power button on a node's disc. `turn` is the button's angle, clockwise from the disc's top, as a

@@ -90,8 +90,8 @@ fn broken(font: Font, items: &[Rc<str>], room: i32, most: usize) -> Option<Vec<S
     Some(lines)
 }
 
-/// Returns an excerpt of a value to show instead of its shortened `lines`, if those could be mistaken for another value
-/// of the key.
+/// Returns an excerpt of `value` that tells it apart from the key's other values. Returns `None` unless its shortened text,
+/// `lines`, could be mistaken for one of those values.
 pub(in crate::projection) fn clarified(
     value: &HeldValue,
     lines: &[String],

@@ -24,7 +24,7 @@ impl Remark {
         Self { texts, role, is_essential: false }
     }
 
-    /// Returns its longest wording that fits, or else its shortest.
+    /// Returns the remark's longest wording that fits the width `room`, or its shortest if none fits.
     pub fn worded(&self, font: Font, room: i32) -> Option<&str> {
         self.texts
             .iter()
@@ -188,7 +188,7 @@ pub(crate) fn lines(remarks: &[&Remark], font: Font, room: i32) -> Vec<(String, 
     lines
 }
 
-/// Appends a text to a line if that has room, and returns whether it had.
+/// Appends `text` to `line` if the result fits the width `room`. Returns true if it was appended.
 pub(super) fn join(line: &mut String, text: &str, font: Font, room: i32) -> bool {
     let joined = [line.as_str(), text].join(words::BETWEEN_NOTES);
     let fits = font.width(&joined) <= room;

@@ -37,7 +37,8 @@ pub(crate) const fn tone(result: QuorumResult) -> CardTone {
     }
 }
 
-/// Centers the slots in `room`, with one row for each condition. Too many rows become one count.
+/// Draws a quorum's slots, centered in `room`, with one row for each condition that the quorum must meet. If the rows don't
+/// fit, draws a single count of answers instead.
 pub(in crate::projection) fn draw(
     layout: &Layout,
     facts: &Facts,
@@ -77,7 +78,7 @@ pub(in crate::projection) fn draw(
     slots
 }
 
-/// What is needed to draw one row of slots: its index, whether the request failed, and the coordinator.
+/// What is needed to draw one row of quorum slots: the row's index, whether the request failed, and the coordinator.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Tally {
     pub row: u8,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// The widest level that is listed. A tree can have a million leaves.
 const ROW_MAX: u32 = 16;
 
-/// Returns the node's current or most recent exchange.
+/// Returns the panel for the node's current or most recent anti-entropy exchange, if it has had one.
 pub fn tree(world: &World, node: NodeId) -> Option<TreePanel> {
     let names = world.names();
     let exchanges = world.hosts().iter().filter_map(|host| {

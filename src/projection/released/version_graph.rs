@@ -14,10 +14,10 @@ const BOX_MIN: i32 = 640;
 const GAP: i32 = 260;
 const GAP_BELOW: i32 = 120;
 const BORDER: i32 = 20;
-/// The width of one character. `INSIDE` is a box's total horizontal padding.
+/// The width of one character, in tenths of a pixel. `INSIDE` is a box's total horizontal padding.
 const LETTER: i32 = 66;
 const INSIDE: i32 = 120;
-/// The height of a one-line box. Each extra line adds `LINE_HEIGHT`.
+/// The height of a version's box with one line of text, in tenths of a pixel. Each extra line adds `LINE_HEIGHT`.
 const TITLE_HEIGHT: i32 = 240;
 const LINE_HEIGHT: i32 = 140;
 /// Line lengths to try, in characters. The longest that fits is used.
@@ -92,7 +92,8 @@ impl Lineage<'_> {
         over.iter().map(direct).collect()
     }
 
-    /// Returns true if `one` is a mixed row with cells from `other`, or overwrote it under last-arrival-wins.
+    /// Returns true if `one` is a row that mixes in cells from `other`, or if `one` overwrote `other` in a store where the
+    /// last write to arrive wins.
     fn is_made_of(&self, one: &WrittenVersion, other: &WrittenVersion) -> bool {
         let is_parent =
             |place: &usize| self.all.get(*place).is_some_and(|parent| std::ptr::eq(parent, other));
@@ -110,7 +111,8 @@ fn title(glyph: &VersionGlyph, room: usize) -> Vec<Rc<str>> {
     page::version_title(&glyph.text, author, room).into_iter().map(Rc::from).collect()
 }
 
-/// Returns the clock and timestamp lines below the title.
+/// Returns the lines below the title of a version's box: its clock, wrapped to `room` characters, and its timestamp, if
+/// any.
 fn lines(glyph: &VersionGlyph, room: usize) -> Vec<Rc<str>> {
     let clock = page::version_clock(&glyph.clock);
     let mut lines: Vec<Rc<str>> = page::wrapped(&clock, room).into_iter().map(Rc::from).collect();

@@ -28,7 +28,7 @@ impl TraceIndex {
         })
     }
 
-    /// Returns the quorum as it stood when the request ended, unless no node coordinated it.
+    /// Returns the quorum's progress when the request `op` ended, or `None` if no node coordinated the request.
     pub(crate) fn final_count(&self, history: &History, op: OpId) -> Option<QuorumProgress> {
         let trace = history.whole_trace();
         let end = place(trace, self.ledger.get(op)?.completed_event?);

@@ -130,7 +130,7 @@ impl RequestView<'_> {
         }
     }
 
-    /// Returns the first attempt that met its quorum, or else the latest.
+    /// Returns the first of the request's attempts that met its quorum, or the latest attempt if none did.
     fn deciding_attempt(&self) -> Option<&Coordinated> {
         let mut attempts = self.coordinations.iter().filter(|it| it.part != Part::ReadsBack);
         let is_final =

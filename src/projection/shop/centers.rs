@@ -8,7 +8,7 @@ use crate::sim::traffic::Shop;
 use crate::sim::world::{Health, World};
 use crate::text::page::shop::Reason;
 
-/// A world with several data centers.
+/// A view of a world that has several data centers, for questions about how faults affect the shop.
 #[derive(Clone, Copy)]
 pub(super) struct Centers<'a> {
     world: &'a World,
@@ -32,8 +32,8 @@ impl<'a> Centers<'a> {
         self.home().any(|one| self.home().any(|other| self.is_cut(one, other)))
     }
 
-    /// Returns the reason why shoppers are unaffected by a fault, if they wait only for their own data center and nothing
-    /// is wrong there.
+    /// Returns the reason that a fault doesn't affect shoppers, if their requests wait only for their own data center and
+    /// nothing is wrong there.
     pub fn why_unaffected(self) -> Option<Reason<'a>> {
         let quorum = self.world.cluster().policy.quorum;
         let is_whole = self.home().all(|node| self.is_up(node)) && !self.is_home_split();

@@ -25,8 +25,9 @@ pub(super) struct Change<'a> {
     text: String,
 }
 
-/// Lists the changes among the first `count` commands, starting when the shop first opened. Also returns when the shop last
-/// opened. Opening the shop isn't listed as a change, because the gap in the chart's bars already shows it.
+/// Lists the faults and changes of settings among the first `count` commands, starting when the shop first opened. Also
+/// returns the time when the shop last opened. Opening the shop isn't listed as a change, because the gap in the chart's
+/// bars already shows it.
 pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
     let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
     let (mut changes, mut opened_at, mut is_open) = (Vec::<Change<'_>>::new(), None, false);

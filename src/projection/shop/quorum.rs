@@ -11,7 +11,7 @@ use crate::sim::world::{Health, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The nodes that don't answer, and the rules that decide what that means.
+/// The nodes that don't answer, together with the cluster's rules, which decide whether requests fail without those nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outage {
     policy: Policy,
@@ -46,7 +46,8 @@ impl Outage {
         }
     }
 
-    /// Returns one outage for each side of a partition. From each side, the nodes on the other sides look silent too.
+    /// Returns the outage as each side of a network partition sees it: the nodes on the other sides count as silent too.
+    /// Without a partition, returns a single outage.
     pub fn by_side(world: &World) -> Vec<Self> {
         let (whole, faults) = (Self::of(world), world.faults());
         if faults.cuts.is_empty() {
@@ -73,7 +74,8 @@ impl Outage {
         self
     }
 
-    /// Returns the most answers that any request of a visit needs.
+    /// Returns the largest number of replica answers that a shopper's visit needs: R, W or the majority for electing a
+    /// leader.
     pub fn needed(&self) -> u8 {
         let quorum = self.policy.quorum;
         quorum.reads().max(quorum.writes()).max(self.voters())

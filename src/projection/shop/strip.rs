@@ -20,7 +20,8 @@ use std::rc::Rc;
 const WIDE: i32 = 6_000;
 /// The strip's figures cover at most this many recent seconds, so that they reflect slow changes too.
 const COUNTED_SECONDS: u64 = 30;
-/// The strip's figures lag by at most this many seconds while they wait for unfinished visits.
+/// The most seconds by which the figures in the shop's strip chart may lag behind the playhead while they wait for
+/// unfinished visits.
 const LAG_SECONDS: u64 = 6;
 /// The minimum height of a bar's segment that isn't empty, in thousandths of the lane's height.
 const VISIBLE: u32 = 45;
@@ -39,7 +40,7 @@ struct Measured {
     bar: Option<(Scale, Rc<SecondBar>)>,
 }
 
-/// Everything that the figures and the headline depend on.
+/// The cache key for the figures and the headline of the shop's strip chart: everything that they depend on.
 #[derive(Debug, PartialEq)]
 struct SummaryKey {
     seconds: Vec<Rc<Second>>,
@@ -173,14 +174,14 @@ fn slots(history: &History, selection: &Selection) -> u64 {
     }
 }
 
-/// Returns how many seconds the figures on the shop's strip cover. If nodes have a capacity, the figures cover the same
-/// period as the load bars, because the load explains them.
+/// Returns how many seconds the figures on the shop's strip cover. If nodes have a capacity, that's the same period as for
+/// the load bars, so that the load shown can explain the figures.
 fn counted_seconds(world: &World) -> u64 {
     if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
 }
 
-/// Returns the end of the latest second before `last` whose visits have all ended. Later seconds would look too good,
-/// because failing visits take the longest to end.
+/// Returns the end of the latest second before `last` in which every visit has ended. The figures for later seconds would
+/// look too good, because their failing visits, which take the longest, aren't counted yet.
 fn settled_until(all: &[Rc<Second>], last: u64) -> Option<u64> {
     let recent = within(all, &(last.saturating_sub(LAG_SECONDS)..last));
     let is_settled = |it: &&Rc<Second>| it.totals.saved + it.totals.not_saved == it.totals.visits;

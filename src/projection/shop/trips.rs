@@ -12,7 +12,7 @@ use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The fraction of a dot's trip that it spends getting to the node, if the stage has a ring.
+/// The fraction of a shopper's trip that its dot spends getting to the node, if the stage has a ring.
 const FIRST_LEG: f64 = 0.62;
 /// The length that decides how many dots a stage shows, in tenths of a CSS pixel. If the stage's shorter side is more than
 /// half of this length, it shows every dot. A smaller stage shows only a sample.

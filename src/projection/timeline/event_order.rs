@@ -4,7 +4,8 @@ use super::window::scaled;
 use crate::checked::saturate;
 use crate::time::{SimDuration, SimTime};
 
-/// The distance between columns, in folded time.
+/// The distance between columns, in microseconds of folded time. Folded time is the timeline's axis, on which long idle
+/// periods are shortened.
 pub const COLUMN: u64 = 12_000;
 
 #[derive(Clone, Copy, Debug)]
@@ -15,7 +16,8 @@ pub struct EventOrder<'a> {
 }
 
 impl EventOrder<'_> {
-    /// Returns the end of the last column, which holds the idle time up to the live edge.
+    /// Returns the end of the last column, in microseconds of folded time (the timeline's axis). That column holds the idle
+    /// time up to the run's latest moment.
     pub fn end(&self) -> u64 {
         self.instants.len() as u64 * COLUMN
     }

@@ -61,7 +61,7 @@ impl Fold {
     }
 }
 
-/// Converts `time` to folded time. `fold` is the last fold that has begun by then.
+/// Converts `time` to a position on the timeline's folded axis. `fold` is the last fold that has begun by `time`.
 fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
     let (place, since) = match fold {
         Some(fold) if time < fold.to => {
@@ -74,11 +74,10 @@ fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
     place.saturating_add(time.since(since).as_us().saturating_mul(magnification))
 }
 
-/// The folds of a growing run.
+/// The folds of a run's timeline, kept up to date as the run grows. A fold is a part of the time axis that isn't to scale.
 #[derive(Debug, Default)]
 pub(crate) struct Folds {
-    /// Every idle period, and every step for an instant delivery. Which of them become folds depends on the
-    /// magnification.
+    /// Every idle period, and every delivery that takes no time. Which of them become folds depends on the magnification.
     candidates: Vec<Fold>,
     placed: Vec<Fold>,
     /// The longest latency so far, in microseconds.
@@ -161,17 +160,19 @@ impl<'a> FoldedTime<'a> {
         Self { last: Fold::idle(since, edge).after(folds, magnification), stop: Some(stop), ..time }
     }
 
-    /// Puts the playhead after the first `happened` events.
+    /// Returns this mapping with the playhead placed after the trace's first `happened` events.
     pub(crate) fn after_events(self, happened: u32) -> Self {
         Self { happened, ..self }
     }
 
-    /// Converts `time` to folded time, before any instant deliveries at that time.
+    /// Converts `time` to a position on the timeline's folded axis. Deliveries that take no time get room on that axis, and
+    /// the position is before any such delivery at `time`.
     pub(crate) fn start_of(&self, time: SimTime) -> u64 {
         self.after_events(0).place_of(time)
     }
 
-    /// Converts `time` to folded time, after all instant deliveries at that time.
+    /// Converts `time` to a position on the timeline's folded axis. Deliveries that take no time get room on that axis, and
+    /// the position is after all such deliveries at `time`.
     pub(crate) fn end_of(&self, time: SimTime) -> u64 {
         self.after_events(u32::MAX).place_of(time)
     }
@@ -182,12 +183,13 @@ impl<'a> FoldedTime<'a> {
         Self { stop: Some(order.end()), order: Some(order), ..Self::new(&[], None, edge) }
     }
 
-    /// Returns the upper bound of folded time, if the run is idle.
+    /// Returns the position on the folded axis at which the timeline stops growing while the run is idle, or `None` if it
+    /// isn't idle.
     pub fn stop(&self) -> Option<u64> {
         self.stop
     }
 
-    /// Converts to folded time, in microseconds.
+    /// Converts `time` to a position on the timeline's folded axis, in microseconds.
     pub fn place_of(&self, time: SimTime) -> u64 {
         if let Some(order) = &self.order {
             return order.place_of(time);
@@ -208,7 +210,8 @@ impl<'a> FoldedTime<'a> {
         fold.map_or(unfolded, |fold| fold.time_at(place, self.magnification))
     }
 
-    /// Returns the folds that overlap a range. The open fold at the live edge is returned separately.
+    /// Returns the finished folds that overlap the range `from..to` of folded time. The second value is the fold for an
+    /// idle period that is still going on at the run's end, if it overlaps the range too.
     pub fn folds_between(&self, from: u64, to: u64) -> (&'a [Fold], Option<Fold>) {
         let first = self.folds.partition_point(|fold| fold.end() <= from);
         let next = self.folds.partition_point(|fold| fold.place < to).max(first);

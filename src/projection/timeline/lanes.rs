@@ -62,7 +62,7 @@ pub fn lanes(
     lanes.into_iter().map(|(_, lane)| lane).collect()
 }
 
-/// Returns a lane's y coordinate. Lanes are evenly spaced.
+/// Returns the y coordinate of the middle of lane number `at`, with `lanes` lanes spaced evenly over `size`.
 fn height(size: Size, lanes: usize, at: usize) -> i32 {
     let lanes = narrow::<i32>(lanes.max(1));
     let at = narrow::<i32>(at);

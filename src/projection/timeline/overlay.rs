@@ -117,7 +117,8 @@ impl OverlayDrawing<'_> {
         self.picture.strokes.iter().filter(|stroke| ids.contains(&stroke.id)).cloned().collect()
     }
 
-    /// Returns the point that an explanation step's number refers to: on the step's message, or else on the lane.
+    /// Returns the point on the timeline that an explanation step's number refers to. The point is on the step's message if
+    /// there is one in view, and otherwise on the lane of `place`.
     fn anchor(&self, step: &Cause, place: End) -> Option<Point> {
         let Timeline { lanes, size, .. } = self.picture;
         let on_message = self.subject(step, place).map(|stroke| {
@@ -166,7 +167,8 @@ impl OverlayDrawing<'_> {
         marks
     }
 
-    /// Labels the messages that have room, without covering another label, a number or an event.
+    /// Labels each message for which there is room. A label never covers another label, an explanation step's number or
+    /// either end of a message.
     fn labels(&self, strokes: &[Stroke], steps: &[StepMark]) -> Vec<StrokeLabel> {
         let history = self.view.history;
         let dots = strokes.iter().flat_map(|stroke| [stroke.from, stroke.to]);

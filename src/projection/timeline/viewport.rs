@@ -8,14 +8,16 @@ use crate::projection::trace_index::{Activity, TraceIndex};
 use crate::scene::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::time::{SimDuration, SimTime};
 
-/// Maximum number of folds drawn. Above this, folds are hidden and the scale is sampled instead.
+/// The most folds (parts of the axis that aren't to scale) that are drawn. If there are more, they're hidden and the time
+/// scale is sampled instead.
 const FOLDS_SEEN_MAX: usize = 40;
-/// How far apart the time scale is sampled when there are too many folds to draw, in tenths of a pixel.
+/// The distance between samples of the time scale, in tenths of a pixel. The scale is sampled only if there are too many
+/// folds (parts of the axis that aren't to scale) to draw.
 const MEASURED_EVERY: usize = 40;
-/// The width reserved for a tick's label. `GAP_ROOM` is the same for an idle gap's label.
+/// The width reserved for a tick's label, in tenths of a pixel. `GAP_ROOM` is the width reserved for an idle gap's label.
 const TICK_ROOM: i32 = 720;
 const GAP_ROOM: i32 = 860;
-/// Width of a histogram bar.
+/// The width of a histogram bar, in tenths of a pixel.
 pub const BAR_WIDTH: i32 = 30;
 
 /// A time range drawn at a given width.
@@ -39,7 +41,7 @@ impl Viewport<'_> {
         self.x_of_place(self.time.after_events(event.saturating_add(1)).place_of(at))
     }
 
-    /// Returns the left and right edges of another range, clamped to what is drawn.
+    /// Returns the x coordinates of the left and right edges of `other`, clamped to the part of the timeline that is drawn.
     pub fn span_of(&self, other: Stretch) -> (i32, i32) {
         let last = self.end().min(self.time.stop().unwrap_or(u64::MAX));
         let x = |place: u64| self.x_of_place(place.min(last));
@@ -142,7 +144,8 @@ impl Viewport<'_> {
         (gaps, ticks.collect())
     }
 
-    /// Returns round-numbered tick times outside the folds, spaced so their labels fit.
+    /// Returns round-numbered tick times, spaced so that their labels fit. Skips times inside `folds`, the parts of the
+    /// axis that aren't to scale.
     fn round_times(&self, folds: &[Fold], edge: SimTime) -> Vec<SimTime> {
         let width = u64::from(self.width.max(1).unsigned_abs());
         let length = self.stretch.length / self.time.magnification;
@@ -157,7 +160,8 @@ impl Viewport<'_> {
         between.collect()
     }
 
-    /// Returns evenly spaced ticks, for ranges with too many folds.
+    /// Returns evenly spaced ticks. They're used if the visible range has too many folds (parts of the axis that aren't to
+    /// scale) to draw.
     fn even_ticks(&self) -> Vec<Tick> {
         let places =
             (TICK_ROOM..self.width - TICK_ROOM / 2).step_by(2 * TICK_ROOM.unsigned_abs() as usize);
@@ -166,7 +170,8 @@ impl Viewport<'_> {
         ticks
     }
 
-    /// Returns (x, count) for each non-empty bucket. `before` gives the cumulative count at a time.
+    /// Counts events in buckets `width` wide along the axis, and returns (x of the middle, count) for each non-empty
+    /// bucket. `before` returns how many events happened before a given time.
     pub fn counts(&self, width: i32, before: impl Fn(SimTime) -> usize) -> Vec<(i32, usize)> {
         let width = width.max(BAR_WIDTH);
         let places = (0..self.width).step_by(width.unsigned_abs() as usize);

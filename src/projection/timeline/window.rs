@@ -31,13 +31,13 @@ impl Zoom {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeWindow {
     Whole,
-    /// The page containing the playhead. A given time always maps to the same page.
+    /// The fixed-length section of the run (a "page") that contains the playhead. A given time is always on the same page.
     Page(Zoom),
     /// A range with a fixed start.
     From(SimTime, Zoom),
     /// The range between two times, in either order, plus a margin. It's fitted to whatever width the timeline has.
     Around(SimTime, SimTime),
-    /// A range that starts between two deliveries at the same instant, so that a time alone can't say where.
+    /// A time range that starts between two deliveries with the same simulated time, so a time alone can't give its start.
     #[expect(private_interfaces, reason = "new windows are no promise")]
     Steps(StepWindow),
 }
@@ -103,7 +103,8 @@ impl TimeWindow {
 }
 
 impl Stretch {
-    /// Returns a range covering the whole run. It grows in steps to avoid constant rescaling.
+    /// Returns a time range that covers the whole run. The range grows by half its length at a time, so that the timeline
+    /// isn't constantly rescaled.
     pub fn whole(time: &FoldedTime<'_>, edge: SimTime) -> Self {
         let edge = time.end_of(edge);
         let needed = edge.saturating_add(edge / 16);
@@ -114,21 +115,23 @@ impl Stretch {
         Self { from: 0, length }
     }
 
-    /// Returns the page containing `place`. Pages overlap by half, so recent events stay visible.
+    /// Returns the timeline's page that contains the folded time `place`. A page is a range of the given `length`. Pages
+    /// overlap by half, so recent events stay visible when the page turns.
     fn page(length: u64, place: u64) -> Self {
         let half = (length / 2).max(1);
         let page = place.saturating_sub(length / 10 * 4) / half;
         Self { from: page * half, length }
     }
 
-    /// Returns `from..to`, padded by `margin` percent on each side.
+    /// Returns the range `from..to`, extended on each side by `margin` percent of its length.
     pub fn around(from: u64, to: u64, margin: u64) -> Self {
         let margin = scaled(to.saturating_sub(from), margin, 100);
         let left = from.saturating_sub(margin);
         Self { from: left, length: (to.saturating_add(margin) - left).max(1) }
     }
 
-    /// Returns the x coordinate of `place`, if it's visible.
+    /// Returns the x coordinate of the folded time `place` on a timeline that is `width` wide, or `None` if `place` is out
+    /// of view.
     pub fn place_in(self, place: u64, width: i32) -> Option<i32> {
         let offset = place.checked_sub(self.from).filter(|offset| *offset <= self.length)?;
         i32::try_from(scaled(u64::from(width.max(1).unsigned_abs()), offset, self.length)).ok()
@@ -151,7 +154,7 @@ impl Stretch {
         Self { from: place.saturating_sub(scaled(length, x, width)), length }
     }
 
-    /// Shifts the range. `by` is in tenths of a pixel.
+    /// Shifts the time range by the distance `by` on a timeline that is `width` wide. Both are in tenths of a pixel.
     #[must_use]
     pub fn panned(self, by: i32, width: i32) -> Self {
         let offset = scaled(

@@ -40,7 +40,8 @@ fn lane(end: Endpoint) -> Endpoint {
     }
 }
 
-/// Returns true if a message between two lanes ends at `at` without traveling, as under manual delivery.
+/// Returns true if a message between two different endpoints arrives or is lost at `at` without spending time in transit,
+/// as under manual delivery.
 fn ends_at_once(flight: &Flight, at: SimTime) -> bool {
     let moves_since = flight.resumed.map_or(flight.sent_at, |(since, _)| since);
     flight.envelope.from != flight.envelope.to && (flight.ends_at.is_none() || moves_since == at)
@@ -123,8 +124,9 @@ impl Activity {
         self.touched.get(&end).map_or(0, |times| times.partition_point(|at| *at < time))
     }
 
-    /// Returns the messages in flight during a range, oldest first, as a snapshot and the messages sent after
-    /// it. May include a few that ended earlier.
+    /// Returns the messages in flight between `from` and `to`, oldest first, in two lists: the IDs in the last snapshot
+    /// before `from`, and the (send time, ID) of each message sent from then until `to`. Both may include a few messages
+    /// that ended before `from`.
     pub fn in_flight_between(&self, from: SimTime, to: SimTime) -> (&[u64], &[(SimTime, u64)]) {
         let Some(last) = self.noted.len().checked_sub(1) else { return (&[], &[]) };
         // A later snapshot would miss messages that ended inside the range.

@@ -119,7 +119,8 @@ impl TraceIndex {
         }
     }
 
-    /// Switches the tally to counting up-to-date replicas during a blocking read repair.
+    /// Switches a read's tally to counting up-to-date replicas, because a blocking read repair has begun. `current` is how
+    /// many are up to date already.
     fn begin_repair(&mut self, op: OpId, current: Option<u8>) {
         if let (Some(operation), Some(current)) = (self.operations.get_mut(&op), current) {
             operation.tally = log::Tally { filled: current, mends: true, ..operation.tally };

@@ -24,7 +24,7 @@ impl RequestRecord {
         })
     }
 
-    /// Returns true if rejections ended the request, and not its deadline.
+    /// Returns true if the request ended because replicas rejected it, and not because it timed out.
     pub(crate) fn is_outvoted(&self, trace: &[TraceEvent]) -> bool {
         let events = self.events.iter().filter_map(|event| find(trace, *event));
         let mut failures =

@@ -56,7 +56,7 @@ impl TraceIndex {
         self.push_line(context, Importance::Detail, text);
     }
 
-    /// Logs the result of the read before the write.
+    /// Logs the result of the read that a delete makes before it writes its tombstone.
     pub(super) fn on_has_read(
         &mut self,
         context: &EventContext<'_>,

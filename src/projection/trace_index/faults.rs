@@ -148,7 +148,8 @@ impl TraceIndex {
         })
     }
 
-    /// Describes a manual intervention. Returns `None` if it's logged elsewhere.
+    /// Returns the log line and landmark kind for a manual command, such as delivering a message by hand. Returns `None` if
+    /// another event logs the command.
     fn manual_action(
         &mut self,
         context: &EventContext<'_>,

@@ -11,14 +11,14 @@ use std::rc::Rc;
 /// The number of version colors in `www/tokens.css`. Larger indexes repeat them.
 const COLORS: u8 = 4;
 
-/// A key's versions that no later one replaces, with their letters.
+/// The versions of a key that no later version has replaced, each with the letter that labels it.
 #[derive(Debug, Default)]
 pub(super) struct Letters(Vec<(Rc<Version>, VersionLetter)>);
 
 impl Letters {
     /// Registers a new version and returns its letter. `beside` lists the other versions in the first copy that holds the
-    /// new one. Those versions keep their letters even if the new version's writer had seen them, because without dots a
-    /// copy can keep such a version.
+    /// new one. They keep their letters even if the new version's writer had seen them, because without dots a copy can
+    /// keep an already seen version as a sibling.
     pub(super) fn assign(
         &mut self,
         versioning: Versioning,

@@ -19,9 +19,9 @@ pub struct MemberChanges {
     /// The log text for the end of each pending membership change. If several changes overlap, the log shows a generic line
     /// instead.
     endings: Vec<String>,
-    /// The node whose join was canceled, until the ring has settled without it.
+    /// The node whose join was canceled. It's cleared once the ring has settled without that node.
     dropped: Option<NodeId>,
-    /// The log line for the last key moved in this change.
+    /// The log line for the last key that the current membership change moved.
     last_move: Option<String>,
     /// Each membership command's trace event, and the node that it adds or removes.
     commands: Vec<(u32, NodeId)>,

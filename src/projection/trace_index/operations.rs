@@ -19,7 +19,7 @@ pub struct RequestRecord {
     pub request: Rc<ClientRequest>,
     /// Whether the user chose the request's context, instead of using the one from the client's last reply.
     pub gives_context: bool,
-    /// The invocation event.
+    /// The number of the trace event at which the client invoked the request.
     pub event: u32,
     pub invoked: SimTime,
     /// The nodes that the client contacted, in order.
@@ -41,9 +41,10 @@ pub struct RequestRecord {
     pub(crate) votes_locally: bool,
     /// Why the coordinator gave up or refused.
     pub shortfall: Option<Shortfall>,
-    /// The tally when the coordinator reported the outcome.
+    /// The coordinator's answer counts when it reported the outcome.
     pub final_tally: Option<log::Tally>,
-    /// The tally of the first coordinator that reached its quorum. Another one may still fail.
+    /// The answer counts of the first coordinator that reached its quorum. Another coordinator of the same request may
+    /// still fail.
     pub met_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,

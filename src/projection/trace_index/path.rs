@@ -101,7 +101,8 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, text);
     }
 
-    /// Logs a write that is coordinated a second time. A delete's read and write phases count as one attempt.
+    /// Adds a log line if `node` starts to coordinate a write that has been coordinated before. A delete's read and write
+    /// phases count as one attempt.
     pub(super) fn on_second_coordinator(
         &mut self,
         context: &EventContext<'_>,

@@ -8,7 +8,7 @@ use crate::text::page::ring::Errand;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// What a line is about.
+/// What a log line is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     Request(OpId),
@@ -44,7 +44,7 @@ pub struct Pin {
     pub until: Option<u32>,
     pub subject: Subject,
     pub text: Rc<str>,
-    /// `Idle` unless the line reports a problem.
+    /// The tone in which the headline shows the pinned line: `Idle` unless the line reports a problem.
     pub tone: CardTone,
 }
 
@@ -59,7 +59,7 @@ pub struct Pins {
     repairs: Vec<Repair>,
 }
 
-/// A change to a copy that no client's write made.
+/// A change to a node's copy that was made by a repair mechanism, not by a client's write.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Repair {
     pub event: u32,

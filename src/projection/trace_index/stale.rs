@@ -12,7 +12,7 @@ use crate::text::why::Wording;
 /// A read that missed an acknowledged write.
 #[derive(Clone, Copy, Debug)]
 pub struct Stale {
-    /// The reply event.
+    /// The trace event of the reply to the read.
     pub event: u32,
     pub missed: Missed,
 }

@@ -28,7 +28,7 @@ pub struct WrittenVersion {
     pub coordinator: Option<NodeId>,
     /// Indexes of the versions it directly supersedes or, for a mixed row, of the contributing writes.
     pub parents: Vec<usize>,
-    /// A short description of the change.
+    /// A short description of what the write changed.
     pub short: Rc<str>,
     /// True for a row merged from several writes.
     pub mixed: bool,

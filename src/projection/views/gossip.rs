@@ -18,7 +18,7 @@ use crate::text::page::gossip as words;
 use crate::time::SimTime;
 use painter::Painter;
 
-/// How often the waits are redrawn between events, in simulated microseconds.
+/// How often the Gossip view redraws the nodes' waiting times between events, in simulated microseconds.
 const REDRAW_US: u64 = 100_000;
 
 /// Returns the next time at which the Gossip view must be redrawn even if no event occurs, or `None` in any other view.

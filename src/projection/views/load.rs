@@ -19,7 +19,7 @@ use columns::Columns;
 const LETTERS: f64 = 12.0;
 /// The height of a line of text.
 const LINE: f64 = 19.0;
-/// Two pictures stand side by side from this width on.
+/// The minimum width, in unscaled CSS pixels, at which the Load view draws two pictures side by side.
 const WIDE: f64 = 560.0;
 /// The plot's least height.
 const PLOT: f64 = 130.0;

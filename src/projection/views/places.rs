@@ -22,7 +22,7 @@ use crate::text::short_names::ShortNames;
 use arrangement::{Arrangement, Band};
 use std::rc::Rc;
 
-/// A button's height, and the space beside a text, in unscaled CSS pixels.
+/// A button's height. `SPACE` is the gap beside a text. Both are in unscaled CSS pixels.
 const BUTTON: f64 = 24.0;
 const SPACE: f64 = 8.0;
 

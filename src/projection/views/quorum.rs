@@ -21,8 +21,8 @@ use band::Bands;
 use paint::Painter;
 use verdict::Conclusion;
 
-/// Returns the quorum of the get that the Quorum view explains. That view still shows the get after the user's next action,
-/// unlike the Ring view.
+/// Returns the quorum of the get that the Quorum view explains. Unlike the Ring view, the Quorum view keeps showing that
+/// get after the user's next action.
 pub(in crate::projection) fn shown_read(moment: Moment<'_>) -> Option<QuorumProgress> {
     let bands = Bands::of(moment);
     if bands.is_read_first() { None } else { Some(bands.read?.quorum) }

@@ -40,7 +40,8 @@ use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
 
-/// The factors by which the presenter view may scale its usual font size. There are few, so the picture rarely moves.
+/// The factors by which the presenter view may scale its usual font size. There are only three, so that the scale rarely
+/// changes and the picture stays still.
 const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
 /// In the presenter view, a story of up to this many requests shrinks further to stay fully visible, because a
 /// presenter's remote can't scroll.
@@ -52,7 +53,8 @@ pub(in crate::projection) struct Diagram {
     in_flight: Vec<in_flight::InFlight>,
 }
 
-/// Everything that a key trace and its spacing depend on, besides the trace's length.
+/// The cache key for the sequence diagram's events and column spacing: everything that they depend on, except the trace's
+/// length.
 #[derive(Debug, PartialEq)]
 struct Source {
     branch: BranchId,
@@ -98,8 +100,8 @@ impl Fit {
 }
 
 impl Spacings {
-    /// Returns the full spacing of the columns if the story then fits the stage, and otherwise the thin spacing. It comes
-    /// with the context to draw it in. `left` is the width of the lanes' heads.
+    /// Returns the context to draw the diagram in, and the spacing of its columns. That's the full spacing if the diagram
+    /// fits the stage with it, and otherwise the thin spacing. `left` is the width of the lanes' heads.
     fn choose<'a>(
         &mut self,
         context: DiagramContext<'a>,

@@ -174,7 +174,7 @@ impl<'a> Sheet<'a> {
         self.push(hue, Role::Solid.path(path));
     }
 
-    /// Lets a press on `slot` act like one on the node's disc.
+    /// Makes a press on `slot` act like a press on the disc of `node`.
     pub fn node_spot(&mut self, slot: Slot, node: u16) {
         self.drawing.spots.push(Spot { area: self.area(slot), target: SpotTarget::Node(node) });
     }
@@ -208,7 +208,7 @@ impl<'a> Sheet<'a> {
         self.drawing.buttons.push(button);
     }
 
-    /// Adds the button that picks a version.
+    /// Adds a button that picks version `id` for comparison.
     pub fn button(&mut self, slot: Slot, id: u32, label: String, is_picked: bool) {
         self.drawing.buttons.push(StageButton {
             area: self.area(slot),
@@ -242,7 +242,8 @@ pub(super) fn add_dot(path: &mut String, middle: Point, radius: i32) {
     add_dots(path, &[middle], radius);
 }
 
-/// Appends discs of one size. A queue has hundreds on every frame, so their outline is formatted once.
+/// Appends discs of one size to an SVG path. Their shared outline is formatted only once, because a queue draws hundreds of
+/// discs on every frame.
 pub(super) fn add_dots(path: &mut String, middles: &[Point], radius: i32) {
     let outline = format!("a{0} {0} 0 1 0 {1} 0a{0} {0} 0 1 0 -{1} 0", px(radius), px(2 * radius));
     for middle in middles {

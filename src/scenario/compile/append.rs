@@ -12,7 +12,7 @@ use crate::sim::names::Names;
 use std::rc::Rc;
 
 impl Scenario {
-    /// Adds a step to the script, unless it has errors. `names` are those of the run so far.
+    /// Adds the step `given` to the script, unless it has errors. `names` holds the names that the run has used so far.
     pub(in crate::scenario) fn append(
         &mut self,
         given: &Step,

@@ -75,7 +75,7 @@ pub(super) fn data_centers(
     Some(all)
 }
 
-/// Returns why the data centers can't be used at all.
+/// Returns an error message if the file's data centers can't be used at all, for example because there are too many.
 fn refusal(cluster: &Cluster, given: &Given) -> Option<String> {
     let n: usize = given.iter().map(|(_, center)| usize::from(center.n.max(1))).sum();
     let racks = given.iter().flat_map(|(_, center)| &center.racks.0);
@@ -227,8 +227,8 @@ pub(super) fn not_with_data_centers(name: &str) -> String {
     format!("data centers only work with Cassandra's own rules; remove \"{name}\"")
 }
 
-/// Warns about a node in a rack that neither starts in the cluster nor joins it. A file without steps only
-/// sets up a cluster, so the node may still join in the page.
+/// Warns about a node that a rack lists, but that neither starts in the cluster nor joins it. A file without steps gets no
+/// warning, because it only sets up a cluster, and the user may still add the node on the page.
 pub(super) fn check_later_nodes(scope: &mut Scope<'_>, steps: &[&Step]) {
     let Some(all) = scope.names.data_centers.clone() else { return };
     let joins = |name: &Rc<str>| {

@@ -146,7 +146,7 @@ fn op(scope: &mut Scope<'_>, name: Option<&str>, place: &Place<'_>) -> Option<Op
     name.map(|name| scope.op(name, place))
 }
 
-/// Reports an error if `message` is combined with other fields.
+/// Reports that a step's `message` field can't be combined with other fields, unless `is_alone`.
 fn either_message(scope: &mut Scope<'_>, is_alone: bool, place: &Place<'_>) {
     if !is_alone {
         scope.error(

@@ -47,9 +47,9 @@ pub struct Scope<'a> {
     pub(super) asked_for: BTreeSet<(ClientId, Rc<str>)>,
     /// Named operations by id.
     pub(super) ops: BTreeMap<String, OpIndex>,
-    /// The ids that belong to reads.
+    /// The names (`id` fields) of the operations that are reads.
     pub(super) reads: BTreeSet<String>,
-    /// The `as` names in scope, outermost first.
+    /// The names that expectations have bound with `as` and that are in scope, outermost first.
     pub(super) meant: BindingScope,
     /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
@@ -63,7 +63,7 @@ pub struct Scope<'a> {
     /// The nodes that are down as of the current step. They're tracked because a node that crashed while leaving may be
     /// told to leave again.
     pub(super) down: BTreeSet<NodeId>,
-    /// The latest `at` time so far.
+    /// The latest time that any step so far has given in its `at` field.
     pub(super) latest_at: SimDuration,
     /// Keys that hold rows of cells.
     pub(super) rows: BTreeSet<Rc<str>>,
@@ -92,7 +92,7 @@ fn key_of(action: &Action) -> Option<Option<&str>> {
     }
 }
 
-/// Returns the `key` fields of an action, including those in trials.
+/// Returns the `key` fields of an action, including those of the steps inside an expectation's `trial`.
 fn keys_of(action: &Action) -> Vec<Option<&str>> {
     match action {
         Action::Expect(expect) => {
@@ -102,7 +102,7 @@ fn keys_of(action: &Action) -> Vec<Option<&str>> {
     }
 }
 
-/// Returns the largest number of carts that any step asks for, including steps in trials.
+/// Returns the largest number of carts that any step asks for, including the steps inside an expectation's `trial`.
 fn most_carts(steps: &[&Step], carts: fn(&Action) -> Option<u32>) -> u16 {
     let trials = steps.iter().flat_map(|step| match &step.action {
         Action::Expect(expect) => steps_of(expect),

@@ -21,7 +21,7 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 pub(crate) struct StepCompiler {
-    /// The setup, with the cluster as it is before the next step.
+    /// The scenario's setup, with the cluster as the steps compiled so far have left it.
     setup: Setup,
     members: usize,
     so_far: SoFar,

@@ -11,7 +11,8 @@ const DATES_S: Range<i64> = 1_000_000_000..4_102_444_800;
 /// Seconds, milliseconds, microseconds and nanoseconds, each as its count per second.
 const UNITS_PER_S: [i64; 4] = [1, 1_000, 1_000_000, 1_000_000_000];
 
-/// Checks the `timestamp` field of the request or seed at `place`.
+/// Warns if the `timestamp` field of the request or seed at `place` looks like a real date. Simulated clocks start at zero,
+/// so such a write would beat later ones.
 pub(super) fn check(scope: &mut Scope<'_>, timestamp: Option<i64>, place: &Place<'_>) {
     let Some(timestamp) = timestamp else { return };
     let is_date = UNITS_PER_S.iter().any(|unit| DATES_S.contains(&(timestamp / unit)));

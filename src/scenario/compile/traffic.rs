@@ -41,8 +41,8 @@ pub(super) fn check_idle_wait(scope: &mut Scope<'_>, place: &Place<'_>) {
     }
 }
 
-/// Warns if the shoppers who are pausing would by themselves reach the shop's limit. That isn't an error, since the
-/// shop may close earlier.
+/// Warns if the shoppers' pause is so long that the pausing shoppers alone would reach `SHOPPERS_MAX`, which closes the
+/// shop. That isn't an error, since the script may close the shop earlier.
 fn check_pause(scope: &mut Scope<'_>, traffic: Traffic, place: &Place<'_>) {
     let full_after_ms = u64::from(SHOPPERS_MAX) * 1_000 / u64::from(traffic.visits_per_second);
     if traffic.pause.as_us() >= full_after_ms * 1_000 {

@@ -63,7 +63,8 @@ fn invoke(
     Task::Invoke { invocation, context: ContextSource::Command }
 }
 
-/// Says that the cluster lacks a type, and what to write instead.
+/// Returns an error saying that the cluster doesn't support the data type `wanted`, and what the scenario should use
+/// instead.
 fn not_offered(policy: &Policy, wanted: DataType) -> String {
     let (what, presets) = match wanted {
         DataType::Counter => ("counters", "\"riak\", \"cassandra\" or \"dynamodb\""),

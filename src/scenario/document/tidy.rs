@@ -40,7 +40,8 @@ struct Tidier<'t> {
     comma: Option<usize>,
 }
 
-/// Converts `text` to JSON, up to the first ambiguity.
+/// Repairs loosely written JSON, such as JSON with comments. From the first ambiguous or invalid spot on, `text` is copied
+/// unchanged.
 pub(super) fn tidied(text: &str) -> Tidied {
     let mut tidier = Tidier {
         text,

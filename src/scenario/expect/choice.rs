@@ -12,9 +12,9 @@ pub(in crate::scenario) struct AllOf {
     /// The name of the file's field that lists these expectations, for error messages.
     pub list: &'static str,
     pub forms: Vec<Expected>,
-    /// The `as` names, in binding order.
+    /// The `as` names with their filters, in the order in which they're bound to operations.
     pub meant: Vec<Binding>,
-    /// For each expectation, how many names must be bound before it can be checked.
+    /// For each expectation, how many of the `as` names must be bound to operations before the expectation can be checked.
     pub due: Vec<usize>,
 }
 
@@ -43,7 +43,7 @@ impl AllOf {
 struct Search<'a> {
     all: &'a AllOf,
     run: Observed<'a>,
-    /// The most names that any attempt has bound, and that attempt's failure message.
+    /// The most `as` names that any attempt has bound to operations, and that attempt's failure message.
     furthest: (usize, Option<String>),
 }
 
@@ -77,7 +77,8 @@ impl Search<'_> {
         None
     }
 
-    /// Checks the expectations that need exactly `depth` names bound, and returns a message for each that fails.
+    /// Checks the expectations that become checkable once `depth` of the `as` names are bound to operations. Returns a
+    /// message for each expectation that fails.
     fn failed(&self, depth: usize, chosen: &[OpId]) -> Vec<String> {
         let run = Observed { chosen, ..self.run };
         let due = self.all.forms.iter().zip(&self.all.due).enumerate();

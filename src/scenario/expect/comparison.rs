@@ -53,7 +53,8 @@ impl FieldComparison {
         self.fields.push(found);
     }
 
-    /// Records whether a list of expectations held, with the details of each item that `is_reported` accepts.
+    /// Records whether a list of expectations held, and includes the details of each item for which `is_reported` returns
+    /// true.
     pub fn parts(
         &mut self,
         held: bool,

@@ -15,7 +15,7 @@ pub(super) fn counts(run: Observed<'_>, expected: KeyCounts, comparison: &mut Fi
 }
 
 impl Observed<'_> {
-    /// Counts the keys whose first replica differs from the one on the run's first ring.
+    /// Counts the keys whose first replica is now a different node than it was on the ring that the run started with.
     pub(crate) fn displaced(self, placed: &Placed<'_>) -> usize {
         let first = Spread::on_ring(&self.history.beginning().cluster().view.ring, &placed.keys, 1);
         placed.spread.moved_since(&first, Copies::First).count

@@ -33,18 +33,19 @@ pub struct Observed<'a> {
     /// Whether the check runs after an event, for a `once`, `always` or `most_siblings` expectation, rather than as a step
     /// of the script.
     pub(in crate::scenario) is_moment: bool,
-    /// The budget of the expectation being checked, if any.
+    /// The budget for the trials and `as` bindings of the expectation being checked, if any.
     pub(in crate::scenario) work: Option<&'a Work>,
 }
 
-/// The budget and warnings shared by an expectation and everything nested in it.
+/// The budget for trials and `as` bindings, and the trials' warnings. An expectation shares one with everything nested in
+/// it.
 #[derive(Debug)]
 pub(in crate::scenario) struct Work {
     /// The number of candidates tried for `as` bindings.
     pub tried: Cell<u32>,
     /// How many simulation steps are left for trials, which play extra steps in a copy of the run.
     pub steps: Cell<u64>,
-    /// Warnings from trial steps.
+    /// Warnings from the steps of trials, which play extra steps in a copy of the run.
     pub warnings: RefCell<Vec<Problem>>,
 }
 

@@ -19,7 +19,7 @@ use crate::sort::Sorted;
 use std::collections::BTreeSet;
 
 impl Expected {
-    /// Checks the expectation and returns the result with the work spent. Fails if the search for `as`
+    /// Checks the expectation, and returns the result and the work spent. The result is a failure if the search for `as`
     /// bindings exceeds its limit.
     pub fn finding(&self, run: Observed<'_>) -> (Finding, Work) {
         let work = Work::default();

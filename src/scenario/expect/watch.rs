@@ -36,9 +36,10 @@ pub(super) struct Watch {
 #[derive(Clone, Debug, Default)]
 pub(in crate::scenario) struct Watches {
     list: Vec<Watch>,
-    /// The number of events processed.
+    /// The number of trace events that the watches have processed.
     read: u32,
-    /// The total number of operations that all watches have checked or tried as bindings.
+    /// The work done by all watched expectations together: how many operations they have checked, or tried as the value of
+    /// an `as` name. Watches give up when it passes a limit.
     operations: u64,
 }
 

@@ -270,7 +270,7 @@ pub struct Quorum {
     pub dw: Option<AmongCount>,
 }
 
-/// Reads N. Zero stands for an omitted N, so a file can't give it.
+/// Reads N, and rejects zero, which internally means that the file omitted N.
 fn replicas<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u8, D::Error> {
     match u8::deserialize(deserializer)? {
         0 => Err(serde::de::Error::custom("n = 0 is out of range; a key needs at least 1 replica")),
@@ -290,7 +290,8 @@ impl Quorum {
         Self { n, r: ReadCount::of(r), w: WriteCount::of(w), pr, pw, dw }
     }
 
-    /// Takes what isn't named from `old`. With all of N, R and W it replaces `old`, which is how PR, PW and DW end.
+    /// Fills in this quorum's omitted fields from `old`. If it names all of N, R and W, it takes nothing from `old`, which
+    /// is how a file clears PR, PW and DW.
     pub(in crate::scenario) fn or(self, old: Self) -> Self {
         if !(is_omitted(&self.n) || self.r.is_omitted() || self.w.is_omitted()) {
             return self;

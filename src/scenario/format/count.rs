@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Cow;
 use std::marker::PhantomData;
 
-/// The values that one kind of count accepts.
+/// A kind of count in scenario files, such as R or W, and the values that it accepts.
 pub trait CountWords {
     /// The type's name in the schema.
     const NAME: &'static str;
@@ -79,18 +79,18 @@ impl CountWords for Among {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count<K> {
     pub level: Level,
-    /// True for an R or W that the file doesn't name. Its level means nothing.
+    /// True if the file doesn't give this R or W. The count's level is then only a placeholder.
     is_omitted: bool,
     kind: PhantomData<K>,
 }
 
-/// R.
+/// A request's R: how many replies a read waits for.
 pub type ReadCount = Count<Replies>;
 
-/// W.
+/// A request's W: how many acknowledgments a write waits for.
 pub type WriteCount = Count<Acknowledgements>;
 
-/// PR, PW or DW.
+/// A request's PR, PW or DW: how many of its answers must come from primaries, or be durable.
 pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {

@@ -123,14 +123,15 @@ pub struct Expect {
     pub hints: Option<Vec<String>>,
 }
 
-/// The fields that make up one kind of expectation. All kinds share one struct so that errors keep their
-/// location.
+/// The fields that make up one kind of expectation. All kinds are parsed into the one struct `Expect`, so that errors keep
+/// their location in the file.
 pub struct Form {
-    /// The field that identifies this kind.
+    /// The name of the field that identifies this kind of expectation, such as `op` or `node`.
     pub head: &'static str,
-    /// Optional fields that narrow the subject.
+    /// The names of the optional fields that narrow down what the expectation is about, such as `key` in an expectation
+    /// about a node.
     pub about: &'static [&'static str],
-    /// Fields that assert something about the subject.
+    /// The names of the fields that say what is expected, such as `outcome` or `values`.
     pub claims: &'static [&'static str],
 }
 
@@ -143,7 +144,7 @@ impl Expect {
         json!(self)
     }
 
-    /// Every kind of expectation. If `claims` is empty, the `head` field is the assertion.
+    /// Every kind of expectation. In a kind without `claims`, the value of the `head` field itself says what is expected.
     pub const FORMS: &[Form] = &[
         Form { head: "op", about: &[], claims: &["outcome", "values", "clock", "acks"] },
         Form {

@@ -12,7 +12,8 @@ pub(super) fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     with_enough_stack(|| T::deserialize(deserializer).map(Some))
 }
 
-/// Unoptimized, each level of nested expectations takes about 40 KB, and a file may have over 100.
+/// Calls `read`, growing the stack first if little is left. In an unoptimized build, each level of nested expectations
+/// takes about 40 KB of stack, and a file may have over 100 levels.
 #[cfg(not(target_arch = "wasm32"))]
 fn with_enough_stack<T>(read: impl FnOnce() -> T) -> T {
     const LEFT_BYTES_MIN: usize = 256 << 10;
@@ -25,7 +26,7 @@ fn with_enough_stack<T>(read: impl FnOnce() -> T) -> T {
     read()
 }
 
-/// A value, or null for "off" or "unlimited".
+/// A scenario field's value, or null for "off" or "unlimited".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Nullable<T>(pub Option<T>);

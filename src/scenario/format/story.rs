@@ -9,37 +9,40 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// The rows of Steps, as far as the script alone doesn't give them.
+/// A saved story: what the page needs, besides the file's script, to restore the rows of the Steps list.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a story as the page saved it")]
 pub struct Story {
-    /// Of the setup and the script that the story belongs to.
+    /// The digest of the setup and the script that the story was saved with.
     pub(crate) digest: String,
     pub(crate) origins: Vec<Origin>,
     pub(crate) steps: Vec<StoryStep>,
     /// The cluster before the user chose another system.
     pub(crate) first_system: Option<Box<Cluster>>,
-    /// The index of the origin that has the nodes and the quorum from before the user took nodes away.
+    /// An index into `origins`. That origin has the nodes and the quorum that the cluster had before the user removed
+    /// nodes.
     pub(crate) more_nodes: Option<u32>,
-    /// Only the browser's stored run has this.
+    /// The part of a lecture that the run was opened from. It's saved only in the run that the browser stores.
     pub(crate) part: Option<LecturePart>,
 }
 
-/// The part of a lecture that a run was opened from. It still finds that part after the parts have moved.
+/// Identifies the part of a lecture that a run was opened from. The part can still be found after the lecture's parts have
+/// been reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct LecturePart {
     /// The number of the lecture's draft.
     pub draft: u32,
-    /// Of the part's file.
+    /// The digest of the lecture part's file.
     pub digest: String,
-    /// How many earlier parts have the same file.
+    /// How many earlier parts of the lecture have the same file. It tells identical parts apart.
     pub copy: u32,
     pub title: String,
 }
 
-/// The cluster in which steps were made. An omitted field is as in the file's setup.
+/// The cluster as it was when some of a story's steps were recorded. An omitted field has the same value as in the file's
+/// setup.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
@@ -47,27 +50,31 @@ pub(crate) struct Origin {
     pub preset: Option<String>,
     pub nodes: Option<Vec<String>>,
     pub clients: Option<Vec<String>>,
-    /// Default: all nodes.
+    /// How many nodes the ring had. If omitted, all the nodes were members.
     pub members: Option<u32>,
-    /// The differences from the setup's rules, or from those of another preset.
+    /// The rules in which this cluster differs from the file's setup. If the cluster has another preset, they're the rules
+    /// in which it differs from that preset.
     pub rules: Option<Box<Cluster>>,
 }
 
-/// One row. Steps name each other by their index, and a removed one by the number of steps.
+/// One saved step of a story, which is one row of the Steps list. A step refers to another step by its index. A reference
+/// to a removed step is saved as the total number of steps.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct StoryStep {
-    /// With its origin's names.
+    /// The step's action. It uses the node and client names of the cluster that `origin` refers to.
     pub step: Step,
     /// An index into the story's origins. Default: 0.
     pub origin: Option<u32>,
-    /// The index of its command in the script, unless it's struck out.
+    /// The index of this step's command in the file's script. `None` if the step was skipped, which the page shows by
+    /// striking it out.
     pub played: Option<u32>,
-    /// Default: when all is quiet.
+    /// When the step starts. If omitted, it starts once the cluster has settled.
     pub start: Option<Start>,
     pub source: Option<u32>,
-    /// At most one of the fields from here to `message` is given. They are the variants of `sim::story::Basis`.
+    /// The items that a put adds and removes. At most one of the fields from `cart` to `message` is set, because each
+    /// stands for a variant of `sim::story::Basis`.
     pub cart: Option<CartChange>,
     pub own_carts: Option<Vec<Step>>,
     pub network_before: Option<Box<Conditions>>,
@@ -87,7 +94,8 @@ pub(crate) struct CartChange {
     pub removes: Vec<String>,
 }
 
-/// It has `overlaps`, and one of the other fields. They are the variants of `sim::story::Start`.
+/// When a saved step starts. Besides `overlaps`, only one field is set, and it stands for a variant of `sim::story::Start`.
+/// `overlaps` lists the steps that this step doesn't wait for.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
@@ -110,7 +118,7 @@ pub(crate) struct Message {
     pub to: String,
     pub kind: String,
     pub op: Option<u32>,
-    /// The step whose request it belongs to.
+    /// The index of the story step that made the request which this message belongs to.
     pub request: Option<u32>,
     pub can_catch_early: bool,
     pub typed: Option<NamedEnds>,

@@ -88,8 +88,8 @@ impl Runner<'_> {
         self.history.world().held().find(|flight| flight.id == id)
     }
 
-    /// Applies `command` to the operation's held request to each of `nodes`, or to each one's answer if `answers` is
-    /// set. Fails at the first that isn't held.
+    /// For each of `nodes`, applies `command` to the held request that operation `op` sent to that node, or to the node's
+    /// held answer if `answers` is set. Returns a failure at the first node whose message isn't held.
     pub(super) fn each_held(
         &mut self,
         op: OpIndex,

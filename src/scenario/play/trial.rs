@@ -49,7 +49,7 @@ fn too_long() -> String {
 }
 
 impl Runner<'_> {
-    /// Runs one script step within the `steps` budget, or returns why it failed.
+    /// Runs one script step, or returns why it failed. `steps` is the remaining budget of simulation steps.
     fn take(
         &mut self,
         when: When,

@@ -31,7 +31,8 @@ impl Operations {
         all
     }
 
-    /// Sets the action's id if a later command refers to its operation.
+    /// Counts the operation that `command` starts, if any, and gives `action` an id if a later command refers to that
+    /// operation. If a put or delete takes its context from another operation, sets its context to that operation's id.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
         if !command.takes_op() {
             return;

@@ -18,7 +18,8 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
 }
 
-/// Converts a story to its saved form. Returns `None` if the script alone gives the same story.
+/// Converts a story to its saved form. Returns `None` if the story needn't be saved, because it can be guessed from the
+/// scenario's script.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
     let StoryToSave { played, first_system, more_nodes, part } = given;
     let has_earlier_setup = first_system.is_some() || more_nodes.is_some();

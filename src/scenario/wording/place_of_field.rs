@@ -5,7 +5,8 @@ use super::super::place::Place;
 use super::super::written::{ReadError, Reason, WrittenValue};
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-/// The correct location for a group of misplaced fields.
+/// The place in a scenario file where a group of fields belongs. It's used to advise an author who put one of them
+/// elsewhere.
 struct Home {
     /// A valid field of the object that the misplaced fields were found in. It identifies that object.
     stray_in: &'static str,

@@ -16,7 +16,7 @@ pub struct ClockEntry {
 pub struct VersionClock {
     /// The version's dot. `None` if its counter directly follows the context's, and is part of `entries`.
     pub event: Option<ClockEntry>,
-    /// The writer's context. Includes the dot if `event` is `None`.
+    /// The writer's context. If `event` is `None`, these entries also include the version's own dot.
     pub entries: Vec<ClockEntry>,
     /// The first and last counter between the context and the dot, which the writer never saw. `None` if there's no
     /// gap.
@@ -46,7 +46,7 @@ pub enum Order {
     Events,
     /// Plain vector clocks. Siblings share one clock.
     Clocks,
-    /// Timestamps.
+    /// Versions are ordered by their timestamps.
     Time,
     /// The order in which the leader accepted the writes.
     Leader,
@@ -91,7 +91,7 @@ pub struct VersionsPanel {
     pub live: u32,
     /// The number of older versions not drawn.
     pub left_out: u32,
-    /// The number of versions that no running node holds but that aren't superseded or lost.
+    /// The number of versions that are neither superseded nor lost, but are on no running node.
     pub astray: u32,
     pub order: Order,
     /// The clock that all the siblings share. Empty if they don't share one.

@@ -18,12 +18,12 @@ pub(super) struct Branch {
     pub name: Rc<str>,
     /// Whether to keep the branch even if it adds nothing to its parent.
     pub is_kept: bool,
-    /// Whether the user chose its name.
+    /// Whether the user chose the branch's name.
     pub is_named: bool,
-    /// The branch it forked from, if that still exists.
+    /// The branch that this one forked from, if it still exists.
     pub parent: Option<BranchId>,
     pub forked_at: SimTime,
-    /// The fork point. The first `inherited` commands come before it.
+    /// The point at which this branch forked from its parent. The first `inherited` commands come before that point.
     pub forked: Cursor,
     pub inherited: usize,
     pub commands: Vec<Logged>,
@@ -125,7 +125,7 @@ impl Branch {
         trace
     }
 
-    /// Records that the branch advanced one step, to `here`. Returns the bytes added.
+    /// Records that the branch advanced one step, to `here`. Returns the estimated memory that the step added, in bytes.
     pub fn advanced(&mut self, here: &Rc<World>) -> u64 {
         self.steps = here.steps();
         self.last_at = here.now();
@@ -147,7 +147,8 @@ impl Branch {
         events >= 2 * RECENT_EVENTS || self.checkpoints.recent_bytes() > checkpoint_budget
     }
 
-    /// Thins all but the newest events and checkpoints. Returns the bytes freed and the bytes added.
+    /// Thins all but the newest events and checkpoints. Returns the bytes to subtract from the run's memory estimate, and
+    /// the bytes to add to it.
     pub fn age(&mut self, checkpoint_budget: u64) -> (u64, u64) {
         let from = self.trace.whole_from();
         let is_large = self.checkpoints.recent_bytes() > checkpoint_budget;
@@ -198,14 +199,14 @@ impl Branch {
         world
     }
 
-    /// Replays the one step after `world`.
+    /// Advances `world` by replaying the branch's next step.
     pub fn step_again(&self, world: &mut Rc<World>) {
         let steps = world.steps();
         self.replay(world, &mut Trace::muted(), |world, _| world.steps() == steps);
     }
 
-    /// Replays from before the first visit of `watch` up to `until`. Returns the updated watch, and the traffic events
-    /// that it selected.
+    /// Replays the branch up to `until`, starting before the first shop visit that `watch` follows. Returns the updated
+    /// watch, and the traffic events that the watch selected.
     pub fn replay_watching(&self, watch: Watch, until: SimTime) -> (Watch, Vec<TraceEvent>) {
         let is_before =
             |world: &World| world.shop().is_none_or(|it| it.begun() <= watch.first_visit);

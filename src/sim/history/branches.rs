@@ -11,7 +11,7 @@ pub struct BranchSummary {
     pub id: BranchId,
     pub name: Rc<str>,
     pub forked_at: SimTime,
-    /// The time of its last step.
+    /// The time of the branch's last step.
     pub last_at: SimTime,
 }
 

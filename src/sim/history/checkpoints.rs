@@ -35,7 +35,7 @@ pub(super) struct Checkpoint {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     list: Vec<Checkpoint>,
-    /// The first `old` checkpoints count as old and are `spacing` steps apart.
+    /// How many checkpoints at the start of `list` count as old. Old checkpoints are `spacing` steps apart.
     old: usize,
     spacing: u64,
 }

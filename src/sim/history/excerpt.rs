@@ -63,7 +63,8 @@ impl History {
         self.excerpt = None;
     }
 
-    /// Returns the filter that picks which of the traffic's events the trace contains, or `None` if it contains none.
+    /// Returns the filter that picks which of the shop traffic's events the trace contains, or `None` if the trace contains
+    /// none of them.
     pub(crate) fn watched(&self) -> Option<&Watch> {
         match self.excerpt() {
             Some(excerpt) => Some(&excerpt.watch),

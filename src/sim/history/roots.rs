@@ -58,8 +58,8 @@ impl History {
         Some(self.copy_up_to(branch, &end))
     }
 
-    /// Removes the branch's last command for good: unlike an undo, it leaves no branch that has the command. Returns
-    /// false at the branch limit.
+    /// Removes the branch's last command for good: unlike an undo, it leaves no branch that has the command. Returns false
+    /// if there is no command, or if the run already has the maximum number of branches.
     pub(crate) fn retract(&mut self) -> bool {
         let Some(last) = self.commands().last().map(|it| it.after) else { return false };
         let (cursor, old) = (self.cursor, self.branch());

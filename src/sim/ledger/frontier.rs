@@ -5,13 +5,14 @@ use super::{Ledger, OpRecord, Resolution};
 use crate::dynamo::ids::{KeyId, OpId};
 
 impl Ledger {
-    /// Returns the key's frontier, including pending and failed writes. Every other write has been replaced by one of
-    /// these, directly or through a chain of acknowledged writes.
+    /// Returns the key's frontier: the writes that no acknowledged write has replaced, including pending and failed ones.
+    /// Every other write has been replaced by one of these, directly or through a chain of acknowledged writes.
     pub(crate) fn frontier(&self, key: KeyId) -> impl Iterator<Item = &OpRecord> {
         self.frontiers.get(&key).into_iter().flatten().filter_map(|op| self.get(*op))
     }
 
-    /// If `op` is an acknowledged write, removes the writes that it replaces from its key's frontier.
+    /// If `op` is an acknowledged write, removes the writes that it replaces from its key's frontier, the list of writes
+    /// not yet replaced.
     pub(super) fn advance_frontier(&mut self, op: OpId) {
         let Some(write) = self.ops.get(&op) else { return };
         // Until a write has a record, a duplicate of its request can still change its context.

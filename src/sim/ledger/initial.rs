@@ -13,22 +13,23 @@ pub(super) struct InitialData {
     /// The key and dot of each seeded version.
     seeds: Vec<(Rc<str>, Dot)>,
     filled: Filled,
-    /// The carts that the last fill stored, in order.
+    /// The numbers of the carts that the last fill command stored, in order.
     last_filled: Vec<u16>,
     /// The number of the cart that the latest request is for, unless a fill has already stored that cart.
     asked: Option<u16>,
-    /// The requests for carts that no fill had stored at the time, as (cart number, request).
+    /// The requests for carts that no fill command had stored yet when the request was made, as (cart number, request).
     early: Vec<(u16, OpId)>,
     /// The most carts that the shop has had.
     shop_carts: u16,
     /// The number of the shop's cart that the latest request is for, if any.
     asked_of_shop: Option<u16>,
-    /// The named clients' requests for a shop cart that the shop didn't have yet, as (cart number, request).
+    /// The requests that named clients, such as Alice, made for a shop cart before the shop had that cart, as (cart number,
+    /// request).
     before_shop: Vec<(u16, OpId)>,
 }
 
 impl InitialData {
-    /// Takes note of the request that the last command started. Returns true if shoppers use its key.
+    /// Records `op` as the request that the last command started. Returns true if the shop's shoppers use the same key.
     pub(super) fn note_request(&mut self, op: OpId) -> bool {
         self.early.extend(self.asked.take().map(|cart| (cart, op)));
         let Some(cart) = self.asked_of_shop.take() else { return false };

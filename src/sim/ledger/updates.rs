@@ -45,7 +45,7 @@ impl OpRecord {
         self.runs(until).filter(|run| state.has_run(&run.applied))
     }
 
-    /// Returns true for a remove that was refused, because its coordinator didn't have the item.
+    /// Returns true if this request is a remove that was refused because its coordinator didn't have the item.
     pub(crate) fn found_no_item(&self) -> bool {
         self.updating.is_some() && self.outcome == Some(Outcome::Refused)
     }
@@ -72,7 +72,7 @@ impl Ledger {
         first.and_then(OpRecord::update).map(Update::data_type).unwrap_or_default()
     }
 
-    /// Returns true if the key is a set or a counter, which no rule for registers applies to.
+    /// Returns true if the key is a set or a counter. The consistency rules for registers don't apply to such a key.
     pub(crate) fn is_merging(&self, key: KeyId) -> bool {
         self.updates.contains_key(&key)
     }

@@ -41,11 +41,11 @@ pub(crate) enum Revision {
     Sides(Vec<Vec<Endpoint>>),
 }
 
-/// What happens to a message that the user changed.
+/// What happens to a message that the user dropped or delayed.
 #[derive(Clone, Debug)]
 pub(crate) enum Fate {
     Dropped,
-    /// It arrives after this trace event. The milestone lets a replay recognize that event.
+    /// The message arrives after the trace event with this number. The milestone lets a replay recognize that event.
     After(u32, Milestone),
 }
 

@@ -47,8 +47,8 @@ impl<'a> FinishedFlight<'a> {
         matches!(self.end.kind, TraceKind::Lost(..))
     }
 
-    /// Returns a position in the run at which a command can act on the message. It's halfway through the flight if
-    /// possible, so that the ring shows the message on its way. Returns `None` if the message arrived as soon as it was
+    /// Returns a position in the run at which a command can act on the message. The position is halfway through the flight
+    /// if possible, so that the ring shows the message on its way. Returns `None` if the message arrived as soon as it was
     /// sent.
     pub fn catch(&self, run: &History) -> Option<Stop> {
         let Flight { id, sent_at, ends_at, event, .. } = **self.flight;

@@ -9,7 +9,8 @@ use crate::sim::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// An idle gap of this length becomes a wait step, which has its own row in Steps and skips the background rounds.
+/// The shortest idle gap that a story records as a wait step. Such a step has its own row in the Steps list, and skips the
+/// cluster's background rounds.
 pub(crate) const LONG_GAP: SimDuration = SimDuration::from_s(60);
 
 impl PlayedStory {

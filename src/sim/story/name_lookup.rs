@@ -92,8 +92,8 @@ impl<'a> NameLookup<'a> {
         Ok(())
     }
 
-    /// Fails if the clock names a node or client that the other run lacks. A clock that a file wrote out isn't
-    /// renumbered, because that would change its order.
+    /// Fails if the vector clock names a node or client that the other run lacks. It only checks the IDs: renumbering a
+    /// clock that a file spelled out would change its order.
     fn clock(self, clock: &VectorClock) -> Result<(), Blocker> {
         let mut owners = clock.entries().iter().filter_map(|entry| match entry.actor {
             Actor::Node(node, _) => Some(Endpoint::Node(node)),

@@ -23,7 +23,7 @@ pub(super) struct Player<'a> {
     pub history: History,
     pub translator: Translator,
     pub steering: Steering,
-    /// A scene's what-ifs that have yet to apply.
+    /// The what-if changes of a lecture's scene that haven't been applied yet.
     pub waiting: Vec<WhatIf>,
     /// The current time in the story, which can be later than the last event.
     pub now: SimTime,
@@ -119,8 +119,8 @@ impl Player<'_> {
         PlayedStep { is_guessable: is_guessable && played.blocker.is_none(), ..played }
     }
 
-    /// Returns true if `step` can be rebuilt from `command` alone. That holds if recording `command` at this point of the
-    /// run would give a step that behaves like `step` under every edit.
+    /// Returns true if `step` can be rebuilt from `command` alone: recording `command` at this point of the run would give
+    /// a step that behaves like `step`, however the story is edited later.
     fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
         self.ledger.catch_up(self.history.whole_trace());
         let (world, origin) = (self.history.world(), &step.origin);

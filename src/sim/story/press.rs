@@ -5,7 +5,8 @@ use crate::sim::fill;
 use crate::sim::history::Logged;
 use std::ops::RangeInclusive;
 
-/// Returns the index range of the commands of the step that begins at `first`. Its last command represents the step.
+/// Returns the index range of the commands that make up the step that begins at index `first`. The last command in the
+/// range represents the step.
 pub(crate) fn step_from(commands: &[Logged], first: usize) -> RangeInclusive<usize> {
     let own = commands[first..].iter().take_while(|it| fill::is_own_cart(&it.command)).count();
     let is_fill =

@@ -29,7 +29,7 @@ pub(crate) enum Author {
     Script,
     /// A file that has commands but no saved story, so the story is guessed from the commands.
     File,
-    /// The user, in the bar or on the stage.
+    /// The user, through the control bar or the stage.
     User,
 }
 
@@ -102,7 +102,8 @@ impl Recorder {
         (step, PlayedStep { command: Some(index), op, blocker: None, is_guessable })
     }
 
-    /// Lists the steps that are under way.
+    /// Lists the recorded steps that are still under way in `world`: those with a pending request, and a wait that hasn't
+    /// ended.
     pub(super) fn overlaps(&self, world: &World) -> Rc<[StepId]> {
         let wait = self.starts.last().filter(|_| world.wait_end().is_some()).map(|it| it.1);
         pending(world).filter_map(|op| self.requests.get(&op).copied()).chain(wait).collect()
@@ -156,7 +157,7 @@ impl Recorder {
         }
     }
 
-    /// Returns the origin of a step that doesn't depend on any earlier step.
+    /// Returns the `Origin` (the circumstances at recording time) for a step that doesn't depend on any earlier step.
     pub(super) fn plain_origin(&self, world: &World, at: SimTime) -> Origin {
         Origin {
             at,

@@ -12,8 +12,9 @@ use std::rc::Rc;
 pub(super) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
 pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 
-/// When a step starts. "The previous step" skips steps about messages, because their message sets their time.
-/// `overlaps` lists the requests and waits that the step doesn't wait for.
+/// When a step starts. In the variants, "the previous step" never means a step that acts on a message, because the message
+/// decides when such a step happens. `overlaps` lists the earlier requests and waits that may still be under way when the
+/// step starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Start {
     /// The step starts this long after the cluster has settled.
@@ -49,13 +50,13 @@ pub(super) struct End {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Aftermath {
     Nothing,
-    /// The messages in flight keep moving for a moment.
+    /// After the story's end, the messages in flight keep moving for a moment.
     Messages,
-    /// Everything keeps playing until the cluster has settled.
+    /// After the story's end, the run keeps playing until the cluster has settled.
     Settling,
 }
 
-/// The starts that a user can choose from.
+/// The choices that a user has for when a step starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Timing {
     WhenQuiet,
@@ -119,7 +120,8 @@ impl Settling {
     }
 }
 
-/// Returns when the last wait or awaited request ended, or `previous` if that's later.
+/// Returns the time when the last wait step ended, or the last request for which `is_awaited` is true. Returns `previous`
+/// if that's later.
 pub(super) fn last_reply(
     trace: &[TraceEvent],
     previous: SimTime,

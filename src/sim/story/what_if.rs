@@ -22,14 +22,14 @@ pub(crate) struct WhatIf {
     /// The index of the cue before which this what-if is applied.
     cue: usize,
     command: Rc<Command>,
-    /// How many nodes must exist before the command applies, because it may name one that joins later.
+    /// How many nodes must exist before the command applies. The command may name a node that joins later in the story.
     nodes: usize,
 }
 
 /// A scene's step or a what-if that couldn't be done as written.
 #[derive(Clone, Debug)]
 pub(crate) struct Deviation {
-    /// The index in `PlayedStory::stops` of the last stop before this step or what-if.
+    /// The index in `PlayedStory::stops` of the last stop before the step or what-if that deviated.
     pub stop: usize,
     pub command: Rc<Command>,
     pub blocker: Blocker,
@@ -111,8 +111,8 @@ impl PlayedStory {
 }
 
 impl Story {
-    /// Adds these commands of `run` as what-ifs that apply before `cue`. Existing what-ifs that were due later move up
-    /// to that cue.
+    /// Adds these commands of `run` as what-ifs that apply before `cue`. Existing what-ifs that were due at a later cue now
+    /// apply before `cue` too.
     pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
         let all = &mut self.cues.what_ifs;
         all.iter_mut().for_each(|it| it.cue = it.cue.min(cue));
@@ -144,7 +144,8 @@ impl Player<'_> {
         }
     }
 
-    /// Records a stop if `step` begins a cue, after applying the what-ifs that are due there.
+    /// If `step` begins a cue, applies the what-ifs that are due before that cue, and records a stop at which the scene
+    /// waits for a press.
     pub fn pass_cues(&mut self, step: StepId) {
         for _ in self.story.cues.all.iter().filter(|it| **it == step) {
             self.apply_due(self.played.stops.len());
@@ -211,7 +212,8 @@ impl Player<'_> {
         self.previous = self.now;
     }
 
-    /// Records the run's end as the last stop between cues. Any stop that lies after the end is moved back to the end.
+    /// Records the run's end as the last stop, a point at which the scene waits for a press. Any stop that lies after the
+    /// end is moved back to the end.
     pub fn end_cues(&mut self) {
         let end = Stop::at_edge(&self.history);
         self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));

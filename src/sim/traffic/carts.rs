@@ -38,8 +38,8 @@ pub(super) struct Cart {
 struct Added {
     item: Rc<str>,
     visit: u32,
-    /// The example to report if the item is lost. Its `op` is the last acknowledged put with the item, which the
-    /// checkers blame.
+    /// The example request to report if the item is lost. Its `op` is the last acknowledged put that had the item, because
+    /// the checkers report that put as the lost write.
     sample: Sample,
     is_saved: bool,
     /// Whether a node replaced a copy that had the item with a later copy that lacks it.
@@ -55,7 +55,8 @@ impl Cart {
         Self { key, last_saved: None, next_item: 0, added: Vec::new(), saving: Vec::new() }
     }
 
-    /// Returns what a visit saves: the siblings it read, merged by union, with one new item.
+    /// Returns the cart that a visit saves: the union of the siblings that it read, plus one new item. The oldest items are
+    /// dropped to stay within `ITEMS_IN_A_CART`.
     pub fn change(
         &mut self,
         visit: u32,

@@ -71,8 +71,8 @@ pub(crate) struct Shop {
     /// The number of visits scheduled since `opened`.
     slots: u64,
     begun: u32,
-    /// The random stream that decides only when visits begin and which carts they take. So the cluster's settings don't
-    /// change the visits.
+    /// The random stream that decides when visits begin and which carts they take. Nothing else draws from it, so the
+    /// cluster's settings don't change the visits.
     stream: Stream,
     /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
     pub(in crate::sim) front: Client,
@@ -213,12 +213,14 @@ impl Shop {
         }
     }
 
-    /// Returns the trace event of the command whose settings are in force, while the shop is open.
+    /// Returns the trace event of the last command that opened the shop or changed its settings, or `None` if the shop is
+    /// closed.
     pub(in crate::sim) fn opening(&self) -> Option<u32> {
         self.is_open().then_some(self.opened.1)
     }
 
-    /// Draws the next visit's start. Each visit has a slot of equal length and begins anywhere in it.
+    /// Picks a random start time for the next visit. Time is divided into equal slots, one per visit, and a visit begins
+    /// anywhere in its slot.
     pub(in crate::sim) fn draw_start(&mut self) -> SimTime {
         let second = Second::LENGTH.as_us();
         let offset = self.slots * second + self.stream.below(second);

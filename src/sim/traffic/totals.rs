@@ -4,12 +4,12 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// What can become of a visit, from best to worst. A stale or lost visit also counts as saved.
+/// The outcome of a shopper's visit, from best to worst. A stale or lost visit also counts as saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fate {
     /// The put was acknowledged.
     Saved,
-    /// The reload missed the put.
+    /// The shopper reloaded the cart after the put, and the reload missed that put.
     Stale,
     /// The first read or the put failed.
     NotSaved,
@@ -26,7 +26,7 @@ pub(crate) struct Sample {
     /// The earliest visit to the cart that a replay must show to explain the fate.
     pub first_visit: u32,
     pub began: SimTime,
-    /// When the fate was decided.
+    /// When the visit's fate was decided.
     pub ended: SimTime,
 }
 
@@ -115,7 +115,8 @@ pub(crate) struct Second {
     pub totals: Totals,
     /// For each `Fate`, the first request that can serve as an example of it.
     samples: [Option<Sample>; 4],
-    /// Every example, so that tests can compare each visit with the checkers.
+    /// Every sampled request with its fate, not just the first per fate, so that tests can compare each visit with the
+    /// checkers.
     #[cfg(test)]
     pub all_samples: Vec<(Fate, Sample)>,
 }

@@ -44,7 +44,8 @@ impl Watch {
         }
     }
 
-    /// Returns true if the traffic's next event should join the events `kept` so far.
+    /// Returns true if `event`, the next one from the shop's traffic, concerns the watched cart and should be kept. `kept`
+    /// has the events kept so far.
     pub(in crate::sim) fn takes(&mut self, event: &TraceEvent, kept: &[TraceEvent]) -> bool {
         if let TraceKind::Invoked(request, _) = &event.kind
             && let Some((visit, Phase::Read)) = visit_of(request.op)

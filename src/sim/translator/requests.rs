@@ -23,7 +23,7 @@ fn has_contexts(policy: &Policy) -> bool {
     matches!(policy.replacing(), Replacing::Seen | Replacing::SeenIfNothingElse)
 }
 
-/// Returns the versions in the last reply that `asked`'s client got for `asked`'s key.
+/// Returns the versions in the last reply that the client making the request `asked` received for that request's key.
 fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
     let client = world.clients().get(usize::from(asked.client.0))?;
     client.held.get(&world.names().find_key(&asked.key)?.id).map(Rc::as_ref)

@@ -12,9 +12,9 @@ use crate::sim::setup::Network;
 pub(crate) struct Rules {
     /// Two forms of the original run's preset: as a file has it, and as the page creates it.
     source: [Policy; 2],
-    /// The other system's preset.
+    /// The preset of the system that the run is replayed on.
     target: Policy,
-    /// Whether the other system accepts an N above the number of nodes.
+    /// Whether the system being replayed on accepts an N above the number of nodes.
     has_keyspace: bool,
 }
 
@@ -27,8 +27,8 @@ impl Rules {
         }
     }
 
-    /// Returns the policy that the other system starts with. It places tokens and keys as `start` does, so
-    /// that the same faults hit the same replicas.
+    /// Returns the initial policy for replaying a run on the other system. `start` is the original run's initial policy.
+    /// The result places tokens and keys as `start` does, so that the same faults hit the same replicas.
     pub fn start(
         &self,
         start: &Policy,
@@ -103,7 +103,8 @@ impl Rules {
         policy
     }
 
-    /// Returns true if the other system's users can ask for this level. docs/reference/systems.md has the sources.
+    /// Returns true if the system being replayed on lets its users set `count`, such as R or W, to `level`.
+    /// docs/reference/systems.md has the sources.
     pub(super) fn offers(&self, count: QuorumCount, level: Level, n: u8) -> bool {
         let target = &self.target;
         match (count, level, target.topology) {
@@ -120,7 +121,8 @@ impl Rules {
         self.source.iter().any(|usual| knob.value(usual) == value)
     }
 
-    /// Returns the other system's value for a knob, or `None` if it has no such choice.
+    /// Translates a knob's `value` for the system that the run is replayed on. Returns `None` if that system has no such
+    /// choice.
     fn value(&self, knob: Knob, value: KnobValue) -> Option<KnobValue> {
         let target = &self.target;
         let has_choice = match knob {
@@ -170,8 +172,8 @@ pub(crate) fn carry_network(before: &Network, after: &Network, now: &Network) ->
     }
 }
 
-/// Returns the policy of `other`, a cluster of the same system, with the changes from `before` to `after`. `members` is
-/// the size of the cluster where they were made.
+/// Returns the policy of `other`, a cluster of the same system, after making the same changes that turned `before` into
+/// `after`. `members` is the number of nodes in the cluster where those changes were first made.
 pub(crate) fn carry_changes(
     (before, members): (&Policy, usize),
     after: &Policy,

@@ -241,7 +241,8 @@ impl World {
         self.resume_changes(cause, trace);
     }
 
-    /// Drops the messages to a node that went down. Those include its messages to itself, which never left it.
+    /// Drops the messages to a node that went down, including those that it sent to itself. If `outgoing` is `Lost`, also
+    /// drops the messages that it sent to others.
     fn lose_flights_of(
         &mut self,
         node: NodeId,
@@ -371,8 +372,8 @@ impl World {
         }
     }
 
-    /// Runs a request's follow-up work and delivers its messages immediately. A delete that then reads its key back
-    /// needs a second pass.
+    /// Runs the work that follows a request's reply, and immediately delivers the messages that this work sends. For a
+    /// delete that goes on to read its key back, it does both a second time.
     fn finish(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let reads_back = |world: &Self| {
             let mut works = world.all_nodes().filter_map(|node| node.work().get(&op));
@@ -432,7 +433,7 @@ impl World {
         }
     }
 
-    /// Starts an anti-entropy exchange. With manual delivery it completes immediately, or is abandoned if a
+    /// Starts an anti-entropy exchange. With manual delivery, the exchange completes immediately, or is abandoned if a
     /// reply is lost.
     fn exchange(&mut self, from: NodeId, to: NodeId, cause: u32, trace: &mut Trace) {
         let host = self.hosts.get(usize::from(from.0));

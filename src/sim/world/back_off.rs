@@ -5,7 +5,8 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::node::Timer;
 use crate::time::SimDuration;
 
-/// Cassandra sleeps for a whole number of milliseconds below this (`StorageProxy.doPaxos`).
+/// The exclusive upper bound on the random wait before a Paxos retry, in milliseconds. As in Cassandra, the wait is a whole
+/// number of milliseconds (`StorageProxy.doPaxos`).
 const BACK_OFF_MS: u64 = 100;
 
 impl World {

@@ -9,7 +9,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::trace::Trace;
 
 impl World {
-    /// Updates each running node whose set of unreachable peers has changed.
+    /// Tells each running node which peers it can't reach, if that set has changed.
     pub(super) fn report_connections(&mut self, cause: u32, trace: &mut Trace) {
         // With manual delivery, nodes know immediately which peers they can reach.
         let is_watched = self.cluster.policy.detector == Detector::NetTick && !self.is_manual();

@@ -10,7 +10,8 @@ use crate::sim::trace::{Trace, TraceKind};
 use std::rc::Rc;
 
 impl World {
-    /// Cancels the joins that `node` has given up on, unless another member still reaches the joiner.
+    /// Cancels the join of each joining node that `node` has given up on, unless another member can still reach that
+    /// joining node.
     pub(super) fn drop_silent_joiners(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let host = &self.hosts[usize::from(node.0)];
         for joiner in host.node.silent_joiners(self.now, &self.cluster.policy) {
@@ -34,7 +35,7 @@ impl World {
         }
     }
 
-    /// Returns true if a running node that serves requests can reach the joiner.
+    /// Returns true if some running node that serves requests can reach the joining node `joiner`.
     fn is_in_touch(&self, joiner: NodeId) -> bool {
         let up = self.hosts.iter().filter(|host| host.health == Health::Up);
         let mut members =
@@ -53,8 +54,8 @@ impl World {
         }
     }
 
-    /// Returns `wanted`, merged with any canceled joins of the nodes that it removes. Those joins leave the `dropped`
-    /// list.
+    /// Returns the membership change `wanted`, merged with any canceled joins of the nodes that `wanted` removes. Removes
+    /// those joins from the `dropped` list.
     pub(super) fn with_dropped(&mut self, wanted: ChangeRequest) -> ChangeRequest {
         let is_meant = |change: &mut ChangeRequest| {
             change.joins.iter().any(|node| wanted.leaves.contains(node))

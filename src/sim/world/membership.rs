@@ -118,8 +118,8 @@ impl World {
         dead.filter(|node| self.is_down(*node)).collect()
     }
 
-    /// Handles `gone` nodes that have both a queued join and a later queued removal. It merges the two changes, so that the
-    /// node's replacement joins in its place.
+    /// Merges a queued join with a later queued removal of the same node, for each node in `gone`. The node's replacement
+    /// then joins in its place.
     fn join_in_place_of(&mut self, gone: &[NodeId]) {
         for node in gone {
             let joins = self.waiting.iter().position(|change| change.joins.contains(node));
@@ -200,8 +200,8 @@ impl World {
         self.tell_first_member(&Rc::new(view), &[], cause, trace);
     }
 
-    /// Returns the valid part of a change. Only members can leave, and enough must remain to hold every key's
-    /// replicas. A cluster that is already too small may grow.
+    /// Returns the part of the membership change `wanted` that can be made, or `None` if no part can. Only members can
+    /// leave, and enough must remain to hold every key's replicas. A cluster that is already too small may grow.
     pub(super) fn possible(
         &self,
         view: &MembershipView,

@@ -10,7 +10,7 @@ use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The cluster just before its latest change of members began. No node reads it.
+/// A record of the cluster just before its latest change of members began. The simulated nodes never read it.
 #[derive(Debug, PartialEq, Eq)]
 pub(in crate::sim) struct BeforeChange {
     pub ring: Rc<Ring>,
@@ -31,7 +31,7 @@ pub(crate) struct LastChange<'a> {
     /// The first ring version that includes the change.
     pub version: RingVersion,
     pub at: SimTime,
-    /// The number of its first trace event.
+    /// The number of the change's first trace event.
     pub event: u32,
 }
 
@@ -80,7 +80,8 @@ impl World {
         std::iter::once(next).chain(later)
     }
 
-    /// Returns the ring after `node` joins `members`. `names` is indexed by node ID and includes `node`.
+    /// Returns what `ring` becomes when `node` joins a cluster of these `members`. `names` is indexed by node ID and
+    /// includes `node`.
     pub(in crate::sim) fn ring_with(
         &self,
         ring: &Ring,
@@ -110,7 +111,7 @@ impl World {
         ring.in_data_centers(Some(&centers))
     }
 
-    /// Returns the ring after `node` leaves `members`.
+    /// Returns what `ring` becomes when `node` leaves a cluster of these `members`.
     pub(in crate::sim) fn ring_without(
         &self,
         ring: &Ring,

@@ -40,8 +40,8 @@ impl World {
         })
     }
 
-    /// Returns true if a running node can deliver a hint, or still doubts a peer that it can reach. `since` is when the
-    /// outage ended.
+    /// Returns true if a running node can deliver a hint, or still doubts a peer that it can reach. It doubts a peer that
+    /// it suspects, or, if it judges by heartbeats, one that it hasn't heard from after `since`, the end of the outage.
     pub(crate) fn is_recovering(&self, since: SimTime, now: SimTime) -> bool {
         let needs_heartbeats = self.cluster.policy.judges_by_heartbeats();
         let doubts = |node: &Node, peer: NodeId| {

@@ -22,8 +22,8 @@ impl World {
     }
 }
 
-/// Shows an event to the shop, and passes it to the trace as traffic or as a normal event. It isn't inlined, so that
-/// runs without traffic can write each event straight into the trace.
+/// Lets the shop observe an event, and then adds the event to the trace, either as shop traffic or as a normal event. This
+/// function isn't inlined, so that runs without traffic can write each event straight into the trace.
 #[inline(never)]
 fn record_with_shop(shop: &mut Shop, event: TraceEvent, trace: &mut Trace) {
     match shop.observe(&event) {

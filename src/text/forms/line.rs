@@ -217,8 +217,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns the line that describes a put, and a suffix that names the put's key, for use when keys are shown. The
-    /// suffix is `None` if the line's own form already takes care of the key.
+    /// Returns the line that describes a put, and the form of a suffix that names the put's key, for use when keys are
+    /// shown. The suffix is `None` if the line needs none, because its own form names the key when keys are shown.
     fn put(&self, value: &Value) -> (Line, Option<Form>) {
         let Some(CartChange { added, removed }) = self.change else {
             let (form, key) = match value {

@@ -61,7 +61,7 @@ pub fn stale(missed: &str, before: SimDuration) -> String {
     format!("stale: missed {missed}, acknowledged {} earlier", length(before))
 }
 
-/// Reports the outcome of a write or a failed read.
+/// Reports the outcome of any write, or of a read that failed.
 pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> String {
     let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);

@@ -202,7 +202,7 @@ pub(crate) fn unchecked(ask: RequestSubject<'_>) -> String {
     format!("Timed out: the leader couldn't settle the condition of {}.", ask.of())
 }
 
-/// Explains a Paxos message.
+/// Returns a sentence that says what the Paxos message `step` asks or tells its receiver.
 pub(crate) fn why(step: &Step, from: &str, to: &str) -> String {
     match step {
         Step::Prepare => format!("{from} asks {to} to reject every lower ballot from now on."),

@@ -116,7 +116,7 @@ fn time_before(before: SimDuration) -> String {
     if before == SimDuration::ZERO { "just".to_owned() } else { length(before) }
 }
 
-/// Explains a stale read by the nodes that answered it.
+/// Explains a stale read: the nodes in `answered` lacked the write `missed`, which was saved `before` earlier.
 pub(crate) fn lacked_write<T: AsRef<str>>(
     answered: &[T],
     missed: &str,
@@ -194,7 +194,7 @@ pub(crate) fn counts_twice(node: &str) -> String {
     format!("{node} {COUNTS_TWICE}, as a stand-in.")
 }
 
-/// Says that no node has a write anymore, followed by the `news` of the latest event.
+/// Says that `write` is lost because no node has it anymore, and appends `news`, the sentence about the latest event.
 pub(crate) fn last_copy_gone(write: &str, news: &str) -> String {
     format!("{write} is lost: no node has it. {news}")
 }

@@ -105,7 +105,7 @@ pub(crate) fn connections_failed(
 
 pub(crate) const NOT_COORDINATED: &str = "No node began to count a quorum.";
 
-/// Tells screen readers what a request's quorum needed and got.
+/// Returns a sentence for screen readers that says how many answers a request's quorum needed, and which replicas counted.
 pub(crate) fn quorum_result(names: &Names, needed: u8, replicas: &[Replica]) -> String {
     let holders = Vec::from_iter(replicas.iter().map(|replica| holder(names, *replica)));
     let only = if (1..usize::from(needed)).contains(&holders.len()) { "only " } else { "" };

@@ -43,7 +43,7 @@ pub(crate) fn wait_ended(passed: SimDuration) -> String {
     format!("{} passed.", rounded(passed))
 }
 
-/// Begins the headline after a wait.
+/// Returns the words that begin the headline after a wait, such as "5 s later:".
 pub(crate) fn later(passed: SimDuration) -> String {
     format!("{} later:", rounded(passed))
 }
@@ -108,7 +108,7 @@ pub(crate) fn no_repair(forecast: Forecast) -> String {
     text.to_owned()
 }
 
-/// Formats a duration in whole milliseconds at the finest.
+/// Formats a duration, rounded up to whole milliseconds.
 fn rounded(passed: SimDuration) -> String {
     length(SimDuration::from_ms(passed.as_us().div_ceil(1_000)))
 }

@@ -80,11 +80,11 @@ pub(crate) const PRIMARIES_STAY: &str = "PR, PW and DW stay as they are in the r
 pub(crate) const SINGLE_MESSAGES: &str =
     "A replay skips actions on single messages once it differs from the run.";
 
-/// The most faults that the intro names. It only counts the rest.
+/// The most faults that the comparison's introduction names. Any further faults appear as a count, as in "3 more".
 const FAULTS_NAMED: usize = 2;
 
-/// Returns the intro, which says what is replayed. `named` has each fault's name and time, or `None` if the fault is
-/// there from the start.
+/// Returns the introduction to the comparison of R and W settings, which says which faults are replayed. `named` has each
+/// fault's name and time. The time is `None` if the fault is there from the start.
 pub(crate) fn intro(
     has_faults: bool,
     named: &[(String, Option<SimTime>)],
@@ -144,7 +144,8 @@ pub(crate) fn rate(rate: Rate) -> String {
     }
 }
 
-/// Formats the rate of stale reloads, followed by the number of failed reloads, which can't be stale.
+/// Formats the rate of stale reloads, followed by the number of failed reloads, if any. A failed reload can't be stale, so
+/// it's counted separately.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn stale_rate(tally: &Tally) -> String {
     match tally.failed_reloads.count {

@@ -114,7 +114,7 @@ pub(crate) enum Topic<'a> {
     Own(Option<&'a Value>),
     /// The round trip finishes an earlier proposal by the named client.
     Inherited(&'a str),
-    /// A higher ballot from the named client ended the round trip.
+    /// This round trip was ended by a higher ballot from the named client.
     Overtaken(&'a str),
     Skipped,
 }
@@ -165,8 +165,8 @@ pub(crate) const NO_MAJORITY: &str = "Paxos needs a majority of the replicas up,
 pub(crate) const COMMIT_AT_ANY: &str = "At level ANY, nobody waits for the commit.";
 pub(crate) const NO_COMMIT: &str = "Nothing changes, so there's nothing to commit.";
 
-/// Compares the round trips and time of a conditional put with those of a plain put. `plain` is the time of the commit
-/// and of the client's own messages.
+/// Says how many round trips a conditional put needed and how long it `took`, compared with a plain put. `plain` estimates
+/// a plain put's time: the conditional put's commit plus the messages to and from the client.
 pub(crate) fn cost(round_trips: usize, took: SimDuration, plain: SimDuration) -> String {
     let (took, plain) = (log::length(took), log::length(plain));
     format!(

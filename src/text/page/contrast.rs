@@ -51,7 +51,7 @@ fn answer(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
     }
 }
 
-/// Compares the number of stale, failed or lost visits before and now, whichever changed most.
+/// Compares two runs' numbers of stale, failed or lost visits. It reports only the one of those three that changed most.
 fn visits([before, now]: &[Totals; 2]) -> String {
     let counts = [
         ("Stale", before.stale, now.stale),

@@ -42,7 +42,7 @@ pub(crate) fn turn_to(client: &str) -> String {
 
 pub(crate) const WHOLE_CART: &str = "Edit the cart";
 
-/// Shows the item that a put adds unless the user types another.
+/// Returns the label, such as "+ milk", for the item that a put adds unless the user types another.
 pub(crate) fn proposal(item: &str) -> String {
     format!("+ {item}")
 }
@@ -57,7 +57,8 @@ pub(crate) fn copies(panel: &QuorumPanel) -> String {
     if each.is_empty() { panel.n.to_string() } else { each.join("+") }
 }
 
-/// Returns "R + W > N" or "R + W ≤ N". Returns `None` if that sum doesn't decide whether a get sees a put.
+/// Returns "R + W > N" or "R + W ≤ N". Returns `None` if that comparison doesn't decide whether a get sees a put, as with
+/// reads from a leader.
 pub(crate) fn arithmetic(panel: &QuorumPanel) -> Option<&'static str> {
     // Under ANY, a hint counts as W = 1.
     match (panel.verdict, panel.r.saturating_add(panel.w) > panel.n) {
@@ -68,7 +69,8 @@ pub(crate) fn arithmetic(panel: &QuorumPanel) -> Option<&'static str> {
     }
 }
 
-/// Returns the accessible name of the button that unfolds a phone's sheet.
+/// Returns the accessible name of the button that unfolds the sheet of steps and controls on a phone. The name includes the
+/// number of `verdicts`, if any.
 pub(crate) fn more(verdicts: usize) -> String {
     match verdicts {
         0 => "Steps and more controls".to_owned(),

@@ -24,7 +24,7 @@ pub struct Facts<'a> {
     /// The replica that was killed, or the one to suggest killing.
     pub victim: &'a str,
     pub stand_in: &'a str,
-    /// A node the visitor clicked that has no copy.
+    /// The name of a node that the visitor clicked, if that node has no copy of the key.
     pub miss: Option<&'a str>,
     /// Whether the visitor has an earlier run to return to.
     pub is_replay: bool,

@@ -120,7 +120,7 @@ pub(crate) fn ordered_for(
     }
 }
 
-/// A request in a sentence: its client, and the value that it wrote or read.
+/// How a sentence refers to a request: (the client's name, the value that it wrote or read).
 pub(crate) type Said<'a> = (&'a str, &'a str);
 
 pub(crate) fn unwritten((client, value): Said<'_>) -> String {
@@ -243,7 +243,8 @@ pub(crate) fn siblings(count: usize) -> String {
     format!("{count} siblings")
 }
 
-/// Names a typed value, with its key if there are several.
+/// Formats a value from a history that the user typed. If the history has several keys, `key` is given and the result reads
+/// "x = 1".
 pub(crate) fn typed_value(key: Option<&str>, value: &str) -> String {
     key.map_or_else(|| value.to_owned(), |key| format!("{key}\u{a0}=\u{a0}{value}"))
 }
@@ -275,12 +276,13 @@ pub(crate) fn lagging(held: &str) -> Vec<String> {
     vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
 }
 
-/// Describes a replica that lacked a write, but has caught up since. The longest text is first.
+/// Returns the wordings, longest first, for a replica that lacked a write but has since caught up. `held` is the value that
+/// it had meanwhile.
 pub(crate) fn lagged(held: &str) -> Vec<String> {
     vec![format!("lagged: had {held}"), "lagged".to_owned()]
 }
 
-/// Describes a leader's copy while the write still waits for its quorum.
+/// Returns the wordings, longest first, for a leader's copy `held` whose write is still waiting for its quorum.
 pub(crate) fn unconfirmed(held: &str) -> Vec<String> {
     vec![
         format!("{held}, not confirmed yet"),

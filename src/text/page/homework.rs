@@ -114,7 +114,7 @@ pub(crate) fn unfinished(parts: usize) -> String {
     }
 }
 
-/// Builds a file name that every file system accepts from the words of `title` and `last`, joined by hyphens.
+/// Joins the words of `title` and `last` with hyphens, to make a file name that every file system accepts.
 pub(crate) fn file_name(title: &str, last: &str, extension: &str) -> String {
     let name = format!("{} {last}", self::title(title));
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());

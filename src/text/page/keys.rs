@@ -71,7 +71,7 @@ pub(crate) const fn own_tokens(are_listed: bool) -> &'static str {
     if are_listed { "given" } else { "even" }
 }
 
-/// Says that the colors repeat from `node`, the first node that reuses one.
+/// Says that the nodes' colors start to repeat at `node`, the first node that has the same color as an earlier one.
 pub(crate) fn colors_repeat(node: &str) -> String {
     format!("Colors repeat from node {node}")
 }
@@ -223,13 +223,14 @@ pub(crate) fn if_tokens(each: usize, nodes: usize) -> [String; 2] {
     [format!("{} each", tokens(each)), tokens(each * nodes)]
 }
 
-/// Who can serve a cart while nodes are down, from best to worst.
+/// Which nodes can serve a cart while some are down: its own replicas, stand-ins, or too few for a quorum. Ordered from
+/// best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Reach {
     Replicas,
     /// Too few replicas are up, but requests succeed with stand-ins.
     StandIns,
-    /// A read or a write fails.
+    /// A read or a write of the cart would fail, because too few nodes are up for a quorum.
     NoQuorum,
 }
 

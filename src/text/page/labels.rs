@@ -45,7 +45,7 @@ pub const COORDINATOR_AUTO: &str = "any node";
 pub const GET: &str = "Get";
 pub const PUT: &str = "Put";
 pub const ASK_TIP: &str = "Click, or drag onto a node to send the request there";
-/// Shown on a request while it's being dragged.
+/// Follows a request's name while the user drags the request onto a node.
 pub const DRAG_ONTO: &str = "through a node";
 /// Heading for the list of clients in a node's menu.
 pub const ASKED_BY: &str = "Ask this node";

@@ -187,7 +187,8 @@ pub(crate) fn what_if(written: &Policy, new: &Policy) -> String {
     )
 }
 
-/// Says that a what-if changed the result of a request before the scene's question. `contrast` says how.
+/// Says that a what-if changed the result of a request that comes before the scene's question. `contrast` says how the
+/// result changed.
 pub(crate) fn already_changed(contrast: &str) -> String {
     format!("An earlier result changed. {contrast}")
 }
@@ -196,7 +197,7 @@ pub(crate) fn varied(untitled: &str) -> String {
     format!("{untitled}, with your change")
 }
 
-/// Labels a cue of a teacher's own run.
+/// Returns the label for one cue of a scene made from a teacher's own run: "Play", followed by the cue's `actions`.
 pub(crate) fn cue(actions: &[String]) -> String {
     match actions {
         [] => "Play".to_owned(),

@@ -250,7 +250,7 @@ pub fn nudge(onward: Onward) -> &'static str {
     }
 }
 
-/// Keeps formulas such as "R + W > N", and clocks in square brackets, on one line.
+/// Returns `text` changed so that formulas such as "R + W > N", and clocks in square brackets, don't break across lines.
 pub fn unbroken(text: &str) -> String {
     let glue =
         |text: String, sign| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
@@ -271,7 +271,7 @@ pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
     counts((n, r, w), [true; 3])
 }
 
-/// Lists the values of N, R and W. `shown` says which to include, in that order.
+/// Formats N, R and W as in "N = 3 · R = 2 · W = 2". The three flags in `shown` say whether to include N, R and W.
 pub(crate) fn counts((n, r, w): (u8, Level, Level), shown: [bool; 3]) -> String {
     let (r, w) = super::levels(r, w);
     let all = [format!("N = {n}"), format!("R = {r}"), format!("W = {w}")];

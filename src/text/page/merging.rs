@@ -27,11 +27,11 @@ pub(crate) const fn type_name(data_type: DataType, plain: ValueKind) -> &'static
     }
 }
 
-/// What each client adds unless it types another item.
+/// The items that the clients add to a set by default, until the user types another item.
 pub(crate) const ITEMS: [&str; 4] = ["eggs", "jam", "milk", "tea"];
 
-/// Returns the default name for a new key of this type. `taken` counts the names already found in use, and adds a
-/// suffix such as "-2".
+/// Returns the default name for a new key of this type. `taken` is the number of names already found in use. If it's above
+/// zero, the name gets a suffix such as "-2".
 pub(crate) fn key_name(data_type: DataType, taken: usize) -> Rc<str> {
     let name = match data_type {
         DataType::Plain => "cart",
@@ -177,7 +177,7 @@ pub(crate) fn total(total: &str) -> String {
     format!("total {total}")
 }
 
-/// Describes one copy for screen readers.
+/// Describes one copy of a set or a counter for screen readers: its label, and then its `parts`.
 pub(crate) fn spoken(label: &str, parts: &[String]) -> String {
     format!("{label}: {}.", if parts.is_empty() { NO_ITEMS.to_owned() } else { parts.join(", ") })
 }

@@ -3,7 +3,7 @@
 use super::Texts;
 use crate::check::findings::Finding;
 
-/// Returns the verdict's name, and a short form.
+/// Returns the name of a read's anomaly and a short form of it, such as "Back in time" and "Older".
 const fn names(finding: &Finding) -> [&'static str; 2] {
     match finding {
         Finding::BackwardRead { .. } => ["Back in time", "Older"],
@@ -12,7 +12,8 @@ const fn names(finding: &Finding) -> [&'static str; 2] {
     }
 }
 
-/// Returns wordings, longest first, of an odd read's verdict for a request's bar or the middle of the ring.
+/// Returns the names of a read's anomaly, such as "Back in time", longest first. They're for a request's bar or the middle
+/// of the ring.
 pub(crate) fn result(finding: &Finding) -> Texts {
     names(finding).map(str::to_owned).into()
 }

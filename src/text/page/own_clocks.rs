@@ -39,7 +39,7 @@ pub(crate) fn relations(name: &str, others: &[Vec<&str>; 3]) -> Option<String> {
     (!parts.is_empty()).then(|| format!("{name} {}.", parts.join(". It ")))
 }
 
-/// Something wrong in typed clocks.
+/// A mistake in the vector clocks that the user typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Mistake {
     Empty,

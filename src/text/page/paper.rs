@@ -23,7 +23,7 @@ pub(crate) fn key_of(version: &str) -> String {
     format!("{KEY} · {version}")
 }
 
-/// Puts an option's letter before it.
+/// Prefixes an answer option with its letter, as in "(a) milk". `place` counts from 0.
 pub(crate) fn option(place: usize, text: &str) -> String {
     format!("({}) {text}", ('a'..='z').nth(place).unwrap_or_default())
 }

@@ -236,8 +236,8 @@ pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
     vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }
 
-/// Adds the number of pending requests to each wording, if there are several. The last wording is repeated without the
-/// number, for narrow cards.
+/// Appends the number of pending requests, as in "· 3 requests", to each wording of `result`, unless `others` is 0. For
+/// narrow cards, the list then ends with the last wording again, without the number.
 pub(crate) fn with_other_requests(result: Vec<String>, others: usize) -> Vec<String> {
     if others == 0 {
         return result;

@@ -52,7 +52,8 @@ pub(crate) fn named(verb: &str, place: &str) -> String {
     format!("{verb} {place}")
 }
 
-/// Returns a button's text in a panel, and its accessible name. `name` is the rack or data center that it acts on.
+/// Returns a panel button's visible text and its accessible name. `name` is the rack or data center that the button acts
+/// on.
 pub(crate) fn button(action: PlaceAction, is_pair: bool, name: &str, center: &str) -> [String; 2] {
     let verb = verb(action, is_pair);
     let text = named(verb, name);

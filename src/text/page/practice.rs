@@ -68,7 +68,7 @@ pub(crate) const fn onward(onward: Onward, has_answer: bool) -> &'static str {
 
 pub(crate) mod ring {
     use crate::text::page::ranges::number;
-    /// Where the key is, relative to the tokens.
+    /// Where the key lies on a practice question's ring, relative to the tokens.
     #[derive(Clone, Copy)]
     pub(crate) enum Start {
         BetweenTokens,

@@ -107,7 +107,8 @@ fn nodes(names: &[&str]) -> String {
     if names.len() > NAMED_MAX { format!("{} nodes", names.len()) } else { list(names) }
 }
 
-/// Names the nodes at the start of a sentence, where a lone "A" would read as an article.
+/// Names the nodes for the start of a sentence. A single one-letter name becomes "Node A", because a lone "A" would read as
+/// an article.
 fn subject(names: &[&str]) -> String {
     match names {
         [only] if only.len() == 1 => format!("Node {only}"),

@@ -5,7 +5,7 @@ use crate::dynamo::ring::ranges::Range;
 use crate::text::log::list;
 use std::cmp::Ordering;
 
-/// The most digits that a shortened number shows in full.
+/// A ring position with at most this many digits is shown in full, even where longer numbers are shortened.
 const DIGITS_MAX: usize = 6;
 
 /// Formats a position with a real minus sign.

@@ -59,12 +59,12 @@ pub fn at_step(number: usize, sentence: &str) -> String {
     format!("Step {number}: {sentence}")
 }
 
-/// Joins two actions in the same step.
+/// Joins the descriptions of two actions in the same lesson step with ", and".
 pub fn and(one: &str, other: &str) -> String {
     if one.is_empty() { other.to_owned() } else { format!("{one}, and {other}") }
 }
 
-/// Returns a step's default text.
+/// Returns the default text of a recorded lesson step: "Watch", followed by `action`.
 pub fn say(action: &str) -> String {
     format!("Watch {action}.")
 }

@@ -253,8 +253,8 @@ pub(crate) fn is_busy(node: &str, peer: &str) -> String {
     format!("{node} is still comparing with {peer}. Wait for that to end, or skip ahead.")
 }
 
-/// Returns wordings of a title that counts the hashes compared and the keys to send before the repair, longest first. The
-/// title is used when the view has no separate line for [`as_compared`].
+/// Returns wordings, longest first, of a title such as "Before the repair: 5 hashes compared, 2 carts to send". The view
+/// uses it when there is no separate line for the text of [`as_compared`].
 pub(crate) fn counts_as_compared(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
     let [hashes, carts] = [hashes(compared), kind.keys(sent)];
     vec![

@@ -34,8 +34,8 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
-/// Returns the label for a token that is skipped because its node is already a replica, in a long and a short wording. The
-/// functions below also put the longest wording first.
+/// Returns the label for a token that is skipped because its node is already a replica: first a long wording, then a short
+/// one. The other label functions in this file also put the longest wording first.
 pub(crate) fn skipped(node: &str) -> [String; 2] {
     [format!("{node} again: skipped"), "skipped".to_owned()]
 }
@@ -77,7 +77,7 @@ pub(crate) enum LogState {
 pub(crate) const LOG: &str = "log";
 pub(crate) const EMPTY_LOG: &str = "log is empty";
 
-/// Returns the note beside a log, longest first.
+/// Returns the wordings of the note beside a node's log, such as "2 behind", longest first.
 pub(crate) fn log_note(state: LogState) -> Vec<String> {
     match state {
         LogState::Leads | LogState::UpToDate => Vec::new(),
@@ -111,11 +111,11 @@ pub(crate) enum Errand {
     /// The copy shown is the one that the node answered the get with.
     Answer,
     Join,
-    /// A change of members brought the copy.
+    /// The node received its copy because of a change of members.
     Transfer,
-    /// A change of members left the copy where it was.
+    /// The node kept its copy through a change of members.
     Stay,
-    /// A change of members took the copy away.
+    /// The node gave up its copy because of a change of members.
     Release,
     /// The user delayed a message to the node.
     LateArrival,

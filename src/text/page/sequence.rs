@@ -32,10 +32,11 @@ pub(crate) const EXPIRED: &str = "expired";
 pub(crate) const TOMBSTONE_EXPIRED: &str = "tombstone expired";
 pub(crate) const OLDER: &str = "older";
 pub(crate) const ON_THE_WAY: &str = "on the way";
-/// The most letters in a key that counts as short. A longer key would crowd out its value.
+/// The most letters in a key name that counts as short. In a label such as "x = 1", a longer name would crowd out the
+/// value.
 const KEY_LETTERS_MAX: usize = 3;
 
-/// Something that gets a note beside its lane.
+/// An event that the Sequence view notes beside the lane of a node or client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Incident {
     ReadRepair,
@@ -67,7 +68,7 @@ pub(crate) enum Incident {
     DigestsDiffer,
     /// A get waits for a read repair that the node ignores, because its own copy wins.
     RepairIgnored,
-    /// A change of members has taken the key away from the node.
+    /// A membership change has taken the key away from the node.
     Released,
     /// The user has intervened on the node in this way.
     Told(Intervention),
@@ -179,7 +180,8 @@ pub(super) fn is_short(key: &str) -> bool {
     key.chars().count() <= KEY_LETTERS_MAX
 }
 
-/// Returns the prefix "x = " for a text value, or an empty string if the key is too long.
+/// Returns the prefix that puts the key before a text value, such as "x = ". Returns an empty string if the key is too
+/// long.
 pub(crate) fn assignment(key: &str) -> String {
     if is_short(key) { format!("{key} = ") } else { String::new() }
 }
@@ -235,7 +237,7 @@ pub(crate) fn stamped(time: &str) -> String {
     format!("t = {time}")
 }
 
-/// Returns what stands before and after the value that a get returned.
+/// Returns the prefix and the suffix that go around the value a get returned, as in "reads 1: stale".
 pub(crate) const fn read(is_stale: bool) -> [&'static str; 2] {
     ["reads ", if is_stale { ": stale" } else { "" }]
 }

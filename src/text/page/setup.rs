@@ -108,7 +108,7 @@ pub(crate) const CLIENTS_ASK: &str = "Clients ask the replicas";
 pub(crate) const CLIENTS_ASK_ABOUT: &str =
     "As textbooks draw it: no node in between. The quorum is strict, and nobody keeps hints.";
 
-/// Summarizes the setup in the two lines above the list of steps.
+/// Returns the two lines that summarize the setup above the list of steps.
 pub(crate) fn summary(
     name: &str,
     node_count: usize,
@@ -257,7 +257,8 @@ pub(crate) fn clock_change(client: Option<&str>) -> String {
     client.map_or_else(|| "correct clocks".to_owned(), |name| format!("{name}'s fast clock"))
 }
 
-/// Names an edit of a step as "the `kind` of `step`", for Undo and for the new branch.
+/// Names an edit of a step, for Undo and for the new branch. `kind` is a noun such as "removal", which gives "the removal
+/// of" and the step's name.
 pub(crate) fn edit_of(kind: &str, step: &str) -> String {
     format!("the {kind} of {step}")
 }

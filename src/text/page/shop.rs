@@ -67,7 +67,7 @@ pub(crate) fn percent(count: u32, of: u32) -> String {
     }
 }
 
-/// Formats a latency in whole milliseconds, unless it's very short or long.
+/// Formats a latency, rounded to whole milliseconds, or to tenths of a millisecond if it's below 10 ms.
 pub(crate) fn latency(length: SimDuration) -> String {
     let unit = if length < SimDuration::from_ms(10) { 100 } else { 1_000 };
     log::length(SimDuration::from_us((length.as_us() + unit / 2) / unit * unit))
@@ -106,7 +106,7 @@ pub(crate) enum State<'a> {
     AllUp,
 }
 
-/// What happens to the visits.
+/// What happens to the shop's visits, as the shop's headline reports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
     /// Too few visits have ended since the last change to tell its effect.
@@ -145,14 +145,15 @@ pub(crate) enum Reason<'a> {
         of: usize,
         level: Level,
     },
-    /// The shoppers' data center can't reach any other, and the level needs one.
+    /// The shoppers' data center can't reach any other, but the consistency level needs replicas outside it. Holds the
+    /// level and the data center's name.
     NeedsRemote(Level, &'a str),
     HomeDown(&'a str),
     StaysHome(&'a str),
     NoLeader,
     /// The network is partitioned, and without stand-ins a node has too few replicas on its own side for a quorum.
     OwnSide,
-    /// A put and its reload fall on different sides of a partition.
+    /// A put was saved on one side of a partition, and the shopper's reload reads from the other side.
     OtherSide,
     PausedNode,
     StandIns,
@@ -307,8 +308,8 @@ pub(crate) fn closed(totals: &Totals) -> String {
     )
 }
 
-/// Returns a command's short label for the traffic's strip, or `None` if it gets no mark there. `before` is the policy
-/// that a `Set` replaces.
+/// Returns the short label that marks a command on the shop's traffic strip, such as "A dies", or `None` if the command
+/// gets no mark. For a `Set` command, `before` is the policy that it replaces.
 pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<String> {
     let does = |nodes: &[NodeId], verb: &str| match nodes {
         [one] => format!("{} {verb}s", names.node(*one)),

@@ -22,7 +22,7 @@ fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {
     texts.into_iter().map(Into::into).collect()
 }
 
-/// Like [`node_status`], but names the node where a pronoun could mean another one.
+/// Like [`node_status`], but names the node where a pronoun could mean another node, as in "B thinks A is down".
 pub(crate) fn status_of(node: &str, status: &NodeStatus) -> Texts {
     let named = match status {
         NodeStatus::Suspected(by) if by.len() == 1 => {

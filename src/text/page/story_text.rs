@@ -19,7 +19,7 @@ pub(crate) const ENTER_ADDS: &str = "Enter adds:";
 pub(crate) const ADDED: &str = "Added:";
 pub(crate) const ADD: &str = "Add";
 
-/// Each topic, with lines that work. `docs/using/stories.md` has the same table.
+/// The help for typing a story: each topic, with valid example lines. `docs/using/stories.md` has the same table.
 pub(crate) const HELP: [(&str, &[&str]); 9] = [
     (
         "Setup, before the first step",

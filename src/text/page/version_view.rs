@@ -58,20 +58,20 @@ pub(crate) const fn fate(fate: Fate) -> &'static str {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum VersionRelation {
     Before,
-    /// The counters don't show the order, but the dots do.
+    /// The counters don't show that the first version came before the second, but the dots do.
     BeforeByDots,
     /// Clocks without dots put the first version before the second, although the second's writer hadn't seen it.
     BeforeUnseen,
     Concurrent,
-    /// The counters suggest an order, but the dots deny it.
+    /// The counters suggest that one version came before the other, but the dots show that the two are concurrent.
     ConcurrentByDots,
-    /// Like `ConcurrentByDots`, for two versions that one client wrote.
+    /// Two versions that one client wrote are concurrent according to their dots, although their counters suggest an order.
     ConcurrentWithOwn,
     /// The two are siblings that share one clock, instead of having one each.
     SharedClock,
-    /// Concurrent by clocks that may have lost entries.
+    /// The versions are concurrent according to their clocks, but truncation may have removed entries from those clocks.
     Truncated,
-    /// A counter was used twice.
+    /// The same counter value was given to two writes, so their clocks can't order them.
     Reused,
     Unordered,
     Logged,
@@ -255,7 +255,7 @@ pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
     via.into_iter().chain([writer.to_owned()]).collect()
 }
 
-/// Captions a write whose clock lost these counters.
+/// Returns a long and a short caption for a write whose vector clock was truncated and lost the counters of `actors`.
 pub(crate) fn dropped(actors: &[Rc<str>]) -> Vec<String> {
     vec![format!("{} dropped", actors.join(", ")), "truncated".to_owned()]
 }
@@ -269,7 +269,7 @@ pub(crate) fn whose_put(client: &str) -> [String; 2] {
 pub(crate) enum Knowledge {
     Read,
     Wrote,
-    /// The client learned the versions in several ways, or through an earlier reply.
+    /// The client knows the versions from an earlier reply, or from a mix of reading and writing them.
     Seen,
 }
 
@@ -311,7 +311,7 @@ pub(crate) const ALREADY_STORED: &str = "already stored";
 /// The label for the key's state before its first version.
 pub(crate) const ORIGIN: &str = "empty";
 
-/// Captions a write whose counter skipped numbers that other writes had taken.
+/// Returns a long and a short caption for a write whose counter skipped numbers that other writes had taken.
 pub(crate) fn took_next_number(writer: &str, actor: &str) -> Vec<String> {
     vec![format!("{writer}: {actor}'s next number"), writer.to_owned()]
 }
@@ -354,7 +354,7 @@ pub(crate) fn outcomes(value: &str, writer: &str, state: Fate) -> [String; 3] {
     }
 }
 
-/// What explains a wrong timestamp.
+/// Why a version's timestamp differs from the true time of its write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OffsetCause {
     Skew,
@@ -363,7 +363,7 @@ pub(crate) enum OffsetCause {
     Unknown,
 }
 
-/// Says how far off a timestamp is.
+/// Says how far the clock or timestamp of `name` is from the true time. `us` is that offset in microseconds.
 pub(crate) fn offset(name: &str, us: i64, cause: OffsetCause) -> String {
     let what = match cause {
         OffsetCause::Skew => "clock:",
@@ -373,7 +373,7 @@ pub(crate) fn offset(name: &str, us: i64, cause: OffsetCause) -> String {
     format!("{name}'s {what} {}", clock_offset(us))
 }
 
-/// Returns the fewest decimals of a second that keep different times apart.
+/// Returns the fewest decimal places with which all the different `times_us` still look different when written in seconds.
 pub(crate) fn decimals(times_us: &[i64]) -> u32 {
     let keeps_apart = |decimals: &u32| {
         let differs =

@@ -70,8 +70,8 @@ pub(super) fn time_with_decimals(us: i64, decimals: u32) -> String {
     }
 }
 
-/// Rounds `us` to a whole day or hour that is less than two minutes away, or else down to whole minutes. Returns the
-/// result in microseconds and in words.
+/// Rounds `us` to the nearest whole day or hour if that's less than two minutes away. Otherwise rounds it down to whole
+/// minutes. Returns the result in microseconds, and as text such as "1 h 5 min".
 fn round_time(us: u64) -> (u64, String) {
     const MINUTE_US: u64 = 60_000_000;
     const UNITS: [(u64, &str); 3] = [(1_440, "d"), (60, "h"), (1, "min")];
@@ -123,8 +123,8 @@ pub fn clock_event(actor: &str, counter: u64) -> String {
     format!("{actor}{between}{counter}")
 }
 
-/// Formats a writer's context as "saw …". It goes under the version's clock when the writer hadn't seen every write
-/// that the counters suggest.
+/// Formats a writer's context as "saw …". The text goes under a version's clock if that clock's counters cover writes that
+/// the writer hadn't seen.
 pub(crate) fn saw(context: &[ClockEntry]) -> String {
     if context.is_empty() { "saw nothing".to_owned() } else { format!("saw {}", clock(context)) }
 }

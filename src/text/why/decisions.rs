@@ -6,8 +6,8 @@ use crate::dynamo::note::Reason;
 use crate::text::log;
 
 impl Wording<'_> {
-    /// Words a step in deciding a conditional put or a serial read. `who` names the nodes or clients that the step is
-    /// about.
+    /// Describes an explanation's step about how a conditional put or a serial read was decided. `who` names the nodes or
+    /// clients that the step is about.
     pub(super) fn deciding(self, who: &str, step: &Step, deciding: &Deciding) -> String {
         match deciding {
             Deciding::Held(found) => format!(

@@ -15,7 +15,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::text::log;
 
-/// How strongly a step counts as the place where a result began. The variants go from weakest to strongest, and an
+/// How well an explanation's step serves as the first cause of a result. The variants go from weakest to strongest, and the
 /// explanation's short answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Origin {
@@ -29,7 +29,7 @@ enum Origin {
     Design,
 }
 
-/// How strongly a step counts as the thing that finally decided a result. The variants go from weakest to strongest, and an
+/// How well an explanation's step serves as the final cause of a result. The variants go from weakest to strongest, and the
 /// explanation's short answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Ending {
@@ -80,8 +80,8 @@ impl Wording<'_> {
         })
     }
 
-    /// Says how a write reached a node that had first missed it. That doesn't change the result, but it's the part
-    /// worth telling.
+    /// Says how a write reached a node that had first missed it. The detour doesn't change the result, but it's the most
+    /// interesting part of the explanation.
     fn detour(self, steps: &[Step], inquiry: &Inquiry) -> Option<String> {
         let arrival = steps
             .iter()
@@ -302,7 +302,7 @@ impl Wording<'_> {
         Some((Ending::Decision, decision))
     }
 
-    /// Says what a coordinator still lacked at its time-out.
+    /// Says how many answers a coordinator needed, and how many it had when it timed out.
     fn unheard(self, who: &str, roll: &RollCall, filled: u8, shortfall: Shortfall) -> String {
         match (shortfall, self.names.data_centers.as_ref()) {
             (Shortfall::Answers, _) if roll.goal != Goal::Forward && filled < roll.needed => {

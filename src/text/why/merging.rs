@@ -150,7 +150,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the title and the sentence of a verdict on an update.
+    /// Returns the title and the sentence that report what went wrong with the update `op` of a set or a counter.
     pub(crate) fn fault(self, op: OpId, fault: &Fault) -> (&'static str, String) {
         let update = self.update(op).unwrap_or_default();
         let gone = format!("{update} was acknowledged, but it's gone.");

@@ -122,8 +122,8 @@ impl App {
         (is_open, self.callbacks.on_notes.reform(move |_| msg))
     }
 
-    /// Renders **Notes** if the step has a note, or else **Votes** if it has answers to count. Only a
-    /// speaker gets them.
+    /// Renders the **Notes** button if the lesson's step has a note, or else the **Votes** button if the step has answers
+    /// to count. Only a speaker sees either button.
     pub(super) fn speaker_tool(&self, card: &LessonCard) -> Html {
         let (is_open, onclick) = self.notes_switch(card.is_speaking);
         let is_speaker = self.presents || card.is_speaking || self.model.lesson_slot().is_some();
@@ -147,7 +147,8 @@ impl App {
         }
     }
 
-    /// Renders the step's speaker note inside the lesson's card, or the offer to show it there.
+    /// Renders the step's speaker note inside the lesson's card. If the browser blocked the notes window, first renders a
+    /// button that offers to show the note in the card.
     pub(super) fn note_on_page(&self, card: &LessonCard) -> Option<Html> {
         let note = card.note.clone()?;
         match self.notes.on_page {

@@ -10,7 +10,7 @@ use yew::Context;
 const PRESENTS: &str = "quorumscope.presents";
 const ON: &str = "on";
 
-/// Stores whether the view is on, so that it survives a reload mid-lecture.
+/// Stores whether the presenter view is on, so that the view survives a reload mid-lecture.
 pub(super) fn keep(is_on: bool) {
     browser::keep_in_tab(PRESENTS, if is_on { ON } else { "" });
 }
@@ -20,8 +20,8 @@ pub(super) fn was_on_before_reload() -> bool {
 }
 
 impl App {
-    /// Turns the view on or off, along with full screen if the browser allows it. Leaving full screen with
-    /// Escape keeps the view on.
+    /// Turns the presenter view on or off, along with full screen if the browser allows it. Leaving full screen with Escape
+    /// keeps the presenter view on.
     pub(super) fn present(&mut self, is_on: bool) {
         browser::keep_focus();
         browser::set_fullscreen(is_on);

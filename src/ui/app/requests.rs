@@ -19,7 +19,7 @@ const REMEMBER_AFTER_MS: u32 = 400;
 /// The largest file that is read. Saved runs are typically a few kilobytes, so anything larger is rejected unread.
 const FILE_LARGEST_BYTES: u64 = 8 * 1024 * 1024;
 
-/// The storage key for the playhead and drafts, and the URL fragment they belong to.
+/// The storage key for the playhead, the contents of the clients' forms, and the URL fragment that both belong to.
 const PLACE: &str = "quorumscope.place";
 
 /// The storage key for the learner's place in the course. It's empty once they have left the lessons.
@@ -33,12 +33,12 @@ pub(super) fn unfinished_lesson() -> Option<String> {
     (is_new_tab && !link.is_empty()).then_some(link)
 }
 
-/// Stores the playhead and drafts for this tab.
+/// Stores the playhead and the contents of the clients' forms for this tab.
 pub(super) fn keep_place(place: &str) {
     browser::keep_in_tab(PLACE, &format!("{}\n{place}", browser::fragment().unwrap_or_default()));
 }
 
-/// Returns the stored playhead and drafts, but only after a reload of the same URL.
+/// Returns the stored playhead and contents of the clients' forms, but only after a reload of the same URL.
 pub(super) fn place_before_reload() -> Option<String> {
     let kept = browser::kept_in_tab(PLACE).filter(|_| browser::was_reloaded())?;
     let (fragment, place) = kept.rsplit_once('\n')?;
@@ -152,7 +152,7 @@ impl App {
         }
     }
 
-    /// Rereads the drafts. Another tab may have changed them.
+    /// Reloads the teacher's draft lectures and lessons from storage, because another tab may have changed them.
     pub(super) fn recall_drafts(&mut self) {
         if let Some(stored) = browser::stored(DRAFTS) {
             self.model.recall_drafts(stored);

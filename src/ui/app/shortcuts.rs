@@ -165,7 +165,8 @@ impl App {
         }
     }
 
-    /// Returns the action that selects the next in-flight message on the stage, or the first one after the last.
+    /// Returns the action that selects the next in-flight message on the stage. After the last message, it wraps around to
+    /// the first.
     fn next_message(&self) -> Option<Msg> {
         let scene = self.model.scene();
         let flights = &scene.stage.flights;

@@ -17,8 +17,8 @@ use crate::ui::{browser, screen};
 use yew::Context;
 
 impl App {
-    /// Returns the ID of the title that should have the focus while an explanation or a comparison is open, and its
-    /// question. A comparison of systems or of editions has no question.
+    /// While an explanation or a comparison is open, returns the element ID of the title that should have the focus, and
+    /// the question being explained. A comparison of systems or of editions has no question.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
         if self.model.shows_other_system() || self.model.compared_editions().is_some() {
             return Some((COMPARISON_TITLE, None));
@@ -27,7 +27,8 @@ impl App {
         Some((title, Some(self.model.why()?.asked.question)))
     }
 
-    /// Moves the focus into an explanation or comparison that has opened, and back when it closes.
+    /// Moves the focus into an explanation or comparison that has just opened. When one closes, moves the focus back to a
+    /// button that opens it.
     pub(super) fn follow_why(&self, before: Option<(&'static str, Option<Question>)>) {
         let now = self.why_focus();
         if now == before {
@@ -45,7 +46,8 @@ impl App {
         }
     }
 
-    /// Opens a card's panel and focuses the card after it renders.
+    /// Opens the panel for what the user clicked on the stage, and focuses the matching card in that panel after it
+    /// renders.
     pub(super) fn show(&mut self, shown: Shown, context: &Context<Self>) {
         if self.model.is_in_lesson() {
             let panel = match shown {

@@ -200,7 +200,8 @@ impl App {
         }
     }
 
-    /// Returns true if the view is about many keys, and has a card of its own.
+    /// Returns true if the current view is about many keys and has its own card: the Keys view when N can be changed, or a
+    /// view of Merkle trees.
     fn shows_keys(scene: &Scene) -> bool {
         let has_keys = scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed;
         has_keys || scene.stage.drawing.trees.is_some()

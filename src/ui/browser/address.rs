@@ -65,7 +65,7 @@ fn history() -> Option<History> {
     window().filter(|_| !is_framed())?.history().ok()
 }
 
-/// Pushes a history entry with this fragment, so that Back returns to the workbench.
+/// Pushes a browser history entry with this URL fragment, so that Back returns to the workbench.
 pub(crate) fn enter_place(fragment: &str) {
     if let (Some(history), Some(link)) = (history(), whole_link(fragment)) {
         let _ = history.push_state_with_url(&JsValue::from(FROM_WORKBENCH), "", Some(&link));
@@ -85,8 +85,8 @@ pub(crate) fn leave_place() -> bool {
     goes_back
 }
 
-/// Sets the fragment of a page that lies `depth` steps below a checklist or the Teach page. Going deeper pushes
-/// a history entry, so that Back leads up again.
+/// Sets the URL fragment for a page that is `depth` levels below a checklist or the Teach page. Going to a deeper level
+/// pushes a browser history entry, so that Back returns to the level above.
 pub(crate) fn enter_depth(depth: u8, fragment: &str) {
     let (Some(history), Some(link)) = (history(), whole_link(fragment)) else { return };
     let reached = history.state().ok().and_then(|state| state.as_f64()).unwrap_or(0.0);

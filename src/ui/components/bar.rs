@@ -5,15 +5,16 @@ use crate::text::page::{controls as words, labels};
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
-/// The control bar's layout, which depends on its room. A client's panel offers the controls that the bar leaves out.
+/// The control bar's layout, which depends on the space available. A client's panel offers the controls that the bar leaves
+/// out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum BarForm {
-    /// Two rows, with every client.
+    /// The desktop layout: two rows, with controls for every client.
     Desk,
-    /// One client at a time.
+    /// The phone layout, which shows the controls of one client at a time.
     Phone,
-    /// One row, in large type.
+    /// The presenter view's layout: one row, in large type.
     Presenter,
 }
 

@@ -21,7 +21,7 @@ pub(crate) struct CaptionProps {
     pub in_past: bool,
     /// What the last edit or setting did. It replaces the headline's details.
     pub line: Option<ChangeLine>,
-    /// Whether to show the buttons that go with `line`. A phone has no room for them here.
+    /// Whether to show the buttons that go with `line`. On a phone, the caption has no room for them.
     #[prop_or_default]
     pub has_offers: bool,
     /// Switches on the rule that the headline names.

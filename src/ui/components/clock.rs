@@ -70,7 +70,8 @@ pub(crate) fn sibling_lines(siblings: &[Sibling]) -> Html {
     html! { <span class="sibling-lines">{ for siblings.iter().map(chip) }</span> }
 }
 
-/// The versions of the key on the stage, which give the panels' chips the same colors.
+/// The versions of the key that the stage shows. The panels use them to give each version's chip the same color as on the
+/// stage.
 #[derive(Clone, PartialEq)]
 pub(crate) struct VersionColors(pub Rc<VersionsPanel>);
 

@@ -27,8 +27,8 @@ pub(crate) fn end_handle(name: &str, end: End) -> String {
     }
 }
 
-/// Renders the control. It re-renders only when its props change, so typed input isn't lost. Clicks don't close the
-/// enclosing menu.
+/// Renders the field and step buttons for a wall clock's offset. They re-render only when the props change, so typed input
+/// isn't lost. Clicks don't close the enclosing menu.
 #[component]
 pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
     let link = use_link();

@@ -61,7 +61,8 @@ pub(crate) struct DemoCardProps {
     pub panel: DemoPanel,
 }
 
-/// Renders both buttons at fixed positions and highlights the one to press next.
+/// Renders the card that controls a demo. Its cue button and its button for the next demo keep fixed positions, and the one
+/// to press next is highlighted.
 #[component]
 pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let link = use_link();

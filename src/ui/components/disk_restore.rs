@@ -12,7 +12,7 @@ pub(crate) struct DiskRestoreProps {
     pub node: u16,
 }
 
-/// Renders the form. Clicks in it don't close the enclosing menu.
+/// Renders the form that restores a crashed node's disk to an earlier time. Clicks in it don't close the enclosing menu.
 #[component]
 pub(crate) fn DiskRestore(props: &DiskRestoreProps) -> Html {
     let link = use_link();

@@ -52,7 +52,7 @@ fn head(props: &EventLogProps) -> Html {
     }
 }
 
-/// Renders the lines, with distinct keys for lines that share an event.
+/// Renders the log's lines. Lines that share a trace event get distinct Yew keys.
 fn rows<'a>(lines: impl Iterator<Item = &'a LogLine>, on_seek: &Callback<u32>) -> Vec<Html> {
     let (mut event, mut place) = (None, 0);
     let row = |line: &LogLine| {

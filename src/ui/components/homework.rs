@@ -175,7 +175,7 @@ struct WorkingProps {
     of: usize,
 }
 
-/// Shows progress, and gives the model a slice of work in each frame.
+/// Renders a progress bar, and sends `HomeworkMsg::Work` in each animation frame so that the model continues its work.
 #[component]
 fn Working(props: &WorkingProps) -> Html {
     let link = use_link();

@@ -91,7 +91,8 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
     }
 }
 
-/// Renders the usual rows: ranges, ring share, ring version, keys, hints or log entries, and suspects.
+/// Renders the inspector's standard rows for a node: ranges, ring share, ring version, keys, hints or log entries, and
+/// suspects.
 fn node_facts(node: &NodePanel, presents: bool) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
     let keys = match node.key_count {

@@ -10,7 +10,7 @@ use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
-/// The numbers of carts that the button fills the cluster to. Each press goes to the next number.
+/// The cart counts that the Keys view's fill button offers. Each press fills the cluster up to the next count.
 const FILLS: [u16; 3] = [300, 1_000, 4_000];
 
 #[derive(Properties, PartialEq)]

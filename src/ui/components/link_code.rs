@@ -23,7 +23,7 @@ pub(crate) struct LinkCodeProps {
     pub on_close: Callback<()>,
 }
 
-/// Renders the dialog and opens it on mount.
+/// Renders the dialog that shows a link as a QR code, and opens it on mount.
 #[component]
 pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
     // Wait for the menu to close, so that focus later returns to the menu's button.
@@ -59,7 +59,7 @@ fn drawing(picture: &QrPicture) -> Html {
     }
 }
 
-/// Closes the dialog on Q or a clicker key.
+/// Closes the QR code's dialog on Q, or on Page Up or Page Down, which a presenter's clicker sends.
 fn on_key(event: KeyboardEvent) {
     if matches!(event.key().as_str(), "q" | "Q" | "PageUp" | "PageDown") {
         event.prevent_default();
@@ -67,7 +67,7 @@ fn on_key(event: KeyboardEvent) {
     }
 }
 
-/// Closes the dialog, which restores focus and fires `onclose`.
+/// Closes the QR code's dialog. The browser then restores focus and fires `onclose`.
 fn close() {
     browser::show_dialog(DIALOG, false);
 }

@@ -53,7 +53,7 @@ pub(crate) fn LinkRules(props: &LinkRulesProps) -> Html {
     }
 }
 
-/// Renders the selector for the sender or receiver.
+/// Renders the menu that chooses a link rule's sender or receiver.
 fn end(
     (label, name): (&'static str, &'static str),
     chosen: usize,
@@ -79,7 +79,7 @@ fn end(
     }
 }
 
-/// Renders the selector for the rule's effect.
+/// Renders the menu that chooses what a link rule does to messages.
 fn change(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Html {
     let option = |(place, change): (usize, LinkChange)| SelectOption {
         value: place.to_string().into(),

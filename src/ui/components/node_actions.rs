@@ -23,9 +23,9 @@ pub(crate) struct Target<'a> {
     pub member_status: MemberStatus,
     pub role: LeaderRole,
     pub can_clean_up: bool,
-    /// The clients that can use it as a coordinator.
+    /// The clients that can use the node as a coordinator, as (ID, name).
     pub clients: &'a [(u16, Rc<str>)],
-    /// The peers it can run anti-entropy with.
+    /// The peers that the node can run anti-entropy with, as (ID, name).
     pub peers: &'a [(u16, Rc<str>)],
 }
 

@@ -15,7 +15,7 @@ const MS_PER_LETTER: u32 = 100;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {
-    /// Oldest first.
+    /// The notices, oldest first.
     pub notices: Vec<Notice>,
     #[prop_or_default]
     pub button: Option<NoticeButton>,

@@ -72,7 +72,8 @@ pub(crate) fn OwnClocks(OwnClocksProps { form }: &OwnClocksProps) -> Html {
     }
 }
 
-/// Renders the counters as a table, with the arrows in its left margin.
+/// Renders the vector clocks as a table with one row per version. Arrows in its left margin lead from each version to its
+/// children.
 fn graph(Comparison { nodes, rows, merged, .. }: &Comparison) -> Html {
     let knot = |at: usize| (rows[at].lane * LANE + LANE / 2, at * ROW + ROW / 2);
     // An arrow follows its parent's lane, and turns in the last row.

@@ -15,7 +15,7 @@ const BUTTON_ID: &str = "open-own-history";
 /// The delay before the typed history is written to the URL. Browsers limit how often a page may rewrite its address.
 const ADDRESS_DELAY_MS: u32 = 400;
 
-/// Renders the button that opens the card.
+/// Renders the "Type your own history" button, which opens the card for typing a history.
 pub(crate) fn own_history_button(link: &AppLink) -> Html {
     let onclick = link.reads(|_| {
         browser::after_render(|| browser::reveal_and_focus(TITLE_ID));

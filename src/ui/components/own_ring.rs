@@ -12,7 +12,7 @@ use yew::prelude::*;
 const TITLE_ID: &str = "own-ring-title";
 const RESULT_ID: &str = "own-ring-result";
 
-/// Renders the button that opens the card.
+/// Renders the button that opens the card for typing a ring from a book or an exam.
 pub(super) fn own_ring_button(link: &AppLink) -> Html {
     let link = link.clone();
     let onclick = move |_| {

@@ -32,7 +32,7 @@ pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
     /// A note on how the real system differs from the simulation at the chosen W.
     pub caveat: Option<&'static str>,
-    /// The rules that a puzzle offers.
+    /// The controls for the rules that a puzzle lets the learner change.
     #[prop_or_default]
     pub children: Html,
 }
@@ -198,7 +198,7 @@ fn level_choice(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
     )
 }
 
-/// Renders W or R as Cassandra names them.
+/// Renders a menu for W or R whose options are Cassandra's level names, such as QUORUM.
 pub(super) fn named_levels(row: &CountRow, n: u8, name: &str, link: &AppLink) -> Html {
     let (places, chosen) = page::setup::listed_levels(row, n);
     let options = places

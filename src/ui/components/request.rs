@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct RequestCardProps {
-    /// `None` before the first request.
+    /// The request's details. `None` before the first request.
     pub panel: Option<Rc<RequestPanel>>,
 }
 
@@ -93,7 +93,7 @@ fn wait((number, wait): (usize, &Wait)) -> Html {
     html! { <li key={number}>{ page::wait(wait) }</li> }
 }
 
-/// Renders one forwarding path.
+/// Renders one chain of nodes through which a request was forwarded.
 fn path(number: usize, way: &HopChain, link: &AppLink) -> Html {
     html! {
         <li key={number} class="way" data-coordinates={way.coordinates.then_some("")}>
@@ -104,7 +104,7 @@ fn path(number: usize, way: &HopChain, link: &AppLink) -> Html {
     }
 }
 
-/// Renders one hop of a path.
+/// Renders one node in the chain through which a request was forwarded.
 fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
     let class = match hop.end {
         HopEnd::Arrived => "way-hop",
@@ -121,7 +121,7 @@ fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
     }
 }
 
-/// Renders one coordinator's progress. `is_one` means it is the request's only coordinator.
+/// Renders one coordinator's progress on a request. `is_one` is true if the request has no other coordinator.
 fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &AppLink) -> Html {
     let skipped = |(id, name, color, why): &(u16, Rc<str>, NodeColor, &'static str)| {
         html! {

@@ -48,10 +48,10 @@ pub(crate) struct ShareDialogProps {
     pub on_close: Callback<()>,
 }
 
-/// Shows whether a download or a copy worked.
+/// Sets the dialog's status text, which says whether a download or a copy worked.
 type Status = UseStateSetter<Option<AttrValue>>;
 
-/// Renders the dialog and opens it on mount.
+/// Renders the dialog for an export or for embedding, and opens it on mount.
 #[component]
 pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     let status = use_state(|| None);

@@ -32,7 +32,7 @@ impl ShopPanel {
     }
 }
 
-/// One setting. Its values are whole numbers, in microseconds for the pause.
+/// One of the shop's settings. Its values are whole numbers; those of the shoppers' pause are in microseconds.
 struct Setting {
     label: &'static str,
     name: &'static str,

@@ -92,8 +92,8 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     }
 }
 
-/// Scrolls the row at index `at` into view, in the list and, if needed, in the column. `scrollIntoView` would move a
-/// phone's whole page.
+/// Scrolls the row at index `at` into view, within the list and, if needed, within the page's right column. It avoids
+/// `scrollIntoView`, which would scroll the whole page on a phone.
 fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
     let list = rows.cast::<Element>()?;
     let row = list.query_selector(&format!(":scope > :nth-child({})", at? + 1)).ok()??;

@@ -17,7 +17,7 @@ const SCALE_SLOTS: u64 = 16;
 #[derive(Properties, PartialEq)]
 pub(crate) struct StripProps {
     pub strip: Rc<Strip>,
-    /// Whether the user may go back to a visit.
+    /// Whether the strip lets the user pick a second of traffic and replay one of its visits.
     pub offers_visits: bool,
     pub visit: Option<WatchedVisit>,
 }

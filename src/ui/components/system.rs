@@ -47,7 +47,8 @@ pub(crate) fn KnobList(KnobListProps { panel, knobs }: &KnobListProps) -> Html {
     html! { <ul class="knobs">{ for panel.knobs.iter().filter(|row| knobs.contains(&row.knob)).map(line) }</ul> }
 }
 
-/// Renders the rules that a puzzle names. The sloppy quorum has its own switch.
+/// Renders the controls for the rules that a puzzle lists by name. It leaves out the quorum mode, which has a separate
+/// switch.
 #[component]
 pub(crate) fn PuzzleRules(props: &RulesProps) -> Html {
     let (link, panel) = (use_link(), &props.panel);

@@ -15,8 +15,8 @@ pub(crate) struct UndoProps {
     pub has_redo: bool,
 }
 
-/// Renders the buttons. They use `aria-disabled` instead of `disabled`, so that they keep focus and can explain why
-/// nothing happens.
+/// Renders the Undo and Redo buttons. They use `aria-disabled` instead of `disabled`, so that they keep focus and can
+/// explain why nothing happens.
 #[component]
 pub(crate) fn Undo(props: &UndoProps) -> Html {
     let link = use_link();

@@ -23,7 +23,8 @@ pub(crate) fn WaitMenu() -> Html {
     }
 }
 
-/// Renders the wait buttons for the header's menu, because a phone has no room for them beside Play.
+/// Renders the buttons that let simulated time pass, as a row in the header's menu. A phone has no room for them beside
+/// Play.
 pub(super) fn wait_row() -> Html {
     html! {
         <fieldset class="menu-group wait-row">

@@ -10,7 +10,8 @@ pub(crate) struct Glide {
     pub style: String,
 }
 
-/// Starts a glide when the card moves. Resizing the stage moves cards at once.
+/// Animates a card from its old place to its new one when `card` moves. If the stage was resized, the card moves without
+/// animation.
 #[hook]
 pub(crate) fn use_glide(card: Area, stage: Size) -> Glide {
     let state = use_mut_ref(|| (card.middle(), stage, Glide::default()));

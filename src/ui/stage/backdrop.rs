@@ -8,8 +8,8 @@ use yew::prelude::*;
 pub(super) struct BackdropProps {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub size: Size,
-    /// Whether this is the Ring view. Other views hide their shapes until the nodes' discs have moved into place. Here the
-    /// discs only slide along the ring, so the shapes show at once.
+    /// Whether this is the Ring view. Other views hide their shapes until the nodes' discs have moved into place. In the
+    /// Ring view the discs only slide along the ring, so its shapes show at once.
     pub is_ring: bool,
     pub children: Html,
 }

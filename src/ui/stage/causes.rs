@@ -10,7 +10,8 @@ fn cards(stage: &Stage) -> impl Iterator<Item = (End, Area)> {
     nodes.chain(stage.clients.iter().map(|client| (End::Client(client.id), client.area)))
 }
 
-/// Draws the arrows. They go behind the cards, so they never cross text.
+/// Draws an arrow for each undelivered message in the explanation. The arrows go behind the cards, so they never cross
+/// text.
 pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
     let area = |end| Some(cards(stage).find(|(card, _)| *card == end)?.1.grown(stage.letters / 4));
     let arrow = |(key, message): (usize, &StoryMessage)| {

@@ -28,7 +28,7 @@ pub(super) enum Arrows {
     Sequence(Rc<Sequence>),
 }
 
-/// A message, and at least one point of its arrow, from tail to head.
+/// A message's ID, and the points of its arrow from tail to head. There is at least one point.
 struct ArrowPath {
     message: u64,
     points: Rc<[Point]>,
@@ -66,7 +66,7 @@ impl Arrows {
         self.paths().iter().min_by_key(|it| it.distance(to)).map(|it| it.message)
     }
 
-    /// Draws the invisible path that catches clicks on the arrows, and highlights the picked arrow.
+    /// Draws the invisible path that catches clicks on the arrows, and highlights the arrow of the message `picked`.
     fn view(&self, picked: Option<u64>) -> Html {
         let paths = self.paths();
         let all: String = paths.iter().map(|it| polyline(&it.points)).collect();

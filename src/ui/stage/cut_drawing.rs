@@ -15,7 +15,7 @@ const LEAST: i32 = 200;
 /// How far the preview extends past each end, in multiples of the drag's length.
 const BEYOND: i32 = 20;
 
-/// A line that is being drawn.
+/// A line that the user is dragging across the stage to partition the cluster.
 #[derive(Clone, Copy, PartialEq)]
 struct Drawn {
     from: Point,
@@ -23,7 +23,7 @@ struct Drawn {
     to: Option<Point>,
 }
 
-/// The stage's pointer handlers and the drag preview.
+/// The pointer handlers that let the user drag a partition line across the stage, and the preview of that line.
 pub(super) struct CutDrawing {
     pub on_down: Callback<PointerEvent>,
     pub on_move: Callback<PointerEvent>,

@@ -13,7 +13,8 @@ pub(super) struct FlightPositions {
 }
 
 impl FlightPositions {
-    /// Moves the messages. `layer` must already contain one child per message, in order, excluding dots.
+    /// Moves each message's element to its position in `places`. `layer` must already have one child per message, in order,
+    /// except for messages that are drawn as dots.
     pub(super) fn write(&mut self, layer: &Element, flights: &[FlightGlyph], places: &[Point]) {
         let apart = || flights.iter().zip(places).filter(is_apart);
         if self.known.len() != apart().count() || self.known.iter().zip(apart()).any(is_another) {
@@ -28,7 +29,7 @@ impl FlightPositions {
         }
     }
 
-    /// Rebuilds the cache from the layer's children.
+    /// Rebuilds the cache of each message's element, by pairing `flights` with the children of `layer` in order.
     fn find<'a>(
         &mut self,
         layer: &Element,

@@ -34,7 +34,7 @@ pub(crate) struct FlightLayerProps {
     pub letters: i32,
 }
 
-/// Renders the messages when the list changes, and moves them with `FlightPositions` in between.
+/// Renders the messages when their list changes. Between renders, `FlightPositions` moves the existing elements directly.
 #[component]
 pub(crate) fn FlightLayer(props: &FlightLayerProps) -> Html {
     let layer = use_node_ref();
@@ -61,7 +61,7 @@ struct FlightsProps {
     places: Rc<[Point]>,
 }
 
-/// Draws the messages with a single delegated click listener.
+/// Draws the messages. One click listener on their parent element serves them all.
 #[component]
 fn Flights(props: &FlightsProps) -> Html {
     let link = use_link();

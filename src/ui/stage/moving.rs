@@ -22,7 +22,8 @@ pub(super) struct MovingShapes {
     pub countdown: Rc<[Shape]>,
 }
 
-/// Calls `draw` with the stage's still parts, and provides the moving parts as Yew contexts.
+/// Calls `draw` with the parts of the stage that don't move, and provides the moving parts, such as messages, as Yew
+/// contexts.
 pub(super) fn provide(stage: &Stage, draw: &dyn Fn(Stage) -> Html) -> Html {
     let mut still = stage.clone();
     let moving = Moving {

@@ -20,7 +20,8 @@ pub(super) struct NodeListProps {
     pub on_menu: Callback<Option<u16>>,
 }
 
-/// Lists the replicas first, then the nodes with a status. Choosing one opens its menu.
+/// Renders a list of the nodes, with the key's replicas first and the nodes that have a status next. Choosing a node opens
+/// its menu.
 #[component]
 pub(super) fn NodeList(props: &NodeListProps) -> Html {
     let mut nodes = props.nodes.to_vec();

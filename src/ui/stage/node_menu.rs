@@ -13,7 +13,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The width needed beside the node, in tenths of a pixel.
+/// The width that a node's menu needs to the right of the node, in tenths of a pixel. With less room, the menu opens to the
+/// left.
 const MENU_ROOM: i32 = 2_700;
 
 #[derive(Properties, PartialEq)]
@@ -22,7 +23,7 @@ pub(crate) struct NodeMenuProps {
     pub panel: Option<Rc<NodePanel>>,
     pub stage_width: i32,
     pub is_partitioned: bool,
-    /// Opens the node's inspector. If set, the menu has only the common actions.
+    /// Opens the node's inspector. If this callback is set, the menu lists only the common actions.
     pub on_details: Option<Callback<Shown>>,
     pub on_menu: Callback<Option<u16>>,
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(super) struct PiecesProps {
     pub pieces: Rc<[Piece]>,
     pub size: Size,
-    /// The position of the pieces' parent, which they glide along with.
+    /// The position of the pieces' parent. When the parent moves, the pieces glide along with it.
     #[prop_or_default]
     pub anchor: Point,
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct HeadProps {
     pub size: Size,
-    /// The live edge's x coordinate, in tenths of a pixel.
+    /// The x coordinate of the latest time simulated so far, in tenths of a pixel.
     pub edge: i32,
     /// The playhead's x coordinate, if it is visible.
     pub now: Option<i32>,

@@ -88,7 +88,7 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
     }
 }
 
-/// Renders the active option, which doubles as the tooltip.
+/// Renders the listbox option for the active message on the timeline. The option doubles as that message's tooltip.
 fn entry(
     picture: &Timeline,
     stroke: &Stroke,

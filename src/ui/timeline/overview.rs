@@ -176,7 +176,7 @@ fn cancel(
     pointers.release(event);
 }
 
-/// Seeks to the clicked time, snapping to a nearby landmark.
+/// Handles a pointer's release. After a click, seeks to the clicked time, or to a landmark if one is nearby.
 fn release(
     (pointers, _): &mut (Pointers, Grip),
     event: &PointerEvent,

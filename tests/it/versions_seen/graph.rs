@@ -70,7 +70,8 @@ impl Moment<'_> {
         }
     }
 
-    /// Checks that siblings have different letters, and the same ones as in the step before.
+    /// Checks that siblings have different letters, and that each version keeps the letter that it had in the previous
+    /// step.
     pub(super) fn check_letters(&self, before: &mut BTreeMap<u32, VersionLetter>) {
         let versions = self.scene.versions.versions.iter();
         let now: BTreeMap<_, _> = versions.filter_map(|one| Some((one.id, one.letter?))).collect();

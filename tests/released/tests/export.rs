@@ -20,7 +20,7 @@ fn export(source: &str, format: &str, flags: &[&str]) -> String {
     ended.output
 }
 
-/// Exports to a file, which `flag` names, and returns its contents.
+/// Exports to a file whose path is passed with the command-line option `flag`, and returns the file's contents.
 fn export_file(format: &str, flag: &str, flags: &[&str]) -> Vec<u8> {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released{flag}-{format}"));
     std::fs::write(&file, "from an earlier export").expect("a writable folder");

@@ -43,7 +43,8 @@ fn every_file_has_no_fault_and_holds_what_it_expects() {
     }
 }
 
-/// Single-leader behavior was partly wrong in the release, so its results aren't pinned.
+/// Checks that the released files with a single leader still play. Their results aren't compared with the release's,
+/// because its single-leader behavior was partly wrong.
 #[test]
 fn files_with_a_single_leader_are_played() {
     for name in files_of("single-leader") {

@@ -2,12 +2,14 @@
 
 use serde_json::Value;
 
-/// Fields whose values may change: sentences, and numbers that depend on the engine version.
+/// The fields whose values may change between releases: sentences, and numbers that depend on the engine version. Only
+/// their presence and JSON type are checked.
 const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "warnings"];
 
-/// Commands, links, receipts, marks, lessons and stored runs whose released results were wrong. A row has the
-/// end of the label and the places that no longer hold, as the failure prints them: `("modulo", &[".right[1]"])`.
-/// A place covers everything inside it. Give each row's reason in a comment.
+/// The exceptions to the comparison with released results: commands, links, receipts, marks, lessons and stored runs whose
+/// released results were wrong. Each row has the end of the result's label, and the JSON paths whose values now differ, as
+/// the test failure prints them: `("modulo", &[".right[1]"])`. A path covers everything inside it. Give each row's reason
+/// in a comment.
 const CORRECTED: &[(&str, &[&str])] = &[
     // The first question's answer depended on equal latencies, so it's retired and no longer graded.
     ("regions", &[".right"]),

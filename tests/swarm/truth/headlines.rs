@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 pub(super) const KINDS: [&str; 6] =
     ["are down", "separates", "had it", "didn't have", "keeps siblings", "gets"];
 
-/// Checks every headline of a run. Of the headlines that aren't about a reply, it also asks for an explanation of the first
-/// of each kind.
+/// Checks every headline of a run. For each kind of headline that isn't about a reply, it also asks for an explanation of
+/// the first such headline.
 pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let (mut history, mut cache) = (run.aside(), SceneCache::default());
     let key = run.world().names().keys().next().map(|(name, _)| name.clone()).unwrap_or_default();

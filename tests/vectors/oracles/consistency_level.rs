@@ -98,7 +98,8 @@ impl ConsistencyLevel {
         }
     }
 
-    /// Returns how many acknowledgments must come from `data_center`, or 0 if their origin doesn't matter.
+    /// Returns how many acknowledgments must come from `data_center`, or 0 if the level requires none from that data center
+    /// in particular.
     pub fn required_in(self, data_center: u16, replication: &[u16], local: u16) -> u16 {
         let matters = match self {
             Self::EachQuorum => at(replication, data_center) > 0,

@@ -16,12 +16,12 @@ use super::riak_ring::Role;
 /// The status of the version that the client expects. The get ends as soon as one replica returns it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ExpectedVersion {
-    /// The client didn't specify one.
+    /// The client didn't specify an expected version.
     #[default]
     NotNamed,
-    /// No replica has returned it yet.
+    /// No replica has returned the expected version yet.
     Awaited,
-    /// A replica returned it or a descendant.
+    /// A replica returned the expected version, or a descendant of it.
     Found,
 }
 

@@ -26,7 +26,7 @@ pub enum Role {
 pub struct ActiveReplica<N> {
     /// The partition served, 0 to Q - 1. A fallback uses its primary's.
     pub partition: u16,
-    /// The node that serves it.
+    /// The node that serves `partition`.
     pub node: N,
     /// Whether `node` owns `partition`.
     pub role: Role,

@@ -24,7 +24,7 @@ struct Walk<'a> {
 }
 
 impl<'a> Walk<'a> {
-    /// Returns `None` for private items and for those of other crates.
+    /// Looks up an item by its rustdoc ID. Returns `None` for private items and for items of other crates.
     fn item(&self, id: &Value) -> Option<&'a Value> {
         self.library["index"].get(id.to_string())
     }

@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use duct::{Expression, cmd};
 use std::path::{Path, PathBuf};
 
-/// The features that rustc uses for wasm32.
+/// The Binaryen flags that enable the WebAssembly features which rustc uses for wasm32.
 const FEATURES: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
@@ -16,7 +16,7 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// An installation of the pinned version.
+/// An installation of Binaryen, the WebAssembly toolkit, in the version that this project pins.
 pub struct Binaryen {
     programs: PathBuf,
 }

@@ -10,7 +10,8 @@ use std::path::{Path, PathBuf};
 pub const PROGRAM: &str = "quorumscope";
 pub const LESSON_PART: &str = "lesson-part";
 const SECOND_PART: &str = "second-part";
-/// The file name prefixes of the two-part split, which links load: the code that the workbench runs, and the rest.
+/// The file name prefixes of the Wasm binary's two-part split, which the page loads when it's opened from a link. The first
+/// part has the code that the workbench runs, and the second has the rest.
 pub const TWO_PARTS: [&str; 2] = ["workbench-part", "rest-part"];
 pub const CARD: &str = "card";
 
@@ -77,7 +78,8 @@ pub fn minify(folder: &Path, node: &Node) -> Result<()> {
     Ok(())
 }
 
-/// Replaces a build artifact and renames it, because browsers cache hashed files forever.
+/// Replaces the content of the built file whose name has this `start` and `ending`. The file gets a new content hash in its
+/// name, because browsers cache hashed files forever.
 fn replace(folder: &Path, (start, ending): (&str, &str), content: &[u8]) -> Result<()> {
     let old = find(folder, start, ending)?;
     fs::remove_file(folder.join(&old))?;

@@ -6,7 +6,8 @@ use anyhow::{Result, ensure};
 use duct::Expression;
 use std::io::{BufRead, BufReader};
 
-/// Returns the arguments that select the tests named in `only`, or else all that the effort covers.
+/// Returns the test arguments that select the tests named in `only`. If `only` is empty, they select all tests for this
+/// level of `effort`.
 pub fn selection(only: &[String], effort: Effort) -> Vec<&str> {
     let mut words = vec!["--"];
     if effort != Effort::Quick {
@@ -44,7 +45,7 @@ struct Seen {
     programs_started: usize,
     programs_ended: usize,
     passes: usize,
-    /// The number of failed tests, by the programs' own summaries.
+    /// The number of failed tests, according to the summary that each test program prints.
     failures: usize,
     /// The names of the failed tests, from the list that each test program prints above its summary.
     names: Vec<String>,

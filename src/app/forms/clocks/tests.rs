@@ -5,7 +5,8 @@ use crate::checked::narrow;
 use crate::sim::random::{Stream, StreamPurpose};
 use std::rc::Rc;
 
-/// Compares typed clocks. If they're valid, their link must give the same result.
+/// Types `text` into the clocks form, and returns the comparison or the error. For valid clocks, also asserts that the
+/// form's share link gives the same comparison.
 fn compared(model: &mut Model, text: &str) -> Result<Rc<Comparison>, String> {
     update(model, ClocksMsg::Type(text.to_owned()));
     update(model, ClocksMsg::Compare);

@@ -27,8 +27,8 @@ impl Kept {
     }
 }
 
-/// Returns two digests of the lesson's file: as it is, and without Unicode direction controls, which is how release
-/// 0.5.0 saved it.
+/// Returns two digests of the lesson's file: one of the text as it is, and one of the text without Unicode direction
+/// controls. Release 0.5.0 saved the second kind.
 fn digests(open: &OpenLesson) -> [String; 2] {
     [digest(&open.text), digest(&without_overrides(&open.text))]
 }
@@ -76,8 +76,8 @@ impl KeptAnswers {
         json::or_panic(json::compact(&self.0))
     }
 
-    /// Replaces the answers in memory with those in the JSON text `stored`. Only the most recently answered lesson keeps
-    /// its answers from memory.
+    /// Replaces the answers in memory with those in the JSON text `stored`. The exception is the most recently answered
+    /// lesson, whose answers in memory are kept.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn merge(&mut self, stored: &str) {
         let kept = &mut self.0;

@@ -20,7 +20,7 @@ pub struct Offer {
     pub(crate) has_conditions: bool,
     /// Whether the serial get is offered even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
-    /// Whether a node can be promoted without fencing the old leader.
+    /// Whether the learner may promote a node without fencing the old leader.
     pub(crate) has_unfenced: bool,
 }
 
@@ -46,7 +46,7 @@ impl Offer {
         self.moves & bit(word) != 0
     }
 
-    /// Returns true if a puzzle names this setting.
+    /// Returns true if `rule` is one of the settings that the open puzzle lists by name.
     pub(crate) fn names(self, rule: Rule) -> bool {
         self.rules & rule_bit(rule) != 0
     }

@@ -48,7 +48,8 @@ pub(in crate::app) struct OpenLesson {
     pub detour: Option<Detour>,
     pub hold: Hold,
     pub pad: Option<Rc<Pad>>,
-    /// The nodes that hold a copy in any step.
+    /// The nodes that store a write or answer a request at any point in the lesson. Empty unless the lesson has `shows`
+    /// lists and a step in the Quorum or Versions view.
     pub holders: Vec<NodeId>,
     /// Whether any part switches off a rule that the lesson's system normally has.
     pub switches_rules_off: bool,
@@ -91,7 +92,7 @@ pub(in crate::app) struct Prompts {
 pub(in crate::app) struct Detour {
     /// The index of the step in which the learner made the first off-script move.
     pub began_in: usize,
-    /// Whether the moves made the current step end differently from what its text says.
+    /// Whether the learner's off-script moves made the current step end differently from what its text says.
     pub changes_result: bool,
 }
 

@@ -51,7 +51,8 @@ fn clusters() -> Vec<Value> {
     all
 }
 
-/// Returns true if the numbers in the answer's reason agree with the answer's count and with its example run.
+/// Returns true if the numbers in a risk's cause agree with the assessment's `count` (of nodes down or disks lost) and with
+/// its example run.
 fn adds_up(it: &Assessment, members: usize) -> bool {
     let RiskAnswer::Yes(_, cause) = it.answer else { return true };
     let (run, _) = it.play().expect("an example");

@@ -12,7 +12,8 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 impl Editor {
-    /// Gives every client a coordinator, as in the workbench.
+    /// Chooses a coordinator for every client automatically, as the workbench does. This replaces any coordinator that the
+    /// user chose.
     pub fn assign_coordinators(&mut self, world: &World) {
         self.drafts.iter_mut().for_each(|draft| Rc::make_mut(draft).is_assigned = true);
         self.reassign_coordinators(world);

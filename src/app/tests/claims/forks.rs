@@ -19,7 +19,7 @@ use std::ops::Range;
 const TRIES: u32 = 4;
 const GET: ClientOp = ClientOp::Get { contact: None, cells: None };
 
-/// The run at the playhead, with its shop closed.
+/// A copy of the world at the playhead, with its shop closed. A test can act on it without changing the run.
 #[derive(Clone)]
 pub(super) struct Fork(World);
 

@@ -26,7 +26,7 @@ const WRONG_BAND: &str = "a band isn't its node's store";
 const MISSING_ARROW: &str = "a message that counted or changed a copy has no arrow";
 const PRESETS: [&str; 5] = ["dynamo", "riak", "cassandra", "dynamodb", "mysql"];
 
-/// Selects a stage that is wide enough for a whole run.
+/// Returns a selection of `key` in the Sequence view, with a stage wide enough to show a whole run.
 fn whole(key: &str) -> Selection {
     let stage = Size { width: 2_000_000, height: 3_000 };
     Selection { key: key.into(), view: StageView::Sequence, stage, ..Selection::default() }
@@ -44,7 +44,8 @@ fn copies(host: &Host, key: KeyId, has_hints: bool) -> BTreeSet<(Rc<str>, u16)> 
     .collect()
 }
 
-/// Replays the run, and returns the trace's length when a band first disagrees with its node's copies or health.
+/// Replays the run to find the first step at which a band in the sequence diagram disagrees with its node's copies or
+/// health. Returns the trace's length at that step.
 fn first_wrong_band(history: &History, sequence: &Sequence, key: KeyId) -> Option<u32> {
     let mut replay = history.aside();
     (0..=history.cursor().0).find_map(|step| {
@@ -231,7 +232,8 @@ fn the_diagram_agrees_with_random_runs() {
     assert!(wrong.is_empty(), "{wrong:?}");
 }
 
-/// The scenario files have what the random runs lack, such as wipes, expiry, joins, Paxos and sets.
+/// Checks the sequence diagram against the runs of the scenario files. They cover features that the random runs lack, such
+/// as wipes, expiry, joins, Paxos and sets.
 #[test]
 fn the_diagram_agrees_with_every_scenario() {
     let paths = BTreeSet::from_iter(

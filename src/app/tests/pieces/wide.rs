@@ -17,7 +17,7 @@ pub(super) type Room = (i32, i32, i32);
 
 pub(super) const LAPTOP: Room = (10_220, 4_200, 0);
 pub(super) const PRESENTER: Room = (12_800, 5_560, 189);
-/// The presenter view's stage during a demo, which is lower because the cue takes a row.
+/// The presenter view's stage during a demo. It's shorter than usual, because the cue takes up a row.
 const DEMO: Room = (12_800, 5_250, 189);
 const ROOMS: [Room; 5] = [PRESENTER, LAPTOP, DEMO, (9_300, 5_560, 189), (10_240, 5_700, 201)];
 const CLIENTS: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];

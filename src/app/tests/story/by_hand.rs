@@ -136,8 +136,8 @@ fn edit_step(
     Some(())
 }
 
-/// Makes an edit of this kind both on the page and in `acts`. It starts at a random step, and uses the first one that
-/// the edit fits.
+/// Makes an edit of this `kind` both on the page and in `acts`. Tries the steps in turn from a random one, and edits the
+/// first step that the edit applies to.
 fn edit_both(model: &mut Model, acts: &mut Acts, kind: Kind, dice: &mut Dice) {
     if kind >= Kind::System {
         return change_setup(model, kind, dice);
@@ -216,7 +216,8 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
     assert_eq!(Vec::from_iter(kinds), Kind::VARIANTS);
 }
 
-/// Prints the story, and checks that its text gives the same run and the same text again.
+/// Returns the story as text. Checks that playing the text gives the same run, and that printing that run gives the same
+/// text.
 fn printed(model: &mut Model) -> String {
     update(model, TimeMsg::JumpToEnd);
     update(model, TimeMsg::JumpToEnd);

@@ -177,7 +177,7 @@ impl<'a> Cursor<'a> {
         (has_brackets || call.result.is_some() || !call.arguments.is_empty()).then_some(call)
     }
 
-    /// Reads the key of "x.write(1)".
+    /// Reads the key in front of a request that is written like a method call: the "x" of "x.write(1)".
     fn object(&mut self) -> Option<&'a str> {
         if self.is_at_short_form() || !self.rest.starts_with(char::is_alphabetic) {
             return None;
@@ -257,7 +257,8 @@ impl<'a> Cursor<'a> {
         Some(())
     }
 
-    /// Reads a request's result, if one follows. An arrow may lead to the result, or just to the next request.
+    /// Reads the result that follows a request, if any. An arrow doesn't always introduce a result: if another request
+    /// follows the arrow, this returns `None`.
     fn result(&mut self, call: &Call<'_>, takes_word: bool) -> Option<&'a str> {
         let has_arrow = self.arrow();
         let has_sign = has_arrow || self.equals();
@@ -303,7 +304,8 @@ impl<'a> Cursor<'a> {
         value.is_some_and(|it| it.starts_with(begins_value))
     }
 
-    /// Returns true if the text continues with a request that follows `value` without a space.
+    /// Returns true if the remaining text starts with a new request, although no space separates it from `value`, which was
+    /// just read.
     pub fn is_at_joined_request(self, value: &str) -> bool {
         let is_capital = self.rest.starts_with(['W', 'R']);
         if self.is_at_brackets() {

@@ -93,8 +93,8 @@ fn numbers_cross_names(all: &[Entry<'_>]) -> bool {
     })
 }
 
-/// Returns true if the numbers, as in "W1", could count requests. They can't if a line has two reads or two writes with
-/// the same number, which must then name a client.
+/// Returns true if the number in a request such as "W1" could be the request's own number instead of its client's. It can't
+/// be if one line has two reads or two writes with the same number.
 fn may_count_requests(all: &[Entry<'_>]) -> bool {
     !all.iter().enumerate().any(|(at, entry)| {
         all[..at]

@@ -114,7 +114,8 @@ impl<'a> Cursor<'a> {
         self
     }
 
-    /// Skips an arrow of any length.
+    /// Skips an arrow of any length, or the word "returns" or "returned". Returns false if there is nothing of the kind to
+    /// skip.
     pub fn arrow(&mut self) -> bool {
         let drawn = self.attempt(|ahead| {
             ahead.skip_spaces();

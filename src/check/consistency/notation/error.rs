@@ -6,7 +6,7 @@ use super::{is_among, is_comment};
 use crate::check::consistency::{CLIENTS_MAX, REQUESTS_MAX};
 use std::fmt;
 
-/// How much of a wrong line is quoted, in characters.
+/// How much of a line with an error is quoted, in characters.
 const QUOTED_MAX: usize = 24;
 /// The words with which Jepsen's logs and Herlihy's histories mark a call or a reply.
 pub(super) const EVENT_WORDS: [&str; 13] = [
@@ -27,7 +27,7 @@ pub(super) const EVENT_WORDS: [&str; 13] = [
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct NotationError {
-    /// The number of the wrong line, counted from 1.
+    /// The number of the line with the error, counted from 1.
     pub line: usize,
     /// The rest of the line, from the part that is wrong.
     pub found: String,

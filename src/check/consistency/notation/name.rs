@@ -56,7 +56,7 @@ impl<'a> Cursor<'a> {
         is_mark.then_some(())
     }
 
-    /// Reads the name that begins a line. With a colon, it may be almost any text.
+    /// Reads the client's name that begins a line. A name that is followed by a colon may be almost any text.
     pub fn first_name(&mut self) -> Option<&'a str> {
         self.attempt(Self::long_name).or_else(|| self.attempt(Self::bare_name))
     }
@@ -112,7 +112,7 @@ impl<'a> Cursor<'a> {
         self.is_at_request() || self.call(true).is_some_and(|it| it.has_value())
     }
 
-    /// Reads a name within a line, such as "P2:" or "| Client B:".
+    /// Reads a client's name and the colon after it within a line, as in "P2:" or "| Client B:". Returns the name.
     pub fn short_name(&mut self) -> Option<&'a str> {
         self.take_while(|it| it.is_whitespace() || "|/".contains(it));
         let start = *self;
@@ -140,7 +140,7 @@ impl<'a> Cursor<'a> {
         self.short_name().is_some()
     }
 
-    /// Reads the rest of "Client A", "Peer 12" or "Process P1".
+    /// Reads the part of a name that follows its first word, such as the " A" of "Client A" or the " P1" of "Process P1".
     fn name_suffix(&mut self) -> Option<()> {
         self.rest = self.rest.strip_prefix(' ')?;
         let word = self.word();

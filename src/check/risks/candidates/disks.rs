@@ -26,7 +26,7 @@ struct Saved {
     down: Vec<NodeId>,
 }
 
-/// When the disks are lost.
+/// When a candidate run wipes the disks that hold its saved put.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Loss {
     AtOnce,

@@ -25,7 +25,7 @@ struct Sides {
 }
 
 impl Sides {
-    /// Creates sides in which only the first `count` nodes of `order` receive the put.
+    /// Sets up a candidate run's nodes and clients so that only the first `count` nodes of `order` receive the put.
     fn new(order: &[NodeId], count: usize, roles: &Roles) -> Self {
         let insiders = order[..count.clamp(1, order.len())].to_vec();
         let is_free = |it: &&NodeId| !insiders.contains(it) && roles.replicas().contains(it);

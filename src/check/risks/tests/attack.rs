@@ -274,7 +274,8 @@ fn has_happened(risk: Risk, run: &History) -> bool {
     }
 }
 
-/// Returns true if a request already fails with `count - 1` nodes down, even though every running node suspects them.
+/// Returns true if a request already fails with only `count - 1` nodes down, even though every running node suspects the
+/// nodes that are down.
 fn fails_sooner(risk: Risk, count: usize, mut attack: Attack<'_>) -> bool {
     let mut up = attack.dice.nodes(attack.nodes, attack.nodes);
     let down = up.split_off(attack.nodes + 1 - count);

@@ -7,7 +7,8 @@ use crate::dynamo::ids::OpId;
 use crate::sim::command::{ClientOp, Command, WriteContext};
 
 impl Fork {
-    /// Returns the request whose result a write builds on, and so has to wait for.
+    /// Returns the earlier request that the write `next` builds on. In the fork, the write must wait for that request's
+    /// result.
     pub(super) fn basis(&self, next: &Scripted, run: &Evidence) -> Option<OpId> {
         let write = run.ledger.get(next.op?).filter(|it| it.is_write())?;
         match self.change {

@@ -61,7 +61,8 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Compare { exchange, step });
     }
 
-    /// Merges the peer's copy and replies with the result.
+    /// Merges the peer's copy of `key`, if it sent one, into this node's. Replies with the merged copy, or with no copy if
+    /// the peer's is already the same.
     pub(super) fn serve_copy(
         &mut self,
         env: Env<'_>,

@@ -42,9 +42,9 @@ pub enum TermPhase {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
     pub key: Key,
-    /// The last term that this node started.
+    /// The last leadership term that this node started for the key.
     pub term: Term,
-    /// The ring version at the start of that term.
+    /// The ring version at the time that this node started `term`.
     pub ring: RingVersion,
     pub stage: TermPhase,
     /// Requests queued until this node becomes the leader.
@@ -249,7 +249,7 @@ impl Node {
         effects.send(self.id, to, Message::Deposed { op, key, term });
     }
 
-    /// Sends this leader's terms to a peer that is reachable again (manual delivery).
+    /// Tells a peer that is reachable again the current term of each key that this node leads. Used with manual delivery.
     pub(in crate::dynamo::node) fn announce_terms(&self, peer: NodeId, effects: &mut Effects) {
         let keys = self.volatile.tenures.0.values().map(|tenure| tenure.key);
         for key in keys.filter(|key| self.leads_in(key.id).is_some()) {
@@ -340,7 +340,8 @@ impl Node {
         }
     }
 
-    /// Abandons an unfinished term that no request needs. Its merged copy is still delivered through hints.
+    /// Abandons this node's attempt to become the key's leader, once no request needs it. If the node had already merged
+    /// the replicas' copies, hints still deliver the merged copy to the replicas that lack it.
     pub(super) fn give_up_spreading(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         if let Some((record, holders)) = self.volatile.tenures.get(key.id).and_then(Seat::spread) {
             self.keep_copy_for_lacking(env, key, &record, &holders, effects);
@@ -382,8 +383,8 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Stores hints with the new term's copy `record` for the replicas that aren't among `holders`. Does nothing if a
-    /// newer write already carries its contents.
+    /// Stores the new term's copy `record` as a hint for each replica that isn't among `holders`. Does nothing if a newer
+    /// write has replaced `record` on this node, because that write already carries the contents of `record`.
     fn keep_copy_for_lacking(
         &mut self,
         env: Env<'_>,

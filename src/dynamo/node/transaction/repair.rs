@@ -24,7 +24,8 @@ impl Transaction {
 }
 
 impl Node {
-    /// Merges a majority's copies, and repairs the stale ones as the policy says.
+    /// Merges the copies that a majority of replicas returned, and repairs the stale replicas according to the read repair
+    /// setting.
     pub(super) fn on_copies(
         &self,
         env: Env<'_>,

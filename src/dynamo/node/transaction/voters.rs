@@ -18,7 +18,8 @@ pub(super) struct Voters {
     pub center: Option<CenterId>,
     /// The number of replicas that vote: N, or the N of `center` if that is set.
     n: u8,
-    /// How many nodes gain or lose the key. They vote, but aren't read.
+    /// The number of nodes that are gaining or losing the key in a membership change. They vote, but the transaction
+    /// doesn't read their copies.
     pending: u8,
     /// The replicas that seemed to be up at the start.
     live_replicas: Rc<[NodeId]>,

@@ -87,7 +87,7 @@ impl Queue {
         }
     }
 
-    /// Makes [`Self::shortest`] exact again after hints were removed.
+    /// Recomputes [`Self::shortest`], the shortest lifetime of any hint in the queue, after hints were removed.
     pub fn measure_lives(&mut self) {
         let shortest = self.iter().map(|(_, hint)| hint.life).reduce(HintLife::or_shorter);
         self.shortest = shortest.unwrap_or(self.shortest);

@@ -94,8 +94,8 @@ impl Index<'_> {
         }
     }
 
-    /// Matches a sender to a row by the `guessed` ids, which may not be the student's own. Such ids only choose among the
-    /// students whom the name fits, or identify the student if a name is missing.
+    /// Matches a sender to a row by the `guessed` ids, which may not be the student's own. A guessed id is therefore only
+    /// used to choose among the students whose names fit the sender's, or to identify the student if a name is missing.
     fn by_guesses(
         &self,
         sender: &Sender,
@@ -148,8 +148,8 @@ impl Index<'_> {
         }
     }
 
-    /// Decides how far to trust a match by name with row `at`. If the sheet lacks one of the sender's `own` ids, the
-    /// sender may be a namesake from another class.
+    /// Decides how far to trust that a hand-in belongs to row `at`, whose name matches the sender's. If one of the sender's
+    /// `own` ids isn't in the sheet, the sender may be a namesake from another class.
     fn named(&self, at: usize, own: &[&str]) -> Match {
         let listed = self.book.roster.ids(self.row(at));
         let rivals = |are_alike: fn(&str, &str) -> bool| {
@@ -187,8 +187,7 @@ impl Index<'_> {
             .any(|rows| rows.binary_search(&at).is_ok())
     }
 
-    /// Returns true if the name belongs to another student than the one in row `at`, allowing for a missing middle
-    /// name.
+    /// Returns true if `name` belongs to a student other than the one in row `at`, allowing for a missing middle name.
     fn is_classmates(&self, name: &str, at: usize) -> bool {
         if !self.called(name).is_empty() {
             return !self.is_called(name, at);

@@ -32,7 +32,8 @@ pub(super) struct Open {
     pub has_read_slowly: bool,
     /// Whether a coordinator's job queue dropped or delayed the storing of its own copy.
     pub is_stored_late: bool,
-    /// Each coordinator's plan.
+    /// For each node that coordinated the request, the replicas that it targeted and the number of replies that it
+    /// required.
     pub plans: BTreeMap<NodeId, Plan>,
     /// The nodes that accepted the forwarded request. They may still be waiting for a term.
     pub takers: BTreeSet<NodeId>,
@@ -137,8 +138,8 @@ impl Open {
             })
     }
 
-    /// Returns false if a digest read that asks all replicas can't reach the one that should send the full copy. No
-    /// replica is then left to ask instead.
+    /// Returns whether a read can get a full copy. It can't if it's a digest read that asks all replicas, and the replica
+    /// that should send the full copy is unreachable: no replica is left to ask instead.
     fn gets_copy(&self, by: Endpoint, plan: &Plan, policy: &Policy) -> bool {
         let needs_first =
             plan.reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;
@@ -238,7 +239,8 @@ impl Open {
     }
 }
 
-/// Returns true if the forwarding hops fit within the client time-out, which is twice the request time-out.
+/// Returns true if `forwards` forwarding hops take at most half the request time-out. They then fit within the client
+/// time-out, which is twice the request time-out.
 fn outwaits(policy: &Policy, forwards: u64) -> bool {
     let each = policy.connect_timeout().max(policy.replica_timeout).as_us();
     forwards * each <= policy.request_timeout.as_us() / 2

@@ -39,7 +39,7 @@ fn a_limit_closes_the_shop_with_its_reason() {
     }
 }
 
-/// The only node is down, so that each visit takes just two simulator steps.
+/// The cluster's only node is down in this test, so that each visit takes just two simulator steps.
 #[test]
 fn a_run_has_a_limited_number_of_visits_and_of_seconds() {
     for (limit, rate, visits) in [(Closing::Visits, 1_000, 200_000), (Closing::Seconds, 1, 14_401)]

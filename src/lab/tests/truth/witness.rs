@@ -314,7 +314,8 @@ impl<'a> Witness<'a> {
         })
     }
 
-    /// Returns true if `place` is the client that made the request `op` for the key.
+    /// Returns true if this witness is the client that made the request `op`, and that request is for the key in question.
+    /// Returns `None` if the run has no such request.
     pub fn has_invoked(self, op: OpId) -> Option<bool> {
         let request = self.run.request(op)?;
         Some(self.place == Endpoint::Client(request.client) && Some(request.key.id) == self.key())

@@ -198,8 +198,9 @@ impl Reader {
         }
     }
 
-    /// If any of `nodes` has no lane, adds a remark with `note` that names all of `nodes`, those without a lane first. The
-    /// nodes that have a lane keep it from now on, even if the key moves away.
+    /// Reports `note` for nodes that have no lane to show it on. If `nodes` includes any, adds a remark with `note` and the
+    /// names of all of `nodes`, those without a lane first. Those that have a lane keep it from now on, even if the key
+    /// moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
         let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
             nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));

@@ -27,19 +27,19 @@ use std::rc::Rc;
 pub(in crate::projection) struct Reader {
     pub key_trace: KeyTrace,
     pub(super) key: KeyId,
-    /// The column being read.
+    /// The Sequence diagram's column that is being built: one trace event with its immediate effects.
     pub(super) column: Column,
     /// The index of each node's latest entry in the key trace's `holdings`.
     pub(super) current: BTreeMap<NodeId, usize>,
     pub(super) latest_write: Option<OpId>,
     flights: BTreeMap<FlightId, usize>,
     pending_calls: Vec<usize>,
-    /// The trace event that began the newest request, among the requests that have ended.
+    /// The trace event at which the most recently started request began, counting only requests that have ended.
     latest_ended: Option<u32>,
-    /// Whether the message in the column being read has counted toward a quorum.
+    /// Whether the message in the diagram column being built has counted toward a quorum.
     has_counted: bool,
-    /// The node that timed out in the column being read, after the request's outcome was already decided. The time-out is
-    /// only reported if a stand-in is then asked in that node's place.
+    /// The node that timed out in the diagram column being built, after the request's outcome was already decided. The
+    /// time-out is only reported if a stand-in is then asked in that node's place.
     silent: Option<NodeId>,
     /// The world after the step being read. It's set only if the step may have changed copies in ways that the trace
     /// doesn't record.
@@ -50,7 +50,7 @@ pub(in crate::projection) struct Reader {
     pub(super) next_expiry: Option<SimTime>,
     pub(super) gaps: Gaps,
     pub(super) changed_links: Option<super::commands::ChangedLinks>,
-    /// The last node to take the lead of the key.
+    /// The node that most recently became the key's leader.
     leader: Option<NodeId>,
     /// The number of the next trace event to read.
     next: u32,
@@ -67,7 +67,8 @@ fn is_effect(event: &TraceEvent, first: &TraceEvent) -> bool {
         && !is_own_refusal
 }
 
-/// Returns true for a message that is drawn from the moment it's sent, whether or not it has an effect.
+/// Returns true if the Sequence view draws this message from the moment it's sent, whether or not it turns out to have an
+/// effect.
 fn is_foreground(flight: &Flight) -> bool {
     use MessageKind::{ForwardAck, Handoff, HandoffAck, Promise, RepairAck, TakeOver};
     let message = &flight.envelope.message;
@@ -138,7 +139,7 @@ impl Reader {
         }
     }
 
-    /// Returns the index of the column being read.
+    /// Returns the index of the Sequence diagram's column that is being built.
     pub(super) fn now(&self) -> usize {
         self.key_trace.columns.len()
     }
@@ -273,8 +274,8 @@ impl Reader {
         }
     }
 
-    /// Marks the get `op`'s messages to and from the `stale` replicas as answered. They explain the read repair, even
-    /// if the answers came too late to count.
+    /// Marks the messages that the get `op` exchanged with the `stale` replicas as answered. Those messages explain the
+    /// read repair, even if the replicas' answers came too late to count toward the quorum.
     fn mark_old_answers(&mut self, op: OpId, stale: &[Replica]) {
         let (now, Some(call)) = (self.now(), self.key_trace.call_of(op)) else { return };
         let start = self.key_trace.calls[call].span.start;

@@ -11,7 +11,8 @@ use crate::scene::{Area, Piece};
 
 /// How many of the first styles differ only in their font size. All cart stacks use the same one of those sizes.
 const TYPE_SIZES: usize = 3;
-/// The index of the first style that leaves out something important.
+/// The index of the first style in `styles` that leaves out something important, such as the node's note. All later styles
+/// do too.
 const FIRST_LOSSY: usize = 8;
 
 pub(in crate::projection) struct CartStacks<'a> {
@@ -53,7 +54,7 @@ fn styles(row: &NodeRow, width: f64) -> [Style; 14] {
     ]
 }
 
-/// A cart stack that is narrow enough for its stall.
+/// A cart stack in one style that is narrow enough for its stall, the area set aside for a node's carts.
 struct Candidate {
     style: usize,
     cart_stack: CartStack,
@@ -131,7 +132,7 @@ impl CartStacks<'_> {
         if self.layout.is_large { 0 } else { self.tenants().map(lacking).fold(0, i32::max) }
     }
 
-    /// Returns each node's pieces.
+    /// Draws each node's cart stack, and returns the drawn pieces indexed by node ID.
     pub fn draw(&self) -> Vec<Vec<Piece>> {
         let holders = self.tenants().filter(|(row, _)| !row.carts.is_empty());
         let styles =

@@ -59,7 +59,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, spread: &Spread<'_>) {
     chart(painter, spread, room);
 }
 
-/// Draws who told whom. The latest round's arrows are heavier.
+/// Draws an arrow that shows that `from` gossiped the news to `to`. The arrow is heavier if it belongs to the latest round.
 fn arrow(painter: &mut Painter<'_>, from: NodeId, to: NodeId, is_latest: bool) {
     let (line, scale) = (painter.between(from, to), painter.layout.scale);
     // Dots are smaller than an arrowhead.

@@ -87,7 +87,8 @@ fn rows(painter: &mut Painter<'_>, silence: &Silence, mut room: Area) {
     painter.add(SUSPICION, line(from, to, Role::Line));
 }
 
-/// Draws one node's wait as a bar that is full when the node gives up.
+/// Draws a bar for how long `watcher` has waited to hear from a peer. The bar is full when the watcher gives up and
+/// suspects the peer.
 fn bar(painter: &mut Painter<'_>, watcher: &Watcher, row: Area) {
     let layout = painter.layout;
     let (font, corner) = (layout.font(LETTERS, 600), layout.units(3.0));

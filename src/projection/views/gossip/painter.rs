@@ -20,7 +20,7 @@ use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};
 use crate::time::SimTime;
 
-/// Gossip calls are drawn only up to this many nodes. More would fill the circle with lines.
+/// The most nodes for which gossip calls are drawn. With more nodes, the calls' lines would fill the circle.
 const CALLERS_MAX: usize = 32;
 
 pub(super) struct Painter<'a> {

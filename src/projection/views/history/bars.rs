@@ -51,10 +51,11 @@ pub(super) struct Bar {
 pub(super) struct Bars {
     /// The bars, each at the index of its request. The requests that a lesson has yet to send come last.
     pub all: Vec<Bar>,
-    /// Whether there is something to judge yet.
+    /// Whether the history has results to judge yet. If not, the History view shows no verdicts.
     pub has_results: bool,
     pub clients: Vec<String>,
-    /// Whether a client has a lane before its first request, so that the picture doesn't jump then.
+    /// Whether a client has a lane even before its first request, so that the layout doesn't shift when that request
+    /// starts.
     pub has_idle_lanes: bool,
     pub has_times: bool,
     pub faults: Vec<String>,
@@ -305,7 +306,7 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
     Bar { op: Some(op.op), words, note, nodes, value, has_failed, ..Bar::default() }
 }
 
-/// Returns the texts of a request that a lesson's step has yet to send.
+/// Returns the bar for a request that a lesson's step has yet to send, with its texts but no times.
 fn upcoming(names: &Names, request: &Invocation, has_keys: bool) -> Bar {
     let (verb, value) = match &request.operation {
         ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {

@@ -14,7 +14,7 @@ use crate::scene::{
 use crate::text::page::history as words;
 use crate::text::short_names::ShortNames;
 
-/// The radius of the disc around a request's number in an order, and of a knob, in unscaled CSS pixels.
+/// The radius of the disc around the number that shows a request's position in an order, in unscaled CSS pixels.
 const DISC: f64 = 9.0;
 const GRIP: f64 = 5.0;
 
@@ -139,7 +139,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws a dashed line between two lanes whose requests went to different sides.
+    /// Draws a dashed line between two neighboring clients' lanes if their requests went to different sides of a partition.
     fn partition(&mut self) {
         let parts = self.parts;
         let font = self.layout.font(11.0, 650);

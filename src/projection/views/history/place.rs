@@ -18,18 +18,18 @@ pub(super) const PADDING: f64 = 11.0;
 pub(super) const KNOB: f64 = 24.0;
 const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
-/// The least and the largest width of a column of bars.
+/// The minimum and maximum width of a column of bars, in unscaled CSS pixels.
 const COLUMN: (f64, f64) = (64.0, 200.0);
 /// The width up to which a bar grows, unless its text needs more. The rest of its column is left for the arrows between
 /// bars.
 const BAR_WIDE: f64 = 124.0;
 const GUTTER: f64 = 26.0;
-/// The least and the largest space between two rows of bars.
+/// The minimum and maximum space between two rows of bars, in unscaled CSS pixels.
 const BETWEEN: (f64, f64) = (14.0, 46.0);
 
 const NARROW: f64 = 480.0;
 
-/// What a bar has room for.
+/// Which texts a request's bar shows, depending on how much room it has.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Texts {
     /// The bar's label, above a note on the nodes that served the request.
@@ -213,7 +213,8 @@ pub(super) fn place(
     stage.fit(&DETAILS, 1, attempt)
 }
 
-/// Returns the notes above the lanes, when `shown` of the requests are drawn.
+/// Returns the notes above the History view's lanes, such as that some requests are left out. `shown` is the number of
+/// requests that are drawn.
 fn remarks(subject: &Subject, shown: usize) -> String {
     let count = subject.bars.all.len();
     let mut remarks = Vec::from_iter(subject.bars.remark.iter().cloned());

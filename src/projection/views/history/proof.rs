@@ -13,7 +13,8 @@ use crate::text::page::history::{self as words, RungAnswer};
 pub(super) struct Row {
     pub guarantee: Guarantee,
     pub answer: RungAnswer,
-    /// The proofs of the answer; never empty. If each reader has its own order, there's one proof for each reader.
+    /// The proofs of the row's verdict; never empty. If the guarantee lets each reader see its own order, there's one proof
+    /// for each reader.
     pub proofs: Vec<Proof>,
 }
 
@@ -23,7 +24,8 @@ pub(super) struct Proof {
     pub sentence: String,
     pub order: Vec<usize>,
     pub clash: Vec<usize>,
-    /// The requests in `clash` that the sentence names. The last one is the read to ask about.
+    /// The requests in `clash` that the sentence names. The last one is the read for which the user can ask for an
+    /// explanation.
     pub culprits: Vec<usize>,
     pub arrows: Vec<(usize, usize, Link)>,
 }

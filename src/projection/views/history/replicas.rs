@@ -110,8 +110,8 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
 }
 
-/// Draws one stretch of a replica's band, with its text in the widest part that no arrow crosses. For the last stretch, the
-/// text may instead go to the right of the stretch, as far as `end`.
+/// Draws one stretch of a replica's band, in which the replica holds one value. The text goes in the widest part that no
+/// arrow crosses. For the last stretch, the text may instead go to the right of the stretch, as far as `end`.
 fn draw_holding(
     layout: &Layout,
     subject: &Subject,

@@ -13,10 +13,11 @@ use crate::projection::views::sheet::{line, text};
 use crate::scene::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
-/// The shortest track that leaves room for texts beside it, in unscaled CSS pixels.
+/// The least length left for a load bar's track, in unscaled CSS pixels. A text beside the track is left out if it would
+/// make the track shorter.
 const TRACK_LEAST: f64 = 26.0;
 
-/// The widths within a row: the disc, the count, the bar's track and a remark.
+/// The widths of the parts of one node's row in the load chart: its disc, its count, its bar's track and a remark.
 struct Columns<'a> {
     layout: &'a Layout,
     chart: &'a Chart,
@@ -179,7 +180,8 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// Returns a dashed line through each column of bars, and one label.
+    /// Returns a dashed line through each column of bars at the fair share (each node's load in an even split), and one
+    /// label for the lines.
     fn fair_share(&self, stats: &KeyStats<'_>) -> Vec<Mark> {
         let rows = &self.chart.rows[..stats.loads.len()];
         let fair = stats.fair_share;

@@ -85,7 +85,7 @@ pub(super) fn draw(
     drawing.below.extend(legend.map(|place| marker(place, tenths(small.size * 0.75))));
 }
 
-/// Returns the main statistic's hue, its text, and its caption in several lengths.
+/// Returns the statistic in the middle of the Keys view's ring, as (hue, text, wordings of its caption in several lengths).
 fn content(stats: &KeyStats<'_>) -> (Hue, String, Vec<String>) {
     let placed = stats.placed;
     let is_calm = stats.moves.is_none() && stats.shown_outage().is_none_or(|it| it.count == 0);

@@ -5,7 +5,8 @@ use crate::projection::block::Block;
 use crate::projection::layout::{ClientStyle, Layout};
 use crate::scene::{Area, Point};
 
-/// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
+/// The Keys view's smallest font size, in unscaled CSS pixels. The size constants that follow use the same unit unless they
+/// name another.
 pub(super) const LETTERS: f64 = 12.0;
 /// The space outside the ring, for the tokens' letters.
 pub(super) const RIM: f64 = 22.0;

@@ -24,7 +24,7 @@ pub(super) struct KeyStats<'a> {
     pub values: ValueKind,
     /// The number of copies that each node's bar counts, by node ID.
     pub loads: Vec<usize>,
-    /// The copies that each node keeps until a cleanup, by node ID.
+    /// How many copies each node keeps only until a cleanup, by node ID.
     pub leftovers: Vec<usize>,
     /// How many copies the bars count in total, once every replica has its copy.
     pub copies: usize,
@@ -34,21 +34,22 @@ pub(super) struct KeyStats<'a> {
     pub by_modulo: Option<Moved>,
     /// The members that aren't up, and how many keys that affects. `None` if every member is up.
     pub outage: Option<Outage<'a>>,
-    /// Who can still serve each key. Empty if there's no outage.
+    /// For each key, whether its replicas can still serve it, it needs stand-ins, or it has no quorum. Empty if there's no
+    /// outage.
     pub reaches: Vec<Reach>,
     /// The copies that should be on the disks but aren't. `None` in a preview, and if nothing is missing.
     pub missing: Option<Missing>,
     /// The typical balance over many random rings, while a preview shows random tokens. `None` in a lesson, which
     /// discusses only its own ring.
     pub typical: Option<Typical>,
-    /// The loads with one random token per node, for comparison. Set while a preview shows more tokens and `typical` is
-    /// `None`.
+    /// The load that each node would have with only one random token, for comparison. Set while a preview shows several
+    /// tokens per node and `typical` is `None`.
     pub with_one_token: Option<Vec<usize>>,
     /// How many keys lack a quorum on the run's real ring. Set only while a lesson previews a different number of
     /// tokens.
     pub own_outage: Option<usize>,
-    /// Whether to count the carts that have a copy moved, rather than the moved copies. A lesson's question counts that
-    /// way, as the dots do.
+    /// Whether to count the carts with at least one moved copy, rather than the moved copies. A lesson's question counts
+    /// carts, and so do the picture's dots.
     pub counts_carts: bool,
     /// How many copies of each cart the bars count. Set only if the caption in the ring's middle mentions that number.
     pub copies_each: Option<usize>,

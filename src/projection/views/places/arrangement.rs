@@ -11,23 +11,25 @@ use crate::projection::pieces::client::ONE_LINE;
 use crate::scene::{Area, ClientForm};
 use crate::sort::Sorted;
 
-/// The minimum and maximum width of the area around a node that holds the key. If the area is wide, the cart stands beside
-/// the disc.
+/// The minimum and maximum width of a stall, the area around a node that holds the key. In a wide stall, the cart is drawn
+/// beside the node's disc.
 const STALL: (f64, f64) = (56.0, 170.0);
 const WIDE_STALL: f64 = 96.0;
-/// The height of a band's title line: plain, and with buttons or clients in it. `LABEL` is the same for a rack's line.
+/// The height of the title line of a data center's band, as (plain, with buttons or clients in it). `LABEL` is the same for
+/// a rack's title line.
 const TITLE: (f64, f64) = (22.0, 30.0);
 const LABEL: (f64, f64) = (16.0, 26.0);
-/// The least and the preferred space around a node, and between two bands.
+/// The space around a node, as (least, preferred). `LINK` is the same for the space between two data centers' bands.
 const GAP: (f64, f64) = (4.0, 16.0);
 const LINK: (f64, f64) = (26.0, 130.0);
-/// The width reserved for a band's title, and the minimum width of a client that shares the title's line.
+/// The width reserved for the title of a data center's band. `CLIENT` is the minimum width of a client's card on the same
+/// line.
 const NAME: f64 = 78.0;
 const CLIENT: f64 = 88.0;
 
 pub(super) struct Arrangement {
     pub layout: Layout,
-    /// Indexed by data center.
+    /// The area of the stage for each data center, indexed by data center.
     pub bands: Vec<Band>,
     /// Each rack that has nodes, with its index.
     pub racks: Vec<(usize, Band)>,
@@ -46,11 +48,13 @@ struct Detail {
     clients: Option<ClientStyle>,
     disc: f64,
     cart_stack: f64,
-    /// Whether a holder's stall leaves room for the rack's other nodes beside it.
+    /// Whether a node that holds the key shares its row with the rack's other nodes. If so, the area for its disc and cart
+    /// leaves room for them.
     shares_row: bool,
 }
 
-/// Returns the largest arrangement that fits, if the stage is wide enough for any.
+/// Lays out the data centers, racks and nodes at the largest size that fits the stage. Returns `None` if even the smallest
+/// doesn't fit.
 pub(super) fn arrange(
     stage: &Layout,
     all: &DataCenters,
@@ -165,7 +169,7 @@ fn fill(
 }
 
 impl Arrangement {
-    /// Returns the data center of each client's card, or `None` for the shoppers'.
+    /// Returns the data center of each named client's card, followed by `None` for the shoppers' card.
     fn homes(&self, all: &DataCenters) -> Vec<Option<CenterId>> {
         let named = (0..self.layout.named_clients())
             .map(|id| Some(all.center_of(Endpoint::Client(ClientId(narrow(id))))));

@@ -16,17 +16,18 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::quorum::Progress;
 
-/// The write and the read on the stage.
+/// The quorums of the write and of the read that the Quorum view shows.
 pub(super) struct Bands<'a> {
     pub write: Option<Band<'a>>,
     pub read: Option<Band<'a>>,
 }
 
-/// One request's quorum.
+/// One request's quorum, as the Quorum view draws it.
 pub(super) struct Band<'a> {
     /// The request's record. It covers the whole branch, including what happens after the cursor.
     pub record: &'a OpRecord,
-    /// The nodes that counted, in order of arrival. Answers after the coordinator's decision are left out.
+    /// The nodes whose answers counted toward the request's quorum, in order of arrival. Answers after the coordinator's
+    /// decision are left out.
     pub members: Vec<Member<'a>>,
     /// The request's progress toward its quorum, as its slots show it.
     pub quorum: QuorumProgress,
@@ -66,7 +67,8 @@ struct Attempt<'a> {
     progress: Progress,
 }
 
-/// Returns the name of the client that will read the key (or write it, unless `is_read`) later in the lesson's step.
+/// Returns the name of the next client that will use the selected key later in the lesson's step: the next reader if
+/// `is_read`, and otherwise the next writer.
 pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
     let mut requests = moment.extras.focus.upcoming_requests();
     let next =

@@ -12,7 +12,7 @@ use crate::projection::request::Condition;
 use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape};
 use crate::text::page::quorum_centers::{self as words, Share};
 
-/// Returns what a request needs and has in one data center.
+/// Returns how many answers a request needs from the data center `center`, and how many it has from there.
 fn share(all: &DataCenters, band: &Band<'_>, center: u8) -> Share {
     let filled = all.count_in(center, band.members.iter().map(|member| member.replica.holder));
     match band.counting.and_then(|counting| counting.needed_in(center)) {
@@ -30,8 +30,8 @@ pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
     all.copies().ids().map(sentence).collect()
 }
 
-/// Says whether the next read must reach a node that counted for `write`. Returns `None` unless reads count by data
-/// center.
+/// Returns a sentence on whether the next read must reach a node that counted toward the quorum of `write`. Returns `None`
+/// unless the read quorum is counted per data center.
 pub(super) fn next_read(
     moment: Moment<'_>,
     write: &Band<'_>,
@@ -51,7 +51,8 @@ pub(super) fn next_read(
 }
 
 impl Painter<'_> {
-    /// Returns each data center in the row, with the left and right edge of its columns.
+    /// Returns each data center in the Quorum view's row of nodes, as (its ID, the left edge of its nodes' columns, their
+    /// right edge).
     fn groups(&self, all: &DataCenters) -> Vec<(u8, i32, i32)> {
         let mut groups: Vec<(u8, i32, i32)> = Vec::new();
         for node in self.row {

@@ -35,7 +35,7 @@ const DETAILS: [Detail; 5] = [
 ];
 const BAR_LEAST: f64 = 440.0;
 const CENTERS: f64 = 21.0;
-/// The width below which the verdict gets a third line.
+/// The width below which the Quorum view gives its verdict three lines of text instead of two.
 const NARROW: f64 = 320.0;
 
 pub(super) fn arrange(

@@ -15,7 +15,8 @@ use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
 
-/// The verdict on the two bands, in one or two sentences. The first can stand alone.
+/// The Quorum view's conclusion about a write's quorum and a read's quorum, in one or two sentences. The first sentence can
+/// stand alone.
 pub(super) struct Conclusion {
     pub sentences: Vec<String>,
     pub hue: Hue,
@@ -84,7 +85,7 @@ fn has_failed(band: &Band<'_>) -> bool {
     hue_of_failure(band.progress).is_some() || band.ended.is_some_and(|(_, it)| it != Outcome::Ok)
 }
 
-/// Returns the client's reply to a read, once it has arrived.
+/// Returns the values that a read returned to its client, in quotes. Returns `None` unless the read has succeeded.
 fn result(read: &Band<'_>) -> Option<String> {
     let live = read.record.record.as_deref().filter(|record| !record.is_deleted());
     read.ended.filter(|(_, it)| *it == Outcome::Ok).map(|_| words::quoted(&values(live)))
@@ -278,7 +279,7 @@ impl Pair<'_> {
         matches!(member.answer, ReplyContent::Copy(copy @ Some(_)) if shows(copy, self.write.record))
     }
 
-    /// Returns true if the node answered the read before it stored the write.
+    /// Returns true if the node stored the write, but only after it had answered the read.
     fn is_early(&self, member: &Member<'_>) -> bool {
         let (node, write) = (member.replica.holder, self.write.record);
         write.was_stored_on(node, u32::MAX) && !write.was_stored_on(node, member.event)

@@ -92,7 +92,7 @@ impl<'a> Pair<'a> {
         self.world.names().key(key.id)
     }
 
-    /// Returns true if the trees are from before a repair that has been sent since.
+    /// Returns true if the trees shown are out of date, because the comparison has already exchanged copies to repair them.
     pub(super) fn shows_earlier_hashes(&self) -> bool {
         self.comparison.is_some_and(|it| it.state.keys_sent > 0)
     }
@@ -147,7 +147,7 @@ impl<'a> Pair<'a> {
         found.map(|difference| difference.key()).collect()
     }
 
-    /// Returns the keys that have changed on either replica.
+    /// Returns the keys whose copies have changed on either replica since the last command.
     pub(super) fn all_changed(&self) -> Vec<Key> {
         distinct(self.changed.iter().flatten().copied())
     }
@@ -184,8 +184,8 @@ fn tree<'a>(
     )
 }
 
-/// Returns, for each of the two nodes, the copies that it has replaced since the latest comparison by `nodes[initiator]`
-/// began. Each copy is as it was before its first change.
+/// Returns, for each of the two nodes, the copies that the node has overwritten since `nodes[initiator]` began its latest
+/// anti-entropy comparison. Each copy is as it was before its first change, or `None` if the node had no copy.
 fn replaced(
     moment: Moment<'_>,
     nodes: [NodeId; 2],
@@ -233,7 +233,8 @@ fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId;
 /// What has happened to a pair of replicas since the last command. Wiping several keys in a row counts as one command.
 #[derive(Default)]
 struct Recent {
-    /// The side that began a comparison that has ended, if no copy has changed since.
+    /// Which of the two replicas (0 or 1) began the comparison that has ended. `None` if no comparison has ended, or if a
+    /// copy has changed since.
     ended: Option<usize>,
     changed: [BTreeSet<KeyId>; 2],
 }

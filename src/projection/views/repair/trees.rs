@@ -64,7 +64,7 @@ pub(super) fn draw(
 #[derive(Clone, Copy, PartialEq)]
 enum Look {
     Plain,
-    /// Not compared, or not yet.
+    /// The nodes haven't compared this hash so far, and may never do so.
     Skipped,
     Changed,
     /// The two trees differ at this hash, but the nodes haven't compared it.
@@ -255,7 +255,8 @@ impl Tree<'_> {
         Some(Shape { hue: Hue::Neutral, marks })
     }
 
-    /// Names the tree's replica, on the outer side of the root.
+    /// Draws the tree's heading, which names its replica. The heading is beside the root, on the side away from the other
+    /// tree.
     fn heading(&self) -> Option<Shape> {
         let root = self.area(self.window.places().next()?);
         let font = self.layout.font(13.5, 700);

@@ -59,7 +59,7 @@ const STYLES: [Style; 19] = [
     style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
 ];
 
-/// The style of last resort for a single cart, whose items would otherwise be left out.
+/// The style of last resort for a node with a single cart. It's used when no other style has room for the cart's items.
 const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
 
 /// The gap that keeps two nodes' siblings from looking like one stack, in unscaled CSS pixels.
@@ -103,7 +103,7 @@ fn styles(geometry: &Geometry) -> Vec<Style> {
     styles
 }
 
-/// A node that has carts or remarks to show outside the ring, and where they've been placed so far.
+/// A node that has carts or remarks to show outside the ring, and the spot that they've been given so far.
 struct Tenant<'a> {
     node: usize,
     row: &'a NodeRow,

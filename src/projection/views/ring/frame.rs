@@ -8,13 +8,13 @@ use crate::projection::layout::{Layout, PointF};
 use crate::projection::pieces::GAP;
 use crate::scene::{Area, ClientForm, Point, Size};
 
-/// The width kept for carts beside the ring. `CART_STACK_HEIGHT` is the height kept above and below it.
+/// The width kept for carts left and right of the ring. `CART_STACK_HEIGHT` is the height kept above and below the ring.
 const CART_STACK_WIDTH: f64 = 76.0;
 const CART_STACK_HEIGHT: f64 = 63.0;
-/// Carts stand above and below the ring only if that leaves it this radius.
+/// The least radius that the ring must keep for carts to be placed above and below it.
 const ROUND_RADIUS_MIN: f64 = 96.0;
-/// On a wide stage, the room beside the ring (`x`), and above and below it (`y`). A node that joins at the top or
-/// bottom needs some for its cart.
+/// The margins around the ring on a wide stage: `x` left and right, `y` above and below. A node that joins at the top or
+/// bottom needs the `y` margin for its cart.
 const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
 /// The ring grows to a wide stage's full height only if that enlarges it by at least this factor.
 const WIDE_GAIN: f64 = 1.1;
@@ -24,14 +24,14 @@ const WIDE_FOUNDERS_MAX: usize = 8;
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
-/// The height of the row above the ring that shows the hub's slots, if the ring is too small to hold them. In unscaled CSS
-/// pixels.
+/// The height of the row above the ring, in unscaled CSS pixels. The row shows the slots that belong in the ring's middle
+/// (the hub), if the ring is too small to hold them.
 const BANNER: f64 = 50.0;
-/// The card size for a client that gets none of the stage's corners.
+/// The size of a client's card if it isn't placed in one of the stage's corners.
 pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
 pub(super) const CORNERS: usize = 4;
 
-/// The corners that clients with full cards can take.
+/// Which of the stage's corners may hold a client's full-size card.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Corners {
     All,
@@ -132,7 +132,7 @@ fn disc_radius(ring: f64) -> f64 {
     (7.0 + 0.1 * ring).clamp(13.0, 22.0)
 }
 
-/// Returns the radius of the ring whose discs reach this far from its center.
+/// Returns the radius that the ring must have for the outer edges of its nodes' discs to be `reach` from its center.
 fn radius_within(reach: f64) -> f64 {
     reach - disc_radius((reach - 7.0) / 1.1)
 }

@@ -14,7 +14,7 @@ use std::f64::consts::TAU;
 
 /// Two discs are close if their middles are less than this many radii apart.
 const CLOSE: f64 = 4.8;
-/// The room that a band of tokens keeps on each side for its beads, in unscaled CSS pixels.
+/// The margin on each side of the ring's band of tokens, for the beads drawn on that band, in unscaled CSS pixels.
 const BAND_MARGIN: f64 = 12.0;
 
 #[derive(Debug)]
@@ -59,7 +59,7 @@ impl Geometry {
         geometry
     }
 
-    /// Returns the part of the stage that belongs to the nodes.
+    /// Returns the area of the stage in which the nodes are drawn, below the banner if there is one.
     pub(super) fn field(&self) -> Area {
         let region = self.layout.region;
         let top = self.frame.banner.map_or(0, |it| it.bottom() + self.layout.units(GAP) / 2);

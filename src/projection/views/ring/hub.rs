@@ -18,8 +18,8 @@ use crate::text::page::{self, Texts, pieces as words, ranges, ring, shop};
 use crate::time::SimTime;
 use std::ops::Range;
 
-/// The hub radius that gets the smallest font. The two `ROOMY` constants are the radii from which the hub also names the
-/// client. All are unscaled.
+/// The hub radius up to which the hub's text has its smallest size. From `ROOMY_RADIUS` (or `ROOMY_WIDE_RADIUS` in a wide
+/// layout), the hub also names the client. All three are in unscaled CSS pixels.
 const PLAIN_RADIUS: f64 = 52.0;
 const ROOMY_RADIUS: f64 = 58.0;
 const ROOMY_WIDE_RADIUS: f64 = 56.0;
@@ -90,8 +90,8 @@ impl Geometry {
         (self.frame.hub / self.layout.scale / PLAIN_RADIUS).clamp(1.0, 1.25)
     }
 
-    /// Returns the free width inside the hub at a distance of `reach` above or below its middle. Both are in tenths of a
-    /// pixel.
+    /// Returns the free width inside the hub at the distance `reach` above or below the hub's middle. `reach` and the
+    /// result are in tenths of a pixel.
     fn chord(&self, reach: i32) -> i32 {
         let radius = self.frame.hub * 0.92;
         tenths(2.0 * (radius.powi(2) - (f64::from(reach) / 10.0).powi(2)).max(0.0).sqrt())
@@ -296,7 +296,7 @@ impl Geometry {
         Hub { pieces: drawn.pieces, words: labels, description }
     }
 
-    /// Draws the part of the hub's rim that stands for the time left.
+    /// Draws the time left in `wait` as an arc on the hub's rim, or as a bar if the layout has a banner instead.
     pub(in crate::projection) fn countdown(&self, wait: &Range<SimTime>, now: SimTime) -> Shape {
         let whole = wait.end.since(wait.start).as_us().max(1);
         let left = wait.end.since(now.min(wait.end)).as_us().min(whole) as f64 / whole as f64;

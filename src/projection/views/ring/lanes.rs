@@ -19,7 +19,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 
-/// The number of straight pieces that stand for one bend.
+/// The number of straight segments that approximate one curve of a message's path.
 const PIECES: u8 = 48;
 /// The distance from a disc's edge to the middle of its carts, in unscaled CSS pixels.
 const CART_STACK_REACH: f64 = 34.0;
@@ -55,8 +55,8 @@ fn parts() -> impl Iterator<Item = f64> {
     (0..=PIECES).map(|at| f64::from(at) / f64::from(PIECES))
 }
 
-/// Returns how far a path has dipped toward the hub at the fraction `part`: from 0 up to 1 and back. A long path
-/// reaches its lane sooner, to clear the discs that it passes.
+/// Returns how far a message's path has dipped toward the hub at the fraction `part` of its way: 0 at both ends and 1 in
+/// the middle. A path with a large `sweep` dips more steeply, to clear the discs that it passes.
 fn dip(sweep: f64, part: f64) -> f64 {
     let square = (2.0 * part - 1.0).powi(2);
     let steepness = (3.0 * (sweep.abs() - 0.17)).clamp(0.0, 1.0);

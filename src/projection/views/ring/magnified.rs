@@ -14,8 +14,8 @@ use crate::scene::{Anchor, ArcPart, Area, Drawing, Hue, Label, PowerButton, Role
 use crate::text::page::ring as words;
 use std::f64::consts::TAU;
 
-/// The radius of a token that has no room for its letter, and the distance between the dotted arc's dots. Both are in
-/// unscaled CSS pixels.
+/// The radius of the dot for a token that has no room for its letter. `DOT_PITCH` is the distance between the dots of the
+/// dotted arc. Both are in unscaled CSS pixels.
 const DOT: f64 = 2.2;
 const DOT_PITCH: f64 = 7.0;
 
@@ -31,8 +31,8 @@ pub(super) struct Rest {
 struct Thread(Vec<(f64, f64)>);
 
 impl Thread {
-    /// Returns the angles between `from` and `to` that are at least `margin` from each of the `gates`, where clients'
-    /// arrows enter. Otherwise an arrow would seem to visit a bead.
+    /// Returns the ranges of angles between `from` and `to` where beads may go. They keep at least `margin` from each of
+    /// the `gates`, the angles at which clients' arrows enter the ring, so that no arrow seems to visit a bead.
     fn between(from: f64, to: f64, gates: impl Iterator<Item = f64>, margin: f64) -> Self {
         let mut stretches = vec![(from, to)];
         for gate in gates {
@@ -174,7 +174,8 @@ impl Geometry {
         (gap.from + self.turns(taken), gap.to - self.turns(halo))
     }
 
-    /// Spreads beads evenly. If they don't all fit, the later ones shrink to dots.
+    /// Spreads `beads`, the marks for tokens, evenly between the angles `from` and `to`. If they don't all fit, the later
+    /// ones shrink to dots.
     fn thread(&self, beads: &mut [&mut Stop], (from, to): (f64, f64), spacing: f64) {
         let layout = &self.layout;
         let bead = self.turns(BEAD * layout.scale);
@@ -215,7 +216,8 @@ pub(super) struct TokenRemark {
 }
 
 impl TokenRemark {
-    /// Writes the longest text that finds room outside the ring.
+    /// Returns a label with the remark's longest wording that fits outside the ring, clear of the `taken` areas. Returns
+    /// `None` if no wording fits.
     pub fn place(&self, geometry: &Geometry, taken: [&[Area]; 2]) -> Option<Label> {
         let outside = Outside { geometry, around: self.around, taken, reach: Reach::Near };
         let (role, weight) =

@@ -13,12 +13,12 @@ const STEP: f64 = 5.0;
 /// How far a cart stack may end up from its node's disc.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Reach {
-    /// Close to the node's own disc, and no closer to another node's.
+    /// The cart stack is close to its own node's disc, and no closer to another node's.
     Near,
-    /// Farther away, joined to the node's disc by a line.
+    /// The cart stack is farther from the node's disc, and a line joins the two.
     Far,
-    /// Wherever there is room. It's used when the stack would otherwise have to omit a clock, or leave out items of a cart
-    /// that has only a few.
+    /// The cart stack may go wherever there is room. This is used when the stack would otherwise have to omit a clock, or
+    /// leave out items of a cart that has only a few.
     Anywhere,
     /// As close to the node's disc as `Near`, but the cart stack may cover the ring's line.
     OverRing,

@@ -9,7 +9,7 @@ use crate::projection::ring::turn;
 use crate::sort::Sorted;
 use std::f64::consts::TAU;
 
-/// Above this many nodes, only the key's holders keep full discs.
+/// The most nodes for which every node is drawn as a full-size disc. With more nodes, only those that hold the key are.
 pub(super) const FULL_DISCS_MAX: usize = 12;
 /// The radius of the key's dot, in unscaled CSS pixels.
 pub(super) const KEY_DOT: f64 = 5.0;
@@ -29,7 +29,8 @@ pub(super) struct PlacedNode {
     pub wanted: f64,
 }
 
-/// The free arc between two neighbors. `to` is greater than `from`, and may exceed 1.
+/// The free arc between two neighboring nodes' discs on the ring. `from` and `to` are angles in turns. `to` is greater than
+/// `from`, and may exceed 1.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gap {
     pub nodes: [usize; 2],
@@ -135,7 +136,8 @@ impl Gap {
         (self.from + self.to) / 2.0
     }
 
-    /// Returns the angle nearest to `wanted` that keeps a margin to both ends.
+    /// Returns the angle in this gap that is nearest to `wanted` and at least `margin` from both ends. If the gap is too
+    /// narrow for that, returns its middle.
     pub fn nearest(&self, wanted: f64, margin: f64) -> f64 {
         nearest_between(self.from, self.to, wanted, margin)
     }
@@ -153,7 +155,8 @@ impl Gap {
     }
 }
 
-/// Spaces the nodes evenly, in the order in which the key's walk meets them.
+/// Returns each node's angle in turns. The nodes are spaced evenly, in the order in which a clockwise walk from the key
+/// meets them.
 fn turns_along_walk(facts: &RingFacts) -> Vec<f64> {
     let count = facts.names.len();
     let mut order = Vec::from_iter(0..count);
@@ -208,7 +211,8 @@ fn make_room(turns: &mut [f64], at: usize, pitch: f64) {
     }
 }
 
-/// Returns the angle nearest to `wanted` that keeps a margin to both ends, or else their middle.
+/// Returns the angle between `from` and `to` that is nearest to `wanted` and at least `margin` from both. If they're too
+/// close for that, returns the angle midway between them.
 fn nearest_between(from: f64, to: f64, wanted: f64, margin: f64) -> f64 {
     let (middle, play) = ((from + to) / 2.0, ((to - from) / 2.0 - margin).max(0.0));
     wanted.clamp(middle - play, middle + play)
@@ -266,7 +270,8 @@ pub(super) fn spread(things: &[(f64, f64)]) -> Vec<f64> {
         .collect()
 }
 
-/// Returns the smallest rotation that keeps the discs away from the top and the bottom, where no cart fits.
+/// Returns the smallest rotation, in turns, that keeps the nodes' discs away from the ring's top and bottom, where no cart
+/// fits beside a disc.
 fn off_the_poles(turns: &[f64]) -> f64 {
     let closeness = |rotation: &f64| {
         let distances = turns.iter().map(|turn| shorter_way(0.0, 2.0 * (turn + rotation)).abs());

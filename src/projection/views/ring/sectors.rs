@@ -22,7 +22,7 @@ pub(super) struct Border {
 pub(super) struct Sectors {
     /// The borders between sectors of different sides, clockwise.
     pub borders: Vec<Border>,
-    /// The partition's side that all nodes are on, if there's no border.
+    /// The side of the partition that all nodes are on, if the ring has no border between sides.
     only: Option<u16>,
 }
 
@@ -45,7 +45,8 @@ impl Sectors {
         behind.map_or(self.only, |border| border.sides[1])
     }
 
-    /// Counts the borders on a way of `sweep` turns, which is negative if it's counterclockwise.
+    /// Counts the sector borders on the arc that starts at the angle `from` and spans `sweep`. Both are in turns, and a
+    /// negative `sweep` goes counterclockwise.
     pub fn crossings(&self, from: f64, sweep: f64) -> usize {
         let start = from + sweep.min(0.0);
         self.borders.iter().filter(|it| clockwise(start, it.turn) < sweep.abs()).count()
@@ -111,7 +112,7 @@ impl Geometry {
         grounds
     }
 
-    /// Returns the line along a border, from the inside out.
+    /// Returns the line to draw for a border between two sectors. It runs outward from inside the ring.
     fn ray(&self, border: &Border) -> Route {
         let layout = &self.layout;
         let start = match self.frame.banner {

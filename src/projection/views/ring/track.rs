@@ -25,7 +25,7 @@ const ROUNDING: f64 = 0.3;
 pub(super) enum Form {
     Disc,
     Bead,
-    /// A bead without room for its letter.
+    /// A token that is drawn as a bead too small to show its node's letter.
     Dot,
 }
 
@@ -131,6 +131,7 @@ impl<'a> Track<'a> {
     }
 
     /// Returns the start and end angles of the arc from the key to the last drawn token for which `is_meant` is true.
+    /// Returns `None` if there is no such token, or if the file lists the replicas.
     fn arc_to(&self, is_meant: fn(ArcPart) -> bool) -> Option<(f64, f64)> {
         let last = self.stops.iter().rfind(|stop| is_meant(stop.part))?;
         (!self.walk.is_fixed)
@@ -227,7 +228,8 @@ impl<'a> Track<'a> {
         }
     }
 
-    /// Colors the ring under traffic. The ranges without a quorum are red and thicker.
+    /// Colors the ring to show which keys the shop's traffic can use. Ranges without a quorum are red and thicker than the
+    /// rest.
     fn draw_outages(&self, shop: &ShopFacts, drawing: &mut Drawing) {
         let ring = &self.facts.ring;
         add(&mut drawing.below, Hue::Good, Role::Faint.path(self.arc((0.0, 1.0), 1.0)));

@@ -56,7 +56,8 @@ impl Walk {
         (token + self.tokens - self.first) % self.tokens
     }
 
-    /// Returns what the clockwise walk from the key does at the token with this index.
+    /// Returns the role of the token with this index in the clockwise walk from the key, such as being skipped or lying
+    /// beyond the walk's end.
     pub fn part(&self, token: usize) -> ArcPart {
         self.parts.get(self.step(token)).copied().unwrap_or(ArcPart::Outside)
     }

@@ -151,7 +151,8 @@ impl Painter<'_> {
         (arrows, in_flight)
     }
 
-    /// Returns the arrow from lane to lane, as if the message arrived.
+    /// Returns a message's full arrow, from the sender's lane to the receiver's, even if the message was lost or is still
+    /// in flight.
     fn stroke(&self, at: usize, told: &ToldFlight) -> Option<Arrow> {
         let (envelope, window) = (&told.flight.envelope, self.window);
         let downward =
@@ -206,7 +207,8 @@ impl Painter<'_> {
         Some(self.window.end_of(key_trace.calls[call].span).is_some())
     }
 
-    /// Returns true if the thin diagram, which saves room, leaves out a message whose answer came too late to matter.
+    /// Returns true if the diagram leaves out this message to save room. Only a thin diagram does so, and only for a
+    /// message whose answer came too late to matter.
     fn omits(&self, told: &ToldFlight) -> bool {
         self.context.is_thin
             && self.window.end_of(told.span).is_some()

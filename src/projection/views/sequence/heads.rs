@@ -28,7 +28,8 @@ const PERSON: f64 = 15.0;
 /// The spacing between the nodes that have no lane. The first value is for discs. The second is for dots, which are used if
 /// the discs don't fit in one row.
 const PITCHES: [f64; 2] = [30.0, 11.0];
-/// The largest share of the stage's width that the lanes' heads may take. A longer name is shortened.
+/// The largest share of the stage's width that the heads at the start of the lanes may take. A node's or client's name that
+/// needs more is shortened.
 const SHARE_MAX: f64 = 0.36;
 const CLIENT: Style = Style { weight: 700, ..LARGE };
 

@@ -27,17 +27,18 @@ pub(super) const PADDING: f64 = 7.0;
 pub(super) const WORD_GAP: f64 = 5.0;
 pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
-/// The maximum width of a value that is a row of cells. It needs room for the cells' names too.
+/// The maximum width of a value that is a row of cells, including the cells' names.
 const ROW_WIDTH_MAX: f64 = 320.0;
 /// The width of a value that is a row of cells wider than `ROW_WIDTH_MAX`. Such a row is shortened anyway, so it needs room
 /// only for the part that differs from other values.
 const CUT_ROW_WIDTH: f64 = 200.0;
 /// The maximum width of a clock in an excerpt. A wider one is shown without the writer's context.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
-/// The most rows in a band. If there are more versions, the last row counts the rest.
+/// The most rows in the band that shows a node's copy in the sequence diagram. Each version takes a row. If there are more
+/// versions than rows, the last row says how many aren't shown.
 pub(super) const ROWS_MAX: usize = 3;
 
-/// Measures a text, with a little slack for rounding.
+/// Returns the width of `text` in this style, plus a little slack for rounding.
 pub(super) fn width(style: Style, text: &str) -> f64 {
     f64::from(Font { size: style.size, weight: style.weight }.width(text) + 4) / 10.0
 }
@@ -48,12 +49,12 @@ pub(super) struct Label {
     pub before: String,
     pub value: Option<HeldValue>,
     pub after: &'static str,
-    /// Says which replica a copy is kept for.
+    /// The text that names the replica for which a node keeps this copy.
     pub custody: Option<String>,
-    /// Says how a copy reached its node.
+    /// The text that says how a copy reached its node.
     pub source: Option<String>,
-    /// The version's vector clock. Outside an excerpt its room is always reserved, so nothing moves when siblings make
-    /// it appear.
+    /// The version's vector clock. Outside an excerpt, room for the clock is always reserved, so that nothing moves when
+    /// the key gets siblings and the clock is shown.
     pub clock: Option<String>,
     /// A timestamp's text, and the width reserved for it. The width may include room for microseconds, in case a later
     /// timestamp makes it necessary to show them.
@@ -231,7 +232,8 @@ impl DiagramContext<'_> {
         labelled.map(|(_, (label, _))| label.width()).fold(0.0, f64::max)
     }
 
-    /// Says what a client asked, with the timestamp that its write got in the first `past` columns.
+    /// Returns the label for a client's request. For a write, it includes the timestamp if the write got one within the
+    /// diagram's first `past` columns.
     pub fn asked(self, call: &Call, past: usize) -> Label {
         let of_key = |kind| Label::plain(words::asked(log::verb(kind), &self.moment.selection.key));
         let label = match (&call.request.ask, call.request.update()) {
@@ -276,15 +278,16 @@ impl DiagramContext<'_> {
         }
     }
 
-    /// Returns true if the diagram is an excerpt and the incident is a repair. An excerpt names a repair on the repaired
-    /// copy's band instead of in a note, which arrows would have to avoid.
+    /// Returns true if the incident is a repair and the diagram is an excerpt. An excerpt names a repair on the band that
+    /// shows the repaired copy. A separate note would be in the way of the arrows.
     const fn is_on_band(self, incident: Incident) -> bool {
         self.excerpt.is_some()
             && self.tells(incident)
             && matches!(incident, Incident::ReadRepair | Incident::Handoff | Incident::AntiEntropy)
     }
 
-    /// Returns the label on a request's bar. In an excerpt it's only the verb, and a caption has the rest.
+    /// Returns the label on a request's bar in the sequence diagram. In an excerpt the label is only the request's verb,
+    /// and a caption has the details.
     pub fn on_bar(self, call: &Call, past: usize) -> Label {
         if self.excerpt.is_none() {
             return self.asked(call, past);

@@ -13,7 +13,8 @@ pub(super) const BREAK: f64 = 22.0;
 const TOOTH: f64 = 11.0;
 
 impl DiagramContext<'_> {
-    /// Says how much time passes before a column, if it has a break.
+    /// Returns the label that says how much time passes before `column`, or `None` if the diagram has no break in time
+    /// there.
     pub fn gap(self, column: &Column) -> Option<String> {
         column.entries.iter().find_map(|entry| match entry {
             Entry::Gap(passed) => Some(remarks::later(*passed)),

@@ -16,7 +16,7 @@ const REQUESTS_MAX: usize = 12;
 /// The largest factor by which a short diagram is stretched to fill the slide's width.
 const STRETCH_MAX: f64 = 1.8;
 
-/// The columns that an export is about.
+/// The columns of the sequence diagram that an export covers.
 #[derive(Clone, Copy)]
 pub(super) struct ExportedColumns {
     first: usize,

@@ -34,7 +34,7 @@ pub(super) const OVERHANG: f64 = 6.0;
 /// The width reserved as soon as a request begins, so that the view scrolls once per request and not at each message.
 const REQUEST_WIDTH: f64 = 230.0;
 
-/// The scale doesn't change while a message is due to arrive within this time.
+/// The diagram's scale doesn't change while a message is due to arrive within this time.
 const SOON: SimDuration = SimDuration::from_ms(100);
 
 /// A horizontal strip of the diagram in which things must not overlap.
@@ -55,7 +55,7 @@ pub(super) struct ColumnPosition {
     pub x: f64,
     /// The x at which messages begin if they were sent between this column and the next.
     gap: f64,
-    /// The right edge of everything up to this column, labels included.
+    /// The x of the right edge of everything drawn up to and including this column, labels too.
     pub reach: f64,
     /// The right edge of everything up to this column, like `reach`, plus the room reserved for the rest of the latest
     /// request.
@@ -118,8 +118,8 @@ impl Spacing {
         }
     }
 
-    /// Returns the position that must still fit when the diagram's scale is chosen, once `past` columns have happened. The
-    /// room for a whole request is reserved as soon as it begins.
+    /// Returns the column position that the diagram's scale must leave room for, once `past` columns have happened. While a
+    /// request is under way, the position includes the room reserved for the whole request.
     pub fn planned(&self, past: usize) -> ColumnPosition {
         let place = self.columns[self.columns[past - 1].settled];
         if place.is_calm {
@@ -168,8 +168,8 @@ impl Spacing {
         });
     }
 
-    /// Returns the x at which the current partition's label would end, if written after the last cross. Returns 0 if no
-    /// label is needed.
+    /// Returns the x at which the current network partition's label would end, if written after the last cross that marks a
+    /// lost message. Returns 0 if no label is needed.
     fn room_for_partition(&self, context: DiagramContext<'_>) -> f64 {
         let (now, mut partitions) = (self.columns.len(), context.key_trace.partitions.iter());
         let standing = partitions

@@ -11,8 +11,8 @@ use std::ops::Range;
 /// grows.
 const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
 pub(super) const SCALE_MAX: f64 = 1.6;
-/// A shrinking diagram's scale is rounded down to a multiple of 1 divided by this number, so that its font size rarely
-/// changes.
+/// The number of steps per unit of a shrinking diagram's scale. The scale is rounded down to a multiple of `1 /
+/// SCALE_STEPS`, so that the font size rarely changes.
 const SCALE_STEPS: f64 = 24.0;
 /// The largest factor by which the page stretches a short diagram to fill the stage's width.
 const STRETCH_MAX: f64 = 3.0;
@@ -88,7 +88,7 @@ impl<'a> Window<'a> {
         Self::new(spacing, 0..past, [left, right]).scrolled_to(layout, offset)
     }
 
-    /// Scrolls the window to `offset`. Without one, it follows the playhead.
+    /// Scrolls the window to `offset`, or to the playhead if `offset` is `None`.
     fn scrolled_to(self, layout: &Layout, offset: Option<i32>) -> Self {
         let now = self.spacing.columns[self.columns.end - 1];
         let ahead = (self.right - self.left - (now.horizon - now.x)) / self.stretch;
@@ -97,8 +97,8 @@ impl<'a> Window<'a> {
         Self { offset: chosen.unwrap_or(offset_max), offset_max, ..self }
     }
 
-    /// Returns a window that spreads a lesson step's requests over the stage. It leaves room for the step's upcoming
-    /// requests too, so that the picture rarely has to shrink.
+    /// Returns a window that spreads a lesson step's requests across the stage. The window also leaves room for the step's
+    /// upcoming requests, so that the diagram rarely has to shrink.
     pub fn of_excerpt(
         layout: &mut Layout,
         context: DiagramContext<'_>,

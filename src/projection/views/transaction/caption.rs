@@ -49,8 +49,8 @@ fn voters_of(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String
     voters(names, operation.votes_locally.then_some(center))
 }
 
-/// Returns a sentence about a Paxos proposal that a replica still holds, if its coordinator has dropped it and nobody
-/// has committed it.
+/// Returns a sentence saying that the transaction's Paxos proposal is unfinished. Returns `None` unless a replica still
+/// holds the proposal, the coordinator has dropped the transaction, and nobody has committed the proposal.
 fn abandoned(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
     let (world, op) = (moment.history.world(), transaction.record.op);
     let round = transaction.begun(world.trace_length()).last()?;

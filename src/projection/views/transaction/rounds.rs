@@ -13,7 +13,8 @@ use crate::time::{SimDuration, SimTime};
 
 /// The most round trips shown for one transaction. A longer transaction shows those around the cursor.
 const ROUNDS_MAX: usize = 9;
-/// The room for a client's request before its first round trip, in columns. `APART` is the gap between two moments.
+/// The width reserved for a client's request before its first round trip, in columns. `APART` is the gap between two events
+/// that happen at different times.
 pub(super) const LEAD: f64 = 0.4;
 const APART: f64 = 0.2;
 
@@ -22,7 +23,7 @@ pub(crate) struct Transaction<'a> {
     pub rounds: Vec<Round<'a>>,
     /// How many round trips the transaction has, including those that aren't shown.
     pub count: usize,
-    /// When its first round trip began.
+    /// When the transaction's first round trip began.
     pub began: Option<SimTime>,
     /// The position of the transaction's first column, in columns from the picture's left.
     pub left: f64,
@@ -45,7 +46,7 @@ pub(crate) struct Round<'a> {
     pub inherited: Option<OpId>,
     /// The number and the time of the trace event that began this round trip.
     pub began: (u32, SimTime),
-    /// The trace event and the time of the last answer that it counted.
+    /// The trace event number and the time of the last answer that this round trip counted.
     ended: (u32, SimTime),
     pub answers: Vec<Vote>,
     /// Each replica that accepted this round trip's proposal, as (trace event, node). Its answer may never arrive.
@@ -193,8 +194,8 @@ pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
     1 + lower.count()
 }
 
-/// Gives each round trip its columns. If the first request ended before the second began, the second goes to its right.
-/// Otherwise they're interleaved.
+/// Assigns columns to each round trip. If the first transaction ended before the second began, the second is drawn to the
+/// right of the first. Otherwise their round trips are interleaved.
 pub(super) fn place(transactions: &mut [Transaction<'_>]) {
     if let [first, second] = transactions
         && first.record.completed_event.is_some_and(|end| end < second.record.invoked_event)

@@ -4,7 +4,8 @@ use super::lanes;
 use super::lineage::{Entry, Lineage};
 use crate::projection::facts::Reading;
 
-/// The versions to draw, followed by the puts whose versions aren't on the branch yet.
+/// The items of the version graph and their parents. The versions come first, followed by the puts that haven't made a
+/// version on this branch yet.
 pub(super) struct Family<'a> {
     pub entries: Vec<Entry<'a>>,
     /// The puts that are about to make a version, each as (index in this family, client's index).
@@ -55,7 +56,8 @@ impl<'a> Family<'a> {
             || self.puts.iter().any(|it| it.0 == at)
     }
 
-    /// Returns true if an arrow leaves a version.
+    /// Returns true if the version at index `at` is the parent of a version or put that is drawn, so that an arrow leaves
+    /// it.
     pub fn has_child(&self, at: usize) -> bool {
         (0..self.parents.len())
             .any(|child| self.parents[child].contains(&at) && self.is_drawn(child))

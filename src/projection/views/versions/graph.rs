@@ -30,7 +30,7 @@ const LANE_LEAST: f64 = 36.0;
 const UNWRITTEN: (f64, f64) = (64.0, 30.0);
 /// The width and height of the box for the empty key, from which several first versions fork.
 const ORIGIN: (f64, f64) = (44.0, 22.0);
-/// The minimum and maximum width for the empty key and its arrows.
+/// The least and greatest width of the column that holds the empty key's box and its arrows.
 const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
 const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
@@ -80,7 +80,7 @@ pub(super) struct Graph<'a> {
     legend: Option<Slot>,
 }
 
-/// Returns the height that keeps all siblings in view.
+/// Returns the least height at which the version graph can show all of the key's siblings.
 pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
     LANE_LEAST * lanes::span(&Family::of(lineage, lineage.essential().min(SHOWN_MAX), &[]).lanes)
 }

@@ -41,7 +41,8 @@ pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> u
     children.map(|(_, step)| step - 1).max().unwrap_or(usize::MAX)
 }
 
-/// Returns each version's lane. `steps` gives their positions along the lanes.
+/// Returns the lane of each version in the version graph. `parents` has the indexes of each version's parents, and `steps`
+/// has each version's position along the lanes.
 pub(crate) fn assign(parents: &[Vec<usize>], steps: &[usize]) -> Vec<usize> {
     let last: Vec<usize> = (0..steps.len()).map(|at| last_step(parents, steps, at)).collect();
     let mut lanes: Vec<usize> = Vec::new();

@@ -133,8 +133,8 @@ impl<'a> Lineage<'a> {
         self.moment.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
-    /// Picks the two versions to compare. The user's picks come first, then a lesson's pair, the newest siblings and
-    /// the newest versions.
+    /// Picks the two versions to compare. In order of preference, they're the user's picks, the pair that a lesson
+    /// compares, the newest siblings, and the newest versions.
     fn choose_pair(&self) -> Option<[usize; 2]> {
         let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
         siblings.order_by_key(|place| Reverse(*place));
@@ -160,7 +160,7 @@ impl<'a> Lineage<'a> {
         self.all.len()
     }
 
-    /// Returns how many versions a picture should hold at least: the live, the compared and the just merged ones.
+    /// Counts the versions that the picture should always show: those that are live, being compared or just merged.
     pub fn essential(&self) -> usize {
         (0..self.written)
             .filter(|place| {
@@ -218,7 +218,7 @@ impl<'a> Lineage<'a> {
         }
     }
 
-    /// Returns true if a version has one clock together with its siblings.
+    /// Returns true if clocks order the versions, and another version written so far has the same clock as `entry`.
     pub fn shares_clock(&self, entry: &Entry<'_>) -> bool {
         let is_mate = |place| {
             place != entry.place
@@ -227,7 +227,7 @@ impl<'a> Lineage<'a> {
         self.order == Order::Clocks && (0..self.written).any(is_mate)
     }
 
-    /// Returns the write that has replaced a version without having that version in its context, if any.
+    /// Returns the write, if any, that has replaced `version` although that write's context didn't include `version`.
     fn skip_of(&self, version: &Version) -> Option<&'a OpRecord> {
         let ledger = &self.moment.index.ledger;
         let skip = ledger.get(version.origin)?.skipped?;
@@ -252,8 +252,8 @@ impl<'a> Lineage<'a> {
         self.pair.is_some_and(|pair| pair.contains(&place))
     }
 
-    /// Returns at most `most` versions to draw, oldest first. They're the branch's first versions until more than that
-    /// exist at the cursor. After that, old replaced versions are dropped to make room.
+    /// Returns at most `most` versions to draw, oldest first. While no more than `most` versions exist at the cursor, these
+    /// are the branch's first `most` versions. Once more exist, old replaced versions are left out to make room.
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
         places.order_by_key(|at| {
@@ -433,7 +433,7 @@ impl<'a> Lineage<'a> {
         page::clock_entry(&clock_entry(self.world.names(), dot.actor, dot.counter))
     }
 
-    /// Returns true if the counters of some version on the branch include writes that its writer hadn't seen.
+    /// Returns true if a version on the branch has a clock whose counters cover writes that its writer hadn't seen.
     pub fn has_skipped_numbers(&self) -> bool {
         let Moment { index, history, selection, .. } = self.moment;
         // The key may not be in use yet at the cursor.
@@ -473,7 +473,7 @@ impl Entry<'_> {
         log::value(&self.version.value)
     }
 
-    /// Returns the value's text, and a short form for tight spaces: the value or what it changed, whichever is shorter.
+    /// Returns the value's full text, and a short form: the value or what the write changed, whichever is shorter.
     pub fn values(&self) -> [String; 2] {
         let (value, short) = (self.value(), self.written.short.to_string());
         if short.len() < value.len() { [value, short] } else { [value.clone(), value] }

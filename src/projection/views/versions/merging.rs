@@ -167,7 +167,8 @@ impl<'a> Copies<'a> {
         }
     }
 
-    /// Returns the labels of the merged copy, and its outline, which is dashed until the merge happens.
+    /// Returns the alternative labels for the merged copy, and the style of its outline, which is dashed until the merge
+    /// happens.
     fn result(&self) -> (&'static [&'static str], Role) {
         match self.has_merged && self.is_concurrent {
             true => (&[words::MERGED], Role::Frame),
@@ -176,8 +177,8 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Draws the title and the rule at the top of `room`, omitting whichever would leave less than the height `needed` below
-/// them. Returns the remaining room.
+/// Draws the title and the merge rule at the top of `room`. To leave the height `needed` below them, it omits the title
+/// first, and then the rule. Returns the remaining room.
 fn heading(
     sheet: &mut Sheet<'_>,
     room: Slot,

@@ -33,7 +33,8 @@ impl<'a> Pin<'a> {
         }
     }
 
-    /// Returns a pin's text and width when it covers this many versions. `length` is the index of the wording to use.
+    /// Returns the pin's text and width, for a pin that covers `versions` versions. The text has several wordings, and
+    /// `length` is the index of the one to use.
     pub fn measure(&self, sheet: &Sheet<'_>, versions: usize, length: usize) -> (String, f64) {
         let text = words::pin(&self.clients, &sheet.layout.client_names, self.knowledge, versions)
             [length]

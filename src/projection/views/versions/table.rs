@@ -19,7 +19,7 @@ const ROW: f64 = 24.0;
 const PADDING: f64 = 7.0;
 /// The least width for a version's writer and value.
 const LABEL_LEAST: f64 = 96.0;
-/// The width for a version's fate, if there is room.
+/// The width of the column that gives each version's state, such as current, replaced or lost, if there is room for it.
 const FATE: f64 = 70.0;
 
 /// Returns the width that the widest counter needs.
@@ -224,7 +224,8 @@ impl<'a> Table<'a> {
     }
 }
 
-/// Compares the first version's counter with the second's.
+/// Compares `actor`'s counter in the first version of `pair` with its counter in the second. Returns `Equal` if there's no
+/// pair.
 fn lead(pair: Option<&[Entry<'_>; 2]>, actor: Actor) -> Ordering {
     pair.map_or(Ordering::Equal, |[upper, lower]| {
         upper.clock.counter(actor).cmp(&lower.clock.counter(actor))

@@ -249,7 +249,7 @@ impl Write<'_> {
         sheet.text(below, Anchor::Middle, entry.fate_style(), &outcomes);
     }
 
-    /// Draws the cart above the axis of real time, with its writer if there is room.
+    /// Draws the write's cart above the axis of real time, with the writer's name if there is room.
     fn name(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, axis: f64, height: f64) {
         let entry = self.entry;
         let room = Slot {

@@ -43,12 +43,12 @@ pub(super) fn needs_dots(lineage: &Lineage<'_>, pair: [usize; 2]) -> bool {
     by_clocks(lineage.versioning, one, other).0 == VersionRelation::ConcurrentByDots
 }
 
-/// Returns the height for the verdict, or 0 if a lesson omits it.
+/// Returns the height to reserve for the text that compares two versions, or 0 if a lesson omits that text.
 pub(super) fn room(lineage: &Lineage<'_>, width: f64) -> f64 {
     if lineage.moment.omitted.has(Omit::Sentences) { 0.0 } else { height(lineage, width) }
 }
 
-/// The verdict on the compared pair, in words.
+/// The text that says how two compared versions are related, and why.
 #[derive(Default)]
 pub(super) struct Comparison {
     pub title: String,
@@ -216,8 +216,8 @@ fn may_be_truncated(lineage: &Lineage<'_>, pair: [&Entry<'_>; 2]) -> bool {
     limit.is_some_and(|limit| longest >= usize::from(limit))
 }
 
-/// Returns how two versions relate, noting where their counters alone would mislead. The flag is true if the wording
-/// names `other` first.
+/// Returns how two versions relate by their vector clocks. Cases in which the counters alone would mislead have variants of
+/// their own. The flag is true if the relation is from `other` to `one`, so that the wording names `other` first.
 fn by_clocks(versioning: Versioning, one: &Version, other: &Version) -> (VersionRelation, bool) {
     let Some(relation) = one.relation(other, versioning) else {
         return (VersionRelation::Unordered, false);

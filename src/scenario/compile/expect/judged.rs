@@ -51,7 +51,7 @@ pub(super) fn resurrected(
     Some(Expected::Resurrected { key, count })
 }
 
-/// Resolves an optional key and checks that some step uses it.
+/// Returns the key that an expectation names, or `None` if it names none. Reports an error if no step uses that key.
 pub(super) fn any_key(
     scope: &mut Scope<'_>,
     given: Option<&str>,

@@ -7,7 +7,7 @@ use crate::scenario::format::Expect;
 use crate::scenario::place::Place;
 use std::rc::Rc;
 
-/// The `as` names in scope. They're bound to operations at run time.
+/// The names that enclosing expectations define with `as`. Each name is bound to an operation at run time.
 #[derive(Debug, Default)]
 pub(in crate::scenario::compile) struct BindingScope {
     names: Vec<Rc<str>>,
@@ -15,7 +15,7 @@ pub(in crate::scenario::compile) struct BindingScope {
     outer: Option<(&'static str, Vec<Rc<str>>)>,
     /// Whether the compiler is inside a `once` or an `always`, which check one moment at a time.
     is_momentary: bool,
-    /// Indexes of the names referenced so far.
+    /// The indexes of the `as` names that expectations have referenced so far.
     met: Vec<usize>,
 }
 

@@ -30,7 +30,7 @@ pub struct Bounds {
 }
 
 impl Amount {
-    /// Returns true if `count` matches.
+    /// Returns true if `count` equals this amount, or lies within its bounds.
     pub fn includes(self, count: u64) -> bool {
         let Bounds { at_least, at_most } = match self {
             Self::Exactly(number) => return count == number,

@@ -57,11 +57,11 @@ pub struct Prediction {
 pub struct PredictionForm {
     /// The field that identifies this kind of prediction.
     pub head: &'static str,
-    /// The required value of `count`, if any.
+    /// The value that the prediction's `count` field must have for this kind of prediction, if any.
     pub counts: Option<CountedWord>,
-    /// Other required fields.
+    /// The fields that this kind of prediction requires besides `head`.
     pub needs: &'static [&'static str],
-    /// Optional fields.
+    /// The fields that this kind of prediction allows but doesn't require.
     pub may_have: &'static [&'static str],
 }
 
@@ -184,7 +184,7 @@ pub enum QuorumWord {
 }
 
 impl QuorumWord {
-    /// Returns the limit for these settings.
+    /// Returns the number that this word asks for under `quorum`, such as the smallest R that overlaps every write.
     pub(crate) fn of(self, quorum: Quorum) -> u8 {
         match self {
             Self::SmallestR => quorum.smallest_r(),

@@ -104,7 +104,7 @@ impl Shop {
         }
     }
 
-    /// Takes note of the world's next event. Returns true if it belongs to the traffic.
+    /// Updates the shop's statistics with the next trace event. Returns true if the event belongs to the shop's traffic.
     pub(in crate::sim) fn observe(&mut self, event: &TraceEvent) -> bool {
         let is_own = self.is_own(Subject::of(&event.kind), event.cause);
         match &event.kind {
@@ -163,7 +163,8 @@ impl Shop {
         !self.observed.doubts.is_empty()
     }
 
-    /// Counts the saved items that went missing in this step. `is_held` says if any copy has an item.
+    /// Counts the saved items that went missing in this simulation step. `is_held` returns true if any copy of the given
+    /// key has the given item.
     pub(in crate::sim) fn count_losses(
         &mut self,
         now: SimTime,

@@ -16,11 +16,11 @@ const TRIPS_A_SECOND: u16 = 50;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Visit {
-    /// The index of its cart in the shop's `carts`.
+    /// The index of the visit's cart in the shop's `carts`.
     cart: usize,
     key: Key,
     began: SimTime,
-    /// When its current request began.
+    /// When the visit's current request began.
     asked_at: SimTime,
     /// The number of the earliest visit whose write this visit read or should have read.
     first_visit: u32,

@@ -84,8 +84,8 @@ pub(crate) fn only_for(kind: Option<MessageKind>) -> String {
     kind.map_or_else(|| " (some messages)".to_owned(), |it| format!(" ({} only)", log::message(it)))
 }
 
-/// Names the changed settings, or returns `None` if there are none. A quorum count also shows its old value, since the
-/// caption has only the latest.
+/// Names the settings that changed, or returns `None` if none did. A quorum count also shows its old value, as in "R: 2 →
+/// 1", because the diagram's caption has only the latest value.
 pub(crate) fn settings(before: &Policy, after: &Policy) -> Option<String> {
     let counts = |quorum: Quorum| {
         let others = [("PR", quorum.pr), ("PW", quorum.pw), ("DW", quorum.dw)];

@@ -26,7 +26,8 @@ pub(crate) struct BarClientProps {
     pub form: BarForm,
     /// The room for the cart's chips, in average characters.
     pub room: usize,
-    /// Whether the nodes still have siblings. Another client may have merged them.
+    /// Whether the nodes still have siblings. This can be false although this client read siblings, because another client
+    /// may have merged them since.
     pub has_conflict: bool,
     pub is_open: bool,
     pub on_panel: Callback<Panel>,
@@ -74,7 +75,7 @@ pub(crate) fn BarClient(props: &BarClientProps) -> Html {
     }
 }
 
-/// Renders what the next request writes, or what the client last saw of a set or a counter.
+/// Renders the value in a client's bar: what its next request writes, or what it last saw of a set or a counter.
 fn value(props: &BarClientProps, data_type: DataType, link: &AppLink) -> Html {
     let BarClientProps { panel, draft, .. } = props;
     let client = panel.id;

@@ -10,7 +10,8 @@ use crate::ui::link::AppLink;
 use crate::ui::{browser, menu};
 use yew::prelude::*;
 
-/// Renders the field for the next put's value. While empty, it offers the next number. Enter puts.
+/// Renders the input field for the next put's value. While the field is empty, its placeholder shows the next number.
+/// Pressing Enter sends the put.
 pub(super) fn field(client: u16, name: &str, draft: &Draft, link: &AppLink) -> Html {
     let oninput = link.reads(move |event: InputEvent| {
         Some(Msg::Client(client, UpdateMsg::TypeItem(browser::value_of(&event)).into()))

@@ -159,7 +159,7 @@ async fn read(mut sources: Vec<JsValue>) -> Vec<Submission> {
     found
 }
 
-/// Reads a file, unless it's larger than any that homework takes.
+/// Returns a file's bytes, or `None` if it can't be read or exceeds `PACKED_BYTES_MAX`, the size limit for homework files.
 async fn bytes_of(file: File) -> Option<Vec<u8>> {
     let file = Some(gloo_file::File::from(file)).filter(|file| file.size() <= PACKED_BYTES_MAX)?;
     gloo_file::futures::read_as_bytes(&file).await.ok()

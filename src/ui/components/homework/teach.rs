@@ -53,7 +53,7 @@ pub(super) fn lessons(listed: &[Listed]) -> Vec<SelectOption> {
         .collect()
 }
 
-/// Renders a menu that acts on a choice, and then shows its label again.
+/// Renders a drop-down menu that calls `on_choose` with the chosen option, and then goes back to showing `label`.
 pub(super) fn picker(
     name: &'static str,
     label: &'static str,

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub(crate) struct AnswerFieldsProps {
     pub form: AnswerForm,
     pub step: u32,
-    /// Whether choosing an option also plays the step.
+    /// Whether choosing an option also submits it as the answer, which plays the lesson's step.
     pub submits: bool,
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
     }
 }
 
-/// Renders an option, with its audience votes.
+/// Renders one option of a multiple-choice question, with its audience votes.
 fn option(place: u8, option: &AnswerOption, submits: bool, link: &AppLink) -> Html {
     let sender = link.clone();
     let onclick = move |_| {

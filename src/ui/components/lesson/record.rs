@@ -9,7 +9,7 @@ use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Option values for the dropdown that enables or disables a question.
+/// The value of the dropdown option that switches a step's question on. `TELLS` switches it off.
 const ASKS: &str = "asks";
 const TELLS: &str = "tells";
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
-/// How long the page may go without handling a press on Cancel.
+/// How long the recorder draws frames before it yields to the browser, so that the page can handle a press on Cancel.
 const SLICE_MS: f64 = 50.0;
 
 #[derive(Clone, Properties, PartialEq)]
@@ -21,7 +21,8 @@ pub(super) struct RecorderProps {
     pub is_recording: UseStateSetter<bool>,
 }
 
-/// Records the series, shows the progress, and saves the file. It starts on mount, and cancels on unmount.
+/// Records the moments in `props.series` into a file, shows the progress, and saves the file. It starts on mount, and
+/// cancels on unmount.
 #[component]
 pub(super) fn Recorder(props: &RecorderProps) -> Html {
     let percent = use_state(|| 0);

@@ -119,7 +119,8 @@ fn table([run, other]: [&'static str; 2], totals: &[OutcomeRow], it: &Comparison
     }
 }
 
-/// Renders the outcomes and the steps that don't apply. Both can be long, so the keyboard can scroll them.
+/// Renders two lists for a replay on another system: the steps that don't apply there, and both systems' outcomes. Either
+/// list can be long, so each can be scrolled with the keyboard.
 fn details(it: &Comparison, replay: &SystemReplay) -> Html {
     let names = replay.presets.map(|preset| page::preset(preset).0);
     let step = |one: &SkippedStep| html! { <li><b>{ one.step.clone() }{ ": " }</b>{ one.reason.clone() }</li> };

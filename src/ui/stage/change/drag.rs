@@ -17,11 +17,12 @@ use yew::prelude::*;
 // Lengths are in tenths of a pixel.
 /// The shortest move that counts as a drag rather than a tap, in tenths of a pixel.
 const LEAST: i32 = 80;
-/// A press this close to an arrow's head picks that arrow, rather than one that starts there.
+/// A press within this many tenths of a pixel of an arrow's head picks that arrow, rather than another arrow that starts
+/// there.
 const GRIP: i32 = 120;
 /// How far to the right of an event a dragged arrow's head snaps, in tenths of a pixel.
 const AFTER: i32 = 140;
-/// A drag scrolls the window once the pointer is this close to its edge.
+/// A drag scrolls the diagram once the pointer is this close to the right edge of the visible part, in tenths of a pixel.
 const EDGE: i32 = 240;
 const SCROLL_STEP: i32 = 120;
 const SCROLL_MS: u32 = 25;
@@ -32,7 +33,7 @@ struct Drag {
     arrow: SequenceArrow,
     offset: i32,
     from: i32,
-    /// The pointer's x, once it has moved far enough.
+    /// The pointer's x coordinate. `None` until the pointer has moved far enough to count as a drag.
     to: Option<i32>,
 }
 
@@ -62,15 +63,15 @@ impl DragProps {
         })
     }
 
-    /// Returns the drop target nearest to the pointer, as (x, trace event, name). Returns `None` if the drag's start is
-    /// nearer.
+    /// Returns the drop target nearest to the pointer, as (x, trace event, name). Returns `None` if the pointer is still
+    /// nearer to where the drag began than to any target.
     fn snap(&self, drag: &Drag) -> Option<(i32, u32, &Rc<str>)> {
         let to = drag.to?;
         let moved = (drag.from + drag.offset - self.sequence.offset - to).abs();
         self.places().min_by_key(|it| (it.0 - to).abs()).filter(|it| (it.0 - to).abs() < moved)
     }
 
-    /// Returns the dragged arrow, and its label.
+    /// Renders the arrow at the position that it's being dragged to. Returns the arrow and its label.
     fn preview(&self, drag: &Drag) -> Option<(Html, Html)> {
         let (window, snapped) = (self.sequence.window, self.snap(drag));
         let SequenceArrow { tail, head, .. } = drag.arrow;
@@ -107,7 +108,7 @@ impl DragProps {
     }
 }
 
-/// Keeps scrolling while the pointer rests at an edge.
+/// Keeps scrolling the sequence diagram while the dragging pointer rests at its left or right edge.
 #[hook]
 fn use_edge_scroll(link: &AppLink, sequence: &Sequence, pointer: Option<i32>) {
     let scroll = match pointer {

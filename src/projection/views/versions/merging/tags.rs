@@ -30,7 +30,7 @@ struct Row {
     is_removed: bool,
 }
 
-/// One copy's box.
+/// The box that lists the items in one copy of a set.
 struct List {
     labels: Vec<String>,
     /// The copy's items. `None` while a lesson hides them.
