@@ -245,15 +245,15 @@ pub struct OfHistory {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum ModelWord {
-    /// One order of all requests keeps real time.
+    /// All requests fit into one order that agrees with real time.
     Linearizable,
-    /// One order keeps each client's own order.
+    /// All requests fit into one order that agrees with each client's own order.
     Sequential,
     /// Each client sees causes before their effects.
     Causal,
     /// Each client sees each writer's writes in order.
     Pram,
-    /// Not even that.
+    /// The history meets none of these models.
     None,
 }
 
