@@ -142,7 +142,7 @@ impl Request {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Keep {
-    /// The student's homework. Before the browser stores it, the homework that is already stored is merged in with
+    /// The student's homework. Before saving it, the page merges in the previously stored homework with
     /// `HomeworkMsg::Recall`.
     Homework,
     Drafts,

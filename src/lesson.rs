@@ -75,7 +75,7 @@ pub struct Lesson {
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
     pub(crate) recap: Option<Recap>,
-    /// Whether the Load view also shows how the same run goes on a cluster with one leader.
+    /// Whether the Load view also shows this run replayed on a cluster with one leader.
     has_leader_replay: bool,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
@@ -144,7 +144,7 @@ struct Other {
 /// Where a wrong answer comes from.
 #[derive(Clone, Debug)]
 enum OtherSource {
-    /// The answer is what the question's script gives if these steps run first.
+    /// The wrong answer is computed: these steps run first, and then the question's script.
     Changed(Script),
     /// The lesson file states the answer.
     Given(Answer),

@@ -41,7 +41,7 @@ const READABLE_MAX: usize = 1_500;
 const EFFORT: u8 = 9;
 /// A deflate block without data (RFC 1951, section 3.2.4).
 const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xFF, 0xFF];
-/// The most parts listed in the message about a link's ignored parts. `LETTERS_MAX` caps the characters shown of each.
+/// How many of a link's ignored parts the message to the user lists at most. Each is cut to `LETTERS_MAX` characters.
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
@@ -68,7 +68,7 @@ pub struct PageLink {
     pub theme: Option<Theme>,
     /// Whether to open in presentation mode.
     pub presents: bool,
-    /// Whether to show the run as a figure, without the workbench.
+    /// Whether to show the run as an embedded figure, without the full simulator's panels.
     pub embeds: bool,
     /// The run's fingerprint when the link was created.
     pub fingerprint: Option<u64>,
@@ -100,11 +100,11 @@ pub enum Opens {
     },
     /// Vector clocks to compare, as typed.
     Clocks(String),
-    /// A history of reads and writes to judge, as typed.
+    /// A history of reads and writes to check for consistency, as the user typed it.
     History(String),
     /// An encoded record of a learner's answers and actions.
     Receipt(String),
-    /// The workbench as it was left.
+    /// The link opens nothing new, so the page shows the user's run as it was left.
     Nothing,
     /// A lecture, or a page of homework or of the teacher's tools.
     #[expect(private_interfaces, reason = "homework's links are no promise to libraries")]
@@ -242,7 +242,7 @@ pub(crate) fn with_view(link: &str, view: Option<StageView>) -> String {
     view.map_or_else(|| link.to_owned(), |view| format!("view={}&{link}", view.name()))
 }
 
-/// Adds `preview`, a choice in the Keys view, to a link. An empty `preview` leaves the link as it is.
+/// Adds the Keys view's settings, `preview`, to a link. An empty `preview` leaves the link as it is.
 pub(crate) fn with_preview(link: String, preview: &str) -> String {
     if preview.is_empty() { link } else { format!("preview={preview}&{link}") }
 }
@@ -297,7 +297,7 @@ pub(crate) fn to_history(text: &str) -> String {
     format!("history={}", pack(text))
 }
 
-/// Writes a link to a receipt.
+/// Writes a link that carries `text`, a student's homework receipt.
 pub fn to_receipt(text: &str) -> String {
     format!("receipt={}", pack(text))
 }

@@ -61,10 +61,11 @@ impl Remarks {
     }
 }
 
-/// The result of parsing a story's text: its setup, its steps up to the first bad line, and its errors and warnings.
+/// The result of parsing a story (a setup and steps, as text). It holds the setup, the steps up to the first bad line, and
+/// the errors and warnings.
 #[derive(Clone, Debug)]
 pub(crate) struct Reading {
-    /// The story's setup, as a scenario without a script.
+    /// The setup that the text describes, as a scenario without a script.
     pub scenario: Scenario,
     pub story: Story,
     /// The line number of each step, counted from 1.
@@ -79,12 +80,12 @@ pub(crate) struct Reading {
 pub(crate) struct Sequel<'a> {
     pub scenario: &'a Scenario,
     pub world: &'a World,
-    /// The run's steps before this point.
+    /// The steps that the run already has before the typed ones.
     pub earlier: &'a [Step],
     pub next_id: StepId,
     pub key: &'a str,
     pub values: ValueKind,
-    /// Whether the run has no writes yet, so the typed steps may still decide between carts and plain values.
+    /// Whether the run has no writes yet. If so, the typed steps can still choose between carts and plain values.
     pub is_unwritten: bool,
 }
 
@@ -103,7 +104,7 @@ fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
     all
 }
 
-/// Reads a whole story.
+/// Parses a whole story (a setup and its steps, as text).
 pub(crate) fn read(text: &str) -> Reading {
     let mut remarks = Remarks::default();
     let all = statements(text, &mut remarks);
@@ -145,7 +146,8 @@ pub(crate) fn has_setup(text: &str) -> bool {
     Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
 }
 
-/// Returns true if the text is meant as a story. Returns false for a scenario file, even a broken one in JSON or YAML.
+/// Returns true if the text is meant as a story (a setup and steps, typed line by line). Returns false for a scenario file,
+/// even a broken one in JSON or YAML.
 pub(crate) fn is_meant(text: &str) -> bool {
     const FIELDS: [&str; 5] = ["version", "cluster", "script", "lesson", "parts"];
     let is_of_file = |line: &str| {
@@ -184,8 +186,8 @@ fn values_of(steps: &[Parsed]) -> Option<ValueKind> {
         .or(has_fill.then_some(ValueKind::Carts))
 }
 
-/// Returns the story's first key, and the default key for steps that name none. The default is `x` or `cart` if some step
-/// uses one of these keys, and otherwise the first key.
+/// Returns two keys: the first that the steps use, and the default for steps that name none. The default is `x` or `cart`
+/// if some step uses one of these keys, and otherwise the first key.
 fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String, String) {
     let named = || steps.iter().filter_map(|it| it.key.as_deref());
     let usual = named().find(|it| {
@@ -198,7 +200,7 @@ fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String
 }
 
 impl Reading {
-    /// Plays the story. A step that takes too long to play is reported as an error, and the story is cut off before it.
+    /// Plays the parsed steps. If one takes too long, reports an error and drops that step and all later ones.
     pub fn play(&mut self) -> (History, PlayedStory) {
         let (run, played) = self.story.play(2 * EVENTS_MAX);
         let last = played.steps.iter().rposition(|it| it.command.is_some());
@@ -211,8 +213,8 @@ impl Reading {
         self.story.play(2 * EVENTS_MAX)
     }
 
-    /// Plays the story, and returns it as a scenario file, together with the time at which it ends. Each skipped step
-    /// gets a warning.
+    /// Plays the parsed steps. Returns them as a scenario file, and the time at which they end. Each skipped step gets a
+    /// warning.
     pub fn file(&mut self) -> (String, SimTime) {
         let (run, played) = self.play();
         for (line, result) in self.lines.iter().zip(results(&run, &played)) {
@@ -229,7 +231,8 @@ impl Reading {
     }
 }
 
-/// Returns a story's scenario file with its warnings, or else all its errors.
+/// Converts a story (a setup and its steps, as text) to a scenario file. Returns the file and its warnings, or else all
+/// errors.
 pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
     let mut reading = read(text);
     let file = reading.remarks.first_error().is_none().then(|| reading.file().0);
@@ -239,8 +242,8 @@ pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>
     }
 }
 
-/// Returns the text in a link's `story=`. An address can't hold line breaks or spaces unless they're escaped, so
-/// semicolons and plus signs may stand for them.
+/// Decodes the text in a link's `story=`. An address can't hold unescaped line breaks or spaces, so a semicolon may stand
+/// for a line break, and a plus sign for a space.
 pub(crate) fn from_link(value: &str) -> String {
     let text = if value.contains(' ') { value.to_owned() } else { value.replace('+', " ") };
     if text.contains('\n') {

@@ -163,7 +163,7 @@ pub struct Scene {
     /// The latest lines of the run's log, newest last.
     #[doc(alias = "log")]
     pub account: Rc<Vec<LogLine>>,
-    /// The chart of the shop's visits under the stage. `None` unless the branch has traffic.
+    /// The chart of shopper traffic under the cluster's picture. `None` unless the branch has traffic.
     #[doc(alias = "traffic_chart")]
     pub strip: Option<Rc<Strip>>,
 }

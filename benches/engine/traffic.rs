@@ -13,7 +13,7 @@ use quorumscope::time::{SimDuration, SimTime};
 
 const END: SimTime = SimTime(20_000_000);
 
-/// A traffic benchmark: a cluster's setup, and the settings of the shop that runs on it.
+/// A traffic benchmark: a cluster's setup, and the settings of the traffic that runs on it.
 pub struct Shop {
     pub name: &'static str,
     setup: Setup,
@@ -21,12 +21,13 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// Returns the benchmark of a thousand visits to five infinitely fast nodes.
+    /// Returns a benchmark with five infinitely fast nodes. It runs a thousand visits (a get, a put and a reload).
     pub fn usual(latency_ms: u64) -> Self {
         Self { name: "traffic", setup: puts::setup(5, latency_ms), traffic: Traffic::default() }
     }
 
-    /// Returns the benchmark of 150 visits a second to twelve nodes, whose queues overflow.
+    /// Returns a benchmark that overflows the queues of twelve nodes. It sends 150 visits (a get, a put and a reload) a
+    /// second.
     pub fn overloaded(latency_ms: u64) -> Self {
         let mut setup = puts::setup(12, latency_ms);
         setup.policy.capacity = Some(100);
@@ -36,7 +37,7 @@ impl Shop {
         Self { name: "overload", setup, traffic }
     }
 
-    /// Returns a world whose shop has just opened.
+    /// Returns a simulation whose shop (a steady stream of client traffic) has just started.
     pub fn world(&self) -> World {
         let mut world = World::new(&self.setup);
         world.apply(

@@ -15,13 +15,13 @@ use crate::text::page::setup;
 use crate::text::why::Wording;
 use std::rc::Rc;
 
-/// The most events that a message's menu offers to delay it past. The menu lists the nearest ones.
+/// The maximum number of choices in a message's delay menu. Each is an event to delay the message past, and the menu lists
+/// the nearest ones.
 const PLACES_MAX: usize = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ChangeMsg {
-    /// Pauses and marks the message with this ID. If a point on the stage is given, also opens the message's menu
-    /// there.
+    /// Pauses playback and selects the message with this ID. If a point is given, also opens the message's menu there.
     Pick(u64, Option<Point>),
     Close,
     Drop(u64),
@@ -39,13 +39,15 @@ impl From<ChangeMsg> for Msg {
     }
 }
 
-/// A finished message that the user has picked, and the ways to drop or delay it.
+/// The message that the user has selected, with the options for dropping or delaying it in hindsight. It has already
+/// arrived or been lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Picked {
     pub message: u64,
     pub name: Rc<str>,
     pub can_drop: bool,
-    /// The trace events after which the message can be delivered instead, each as its number and its name.
+    /// The choices for delaying the message, as (trace event's number, its name). The message would arrive right after that
+    /// event.
     pub places: Vec<(u32, Rc<str>)>,
     /// The text that explains why the message can't be delayed, if `places` is empty.
     pub note: Option<&'static str>,
@@ -63,15 +65,17 @@ pub(crate) struct ChangeLine {
     pub offers: Vec<(&'static str, StoryMsg)>,
 }
 
-/// The stage's state for dropping or delaying finished messages. It exists only while the user may do that.
+/// The UI state for dropping or delaying, in hindsight, a message that has already arrived or been lost. It exists only
+/// while the user may do that.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ChangePanel {
     pub picked: Option<Rc<Picked>>,
 }
 
 impl Model {
-    /// Returns true if the user may drop or delay finished messages. They can't in a lesson, whose questions depend on
-    /// its script, or with traffic, whose messages aren't in the trace.
+    /// Returns true if the user may drop or delay, in hindsight, a message that already arrived or was lost. They can't in
+    /// a lesson, whose questions depend on its script. Nor can they with shopper traffic, whose messages aren't in the
+    /// trace.
     fn offers_changes(&self) -> bool {
         !self.is_in_lesson() && self.history.edge_world().shop().is_none() && !self.is_opening()
     }
@@ -84,9 +88,8 @@ impl Model {
         Some(ChangePanel { picked: picked.map(|(_, picked)| Rc::clone(picked)) })
     }
 
-    /// Returns the last edit, if the caption should say what that edit changed. The caption does so once the edited run has
-    /// played to its ending, in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their
-    /// own.
+    /// Returns the last edit, if the caption should say what it changed. That's once the edited run has played to its end,
+    /// and only in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their own.
     fn compared_edit(&self) -> Option<&Edit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit =
@@ -110,8 +113,8 @@ impl Model {
         })
     }
 
-    /// Returns the line that replaces the headline when the user has just changed a setting. The line has a button that
-    /// moves the change into the setup, so that it applies from the run's start.
+    /// Returns the text that replaces the headline right after the user changes a setting. It has a button that applies the
+    /// change from the start of the run instead.
     fn line_of_setting(&self) -> Option<ChangeLine> {
         let (run, index) = (&self.history, self.history.done().len().checked_sub(1)?);
         let last = run.last_done().filter(|it| it.at == self.time)?;
@@ -138,7 +141,8 @@ impl Model {
         loss.or_else(|| headlines.of_request(change.request?))
     }
 
-    /// Picks, drops or delays a finished message, or adds a client. Returns true if the run changed.
+    /// Handles a `ChangeMsg`: picks, drops or delays a message that already arrived or was lost, or adds a client. Returns
+    /// true if the run changed.
     #[inline(never)]
     pub(super) fn update_change(&mut self, msg: ChangeMsg) -> bool {
         self.picked = None;
@@ -190,8 +194,8 @@ impl Model {
         })
     }
 
-    /// Replays the story with one finished message changed. Delivers the message after the trace event `after`, or drops it
-    /// if `after` is `None`.
+    /// Replays the user's steps, and changes what happens to one message that already arrived or was lost. Delivers it
+    /// after the trace event `after`, or drops it if `after` is `None`.
     pub(super) fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
         let finished = FinishedFlight::of(&self.history, FlightId(message))?;
         let fate = match after {

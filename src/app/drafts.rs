@@ -17,7 +17,8 @@ pub struct Draft {
     /// replaced.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_assigned: bool,
-    /// Whether puts require the key to be as the client last saw it, where the system can check that.
+    /// Whether puts succeed only if the key is still as the client last saw it. It applies only if the database can check
+    /// that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_conditional: bool,
     /// Whether puts and deletes carry no context.
@@ -41,7 +42,7 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// Returns what a put writes, unless the key holds a cart.
+    /// Returns the text that the next put writes. Returns `None` if the key holds a cart.
     pub(crate) fn next_text(&self) -> Option<String> {
         (self.values == ValueKind::Numbers).then(|| match self.item.trim() {
             "" => (u64::from(self.last_number) + 1).to_string(),

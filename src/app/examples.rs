@@ -18,7 +18,7 @@ pub(crate) const WORKBENCH: &str = crate::scenario::WORKBENCH;
 #[doc(hidden)]
 pub const SANDBOX: &str = WORKBENCH;
 
-/// The examples that aren't lecture demos.
+/// The examples that aren't lecture scenes.
 pub const EXAMPLES: [Example; 1] = [Example {
     name: "two-carts",
     title: "Two carts, one key",
@@ -55,7 +55,7 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     }
 }
 
-/// Looks up an example or lecture demo by name.
+/// Looks up an example or a lecture scene by name.
 pub fn example(name: &str) -> Option<&'static Example> {
     all().find(|example| example.name == name)
 }
@@ -77,22 +77,23 @@ pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
     })
 }
 
-/// A demo: an example with cues at which playback waits for the lecturer. The page calls it a "scene", but it
-/// is unrelated to [`Scene`](crate::scene::Scene), the projection's picture.
+/// A prepared run for a lecture, also called a demo. Playback waits for the lecturer at each of its cues. It's unrelated to
+/// [`Scene`](crate::scene::Scene), which is everything that one frame draws.
 #[doc(alias = "Demo")]
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
     pub example: Example,
     pub(super) labels: &'static [&'static str],
     pub(super) note: &'static str,
-    /// Each cue's start time, matching the `at` field of its first step.
+    /// The start time of each cue (the part of the scene that one press plays). It matches the `at` field of the cue's
+    /// first step.
     pub(super) cues_ms: &'static [u64],
     pub(super) points: Points,
-    /// A fixed headline for each cue, shown while it plays. Demos have these if the run's own headline would change too
-    /// often to read.
+    /// A fixed headline for each cue (the part of the scene that one press plays). A scene has these if the run's own
+    /// headline would change too often to read.
     pub(super) meanwhile: &'static [&'static str],
-    /// The view that the demo opens in on a projector, chosen to show a class the cause. On other screens, it opens in
-    /// its file's own view.
+    /// The view that the scene opens in on a projector. It's chosen so that a class can see why things happen. On other
+    /// screens, the scene opens in its file's own view.
     pub(super) projected_view: Option<StageView>,
 }
 
@@ -106,11 +107,11 @@ impl LectureScene {
     }
 }
 
-/// The first six demos of [`LECTURE`]. Kept for compatibility.
+/// The first six scenes of [`LECTURE`]. Kept for compatibility.
 #[doc(alias = "DEMOS")]
 pub static SCENES: [LectureScene; 6] = *IN_ORDER.first_chunk().expect("six demos");
 
-/// The demos in lecture order. Links use their numbers, so a new demo goes last.
+/// The scenes (prepared runs) in lecture order. URLs use their numbers, so a new scene goes last.
 pub static LECTURE: &[LectureScene] = IN_ORDER;
 
 const IN_ORDER: &[LectureScene] = &[

@@ -129,7 +129,7 @@ impl Model {
         });
     }
 
-    /// Kills `node` if it is a replica. Defaults to the first replica, since a clicker can't select one.
+    /// Kills `node` if it is a replica. Defaults to the first replica, since a presenter's remote control can't select one.
     fn kill_replica(&mut self, node: Option<NodeId>) {
         let Some(story) = &mut self.first_minute else { return };
         let node = node.or(story.replicas.first().copied());
@@ -139,7 +139,7 @@ impl Model {
         }
     }
 
-    /// Moves the intro to its next `Beat`, and performs that beat's actions, such as killing a node.
+    /// Advances the intro to its next part (a `Beat`), and performs that part's actions, such as killing a node.
     fn next_beat(&mut self) {
         let Some(mut story) = self.first_minute.take() else { return };
         let victim = Vec::from_iter(story.pressed);
@@ -191,8 +191,8 @@ impl Model {
         self.lessons.reset_pace();
     }
 
-    /// Skips ahead until no node suspects another. Otherwise the restarted node's card would still say that others
-    /// think it's down, although it has caught up.
+    /// Skips ahead until no node suspects another. Otherwise the restarted node would have caught up, but its card would
+    /// still say that others think it's down.
     fn outwait_suspicions(&mut self) {
         let hosts = self.history.world().hosts().iter();
         let ends = hosts.filter_map(|host| host.node.failure_detector().next_trial(self.time));
@@ -201,8 +201,8 @@ impl Model {
         }
     }
 
-    /// Sends a request directly to a replica to save a hop. The first surviving replica coordinates while the
-    /// killed node is down. After the restart, Alice and Bob each use one of the other two replicas.
+    /// Sends a client's request directly to a replica, to save a hop in the intro. While the killed node is down, the first
+    /// surviving replica coordinates. After the restart, Alice uses the restarted node, and Bob uses the last survivor.
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);

@@ -135,7 +135,7 @@ impl Model {
         })
     }
 
-    /// Returns the work of all students on this computer, to store.
+    /// Serializes the homework of all students on this computer, for the browser's storage.
     pub(crate) fn stored_homework(&self) -> String {
         self.homework.binder.write()
     }

@@ -87,7 +87,7 @@ impl Model {
         Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(open.scene(self)))))
     }
 
-    /// Returns what the current lesson part offers. Outside a lesson, that's everything.
+    /// Returns the controls and terms that the current part of the lesson may show. Outside a lesson, that's all of them.
     pub fn offer(&self) -> Offer {
         self.lessons.offer()
     }
@@ -359,7 +359,7 @@ impl Model {
         }
     }
 
-    /// Opens a receipt's lesson with its answers filled in.
+    /// Opens the lesson that a receipt (a code with a student's answers) belongs to, with those answers filled in.
     pub(super) fn open_receipt(&mut self, code: &str) {
         let Some(receipt) = Receipt::read(code) else {
             return self.notify(Tone::Error, words::NO_RECEIPT);

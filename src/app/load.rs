@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 /// The factor by which slowing a node down divides its capacity.
 const SLOWDOWN: u32 = 5;
-/// The shop opens with at most this percentage of the visits that the nodes could serve.
+/// The maximum rate at which background traffic starts, as a percentage of what the nodes could serve.
 const OPENING_PERCENT: u64 = 70;
 /// The slider's step, in visits a second.
 pub(crate) const RATE_STEP: u16 = 5;
@@ -30,7 +30,7 @@ pub(crate) struct LoadPanel {
     pub shop: super::ShopPanel,
     pub capacity: Option<u32>,
     pub has_capacity: bool,
-    /// The node that the slow-down button acts on: its ID, its name, and whether it already has a capacity of its own.
+    /// The target of the slow-down button, as (node ID, name, whether it already has its own capacity).
     pub slowable: Option<(u16, Rc<str>, bool)>,
     pub plot: Option<Rc<crate::scene::ScalePlot>>,
     pub is_outdated: bool,

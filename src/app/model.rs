@@ -46,8 +46,8 @@ pub struct Model {
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) scroll: Option<Scroll>,
-    /// The message that the user is about to change, with the history's position when it was picked. It's valid only at
-    /// that position.
+    /// The network message that the user is about to change, and the history's position when they picked it. The pick is
+    /// valid only at that position.
     pub(super) picked: Option<(TakenBack, Rc<Picked>)>,
     pub(super) editions: Editions,
     pub(super) steps: Steps,
@@ -62,8 +62,8 @@ pub struct Model {
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) open_demo: Option<OpenDemo>,
-    /// Where to return to in the demo after a what-if. It's kept in the model rather than with the demo's run, because
-    /// switching systems replaces that run.
+    /// Where to resume a prepared lecture run after the user has tried a change. It's kept in the model, not with that run,
+    /// because switching systems replaces the run.
     pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
     pub(super) notices: Notices,
@@ -80,7 +80,7 @@ pub struct Model {
     pub(super) homework: Homework,
     /// The teacher's drafts.
     pub(super) desk: Desk,
-    /// Browser requests, queued because animation frames can also advance a lesson.
+    /// Pending requests to the browser. They're queued because animation frames can also advance a lesson.
     pub(super) requests: Vec<Request>,
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
@@ -303,7 +303,7 @@ impl Model {
         before
     }
 
-    /// Puts another history of the same cluster on the stage, paused.
+    /// Replaces the run with another one of the same cluster, and pauses playback.
     pub(super) fn load_history(&mut self, history: History) {
         self.history = history;
         self.editions = Editions::default();
@@ -324,8 +324,8 @@ impl Model {
         self.clear_trace_caches();
     }
 
-    /// Clears everything that was built from the trace. It's needed after the events of a shop visit are added or
-    /// removed.
+    /// Clears everything that was built from the trace. Watching one shopper's visit adds events to the trace and later
+    /// removes them, so both need this call.
     pub(super) fn clear_trace_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
         *self.findings.get_mut() = Findings::default();

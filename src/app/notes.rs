@@ -15,7 +15,7 @@ pub(crate) struct SpeakerNotes {
 }
 
 impl Model {
-    /// Returns what the speaker's window shows, or `None` outside lessons and demos.
+    /// Returns what the speaker's window shows, or `None` outside lessons and lecture scenes.
     pub(crate) fn speaker_notes(&self) -> Option<SpeakerNotes> {
         if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
             let step = lesson::step(card.step.min(card.steps), card.steps);

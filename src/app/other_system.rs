@@ -43,7 +43,7 @@ impl Model {
         self.other_system.is_some()
     }
 
-    /// Starts a replay on another system, or continues with it as the current run. Returns true if the run was
+    /// Starts a replay on another system, or makes that replay the current run. Returns true if the current run was
     /// replaced.
     pub(in crate::app) fn update_replay(&mut self, msg: ReplayMsg) -> bool {
         match msg {

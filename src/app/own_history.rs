@@ -13,8 +13,7 @@ use crate::text::page::history::EXAMPLE;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How far a bar's end moves at most when it goes from a time that the history uses to the unused time next to it, in
-/// tenths of a pixel.
+/// The furthest that a bar's end moves when it steps to an adjacent time that no request uses yet. In tenths of a pixel.
 const STEP: i32 = 160;
 /// The most requests in a history that gets the full limit of search steps. Longer ones get fewer, because each step
 /// looks at every request, and every key press starts a search.
@@ -30,7 +29,7 @@ pub(crate) enum HistoryMsg {
     ShowClash,
     Choose(RungChoice),
     NextValue(usize),
-    /// Moves a bar's end to the next later time if the flag is true, or else to the next earlier one.
+    /// Moves one end of a request's bar to the next later time. If the flag is false, moves it to the next earlier time.
     Nudge(Handle, bool),
     /// Moves a bar's end to the time under the pointer.
     Drag(Handle, Point),
@@ -51,8 +50,8 @@ pub(crate) struct HistoryForm {
     judged: Option<Rc<Judged>>,
     pub problem: Option<String>,
     choice: Option<RungChoice>,
-    /// Each time's position in the picture when the drag began. They're saved because the picture changes during the
-    /// drag.
+    /// Maps each time in the history to its position in the picture when the drag began. The positions are saved because
+    /// the picture changes during the drag.
     drag: Option<BTreeMap<u64, i32>>,
 }
 
@@ -143,8 +142,8 @@ impl HistoryForm {
         Some(Reading { summary: words::summary(history), lanes, notes: words::notes(history) })
     }
 
-    /// Returns a heading for each read whose value was left open, with the values that each of the four consistency
-    /// models allows it to return.
+    /// Lists the reads whose result the user left unspecified. Each pair holds a heading, and the results that each of the
+    /// four consistency models allows.
     pub fn open_reads(&self) -> Vec<(String, [String; 4])> {
         let Some(judged) = &self.judged else { return Vec::new() };
         let reads = judged.open_reads().map(|choices| {
@@ -207,8 +206,8 @@ impl Model {
         }
     }
 
-    /// Returns the times that a bar's end can move to, each with its position in the picture. They're the times that the
-    /// history already uses, and the times one unit before and after each of those.
+    /// Returns the times that one end of a request's bar can move to, each with its position in the picture. They're the
+    /// times already in the history, plus one unit before and after each.
     fn times(&self) -> BTreeMap<u64, i32> {
         let mut used = BTreeMap::new();
         for button in &self.scene().stage.drawing.buttons {

@@ -20,13 +20,13 @@ use std::rc::Rc;
 /// The most keys that the card lists.
 const LISTED_KEYS_MAX: usize = 12;
 
-/// The form's input. It outlives the panel and the run.
+/// What the user has typed in the form for a custom ring. It's kept when the panel closes or the run changes.
 #[derive(Debug, Default)]
 pub(super) struct RingForm {
     /// The typed ring. `None` until the user types.
     text: Option<String>,
     problem: Option<String>,
-    /// The ring that was last started from the text. `None` once the text has been edited again.
+    /// The ring with which the user last started a run from this form. `None` once the text has been edited again.
     used: Option<Rc<GivenRing>>,
 }
 
@@ -48,7 +48,7 @@ pub struct OwnRingCard {
     /// Each key whose position the setup specifies: its name, and a line with its position and replicas.
     pub keys: Vec<(Rc<str>, String)>,
     pub selected_key: Rc<str>,
-    /// The label of the button that adds the next node whose tokens the setup specifies.
+    /// The label of the button that adds a node. It adds the next of the nodes whose tokens are given in the setup.
     pub join: Option<String>,
 }
 
@@ -141,8 +141,8 @@ fn next_given_node(names: &Names) -> Option<&Rc<str>> {
     given.find(|name| !names.nodes.contains(name))
 }
 
-/// Returns the quorum for a ring that the user typed. Returns the current quorum, `now`, if N is unchanged and neither R
-/// nor W was typed. Otherwise a missing R or W defaults to a majority of N.
+/// Returns the quorum for a ring that the user typed. It stays `now` if N is unchanged and the user typed neither R nor W.
+/// Otherwise a missing R or W defaults to a majority of N.
 fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
     let nodes = saturate::<u8>(typed.nodes.len());
     let n = typed.n.unwrap_or(now.n.min(nodes));
@@ -152,7 +152,7 @@ fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
     Quorum::of(n, typed.r.unwrap_or(n / 2 + 1), typed.w.unwrap_or(n / 2 + 1))
 }
 
-/// Writes a run's initial ring as the form reads it.
+/// Formats a run's initial ring as text that the ring form can parse.
 fn written(given: &GivenRing, setup: &Setup) -> String {
     let initial = &setup.names.nodes;
     let mut tokens: Vec<_> = given.tokens.iter().collect();

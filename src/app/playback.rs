@@ -25,6 +25,6 @@ pub enum Playback {
     Paused,
     /// Replaying recorded history.
     Playing,
-    /// Simulating new events at the live edge.
+    /// Playback has caught up with the simulation, and simulates new events as it goes.
     Following,
 }

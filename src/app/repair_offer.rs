@@ -6,9 +6,10 @@ use crate::scene::{Cure, Headline};
 use crate::text::page::switched_off;
 
 pub(crate) struct RepairOffer {
-    /// The scene's headline, reworded to say that anti-entropy is switched off in this run.
+    /// The sentence that says what just happened, reworded to say that anti-entropy is off in this run.
     pub headline: Headline,
-    /// The two messages that the offer sends: one switches anti-entropy on, and the other plays to the first repair.
+    /// The two messages to send if the user accepts the offer: one switches anti-entropy on, and the other plays to the
+    /// first repair.
     pub messages: [Msg; 2],
 }
 

@@ -20,7 +20,7 @@ use std::rc::Rc;
 /// browser.
 const STEPS_IN_A_FRAME: u64 = 2_000;
 
-/// Plays a risk's example.
+/// A request to play the example run that demonstrates a risk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ShowRisk(pub Risk);
 
@@ -100,7 +100,7 @@ impl RiskReport {
     }
 }
 
-/// The cached "What can go wrong?" report and its panel, with the run's header and the cluster that they were computed for.
+/// The cached "What can go wrong?" report and its panel. `header` and `cluster` are the inputs that they were computed for.
 #[derive(Debug)]
 struct Known {
     header: Rc<Header>,
@@ -198,14 +198,14 @@ impl Model {
         }
     }
 
-    /// Returns true if the run on the stage is still a risk's example. It becomes the user's own run once they add a
+    /// Returns true if the shown run is still a "What can go wrong?" example. It becomes the user's own run once they add a
     /// request.
     pub(super) fn is_on_risk_example(&self) -> bool {
         self.header.is_quorum_example
             && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
     }
 
-    /// Returns true if a "What can go wrong?" example is on the stage, and the run that the example replaced has commands.
+    /// Returns true if a "What can go wrong?" example is showing, and has replaced a run that had commands.
     pub(crate) fn has_run_behind_example(&self) -> bool {
         self.is_on_risk_example() && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
     }

@@ -10,8 +10,8 @@ use crate::text::page::shop as words;
 /// The multiplier that turns the default playback speed into real time: one simulated second per real second.
 const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
 
-/// The extra speed multiplier while a lesson waits for the last visits after the shop has closed. The lesson's chart hardly
-/// changes during that wait.
+/// The extra speed multiplier while a lesson waits for the last shoppers to finish after the shop has closed. The lesson's
+/// chart hardly changes during that wait.
 const AFTER_CLOSING: u64 = 4;
 
 /// What the shop's card and its button show.
@@ -73,8 +73,8 @@ impl Model {
             .map(|shop| REAL_TIME * if hurries(shop) { AFTER_CLOSING } else { 1 })
     }
 
-    /// Closes the shop when the run nears its size limit, leaving room for the visits under way and for a **Why?**
-    /// explanation.
+    /// Stops the shop's traffic when the run nears its size limit. That leaves room for the shoppers who are under way, and
+    /// for a **Why?** explanation.
     pub(in crate::app) fn close_shop_if_full(&mut self) {
         if self.is_shop_open() && self.history.is_at_edge() && self.history.is_nearly_full() {
             self.apply_at_playhead(Command::Traffic(None));

@@ -41,7 +41,7 @@ pub(crate) enum StoryMsg {
     /// there, collapses it.
     Toggle(StepId),
     Edit(StepId, RowEdit),
-    /// Moves the playhead to a row's end, and opens **Add a step**.
+    /// Moves the playhead to the end of this step, and opens **Add a step**.
     AddAfter(StepId),
     /// Removes the steps after the playhead.
     RemoveLater,
@@ -52,9 +52,9 @@ pub(crate) enum StoryMsg {
     /// Makes this client's clock run ahead from the start, and sets the other clients' clocks right.
     FastClock(Option<u16>),
     SideBySide,
-    /// Closes the example of a risk, and returns to the user's run that the example replaced.
+    /// Closes the example run that demonstrates a risk, and brings back the user's own run.
     BackToOwnRun,
-    /// Moves the playhead to the run's end, unless the run is a demo that hasn't played that far yet.
+    /// Moves the playhead to the run's end, unless the run is a lecture scene that hasn't played that far yet.
     ShowAllResults,
     Text(TextMsg),
 }
@@ -64,7 +64,7 @@ pub(crate) enum RowEdit {
     Remove,
     Move(Direction),
     Retime(Timing),
-    /// Sets, from typed text, the delay of a step that starts during the previous one.
+    /// Sets a step's delay from typed text. It applies to a step that starts while the previous one is still running.
     TypeStart(String),
     TypeValue(String),
     ChooseNode(Rc<str>),
@@ -72,7 +72,7 @@ pub(crate) enum RowEdit {
     TypeLength(String),
     TypeOffset(String),
     TypeRate(String),
-    /// Moves a node or a client to a partition's next side.
+    /// Moves a node or a client to the next side of a network partition.
     MoveAcross(Rc<str>),
     /// Moves a step that changes a setting into the setup, so that the setting holds from the run's start.
     ToSetup,
@@ -91,15 +91,15 @@ impl From<TextMsg> for Msg {
 }
 
 impl Model {
-    /// Makes the user's actions in the bar and on the stage insert steps into the list of steps. Until this is called, an
-    /// action in the past creates a branch instead, which is what users of the released API expect.
+    /// Makes the user's actions, such as a put or a kill, insert steps into the list of steps. Until this is called, an
+    /// action in the past creates a branch instead. Users of the released API expect that.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn follow_list_rules(&mut self) {
         self.steps.is_on = true;
     }
 
-    /// Returns a workbench as other programs get it, in which acting in the past creates a branch instead of inserting
-    /// a step.
+    /// Returns a model that behaves as it does for users of the released API. Acting in the past then creates a branch
+    /// instead of inserting a step.
     #[cfg(test)]
     pub(crate) fn as_released() -> Self {
         let mut model = Self::new();
@@ -145,8 +145,8 @@ impl Model {
             && self.lock().is_none()
     }
 
-    /// Returns true if the user's actions in the bar and on the stage add steps to the list of steps. In an unedited demo,
-    /// such an action starts a what-if instead.
+    /// Returns true if the user's actions, such as a put or a kill, add steps to the list of steps. In an unedited lecture
+    /// scene, an action starts a what-if run instead.
     pub(in crate::app) fn adds_steps(&self) -> bool {
         self.steps.is_on && !self.is_scene_as_opened() && self.can_edit()
     }
@@ -212,8 +212,8 @@ impl Model {
         self.replay_story(&original, story, header, description)
     }
 
-    /// Converts an edit of a row into a revision of its step. If the typed text is invalid, warns the user and returns
-    /// `None`.
+    /// Converts the user's edit in the list of steps into a revision of `step`. If the typed text is invalid, warns the
+    /// user and returns `None`.
     fn revision(&mut self, step: &Step, edit: RowEdit) -> Option<Revision> {
         Some(match edit {
             RowEdit::TypeValue(text) => Revision::Value(self.read_value(step, text.trim())?),

@@ -157,8 +157,8 @@ impl Model {
         File { view, about: None, lesson: None, ..file }
     }
 
-    /// Returns the run and its story as a file. Pending requests are played to their replies first, since the teacher
-    /// may not have waited for them.
+    /// Returns the run and its editable list of steps as a file. Pending requests are played to their replies first, since
+    /// the teacher may not have waited for them.
     fn whole_file(&self) -> Option<File> {
         let run = with_replies(self.history.copy_of(self.history.position())?);
         Some(self.file_of(&run, self.story_to_save(&self.history).as_deref()))

@@ -298,8 +298,8 @@ fn risk_messages() -> impl Strategy<Value = Msg> {
     prop::sample::select(<Risk as strum::VariantArray>::VARIANTS).prop_map(|it| ShowRisk(it).into())
 }
 
-/// Sends `msg` to the model. If `msg` delays a network message, first changes the event to wait for to one that the page
-/// offers, since a random event number would rarely be valid.
+/// Sends `msg` to the model. A `Delay` names an event to wait for, and a random event number is rarely valid. So this first
+/// replaces that number with one that the page offers.
 fn send(model: &mut Model, mut msg: Msg) {
     if let Msg::Change(ChangeMsg::Delay { message, after }) = &mut msg
         && let Some(picked) = changes::pick(model, *message).filter(|it| !it.places.is_empty())
@@ -315,8 +315,8 @@ fn send(model: &mut Model, mut msg: Msg) {
     update(model, msg);
 }
 
-/// Generates lists of random messages. `changes` is the weight of those that edit the story or a finished message. The
-/// others' weights add up to 34.
+/// Generates lists of random messages. `changes` is the relative frequency of messages that edit the user's steps or a
+/// finished network message. The other kinds' weights add up to 34.
 fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
     let any = prop_oneof![
         changes => prop_oneof![change_messages().prop_map(Msg::Change), story_messages()],

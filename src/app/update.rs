@@ -23,7 +23,7 @@ pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
     requests
 }
 
-/// Works like [`update`], but returns a snapshot instead of `Request::Remember`. This lets the page serialize
+/// Applies a message like [`update`], but returns a snapshot instead of `Request::Remember`. This lets the page serialize
 /// only the last of several quick actions.
 pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
     let requests = apply(model, msg);
@@ -108,7 +108,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     requests
 }
 
-/// Closes the explanations and questions that the message makes outdated.
+/// Closes any open explanation or question that `msg` makes out of date.
 fn close_outdated(model: &mut Model, msg: &Msg) {
     let moves_on = matches!(
         msg,
@@ -182,7 +182,7 @@ pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
     Vec::new()
 }
 
-/// Returns true if `msg` could change what a waiting put would write or replace. A put waits when the page has asked the
+/// Returns true if `msg` could change what a pending put would write or replace. A put is pending while the page asks the
 /// user to make a choice about it.
 fn outdates_choice(msg: &Msg) -> bool {
     !matches!(

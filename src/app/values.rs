@@ -15,8 +15,8 @@ impl Model {
         ValueKind::of_key(&self.history, key).unwrap_or_else(|| self.editor.values(key))
     }
 
-    /// Starts an empty run of the same cluster with values of this `kind`. Returns false if no run started, as when `kind`
-    /// is already in use.
+    /// Starts an empty run of the same cluster with values of this `kind`. Returns false if no run started, for example
+    /// because `kind` is already in use.
     pub(super) fn choose_values(&mut self, kind: ValueKind) -> bool {
         if kind == self.values() {
             return false;

@@ -15,7 +15,7 @@ use crate::text::why::Wording;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VerdictLine {
     pub op: u32,
-    /// Identifies the kind of finding in tests.
+    /// A name for the kind of finding. Tests use it to identify the line.
     pub kind: &'static str,
     pub title: &'static str,
     pub text: String,
@@ -32,7 +32,7 @@ impl VerdictLine {
         matches!(self.question, Question::LostUpdate(_))
     }
 
-    /// Returns the short verdict that the list of steps shows in the row of this verdict's request.
+    /// Returns the short form of this verdict. The list of steps shows it in the request's row.
     pub(crate) const fn remark(&self) -> &'static str {
         match self.question {
             Question::LostUpdate(_) => words::CAUSED_LOSS,
@@ -47,7 +47,7 @@ pub struct Interval {
     pub op: u32,
     pub label: String,
     pub start: usize,
-    /// Where the request's bar ends, in percent. `None` for a write that wasn't acknowledged when the last read ended.
+    /// Where the request's bar ends, in percent. `None` for a write that was still unacknowledged when the last read ended.
     pub end: Option<usize>,
 }
 

@@ -17,7 +17,7 @@ use crate::time::{SimDuration, SimTime};
 use clip::Clip;
 use std::rc::Rc;
 
-/// The visit being watched.
+/// The shopper's visit that the user is watching. A visit is a get, a put and a second get of one cart.
 #[derive(Debug)]
 pub(super) struct Visit {
     clip: Clip,
@@ -25,7 +25,8 @@ pub(super) struct Visit {
     before: Before,
 }
 
-/// Where the user was before watching a visit, and the settings that watching changed, so that both can be restored.
+/// The playback position and view settings from before the user began to watch one shopper's visit. They're restored
+/// afterward.
 #[derive(Debug)]
 struct Before {
     cursor: Cursor,
@@ -37,10 +38,10 @@ struct Before {
     window: TimeWindow,
 }
 
-/// What the page says about the visit being watched.
+/// The page's caption for the shopper's visit (a get, a put and a second get) that the user is watching.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WatchedVisit {
-    /// The second of the run in which the visit began.
+    /// The second of the run in which the visit (one shopper's get, put and second get) began.
     pub second: u64,
     pub title: String,
 }
@@ -52,7 +53,8 @@ impl Model {
         Some(WatchedVisit { second: Second::number_at(clip.sample.began), title })
     }
 
-    /// Returns the playhead's position from before the user began to watch a visit, if they are watching one.
+    /// Returns where playback was before the user began to watch one shopper's visit. Returns `None` if they aren't
+    /// watching one.
     pub(super) fn place_before_visit(&self) -> Option<Stop> {
         self.visit.as_ref().map(|it| Stop { at: it.before.time, cursor: it.before.cursor })
     }
@@ -112,7 +114,7 @@ impl Model {
         }
     }
 
-    /// Stops watching, and leaves the playhead where it is.
+    /// Stops watching the shopper's visit, and leaves playback where it is.
     pub(super) fn stop_watching(&mut self) {
         self.end_visit();
     }
@@ -134,7 +136,7 @@ impl Model {
         Some(before)
     }
 
-    /// Stops watching once the run has changed, or the playhead has left the part that was replayed.
+    /// Stops watching the shopper's visit once the run has changed, or playback has left the replayed stretch.
     pub(super) fn follow_visit(&mut self) {
         let Some(visit) = &self.visit else { return };
         let plays_on = !self.playback.is_paused() && self.time > visit.clip.sample.ended;
@@ -146,8 +148,8 @@ impl Model {
         }
     }
 
-    /// Handles a playback message while a visit is being watched, skipping the hidden steps of all other visits.
-    /// Returns false if the message should be handled as usual.
+    /// Handles a playback message while the user watches one shopper's visit. It skips the hidden steps of all other
+    /// shoppers. Returns false if the message should be handled as usual.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
         let Some(clip) = self.visit.as_ref().map(|visit| visit.clip) else { return false };
         let is_playing = !self.playback.is_paused();
@@ -220,7 +222,7 @@ impl Model {
     }
 }
 
-/// Returns true if the event is a command, or concerns the cart of the visit being watched.
+/// Returns true if the event is a command, or concerns the cart of the shopper that the user is watching.
 fn is_step(history: &History, event: &TraceEvent) -> bool {
     history.watched().is_some_and(|watch| watch.is_step(event))
 }

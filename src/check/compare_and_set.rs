@@ -84,8 +84,8 @@ struct Search<'a> {
     /// The orders found so far, as linked lists that share their beginnings. Each link has the previous link's index
     /// and the operation placed after it.
     links: Vec<(Option<usize>, usize)>,
-    /// Each state that the replies so far allow. Its value is an index into `links`: the end of one order that leads to
-    /// that state.
+    /// The states that are consistent with the replies so far. Each maps to an index into `links`, where one order that
+    /// leads to that state ends.
     states: BTreeMap<State, Option<usize>>,
 }
 
@@ -175,9 +175,8 @@ impl Search<'_> {
         Some(next)
     }
 
-    /// Returns true if the search needn't try this write next. That's the case if an equal write is running and must take
-    /// effect no later than this one. It's also the case if the write is unacknowledged and no running operation needs its
-    /// value.
+    /// Returns true if the search needn't try this write next. There are two cases. An equal write is running and must take
+    /// effect no later than this one. Or this write is unacknowledged, and no running operation needs its value.
     fn can_wait(&self, write: usize, placed: &[usize]) -> bool {
         let own = &self.accesses[write];
         let mut others = self.running.iter().filter(|at| **at != write && !placed.contains(at));

@@ -23,8 +23,8 @@ use std::collections::BTreeSet;
 
 pub(crate) const REQUESTS_MAX: usize = 200;
 pub(crate) const CLIENTS_MAX: usize = 32;
-/// The step limit for one model's search. Shrinking a failing history and finding the values for open reads each get
-/// the same limit again.
+/// The step limit for checking one consistency model. Two other searches each get the same limit: shrinking a failing
+/// history, and finding values for reads whose result was left open.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) const STEPS_MAX: usize = 300_000;
 /// The search's step limit on the page, which must judge a history between two frames.
@@ -37,11 +37,11 @@ pub(crate) enum Consistency {
     Linearizable,
     /// There is one legal order for all clients that respects each client's own order (Lamport, 1979).
     Sequential,
-    /// Each client has a legal order of all writes and its own reads that keeps causality (Ahamad and others,
+    /// Each client can explain its reads by some order of all writes. That order must respect causality (Ahamad and others,
     /// 1995). Convergence isn't required.
     Causal,
-    /// Each client has a legal order of all writes and its own reads that keeps every client's own order (Lipton and
-    /// Sandberg, 1988).
+    /// Each client can explain its reads by some order of all writes. That order must keep every client's own order (Lipton
+    /// and Sandberg, 1988).
     Pram,
 }
 
@@ -84,7 +84,7 @@ impl Rung {
     }
 }
 
-/// A typed history with its verdicts.
+/// A history of requests that the user typed, with its verdict for each consistency model.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Judged {
     pub history: TypedHistory,
@@ -103,7 +103,8 @@ impl Judged {
         self.choices.chunk_by(|one, other| one.read == other.read)
     }
 
-    /// Returns the values among `choices` for which the verdict on `model` is `holds`.
+    /// Returns the values that a read could return for the consistency `model` to get the verdict `holds`. Only `choices`
+    /// are considered.
     pub fn values(&self, choices: &[Choice], model: Consistency, holds: Option<bool>) -> Vec<&str> {
         let meant = choices.iter().filter(|it| it.holds[model as usize] == holds);
         meant.map(|it| self.history.value(self.history.requests[it.read].key, it.value)).collect()
@@ -126,7 +127,7 @@ pub(crate) fn judge(requests: &[Request], steps: usize) -> [Rung; 4] {
     rungs
 }
 
-/// A value that a read without a given result might return, and whether each model would then hold.
+/// One possible value for a read whose result was left open, and whether each consistency model would then hold.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Choice {
     pub read: usize,
@@ -161,8 +162,8 @@ pub(crate) fn readable(requests: &[Request], key: usize) -> BTreeSet<usize> {
     written.chain([INITIAL]).collect()
 }
 
-/// Judges each consistency model in turn, strongest first. If a model fails, its verdict lists all requests as clashing;
-/// this function doesn't narrow them down.
+/// Judges each consistency model in turn, strongest first. A failed model's verdict blames all requests; this function
+/// doesn't narrow them down.
 fn climb(requests: &[Request], budgets: &mut [Budget; 4]) -> [Rung; 4] {
     let all = RequestSet::from_iter(0..requests.len()).filter(|at| requests[at].counts());
     let has_times = requests.iter().all(|it| it.span.is_some());

@@ -13,8 +13,8 @@ use std::collections::BTreeMap;
 /// The smallest change in a request's duration that is worth reporting.
 const NOTICEABLE: SimDuration = SimDuration::from_ms(1);
 
-/// The most important difference between the original run and the varied one. Requests have their IDs from the
-/// original, and each pair lists the original first.
+/// The most important difference between the original run and a changed replay of it. Request IDs are those of the original
+/// run. Each pair lists the original first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Contrast {
     /// The first request that ended differently.
@@ -22,7 +22,7 @@ pub(crate) enum Contrast {
         op: OpId,
         answers: [Answer; 2],
     },
-    /// The first read that returned an equal value, but from another write.
+    /// The first read that returned the same value in both runs, but from different writes.
     Version {
         op: OpId,
         is_older: bool,
@@ -37,18 +37,18 @@ pub(crate) enum Contrast {
         op: OpId,
         took: [SimDuration; 2],
     },
-    /// The outcomes of the shop's visits, in each run.
+    /// The simulated shoppers' results in each run.
     Visits(Box<[Totals; 2]>),
     /// Neither run has a request, and this many keys have different replicas.
     Placement(usize),
     Same,
 }
 
-/// A run at its end.
+/// The final state of one of the two runs being compared.
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
     pub ledger: Ledger,
-    /// Maps a request's ID in the original run to its ID in the varied run, for each request whose step the varied run
+    /// Maps request IDs in the original run to those in the changed replay. It covers the requests whose steps the replay
     /// kept. Without this map, requests are paired by client and kind.
     pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
 }

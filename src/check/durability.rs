@@ -91,7 +91,7 @@ struct Survivors<'a> {
     writes: Vec<PossibleWrite<'a>>,
     held: BTreeSet<OpId>,
     holds_initial: bool,
-    /// The dots of the surviving seeded versions.
+    /// The dots (identifying clock entries) of the initial versions that still survive.
     seeds: Vec<Dot>,
     /// Whether a write also replaces every write that was acknowledged before it began.
     by_time: bool,
@@ -130,7 +130,7 @@ impl Survivors<'_> {
         reached
     }
 
-    /// Returns the writes that replace a write that is still stored.
+    /// Returns the writes that supersede some other write which is still stored.
     fn over_held(&self) -> BTreeSet<OpId> {
         let (mut over, mut of_held) = (BTreeSet::new(), BTreeSet::new());
         let mut least: BTreeMap<Actor, u64> = BTreeMap::new();

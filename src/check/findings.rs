@@ -61,7 +61,7 @@ impl Finding {
     }
 }
 
-/// The results for one run's recent replies.
+/// The problems found in one run's recent replies, such as stale reads.
 #[derive(Debug, Default)]
 pub struct Findings {
     /// The branch, key and trace length up to which the findings were last updated.
@@ -71,8 +71,8 @@ pub struct Findings {
 }
 
 impl Findings {
-    /// Returns the last few findings up to the cursor, newest first, each with its request. The result always includes the
-    /// last of the `lost` writes, even if that write is old, because a write can be lost long after its reply.
+    /// Returns the last few findings (such as stale reads) up to the cursor, newest first, each with its request. The last
+    /// of the `lost` writes is always included, however old, because a write can be lost long after its reply.
     pub fn newest(
         &mut self,
         history: &History,

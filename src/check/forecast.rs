@@ -46,8 +46,8 @@ pub(crate) fn forecast(world: &World) -> Forecast {
     if differs { Forecast::OutOfReach } else { Forecast::Agreed }
 }
 
-/// Returns true if anti-entropy is off, and two replicas of the key differ although they reach each other and no hint
-/// waits for either.
+/// Returns true if two replicas of the key need anti-entropy, but it's off. They differ, they can reach each other, and no
+/// hint is waiting for either.
 pub(crate) fn awaits_anti_entropy(world: &World, key: Key) -> bool {
     let cluster = world.cluster();
     if cluster.policy.anti_entropy.is_some() || cluster.policy.has_leaders() || world.is_manual() {

@@ -82,13 +82,13 @@ pub struct Operation {
     /// When the reply arrived, or the client gave up.
     pub completed: Option<Moment>,
     pub outcome: OperationOutcome,
-    /// When the write's context became final, which is no later than when it was coordinated. The coordinator
-    /// may know more than the client: it reads before a delete, and a leader orders each write after the ones
-    /// it has already accepted. A write can't replace one created later.
+    /// When the write's context became final. That's no later than when the write was coordinated. The coordinator can add
+    /// to the client's context: it reads before a delete, and a leader orders each write after those it has already
+    /// accepted. A write can't replace one created later.
     pub made: Moment,
-    /// For a write, the earlier writes that its client or coordinator had read, or that its leader had
-    /// accepted. Indirectly covered writes may be omitted. This isn't derived from the stored vector clock,
-    /// because a reused dot would make a lost write look superseded.
+    /// The earlier writes that this write replaces. Its client or coordinator had read them, or its leader had accepted
+    /// them. Indirectly covered writes may be omitted. This isn't derived from the stored vector clock, because a reused
+    /// dot would make a lost write look superseded.
     pub context: Vec<OperationId>,
 }
 
@@ -105,7 +105,7 @@ pub enum HistoryError {
     OutcomeContradictsCompletion(OperationId),
     /// A sequence number of this operation reaches [`Moment::SEQUENCE_LIMIT`].
     SequenceTooLarge(OperationId),
-    /// This operation's `made` moment is before its invocation or after its acknowledgment.
+    /// This operation's `made` field is earlier than its invocation, or later than its acknowledgment.
     MadeOutOfTime(OperationId),
     /// A context entry isn't an earlier write, or is a write that was refused.
     NotAnEarlierWrite {
@@ -152,7 +152,7 @@ pub struct KeyHistory {
     operations: Vec<Operation>,
     /// The writes that each read returned, in a store that keeps siblings. `None` if only the reads' values are known.
     returned: Option<BTreeMap<OperationId, Returned<OperationId>>>,
-    /// The value that each conditional write requires. `None` requires that there is none.
+    /// The value that each conditional write expects to find. `None` means that it expects no value.
     conditions: BTreeMap<OperationId, Option<ValueId>>,
     /// Set if the values are rows that merge cell by cell.
     rows: Option<Rows>,

@@ -121,8 +121,8 @@ pub(super) fn order_under(policy: &Policy) -> VersionOrder {
     if policy.has_clocks() { VersionOrder::Causal } else { VersionOrder::LastWriteWins }
 }
 
-/// Returns a key's initial value: the newest one that a `Seed` command stored before the key's first request. Later
-/// seeds count as restored copies. A fill counts as a seed, and reads before the fill are ignored.
+/// Returns a key's initial value: the newest one that a `Seed` command stored before the key's first request. Later seeds
+/// count as restored copies. A `Fill` (a bulk load of keys) counts as a seed, and reads before it are ignored.
 pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     let is_of_key = |command: &Command| match command {
         Command::Invoke(invocation) => invocation.key.as_ref() == key,
@@ -142,7 +142,7 @@ pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     newest.map(|seed| seed.value.clone())
 }
 
-/// Returns the index of the fill command that stored `key`, and the data that it stored there.
+/// Returns the index of the `Fill` command (a bulk load of keys) that stored `key`, and the data that it stored.
 fn fill_of(commands: &[Logged], key: &str) -> Option<(usize, Seed)> {
     let (cart, mut filled) = (fill::number(key)?, Filled::default());
     let stores = |logged: &Logged| {
@@ -210,8 +210,8 @@ fn operation(
     }
 }
 
-/// Returns a read that models the last attempt of a conditional write, if the condition failed on a retry. The checkers see
-/// such a request as two operations: a write with an unknown outcome for the earlier attempt, and this read.
+/// Models a conditional write whose condition failed on a retry. The checkers see it as two operations: a write with an
+/// unknown outcome for the earlier attempt, and a read for the last one. Returns that read.
 fn read_of_retry(op: &OpRecord, values: &mut Values) -> Option<Operation> {
     (op.has_failed_condition() && op.is_write()).then(|| Operation {
         id: OperationId(op.op.with_attempt(1).0),
@@ -259,7 +259,7 @@ fn moment((at, event): (SimTime, u32)) -> Moment {
     Moment { at, sequence: u64::from(event) }
 }
 
-/// The writes that survive in a copy or hint, on nodes that are up or may restart.
+/// The writes that still exist in some copy or hint. Only nodes that are up or may restart count.
 pub(super) struct Held {
     /// The IDs of the surviving writes. Seeded versions appear as [`OperationId::INITIAL`].
     pub writes: BTreeSet<OperationId>,

@@ -29,7 +29,7 @@ pub enum Judgement {
     Undecided,
 }
 
-/// Whether a history is linearizable, with a witness.
+/// Whether a history is linearizable, with an order of its operations as evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Linearizability {
     pub judgement: Judgement,
@@ -90,7 +90,7 @@ pub(super) enum Access {
     Read(usize),
 }
 
-/// Which write a read got its value from, as far as the rules of a regular register determine that.
+/// The write that a read got its value from, if the rules of a regular register determine one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attribution {
     /// No write could have produced the value, so the read can't be linearized.
@@ -134,8 +134,8 @@ impl Replies {
         Self { in_order, attribution, possible }
     }
 
-    /// Returns true if no read's value could have come from more than one write. Only the reads before the first impossible
-    /// read are checked.
+    /// Returns true if each read's value matches at most one write. The check stops at the first read whose value no write
+    /// could have produced.
     fn are_attributed(&self) -> bool {
         self.in_order[..self.possible].iter().all(|event| match *event {
             Access::Read(read) => self.attribution[read] != Attribution::Ambiguous,

@@ -24,7 +24,7 @@ pub fn members(ring: &Ring) -> BTreeSet<NodeId> {
     ring.tokens().iter().map(|token| token.owner).collect()
 }
 
-/// Returns each member's share of the first `copies` replicas of all keys.
+/// Returns each member's share of all stored copies, if every key has `copies` replicas.
 pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
     let mut lengths: BTreeMap<NodeId, u128> =
         members(ring).into_iter().map(|node| (node, 0)).gather();

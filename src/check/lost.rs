@@ -55,8 +55,8 @@ pub fn lost_acknowledged_writes(
         .collect()
 }
 
-/// Lists the values that a read returned after an acknowledged delete had replaced every write they could
-/// have come from.
+/// Lists the deleted values that a read returned. A value counts as deleted if an acknowledged delete had replaced every
+/// write that could have produced it.
 pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<ResurrectedDelete> {
     let table = Table::new(history);
     let relation = Supersession::new(history, &table, order);
@@ -83,7 +83,7 @@ pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<Res
     found
 }
 
-/// Returns true if `write` replaced every write that the read could have gotten `content` from.
+/// Returns true if `write` replaced every possible source of the `content` that the read returned.
 pub(super) fn replaces_every_source(
     table: &Table<'_>,
     relation: &Supersession,

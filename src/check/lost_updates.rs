@@ -17,7 +17,7 @@ use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How many recent writes the page checks, so that a step takes no longer in a long run.
+/// How many recent writes the page checks for lost updates. The limit keeps each step fast in a long run.
 const RECENT_WRITES: usize = 64;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub(crate) struct LostUpdate {
     pub event: u32,
 }
 
-/// An item that a put removed from an acknowledged cart, whether or not the put's client had seen the item.
+/// An item that a put removed from an acknowledged cart. It counts even if the put's client had seen the item.
 #[derive(Clone, Copy)]
 struct Dropped<'a> {
     item: &'a Rc<str>,
@@ -112,8 +112,8 @@ fn drops(
     found
 }
 
-/// Returns the put that replaced the acknowledged `write` without having seen it, before trace event `until`. Also returns
-/// the items that this put dropped.
+/// Finds the put that replaced the acknowledged `write` without having seen it. Returns that put and the items it dropped.
+/// Only trace events before `until` count.
 fn skipped<'a>(
     ledger: &'a Ledger,
     write: &'a OpRecord,
@@ -130,7 +130,7 @@ fn has_clock(write: &OpRecord) -> bool {
     write.resolution == Some(Resolution::Siblings)
 }
 
-/// Returns true if last write wins chose the version that a request wrote or read, before trace event `until`.
+/// Returns true if last-write-wins picked the version that `op` wrote or read. Only trace events before `until` count.
 fn went_by_time(op: &OpRecord, until: u32) -> bool {
     let mut read = op.record.iter().flat_map(|it| &it.siblings);
     match op.made {
@@ -160,9 +160,9 @@ fn unseen(
     Some(LostUpdate { put: put.op, write, items, event })
 }
 
-/// Returns true if `put` is an ordinary overwrite of `write` and not a race. That means `write` stored a plain value and
-/// was acknowledged before `put` began, and the last get by the client of `put`, if any, returned that write or a newer
-/// one.
+/// Returns true if `put` is an ordinary overwrite of `write`, not a race. `write` must have stored a plain value, and been
+/// acknowledged before `put` began. If the client read the key before `put`, its last get must have returned `write` or
+/// something newer.
 fn overwrites(ledger: &Ledger, put: &OpRecord, write: &OpRecord) -> bool {
     let is_last_get = |op: &&OpRecord| {
         (op.client, op.key, op.kind) == (put.client, put.key, OpKind::Get)
@@ -192,8 +192,8 @@ fn acknowledged_at(write: &OpRecord) -> Option<u32> {
     write.completed_event.filter(|_| write.is_acknowledged())
 }
 
-/// Returns the trace event by which `put` had replaced the acknowledged `write` on some node, if it did. `by_time`
-/// lists the requests whose version was chosen by timestamp.
+/// Returns the trace event at which `put` counts as having replaced the acknowledged `write` on some node, if it did.
+/// `by_time` lists the requests whose version was chosen by timestamp.
 fn replaced_at(put: &OpRecord, write: &OpRecord, by_time: &[&OpRecord]) -> Option<u32> {
     // A put that had finished before the write began wins only by a wrong timestamp. That's a lost write.
     let is_earlier = acknowledged_at(put).is_some_and(|end| end < write.invoked_event);

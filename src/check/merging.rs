@@ -31,8 +31,8 @@ pub(crate) enum Fault {
     MissingAdd,
     /// The update removed an item, but the item is in the set again.
     ItemBack,
-    /// The update is an increment that was lost. Other attempted increments still keep the counter's total within the
-    /// allowed bounds.
+    /// The update is an increment that was lost. The counter's total is still within the allowed bounds, but only thanks to
+    /// other attempted increments.
     MissingIncrement,
     OutOfBounds {
         total: i64,
@@ -94,7 +94,8 @@ impl<'a> Updates<'a> {
             .filter(move |op| matches!(op.update(), Some(Update::Remove(of)) if **of == *item))
     }
 
-    /// Lists each time that a coordinator applied an add of this item, with the add's request.
+    /// Lists the adds of `item`, each as (request, its execution by a coordinator). An add that was applied twice appears
+    /// twice.
     pub fn adds(self, item: &str) -> impl DoubleEndedIterator<Item = (&'a OpRecord, &'a Run)> {
         let is_add =
             move |op: &&OpRecord| matches!(op.update(), Some(Update::Add(of)) if **of == *item);
@@ -111,8 +112,8 @@ impl<'a> Updates<'a> {
         self.removes(item).rfind(|remove| remove.runs(self.until).any(|run| saw(run, add)))
     }
 
-    /// Returns the last remove of `item` that must have dropped the tag of `add`, among the removes acknowledged before
-    /// trace event `by`.
+    /// Returns the last remove of `item` that must have undone `add` by dropping its tag. Only removes acknowledged before
+    /// trace event `by` count.
     fn promised_remove(self, item: &str, add: &Run, by: u32) -> Option<OpId> {
         let mut removes = self.removes(item).filter(|remove| is_acknowledged(remove, by));
         Some(removes.rfind(|remove| remove.runs(self.until).all(|run| saw(run, add)))?.op)
@@ -161,7 +162,7 @@ impl<'a> Updates<'a> {
         least..=most
     }
 
-    /// Lists what is wrong with `state`, the merge of every copy, in the order of the updates.
+    /// Lists the updates that `state` gets wrong, in their order, each with its fault. `state` is the merge of every copy.
     fn faults(self, state: Option<&'a Crdt>) -> Vec<(OpId, Fault)> {
         let mut faults: Vec<_> = self.missed(state, self.until).collect();
         let (total, bounds) =
@@ -179,7 +180,7 @@ impl<'a> Updates<'a> {
         faults
     }
 
-    /// Returns the fault that an update caused by being applied more than once, if any.
+    /// Returns the error, if any, that results from applying the update `op` more than once.
     pub fn repeat(self, op: &OpRecord, state: &Crdt) -> Option<Fault> {
         match op.update()? {
             Update::Increment(by) => {
@@ -198,8 +199,8 @@ impl<'a> Updates<'a> {
         }
     }
 
-    /// Lists the removes that `state` includes, but whose item is still in the set, newest first. Each comes with a
-    /// surviving tag of the item.
+    /// Lists the removes whose item is still in the set, even though `state` includes them. The newest comes first, and
+    /// each is paired with a surviving tag of its item.
     pub fn survivors(self, state: &Crdt) -> Vec<(&'a OpRecord, Dot)> {
         let mut found: Vec<(&OpRecord, Dot)> = Vec::new();
         for remove in self.all().rev() {
@@ -225,8 +226,8 @@ impl<'a> Updates<'a> {
         found
     }
 
-    /// Returns the counter total that the client of `read` expects. Each increment counts once if it was acknowledged
-    /// before the read began, or if the read saw it and it hasn't failed or timed out.
+    /// Returns the counter total that the client of `read` expects. An increment counts once if it was acknowledged before
+    /// the read began. It also counts if the read saw it, unless it has failed or timed out.
     pub fn expected_total(self, read: &OpRecord) -> i64 {
         let is_expected = |op: &&OpRecord| {
             let has_failed =

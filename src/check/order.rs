@@ -14,7 +14,7 @@ use super::table::{Table, TableWrite};
 use crate::sort::{Gather, Sorted};
 use std::collections::BTreeMap;
 
-/// The rule for when one write may replace another. Both relations are transitive.
+/// The rule for when one write may replace another. Under either rule, replacing is transitive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VersionOrder {
     /// A write replaces the writes its context covers, directly or indirectly.
@@ -92,8 +92,8 @@ impl Supersession {
     }
 }
 
-/// The acknowledged writes in completion order. `reaches[n]` is a bit set of the first `n` of these writes and every write
-/// that they replace.
+/// The acknowledged writes in completion order. `reaches[n]` is a bit set. It holds the first `n` of these writes, and
+/// every write that they replace.
 struct ByTime {
     acknowledged: Vec<(u64, usize)>,
     reaches: Vec<Vec<u64>>,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Returned<Id> {
-    /// The writers of the returned versions, tombstones included.
+    /// The writes that made the returned versions, tombstones included.
     pub versions: Vec<Id>,
     /// The writes that the reply accounts for without returning their versions. For example, "not found" accounts for a
     /// delete.

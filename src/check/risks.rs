@@ -52,7 +52,7 @@ pub(crate) enum RiskAnswer {
     Unknown,
 }
 
-/// The most severe fault that a risk's example needs.
+/// The most severe fault that an example run needs in order to show a risk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
     /// No fault, or only slow messages.
@@ -65,7 +65,8 @@ pub(crate) enum Fault {
     LostDisks,
 }
 
-/// Why the settings allow a risk's example. The numbers in a variant are those that the example was built from.
+/// The reason that the settings allow a risk, such as too few replicas. A variant's numbers come from the example run that
+/// shows the risk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
     /// The request fails even while all nodes are up.
@@ -104,9 +105,9 @@ pub(crate) enum Cause {
     Gap,
     /// The put's quorum and the get's quorum share a replica, but the rule for conflicts lets the older copy win.
     OlderCopyWins,
-    /// A put is saved as a hint, on no replica.
+    /// A put is acknowledged although it's stored only as a hint, and on no replica.
     OnlyHint,
-    /// Answers of "not found" end a get before it hears from a replica that has the put.
+    /// A get ends early on "not found" answers, before it hears from a replica that has the put.
     EarlyNotFound,
     StandIns,
     OtherCenter,
@@ -130,16 +131,17 @@ pub(crate) enum Cause {
 pub(crate) struct Assessment {
     pub risk: Risk,
     pub answer: RiskAnswer,
-    /// The fewest nodes that must be down, or disks that must be lost, for the risk to happen. It's set only if the example
-    /// uses exactly that many.
+    /// The fewest nodes that must be down, or disks that must be lost, for the risk to happen. `None` unless the risk's
+    /// example run uses exactly that many.
     pub count: Option<usize>,
-    /// If the answer is `Yes`, a story that shows the risk. If it's `No`, the best failed attempt to show the risk.
+    /// The setup and steps of an example run. If the answer is `Yes`, it shows the risk. If it's `No`, it's the best failed
+    /// attempt to show the risk.
     pub story: Option<Story>,
 }
 
 impl Assessment {
-    /// Plays the example's story. Returns the resulting run and the position at which the story ends, or `None` if there is
-    /// no story.
+    /// Plays the steps that demonstrate the risk. Returns the resulting run and the position at which the steps end, or
+    /// `None` if there is no example.
     pub fn play(&self) -> Option<(History, Stop)> {
         let (run, played) = self.story.as_ref()?.play(u64::MAX);
         let end = Stop { at: played.ends_at, cursor: run.edge() };
@@ -147,7 +149,8 @@ impl Assessment {
     }
 }
 
-/// The search that answers, for each of the six risks, whether the settings allow it. It can pause between two trial runs.
+/// A search that finds out which of the six `Risk`s, such as a stale read, the settings allow. It can pause between two
+/// trial runs.
 #[derive(Debug)]
 pub(crate) struct Survey {
     roles: Roles,
@@ -171,7 +174,7 @@ impl Survey {
         self.roles.margins
     }
 
-    /// Plays runs until they've taken about this many steps of the simulator.
+    /// Continues the search for risks for about `steps` simulator steps.
     pub fn advance(&mut self, mut steps: u64) {
         while let Some(&risk) = Risk::VARIANTS.get(self.assessments.len()).filter(|_| steps > 0) {
             let search = self.search.get_or_insert_with(|| Search::new(risk, &self.roles));

@@ -11,7 +11,7 @@ use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A row's texts by cell name.
+/// Maps each cell name in a row to the cell's text.
 pub(super) type Row = Rc<BTreeMap<Rc<str>, Rc<str>>>;
 
 pub(super) const fn row(value: &Value) -> Option<&Row> {
@@ -52,8 +52,8 @@ impl Rows {
         self.values.iter().any(|row| row.len() < self.names.len())
     }
 
-    /// Returns the history of the cell `name`, as if the cell were a key. The value ID of each of its texts is the ID of
-    /// the first row that has that text in this cell.
+    /// Returns the history of the cell `name`, as if the cell were a key. Each text in the cell needs a value ID. It takes
+    /// the ID of the first row with that text in this cell.
     fn of_cell(&self, history: &KeyHistory, name: &str) -> Option<KeyHistory> {
         let cell = |value: &ValueId| {
             let text = self.values.get(value.0 as usize)?.get(name)?;
@@ -82,8 +82,8 @@ impl Rows {
         KeyHistory::new(history.initial().as_ref().and_then(cell), operations).ok()
     }
 
-    /// Replaces the verdict's stale reads and session guarantees with those found cell by cell. If rows are partial, it
-    /// replaces the irregular reads too.
+    /// Checks each cell separately, and replaces the verdict's stale reads and session guarantees with the results. If some
+    /// rows lack cells, it also replaces the reads that break regular-register semantics.
     pub fn judge_cells(&self, history: &KeyHistory, verdict: &mut Verdict) {
         let (mut irregular, sessions) = (Vec::new(), &mut verdict.sessions);
         *sessions = super::SessionGuarantees::default();
@@ -160,7 +160,7 @@ impl Rows {
     }
 }
 
-/// A bit that marks a value ID as an expiry. The other bits are the index of the cells that it removes.
+/// A bit that marks a value ID as an expiry. The ID's other bits are an index into the list of expired cell sets.
 const EXPIRY_BIT: u32 = 1 << 31;
 
 /// Adds `found` to `all`, which is sorted by operation ID. Skips a finding if `all` has one about the same operation.

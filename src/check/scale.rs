@@ -15,12 +15,12 @@ use std::rc::Rc;
 
 /// The cluster sizes that are measured.
 pub(crate) const SIZES: [u16; 4] = [3, 6, 9, 12];
-/// A rate passes if this percentage of its visits is saved.
+/// A traffic rate passes if at least this percentage of shoppers get their put acknowledged.
 pub(crate) const SAVED_PERCENT: u32 = 99;
-/// How long a trial's shop is open. A node's queue holds 5% of that time's work, so it overflows at a rate more than 5%
-/// above the nodes' capacity.
+/// How many seconds of traffic each trial of a rate simulates. A node's queue holds 5% of the work of that time. The queue
+/// therefore overflows if the rate is more than 5% above the nodes' capacity.
 pub(crate) const TRIAL_SECONDS: u32 = 5;
-/// How many carts the visits are spread over. With fewer, the busiest node's share would depend on luck.
+/// The number of carts that the simulated shoppers use. With fewer, the busiest node's share would depend on luck.
 pub(crate) const CARTS: u16 = 1_000;
 /// The search ends once the highest rate that passed is within 1/`PRECISION` of the lowest rate that failed.
 const PRECISION: u16 = 25;
@@ -29,7 +29,7 @@ const PRECISION: u16 = 25;
 #[derive(Clone, Debug)]
 pub(crate) struct Candidate {
     pub setup: Setup,
-    /// Whether all visits go to one cart.
+    /// Whether all simulated shoppers use the same cart.
     pub is_hot: bool,
 }
 
@@ -87,12 +87,12 @@ impl Trial {
     }
 }
 
-/// The search for the most visits a second that one candidate cluster can save.
+/// A search for the highest rate, in shoppers per second, that one candidate cluster can serve.
 #[derive(Debug)]
 struct Search {
-    /// The highest rate that passed its trial, in visits a second. Zero if none has passed.
+    /// The highest rate that passed its trial, in shoppers per second. Zero if none has passed.
     passed: u16,
-    /// The lowest rate that failed its trial, in visits a second.
+    /// The lowest rate that failed its trial, in shoppers per second.
     failed: Option<u16>,
     stride: u16,
     trial: Trial,
@@ -122,11 +122,12 @@ impl Search {
     }
 }
 
-/// Measures the highest visit rate of each candidate cluster, one after the other, a few simulation steps at a time.
+/// A measurement of how many shoppers each candidate cluster can serve per second. It tests one cluster at a time, a few
+/// simulation steps per call.
 #[derive(Debug)]
 pub(crate) struct Scaling {
     pub candidates: Vec<Candidate>,
-    /// The most visits a second for each candidate measured so far. Zero if even one a second fails.
+    /// The highest rate that each measured candidate can serve, in shoppers per second. Zero if even one a second fails.
     pub rates: Vec<u16>,
     search: Option<Search>,
 }
@@ -140,7 +141,7 @@ impl Scaling {
         self.rates.len() == self.candidates.len()
     }
 
-    /// Takes at most this many steps of the simulator.
+    /// Continues the measurement for at most `steps` simulator steps.
     pub(crate) fn advance(&mut self, mut steps: u32) {
         while let Some(candidate) = self.candidates.get(self.rates.len()) {
             let search = self.search.get_or_insert_with(|| Search::new(candidate));

@@ -51,11 +51,11 @@ impl PlacedOperations {
     }
 }
 
-/// What the register holds, as that content's number. `None` if no later read returns that content.
+/// The number that stands for the register's current value. `None` if no later read returns that value.
 type Holding = Option<u32>;
 
-/// One candidate state of the search that fits the history so far: the register's value, the running operations already
-/// ordered, and the last entry in the linked list of the operations that led here.
+/// One candidate state of the search that fits the history so far. It holds the register's value and the running operations
+/// that are already ordered. It also points to the end of the linked list of operations that led here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
     holding: Holding,
@@ -81,16 +81,16 @@ pub(super) struct Search<'table> {
     table: &'table Table<'table>,
     replies: &'table Replies,
     step_limit: u32,
-    /// Assigns a number to each distinct content.
+    /// A number for each distinct value of the register.
     numbers: BTreeMap<RegisterContent, u32>,
-    /// For each content of the register, how many replies there are up to and including the last read that returns it.
+    /// For each value of the register, the number of replies up to and including the last read of that value.
     shown_until: Vec<usize>,
     /// Operations that haven't started, in reverse invocation order.
     to_begin: Vec<(u64, Access)>,
     running: Vec<Running>,
     free_slots: Vec<usize>,
-    /// The nodes of the linked lists that hold the configurations' orders. Each is the index of the previous entry, and the
-    /// operation placed after it. Entry 0 is a sentinel.
+    /// The entries of the linked lists that hold each search state's order of operations. Each is (the previous entry's
+    /// index, the operation placed after it). Entry 0 is a sentinel.
     links: Vec<(u32, Access)>,
     configurations: Vec<Configuration>,
 }
@@ -160,8 +160,8 @@ impl<'table> Search<'table> {
         Searched::Ordered(self.order())
     }
 
-    /// Processes the reply at index `answered`. Returns the distinct configurations whose order includes that reply's
-    /// operation. An empty result means that the reply can't be linearized.
+    /// Processes the reply at index `answered`. Returns the distinct search states that have ordered its operation. An
+    /// empty result means that the reply can't be linearized.
     fn take_reply(&mut self, answered: usize) -> Result<Vec<Configuration>, OutOfSteps> {
         let replied = self.replies.in_order[answered];
         let completed = match replied {
@@ -189,8 +189,8 @@ impl<'table> Search<'table> {
         self.shown_until[content as usize] > answered
     }
 
-    /// Drops state that no longer matters after the first `answered` replies. It forgets each register value that no later
-    /// read returns, and each write of such a value that never completes.
+    /// Drops state that no longer matters after the first `answered` replies. It forgets the register values that no later
+    /// read returns. It also forgets writes of those values that never complete.
     fn retire(&mut self, answered: usize) {
         let shown_until = &self.shown_until;
         let is_shown = |content: u32| shown_until[content as usize] > answered;
@@ -246,8 +246,8 @@ impl<'table> Search<'table> {
         Ok(())
     }
 
-    /// Returns every configuration that can be reached by appending running writes to a current configuration's order,
-    /// until that order includes the operation `target`.
+    /// Returns every search state in which the operation `target` has been ordered. It gets them by appending running
+    /// writes to each current state's order until that order includes `target`.
     fn place(
         &mut self,
         target: Running,
@@ -285,8 +285,8 @@ impl<'table> Search<'table> {
         Ok(next)
     }
 
-    /// Appends to the configuration's order, in turn: the running writes that no later read returns, `write` itself, and
-    /// the running reads that return `write`'s value.
+    /// Appends `write` to the order in `configuration`, one state of the search. Before it go the running writes that no
+    /// later read returns. After it go the running reads that return its value.
     fn overwrite(
         &mut self,
         mut configuration: Configuration,
@@ -314,7 +314,8 @@ impl<'table> Search<'table> {
         Ok(configuration)
     }
 
-    /// Appends an operation to a configuration's order. Each call counts toward the step limit.
+    /// Appends an operation to the order in `configuration`, one state of the search. Each call counts toward the step
+    /// limit.
     fn append(
         &mut self,
         configuration: &mut Configuration,
@@ -331,7 +332,7 @@ impl<'table> Search<'table> {
         Ok(())
     }
 
-    /// Returns the order that leads to the first configuration.
+    /// Returns the order of operations that led to the search's first candidate state.
     fn order(&self) -> Vec<Access> {
         let mut order = Vec::new();
         let mut link = self.configurations.first().map_or(0, |configuration| configuration.link);
@@ -345,8 +346,8 @@ impl<'table> Search<'table> {
     }
 }
 
-/// Returns the number that `numbers` assigns to the value that a read returned. Returns `None` for a write, and for a read
-/// that returned siblings or a value that nobody wrote.
+/// Looks up a read's returned value in `numbers`. Returns `None` for a write, and for a read that returned siblings or a
+/// value that nobody wrote.
 fn shown_number(
     table: &Table<'_>,
     numbers: &BTreeMap<RegisterContent, u32>,

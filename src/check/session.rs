@@ -48,7 +48,7 @@ pub struct BackwardRead {
 /// A read that shows a write but misses something the writer had already written or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DetachedWrite {
-    /// The earlier operation, by the client of `write`, whose result `read` misses. It's either that client's own write, or
+    /// An earlier operation by the client of `write`, whose result `read` misses. It's either that client's own write, or
     /// the read through which that client saw the missed write.
     pub before: OperationId,
     /// The write that the read shows. Its client made it after the operation `before`.
@@ -57,8 +57,8 @@ pub struct DetachedWrite {
     pub read: OperationId,
 }
 
-/// The observed violations of each session guarantee. Read your writes and monotonic reads list at most one per read,
-/// and the other two at most one per write.
+/// The observed violations of each session guarantee. "Read your writes" and "monotonic reads" list at most one per read.
+/// The other two guarantees list at most one per write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SessionGuarantees {
     pub read_your_writes: Vec<ForgottenWrite>,
@@ -99,7 +99,7 @@ struct Judge<'table> {
     relation: &'table Supersession,
     order: VersionOrder,
     deletes: Vec<usize>,
-    /// For each write, the reads that returned a value which only that write could have produced.
+    /// For each write, the reads that must have seen it: no other write could have produced their value.
     shown_by: BTreeMap<usize, Vec<usize>>,
 }
 
@@ -192,8 +192,8 @@ impl<'table> Judge<'table> {
         found.writes_follow_reads.extend(detached_from(seen));
     }
 
-    /// Returns the latest of the session's `known` constraints that the read violates, by reflecting none of that
-    /// constraint's writes.
+    /// Returns the latest constraint in `known` that the read violates. A read violates a constraint if it reflects none of
+    /// the constraint's writes.
     fn first_not_reflected<'known>(
         &self,
         read: &Read<'_>,

@@ -25,11 +25,11 @@ use crate::time::SimDuration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A write's interval in the run. Writes are ordered by start time.
+/// When a write began and ended. Writes are ordered by start time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Write<Id> {
     began: u64,
-    /// [`NEVER`] if the write is unacknowledged, since it may take effect at any later time.
+    /// When the write ended. It's [`NEVER`] if the write is unacknowledged, since it may take effect at any later time.
     ended: u64,
     id: Id,
 }
@@ -61,9 +61,9 @@ fn missed_write<Id: Copy + Ord>(
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {
     pub read: OperationId,
-    /// The write that the read missed. It's the newest write completed before the read began. If that write alone doesn't
-    /// make the read stale, it's the newest write whose context covers the returned value. With siblings, it's the newest
-    /// missing write.
+    /// The write that the read missed. Usually it's the newest write that completed before the read began. If that write
+    /// alone doesn't make the read stale, this is instead the newest write whose context covers the returned value. With
+    /// siblings, it's the newest missing write.
     pub missed: OperationId,
 }
 
@@ -135,8 +135,8 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 
-/// Returns the write that `read` missed, given that the read succeeded at trace event `answered`. This check uses only the
-/// ledger, and not the separate rule for the shop's reads.
+/// Returns the write that `read` missed, if any. `answered` is the trace event at which the read succeeded. This check uses
+/// only the ledger, and not the separate rule for the shop's reads.
 pub(crate) fn missed_in_history(
     ledger: &Ledger,
     read: &OpRecord,

@@ -20,13 +20,13 @@ use replay::Replay;
 /// The result of one replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Tally {
-    /// The visits that weren't saved, out of all visits.
+    /// The share of all visits whose put wasn't acknowledged. A visit is one shopper's get, put and reload.
     pub failed: Rate,
-    /// The stale reloads, out of the reloads that succeeded.
+    /// The share of shoppers' successful reloads that were stale. A reload is a get right after the shopper's own put.
     pub stale: Rate,
-    /// The reloads that failed, out of all reloads.
+    /// The share of shoppers' reloads that failed. A reload is a get right after the shopper's own put.
     pub failed_reloads: Rate,
-    /// The visits that were saved and then lost, out of all saved visits.
+    /// The share of shoppers' acknowledged puts whose item was later lost.
     pub lost: Rate,
     pub put: Option<Percentiles>,
     pub get: Option<Percentiles>,
@@ -67,14 +67,15 @@ pub(crate) struct Sweep {
     pub plan: Plan,
     /// One for each finished replay, in the order of [`Plan::settings`].
     pub tallies: Vec<Tally>,
-    /// Each setting's result from a replay in which the last data center is down. Used only with several data centers. A
-    /// setting gets this replay before its ordinary one, whose result is in `tallies`.
+    /// Each setting's result when the run is replayed with the last data center down. Used only with several data centers.
+    /// This replay comes before the setting's ordinary replay, whose result is in `tallies`.
     pub outages: Vec<Tally>,
     replay: Option<Replay>,
 }
 
 impl Sweep {
-    /// Plans the replays of a run. Returns `None` under manual delivery, where the shop can't open.
+    /// Plans the replays of a run. Returns `None` if a script delivers the messages, because simulated shoppers can't run
+    /// then.
     pub fn new(history: &History) -> Option<Self> {
         let plan = (!history.edge_world().is_manual()).then(|| Plan::new(history))?;
         Some(Self { plan, tallies: Vec::new(), outages: Vec::new(), replay: None })
@@ -84,7 +85,7 @@ impl Sweep {
         self.tallies.len() == self.plan.settings.len()
     }
 
-    /// Takes at most `steps` steps of the simulator.
+    /// Continues the replays for at most `steps` simulator steps.
     pub fn advance(&mut self, steps: u32) {
         for _ in 0..steps {
             let Some(setting) = self.plan.settings.get(self.tallies.len()) else { return };

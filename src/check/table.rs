@@ -14,7 +14,7 @@ use super::history::{
 };
 use super::returned::Returned;
 
-/// The completion position of a write that never completes.
+/// Stands in for a write's place in the history's order of events if the write never completes.
 pub(super) const NEVER: u64 = u64::MAX;
 
 /// The initial value's index in the list of writes.
@@ -32,7 +32,7 @@ pub(super) struct TableWrite {
     pub invoked: u64,
     /// When the version was created. A write can only replace writes created earlier.
     pub made: u64,
-    /// The position at which the write was acknowledged, or [`NEVER`] if it wasn't.
+    /// Where the write's acknowledgement comes in the history's order of events, or [`NEVER`] if it wasn't acknowledged.
     pub completed: u64,
 }
 
@@ -73,8 +73,8 @@ impl Read<'_> {
     }
 }
 
-/// An entry in a list of the writes that wrote the same content. It holds one write's index, and the latest completion
-/// position of that write and the writes before it in the list.
+/// An entry in a list of writes with the same content. `write` is one write's index. `latest_completion` is the last point
+/// in the history at which this write or an earlier entry completed.
 #[derive(Clone, Copy, Debug)]
 struct ReadSource {
     write: usize,
@@ -88,8 +88,8 @@ pub(super) struct Table<'history> {
     /// The reads in invocation order.
     pub reads: Vec<Read<'history>>,
     by_content: BTreeMap<RegisterContent, Vec<ReadSource>>,
-    /// One entry for each acknowledged write, in completion order: its completion position, and the index of the
-    /// latest-invoked write completed by then.
+    /// One pair for each acknowledged write, in the order of completion. The first member says where the write completed in
+    /// the history. The second is the index of the write that started last, among those completed by then.
     newest_by_completion: Vec<(u64, usize)>,
 }
 
@@ -120,15 +120,16 @@ impl<'history> Table<'history> {
         Self { writes, reads, by_content, newest_by_completion }
     }
 
-    /// Returns the index of the latest-invoked write among those acknowledged before `position`, or `INITIAL` if there are
-    /// none.
+    /// Looks at the writes acknowledged before `position` in the history, and returns the index of the one that started
+    /// last. Returns `INITIAL` if there are none.
     pub(super) fn newest_complete_before(&self, position: u64) -> usize {
         let complete =
             self.newest_by_completion.partition_point(|&(completed, _)| completed < position);
         self.newest_by_completion[..complete].last().map_or(INITIAL, |&(_, newest)| newest)
     }
 
-    /// Returns the writes of `content` invoked before the read's reply arrived, in invocation order.
+    /// Returns the writes that `read` could have got `content` from, in invocation order. These wrote `content` and began
+    /// before the read's reply arrived.
     pub(super) fn sources(
         &self,
         read: &Read<'_>,
@@ -137,8 +138,8 @@ impl<'history> Table<'history> {
         self.sources_until(read.completed, content).iter().map(|source| source.write)
     }
 
-    /// Returns the indexes of the writes of `content` that `read` could have seen, newest first. It leaves out writes that
-    /// an acknowledged write had overwritten before the read began.
+    /// Returns the indexes of the writes that `read` could have got `content` from, newest first. Leaves out any that an
+    /// acknowledged write had overwritten before the read began.
     pub(super) fn current_sources(
         &self,
         read: &Read<'_>,
@@ -161,7 +162,8 @@ impl<'history> Table<'history> {
     }
 }
 
-/// Converts a sequence number to a position. Position 0 is reserved for the initial value.
+/// Converts an event's sequence number to its position in the table's order, by adding 1. Position 0 is reserved for the
+/// initial value.
 pub(super) const fn position(sequence: u64) -> u64 {
     sequence + 1
 }

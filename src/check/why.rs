@@ -94,7 +94,8 @@ pub struct Inquiry {
 }
 
 impl Inquiry {
-    /// Asks about the run up to its cursor. Returns `None` if the subject doesn't exist at `now`.
+    /// Starts explaining `question` about the run up to its cursor. Returns `None` if the question's subject doesn't exist
+    /// at `now`.
     pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let evidence = Evidence::new(history, now, question)?;
         let mut candidates = Candidates::find(history, &evidence)?;
@@ -111,7 +112,7 @@ impl Inquiry {
         })
     }
 
-    /// Asks `question` about the run, and runs forks until the explanation is complete.
+    /// Returns the complete explanation for `question`. Runs all the forks (replays with one change) that it needs.
     pub fn explain(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let mut inquiry = Self::new(history, now, question)?;
         while inquiry.judge().is_some() {
@@ -120,16 +121,16 @@ impl Inquiry {
         Some(inquiry)
     }
 
-    /// Makes a step of every fact that the trace suggests, without testing any in a fork.
+    /// Turns every fact that the trace suggests into a step of the explanation, without testing any in a replay.
     #[cfg(test)]
     pub(crate) fn unranked(mut self) -> Self {
         self.steps = Some(self.suspects.facts.iter().map(|it| it.step.clone()).collect());
         self
     }
 
-    /// Returns the question being explained, which may differ from the one asked. A question about the reply to a merge
-    /// that restores items becomes a [`Question::Merge`]. A question about a request's delay becomes the
-    /// [`Question::Reply`] for that request.
+    /// Returns the question being explained, which may differ from the one asked. Asking about a merge's reply gives a
+    /// [`Question::Merge`] if the merge brought items back. Asking about a request's delay gives the [`Question::Reply`]
+    /// for that request.
     pub fn question(&self) -> Question {
         self.evidence.question
     }
@@ -174,26 +175,26 @@ impl Inquiry {
         self.steps.as_deref()
     }
 
-    /// Returns the changes worth showing with their results, once all have been tried. Those that change
-    /// the answer come first.
+    /// Returns each change worth showing, paired with the result of replaying it. Yields nothing until all have been tried.
+    /// Changes that lead to a different answer come first.
     pub fn alternatives(&self) -> impl Iterator<Item = (&Change, Option<&Trial>)> {
         let suggestions = if self.is_done() { &self.suggestions[..] } else { &[] };
         let listed = alternatives::listed(suggestions, &self.trials);
         listed.into_iter().map(|trial| (&trial.change, Some(trial)))
     }
 
-    /// Returns the result of a change, if a fork has tried it.
+    /// Returns the result of replaying the run with `change`, if that has been tried.
     pub fn trial(&self, change: &Change) -> Option<&Trial> {
         self.trials.iter().find(|trial| trial.change == *change)
     }
 
-    /// Returns true once the steps and the alternatives are both complete.
+    /// Returns true once the explanation's steps are complete and every suggested alternative has been tried.
     pub fn is_done(&self) -> bool {
         self.steps.is_some() && self.untried_suggestion().is_none()
     }
 
-    /// Records, for use in forks, which items each put in the story adds to its cart or removes. Without this, the forks
-    /// guess those items, as they do for a scenario file.
+    /// Records which cart items each put in `story` adds or removes, for use in forks (replays with one change). Without
+    /// this, the forks guess those items, as they do for a scenario file.
     pub(crate) fn follow_story(&mut self, story: &PlayedStory) {
         for (step, played) in story.iter() {
             if let Some(scripted) = played.command.and_then(|it| self.evidence.script.get_mut(it)) {
@@ -202,13 +203,13 @@ impl Inquiry {
         }
     }
 
-    /// Adds a change to the alternatives.
+    /// Adds `change` to the alternatives that the explanation offers to replay.
     pub fn suggest(&mut self, change: Change) {
         self.suggestions.push(Suggestion::new(change, Listing::Always));
     }
 
-    /// Runs one fork for at most `steps` steps of the simulator. `history` must still be on the
-    /// branch that was asked about; its cursor may have moved.
+    /// Advances the explanation by running one fork (a replay with one change) for at most `steps` simulator steps.
+    /// `history` must still be on the branch that was asked about; its cursor may have moved.
     pub fn advance(&mut self, history: &History, steps: u32) {
         if self.running.is_none() {
             let next = self.judge().or_else(|| self.untried_suggestion().cloned());
@@ -222,7 +223,8 @@ impl Inquiry {
         }
     }
 
-    /// Completes the explanation if the forks so far allow it. Otherwise returns the change to try next.
+    /// Completes the explanation if its forks (replays with one change) have shown enough. Otherwise returns the change to
+    /// try next.
     fn judge(&mut self) -> Option<Change> {
         if self.steps.is_none() {
             let steps = match self.suspects.judge(&self.trials) {
@@ -237,12 +239,13 @@ impl Inquiry {
         None
     }
 
-    /// Returns a follow-up question about a slow request, if this explanation doesn't cover its delay.
+    /// Returns a follow-up question that asks why the request was slow. Returns `None` unless this explanation leaves out a
+    /// delay.
     pub(crate) fn second_question(&self) -> Option<Question> {
         self.untold_delay.map(Question::Delay)
     }
 
-    /// Returns the copy that was read, or that the node in question holds.
+    /// Returns the copy that the question is about: the one that was read, or the one that the node holds.
     pub(crate) fn copy(&self) -> Option<&Record> {
         match self.question() {
             Question::Copy { node, key } => Some(question::held_copy(self.world(), node, key)?),

@@ -41,8 +41,7 @@ impl ZoneCluster {
     }
 }
 
-/// Returns a valid order of the requests in the history's longest linearizable prefix, and how many replies that prefix
-/// has.
+/// Finds the history's longest linearizable prefix. Returns a valid order of its requests, and its number of replies.
 pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access>, usize) {
     let clusters_until = |answered: usize| clusters(table, replies, answered);
     let mut answered = replies.possible;
@@ -64,8 +63,8 @@ pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access
     (ordered.iter().flat_map(events).collect(), answered)
 }
 
-/// Groups each write with the reads that returned it, using only the first `answered` replies. Sorts the groups by the
-/// lower ends of their zones.
+/// Groups each write with the reads that returned it, using only the first `answered` replies. Sorts the groups by where
+/// their zones begin. The module's documentation defines zones.
 fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCluster> {
     let mut of_write: Vec<ZoneCluster> = table
         .writes

@@ -40,7 +40,7 @@ struct Sheet {
     summary: String,
 }
 
-/// Everything that the given paths lead to.
+/// All files and submissions that were found under the paths on the command line.
 #[derive(Default)]
 struct Inputs {
     files: Vec<PathBuf>,

@@ -101,8 +101,8 @@ fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
     Builder::new().prefix(".quorumscope-").make_in(folder_of(path), |it| File::create_new(it))
 }
 
-/// Writes `bytes` to a temporary file and renames it over `path`. Overwrites in place if that fails, as in a read-only
-/// folder or for a mounted file, or if it would change the file's owner, access or links.
+/// Writes `bytes` to a temporary file and renames it over `path`. If that fails, as in a read-only folder or for a mounted
+/// file, overwrites `path` in place. It also does so if renaming would change the file's owner, access or links.
 fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let old = fs::metadata(path).ok();
     let or_overwrite = |error| if old.is_some() { overwrite(path, bytes) } else { Err(error) };

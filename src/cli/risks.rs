@@ -26,7 +26,7 @@ struct ReportedRisk {
     id: &'static str,
     answer: &'static str,
     count: Option<usize>,
-    /// The answer as the page words it, with its fault.
+    /// The page's answer about this risk, including the fault that it takes.
     summary: String,
     reason: String,
     scenario: Option<File>,

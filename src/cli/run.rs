@@ -33,8 +33,8 @@ fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutpu
     Ok(CommandOutput { output: text_report(&source.text, &scenario, &played) + "\n", ..ended })
 }
 
-/// Returns the warnings that the page would show for the link in `source`: that another version made it, or that parts were
-/// left out. Empty if `source` isn't a link.
+/// Returns the page's warnings for the link in `source`. They say that another version of the app made the link, or that
+/// parts were left out. Empty if `source` isn't a link.
 fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
     let Some(ReadLink { link, advice, .. }) = &source.link else { return String::new() };
     let mut diagnostics = Vec::new();

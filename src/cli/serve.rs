@@ -17,7 +17,7 @@ const PAGE: &str = include_str!(concat!(env!("OUT_DIR"), "/quorumscope.html"));
 const USUAL_PORT: u16 = 8321;
 /// The longest fragment to pass to a browser's launcher. Windows limits a command to 8,191 characters.
 const FRAGMENT_BYTES_MAX: usize = 8_000;
-/// The path of a page that redirects the browser to a link that is too long to pass to the browser's launcher.
+/// The path of a redirect page. It sends the browser on to links that are too long for the browser's launcher.
 const FORWARD: &str = "open";
 const REQUEST_BYTES_MAX: u64 = 256 * 1024;
 const IDLE_LIMIT: Duration = Duration::from_secs(60);

@@ -24,7 +24,8 @@ pub(super) struct Source {
     pub text: String,
     /// The link that contained the text, if any.
     pub link: Option<ReadLink>,
-    /// If the input was a story, that story's warnings. `text` is then the scenario made from it.
+    /// The warnings from a story (steps written as plain text), or `None` if the input wasn't one. For a story, `text`
+    /// holds the scenario made from it.
     pub story: Option<Vec<Problem>>,
 }
 
@@ -54,7 +55,8 @@ impl fmt::Display for LoadError {
 }
 
 impl Source {
-    /// Works like [`Self::read_quietly`], and prints a story's warnings.
+    /// Reads the source like [`Self::read_quietly`]. If it's a story (steps written as plain text), also prints its
+    /// warnings.
     pub fn read(argument: &str) -> Result<Self, LoadError> {
         let source = Self::read_quietly(argument)?;
         for warning in source.story.iter().flatten() {
@@ -65,8 +67,8 @@ impl Source {
         Ok(source)
     }
 
-    /// Works like [`Self::read_text`], but if the text is a typed story, plays it and converts it to a scenario. Doesn't
-    /// print the story's warnings.
+    /// Reads the source like [`Self::read_text`]. If the text is a story (steps written as plain text), plays it and
+    /// converts it to a scenario. Doesn't print the story's warnings.
     pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
         let source = Self::read_text(argument)?;
         if source.link.is_some() || !notation::is_meant(&source.text) {

@@ -35,8 +35,8 @@ pub(super) struct Options {
 struct Report {
     at_us: u64,
     headline: Option<Rc<str>>,
-    /// The headline of the last request. Set only if the report explains that request, which it does when `headline` has no
-    /// question to explain.
+    /// The headline of the last request. Set only if `headline` raises no question, so that the report explains this
+    /// request instead.
     last_request: Option<Rc<str>>,
     verdicts: Vec<ReportedFinding>,
     question: Option<Rc<str>>,
@@ -51,7 +51,7 @@ struct Report {
     has_visits: bool,
 }
 
-/// The follow-up question that the page asks about why a request was slow, with its answer in one sentence.
+/// The page's follow-up question about why a request was slow, with its one-sentence answer.
 #[derive(Debug, Serialize)]
 struct Delay {
     question: Rc<str>,

@@ -8,7 +8,7 @@ use super::policy::{Policy, ReadContacts};
 use super::quorum::level::Level;
 use crate::time::SimDuration;
 
-/// The capacity that the page offers, in jobs a second. A job then takes 10 ms, about as long as a message travels.
+/// The node capacity that the page offers, in jobs a second. A job then takes 10 ms, about as long as a message's trip.
 pub(crate) const WATCHABLE: u32 = 100;
 /// How many full queues of jobs a node serves in a second. With 4, a queue holds a quarter of a second's jobs.
 const QUEUES_A_SECOND: u32 = 4;
@@ -50,7 +50,7 @@ pub(crate) fn queue_limit(per_second: u32) -> usize {
 }
 
 impl Cluster {
-    /// Returns a node's jobs a second, or `None` if it's infinitely fast.
+    /// Returns how many jobs a node can serve in a second, or `None` if it's infinitely fast.
     #[inline]
     pub(crate) fn capacity_of(&self, node: NodeId) -> Option<u32> {
         let own = self.capacities.get(&node).copied();
@@ -77,7 +77,7 @@ impl Policy {
         self.request_timeout = self.request_timeout.max(REQUEST_TIMEOUT);
     }
 
-    /// Returns the jobs of a shopper's read, put and reload, if nothing is retried or repaired.
+    /// Returns the number of jobs that one shopper's read, put and reload cause, if nothing is retried or repaired.
     pub(crate) fn jobs_per_visit(&self) -> u32 {
         let quorum = self.quorum;
         let asked = match self.read_contacts {

@@ -226,7 +226,7 @@ impl Row {
             && self.cells.iter().zip(other.cells.iter()).all(is_same)
     }
 
-    /// Returns true if one of `other`'s cells, or its deletion, is still in effect in this row.
+    /// Returns true if this row keeps part of `other`: one of its cells, or its row deletion if that is still in effect.
     #[doc(alias = "retains_part_of")]
     pub fn holds_of(&self, other: &Self) -> bool {
         let is_here = |(name, cell): (&Rc<str>, &Cell)| {

@@ -55,8 +55,8 @@ pub enum Relation {
 /// A vector clock with one entry per actor, sorted by actor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VectorClock {
-    /// Shared, because a put copies its context four times and changes it once. The empty clock is always
-    /// `None`. `Arc` lets callers send clocks to other threads.
+    /// The entries, or `None` for the empty clock. Clones share them, because a put clones its context clock four times but
+    /// changes it only once. `Arc` lets callers send clocks to other threads.
     entries: Option<Arc<[Entry]>>,
 }
 

@@ -104,7 +104,7 @@ pub struct Applied {
 pub(crate) enum Effect {
     /// The dot that the update created: an add's tag, or the new version of an incremented column.
     Made(Dot),
-    /// A remove drops the item's tags that this clock covers.
+    /// The effect of removing an item: drops those tags of the item that this clock covers.
     Removed(Rc<str>, VectorClock),
 }
 
@@ -119,8 +119,8 @@ impl Effect {
     }
 }
 
-/// The state of a set or a counter. Formatted with `{:#}`, two states give the same text only if they're equal. The
-/// trace uses `{}`, which leaves out the columns' clocks.
+/// The state of a set or a counter. The `{:#}` format shows all of it, so only equal states give the same text. The trace
+/// uses `{}`, which leaves out the wall-clock times of a counter's per-actor subtotals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Crdt(State);
 
@@ -171,7 +171,7 @@ impl Crdt {
         Some(Self(State::Counter(self.counter()?.only(actor))))
     }
 
-    /// Returns a leader's counter with the increments after `write` undone, or `None` if there are none.
+    /// Returns a leader's counter as it was right after `write`. Returns `None` if no increments came later.
     pub(crate) fn rewound_to(&self, write: OpId) -> Option<Self> {
         Some(Self(State::Counter(self.counter()?.rewound_to(write)?)))
     }

@@ -9,8 +9,8 @@ use std::rc::Rc;
 /// A data center's index, in the order of the scenario file.
 pub(crate) type CenterId = u8;
 
-/// The client ID that shoppers use to reload their carts from the last data center. Any other client without a listed data
-/// center is in the first one.
+/// The client ID that shoppers use to read their carts back through the last data center. Any other client is in the first
+/// data center, unless the scenario lists one for it.
 pub(crate) const FAR_CLIENT: ClientId = ClientId(u16::MAX);
 
 #[derive(Clone, Debug, PartialEq, Eq)]

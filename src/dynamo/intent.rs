@@ -63,8 +63,9 @@ impl fmt::Display for Condition {
     }
 }
 
-/// The lowest of the eight bits that hold the attempt in a write ID. Named clients' operation IDs fit below those bits.
-/// Shoppers' requests, which have no intents, set the bit above them.
+/// The position of the lowest of the eight bits that hold the attempt number in a write ID. The operation IDs of named
+/// clients, such as Alice, fit below those bits. Shoppers' requests never have an `Intent`, and set the bit above those
+/// eight.
 const ATTEMPT_SHIFT: u32 = 23;
 const ATTEMPT_MASK: u32 = 0xff << ATTEMPT_SHIFT;
 const SHOPPER_BIT: u32 = 1 << 31;

@@ -78,8 +78,8 @@ pub struct ChangeRequest {
 }
 
 impl ChangeRequest {
-    /// Combines two requests. A node that is removed while joining never joins, and its replacement inherits
-    /// the tokens it was going to take over. If both requests replace the same node, the later one wins.
+    /// Combines two requests for a membership change. A node that is removed while joining never joins. Its replacement
+    /// inherits the tokens that it was going to take over. If both requests replace the same node, the later one wins.
     #[must_use]
     pub fn and(self, later: Self) -> Self {
         let gone = |node: &NodeId| later.leaves.contains(node);
@@ -100,7 +100,8 @@ impl ChangeRequest {
     }
 }
 
-/// A function that picks nodes, given a key's primaries on the ring that reads use and on the change's other ring.
+/// A function that picks nodes during a membership change. It gets a key's primaries on the ring that reads use, then those
+/// on the other ring.
 type Found<'a> = dyn Fn(&[NodeId], &[NodeId]) -> Vec<NodeId> + 'a;
 
 impl MembershipView {
@@ -185,8 +186,8 @@ impl MembershipView {
         Some(view.advanced(n))
     }
 
-    /// Returns true if this view has a higher version than `other`, or the same version while its membership change waits
-    /// for fewer nodes.
+    /// Returns true if this view has a higher version than `other`. On a tie, the newer view is the one whose membership
+    /// change waits for fewer nodes.
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let awaited = |view: &Self| view.change.as_ref().map_or(0, |change| change.awaited.len());
         (self.version, awaited(other)) > (other.version, awaited(self))
@@ -247,9 +248,10 @@ impl MembershipView {
         others
     }
 
-    /// Returns the nodes that `node` must stream `key` to, because `node` is losing the key or holds a stray copy. In two
-    /// cases, every replica streams the key. One is to a dead node's successor, because the dead node may have acknowledged
-    /// a write that only one other replica holds. The other is to a new replica of a key that had fewer than N replicas.
+    /// Returns the nodes to which `node` must stream `key`. Usually only a node that is losing the key, or holds a stray
+    /// copy, streams it. But every replica streams it to a dead node's successor, because the dead node may have
+    /// acknowledged a write that only one other replica holds. Every replica also streams it to a new replica, if the key
+    /// had fewer than N.
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
             return Vec::new();
@@ -317,8 +319,9 @@ impl MembershipView {
         })
     }
 
-    /// Calls `of` with the primaries on the ring that reads use and on the change's other ring, once for every token and
-    /// every pinned preference list. Returns the distinct nodes that `of` picks, sorted by id.
+    /// Compares the primaries before and after a membership change, for every token and every pinned preference list. `of`
+    /// gets the primaries on the ring that reads use, then those on the other ring. Returns the distinct nodes that `of`
+    /// picks, sorted by id.
     fn everywhere(&self, n: u8, of: &Found<'_>) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let (read, other) = (&self.ring, &change.other);
@@ -332,9 +335,8 @@ impl MembershipView {
         by_number(found)
     }
 
-    /// Returns true if `node` refuses a write that was sent with the outdated ring `version`, because the node isn't a
-    /// replica of the key on every ring now in use. Otherwise the coordinator would count a copy that readers won't look
-    /// at.
+    /// Returns true if `node` refuses a write sent under the outdated ring `version`. It refuses unless it's a replica of
+    /// the key on every ring now in use. Accepting would let the coordinator count a copy that readers won't look at.
     pub fn refuses_write(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         if version >= self.joint_since() {
             return false;
@@ -348,8 +350,8 @@ impl MembershipView {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }
 
-    /// Returns the ring version at which the nodes that receive writes last changed. Both stages of a membership change
-    /// send writes to the same nodes.
+    /// Returns the latest ring version that changed which nodes receive writes. Both stages of a membership change send
+    /// writes to the same nodes.
     fn joint_since(&self) -> RingVersion {
         match &self.change {
             Some(Change { stage: ChangePhase::HandingOver, .. }) => {

@@ -153,7 +153,8 @@ impl MerkleTree {
     }
 }
 
-/// Returns the leaf for a key. The ring position is already a hash, but some rings don't use all of its bits.
+/// Returns the leaf for a key. It mixes both halves of the key's ring position. The position is already a hash, but some
+/// rings don't use all of its bits.
 fn leaf_of(shape: Shape, key: Key) -> u32 {
     let place = key.position.0;
     let folded = place ^ (place >> 64);

@@ -53,7 +53,7 @@ pub enum RequestBody {
 pub enum ReadsFirst {
     /// No read is needed: the request is a put, a delete with a context, or a deliberately blind delete.
     No,
-    /// A delete without a context. The coordinator reads one first if the policy requires it.
+    /// The request is a delete without a context. The coordinator reads a context first if the policy requires it.
     Yes,
     /// The delete has already read its context.
     Done,
@@ -64,7 +64,7 @@ pub enum ReadsFirst {
 pub enum Part {
     /// The request itself, with no preceding read.
     Request,
-    /// A delete reads its context.
+    /// The first phase of a delete, which reads the key to get a context.
     ReadsFirst,
     /// A delete writes its tombstone after reading the context.
     Writes,
@@ -164,12 +164,12 @@ pub enum Message {
         key: Key,
         replica: Replica,
         purpose: Purpose,
-        /// The copy that was sent, echoed for a hint, a transfer or a catch-up. The original sender may hold a newer
-        /// one by now.
+        /// An echo of the copy that the replica received. Set for a hint, a transfer or a catch-up, because the original
+        /// sender may hold a newer copy by now.
         home: Option<Rc<Record>>,
         /// The latest term that the replica has promised. A leader with an older term can't count this acknowledgement.
         term: Term,
-        /// The number of the client's attempt that the copy includes. It's 0 unless the key's leader distinguishes between
+        /// Which of the client's attempts this copy includes. It's 0 unless the key's leader distinguishes between
         /// attempts.
         attempt: u8,
     },
@@ -260,8 +260,8 @@ pub enum Message {
         /// The sequence number of the `FollowRequest` being answered, if any.
         asked: Option<u32>,
         copies: Vec<(Key, Rc<Record>)>,
-        /// For each key whose copy lists only its latest writes, the first copy of that key that the receiver missed. The
-        /// receiver searches this earlier copy for its own writes.
+        /// The first copy of each key that the receiver missed. A copy lists only its most recent writes, so the receiver
+        /// looks for its own writes in this older one. A key is left out if its current copy still lists all writes.
         first_missed: Vec<(Key, Rc<Record>)>,
     },
     LeaderAnnounceAck {

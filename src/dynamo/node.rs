@@ -94,8 +94,8 @@ struct Env<'a> {
 }
 
 impl Env<'_> {
-    /// Returns true if a timer that fires now ends a wait that lasts until `deadline`. With manual delivery it always does,
-    /// because only the script fires timers.
+    /// Returns true if a timer that fires now has reached `deadline`. With manual delivery it always has, because only the
+    /// script fires timers.
     fn is_due(self, deadline: SimTime) -> bool {
         self.cluster.manual || deadline <= self.now
     }
@@ -126,8 +126,8 @@ pub struct Node {
     /// The number of times the node has started gossiping.
     generation: u32,
     clock: WallClock,
-    /// The write IDs of the conditional puts, serial reads and set or counter updates that reached this node, so that it
-    /// can ignore duplicates. This models TCP, which never delivers a duplicate, not even after a crash.
+    /// The write IDs of some requests that reached this node, so that it can ignore duplicates. It covers conditional puts,
+    /// serial reads, and set or counter updates. This models TCP, which never delivers a duplicate, not even after a crash.
     received: OpSet,
     volatile: Volatile,
 }
@@ -168,9 +168,8 @@ impl Node {
         &self.view
     }
 
-    /// Replaces this node's membership view with `view`, unless the node has a request under way. It's called on the node
-    /// that a client uses to coordinate its own requests. Returns false if the node still has to [learn](Input::Learn) the
-    /// view.
+    /// Replaces this node's membership view with `view`, unless the node has a request under way. It's for the node inside
+    /// a client that coordinates its own requests. Returns false if the node still has to [learn](Input::Learn) the view.
     pub(crate) fn adopt_view_if_idle(&mut self, view: &Rc<MembershipView>) -> bool {
         if self.volatile.work.is_empty() {
             self.view = Rc::clone(view);

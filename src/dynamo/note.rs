@@ -29,7 +29,7 @@ pub enum HintFate {
     Delivered,
     /// Redirected to the current replicas, because the target is no longer one.
     Readdressed,
-    /// Transferred to another node, because its holder left the cluster.
+    /// The hint was transferred to another node, because its holder left the cluster.
     Entrusted,
     /// Discarded by the target, because it expired in flight.
     TooLate,
@@ -248,11 +248,11 @@ pub enum Note {
         leader: NodeId,
         writes: u32,
     },
-    /// The single leader turned semi-sync on or off.
+    /// The leader of a single-leader cluster turned semi-synchronous replication on or off.
     SemiSync {
         is_on: bool,
     },
-    /// The quorum of an in-flight write changed, because semi-sync timed out or an operator set W.
+    /// The quorum of an in-flight write changed, because semi-synchronous replication timed out or an operator set W.
     SettlesFor {
         op: OpId,
         needed: u8,
@@ -295,7 +295,7 @@ pub enum Note {
     },
     /// A follower received a write out of order, and won't apply it until the earlier write arrives.
     Defers {
-        /// The write, unless the leader resent it from its log.
+        /// The request that made the write. `None` if the leader resent the write from its log.
         op: Option<OpId>,
         key: KeyId,
         /// The key of the earlier write that the follower is waiting for.
@@ -326,7 +326,7 @@ pub enum Note {
     /// whose copies differ.
     StreamsLeaves {
         peer: NodeId,
-        /// How many keys are sent although they don't differ.
+        /// The number of keys that are sent even though their copies agree.
         keys: u32,
     },
     /// All differing keys have been repaired.

@@ -53,7 +53,7 @@ pub(crate) fn writer_of(update: &Record) -> Option<OpId> {
     update.siblings.first().map(|version| version.origin)
 }
 
-/// What a replica reports along with its promise.
+/// A replica's earlier Paxos proposals, which it reports along with its promise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Past {
     pub accepted: Option<Proposal>,
@@ -79,8 +79,8 @@ pub struct PaxosMessage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     Prepare,
-    /// The answer to a prepare: a promise with the replica's past proposals, or the higher ballot that it has already
-    /// promised.
+    /// A replica's answer to a prepare. `Ok` is a promise, with its past proposals. `Err` is a higher ballot that it has
+    /// already promised.
     Prepared(Result<Past, Claim>),
     /// Asks a replica for its copy. `clock_us` is the coordinator's wall clock, which decides what has expired.
     Read {

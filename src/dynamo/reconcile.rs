@@ -20,7 +20,7 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// A client's write before it's assigned a dot.
+/// A client's write, before the coordinator gives it a dot (its own entry in the vector clock).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientWrite<'a> {
     pub origin: OpId,
@@ -292,8 +292,8 @@ fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
     with_history_of(mine, theirs, Record::of_row(row))
 }
 
-/// Returns `merged` with the leaders' bookkeeping from two copies of the same term: the term, the applied writes and
-/// the later log position.
+/// Returns `merged` with the leader's bookkeeping from `mine` and `theirs`, which have the same term. It keeps that term,
+/// the applied writes of both, and the later log position.
 fn with_history_of(mine: &Record, theirs: &Record, merged: Record) -> Record {
     let log_position = mine.log_position.max(theirs.log_position);
     Record { term: mine.term, taken: mine.taken_with(theirs), log_position, ..merged }

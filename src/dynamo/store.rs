@@ -38,14 +38,14 @@ pub struct Store {
     /// The latest promised term for each key.
     promised: BTreeMap<KeyId, Term>,
     acceptors: BTreeMap<KeyId, Acceptor>,
-    /// No value expires before this wall-clock time. `None` if nothing expires.
+    /// A lower bound on the wall-clock time of the next expiry. `None` if no value expires.
     expires_at: Option<SimTime>,
     /// The highest log position ever stored. It outlasts a wipe, so that a leader never reuses a position.
     log_end: u64,
 }
 
 impl Store {
-    /// Returns the copy held in the given role, as primary or stand-in.
+    /// Returns a copy of `key`. `replica` selects this node's own copy, or one that it holds as a stand-in.
     pub fn get(&self, key: KeyId, replica: Replica) -> Option<&Rc<Record>> {
         let kept = if replica.is_stand_in() {
             self.hinted.get(&(replica.primary, key))
@@ -61,7 +61,7 @@ impl Store {
         withheld.unwrap_or_else(|| self.get(key, replica))
     }
 
-    /// Overwrites the copy held in the given role.
+    /// Overwrites a copy of `key`. `replica` says whether it's this node's own copy, or one that it holds as a stand-in.
     pub fn put(&mut self, key: Key, replica: Replica, record: Rc<Record>) {
         self.replace(key, replica, record);
     }
@@ -133,7 +133,7 @@ impl Store {
         self.log_end + 1
     }
 
-    /// Returns a wall-clock time before which no value expires, or `None` if nothing expires.
+    /// Returns a lower bound on the wall-clock time of the next expiry, or `None` if no value expires.
     pub fn expires_at(&self) -> Option<SimTime> {
         self.expires_at
     }
@@ -249,8 +249,8 @@ impl Store {
         self.writes_beyond_copies(|key| other.own.get(&key).map(|kept| &kept.record))
     }
 
-    /// Counts the writes that this node's own copies have and some other copies lack. `copy_of` returns the other copy of
-    /// each key.
+    /// Counts the writes that this node has but another set of copies lacks. Only this node's own copies count. `copy_of`
+    /// returns the other set's copy of a key.
     pub fn writes_beyond_copies<'a>(
         &self,
         copy_of: impl Fn(KeyId) -> Option<&'a Rc<Record>>,
@@ -278,8 +278,8 @@ impl Store {
         &mut self.hints
     }
 
-    /// Returns the latest term that this node has promised or seen for a key. It doesn't acknowledge older
-    /// terms.
+    /// Returns the latest leadership term that this node has promised or seen for a key. The node doesn't acknowledge
+    /// writes from older terms.
     pub fn promised(&self, key: KeyId) -> Term {
         self.promised.get(&key).copied().unwrap_or_default()
     }
@@ -325,7 +325,8 @@ impl Store {
         copies.chain(self.hints.iter().map(|hint| hint.target))
     }
 
-    /// Works like [`Self::kept_for`], but lists each target of the coordinator's hints only once.
+    /// Returns the targets of stand-in copies and hints, like [`Self::kept_for`]. A target of the coordinator's hints is
+    /// listed only once.
     pub(crate) fn hint_targets(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.hinted.keys().map(|(primary, _)| *primary).chain(self.hints.targets())
     }

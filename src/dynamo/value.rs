@@ -62,7 +62,7 @@ pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     Cow::Owned(sorted)
 }
 
-/// Orders tombstones first, then text values, carts and rows.
+/// Sorts values by kind: tombstones first, then text values, carts and rows.
 impl Ord for Value {
     fn cmp(&self, other: &Self) -> Ordering {
         let kind = |value: &Self| match value {

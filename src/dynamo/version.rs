@@ -264,9 +264,9 @@ impl Record {
         self.taken = (!taken.is_empty()).then(|| Rc::new(taken));
     }
 
-    /// Drops the oldest clock entries beyond `limit` (section 4.4), from both the record and the new
-    /// version's context. With dots, the siblings' own actors are kept, or no context could ever supersede
-    /// those siblings.
+    /// Drops the oldest clock entries beyond `limit` (section 4.4), from both the record and the new version's context.
+    /// With dotted version vectors, it keeps the entries of the siblings' own writers. Otherwise no context could ever
+    /// supersede those siblings.
     pub fn truncate_clock(&mut self, limit: u16, versioning: Versioning, written_by: OpId) {
         if versioning == Versioning::ClockPerVersion {
             return self.truncate_version(limit, written_by);

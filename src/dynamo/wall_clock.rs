@@ -11,8 +11,8 @@ pub(crate) const PPM: i64 = DAY_US / 1_000_000;
 /// The largest drift, in microseconds a day. The limit ensures that even the slowest clock still moves forward.
 pub(crate) const RATE_MAX: i64 = DAY_US / 2;
 
-/// Converts a drift rate to parts per million, without its sign. Returns `None` if that isn't a whole number, or if the
-/// rate is whole seconds a day.
+/// Converts a drift rate to parts per million, without its sign. Returns `None` if the result isn't a whole number. Also
+/// returns `None` for a whole number of seconds a day.
 pub(crate) fn whole_ppm(us_per_day: i64) -> Option<u64> {
     (us_per_day % PPM == 0 && us_per_day % 1_000_000 != 0)
         .then(|| (us_per_day / PPM).unsigned_abs())
@@ -76,7 +76,7 @@ impl WallClock {
         (-2..2).map(near).find(|at| self.read_us(*at) >= shown_us).unwrap_or(near(2))
     }
 
-    /// Steps the clock, as NTP does. It keeps its rate.
+    /// Sets the clock's offset in one jump, as NTP does. The drift rate stays the same.
     pub const fn with_offset(self, now: SimTime, offset_us: i64) -> Self {
         Self { skew_us: offset_us, drift: Drift { since: now, ..self.drift } }
     }

@@ -5,7 +5,7 @@ use crate::checked::{narrow, saturate};
 use crate::sort::Sorted;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
 
-/// A GIF's usual width in pixels, and its greatest width if the slide had to grow to fit the stage.
+/// A GIF's usual and maximum widths, in pixels. It's wider than usual only if the picture had to grow to fit its contents.
 const WIDTHS: (u16, u16) = (1_280, 1_920);
 /// The palette index of a pixel that didn't change. It's transparent, and comes after the colors.
 const UNCHANGED: u8 = u8::MAX;

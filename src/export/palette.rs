@@ -34,7 +34,7 @@ impl Look {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Color {
     rgb: u32,
-    /// The palette color that this color is a tint of. `percent` says how much of it is mixed in.
+    /// The base color from the palette. This color is `percent` percent of it, mixed into the background.
     hue: u32,
     percent: u32,
 }

@@ -40,7 +40,7 @@ impl SeriesKind {
     }
 }
 
-/// Why a run doesn't make a series.
+/// Why a run can't be exported as a series of pictures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
     NoSteps,
@@ -51,7 +51,7 @@ pub(crate) enum Refusal {
     LongRun,
 }
 
-/// Turns pictures into pixels: with a canvas on the page, and with resvg in the program.
+/// Turns pictures into pixels. The web page uses a canvas, and the command-line program uses resvg.
 pub(crate) trait Rasterizer {
     fn png(&self, picture: &Picture) -> Encoded;
     fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded;
@@ -70,12 +70,12 @@ pub(crate) struct Series {
     style: SlideStyle,
     /// The moment of each picture, in order. Never empty.
     shots: Vec<Shot>,
-    /// The messages that each shot leaves out, by the shot's index. Shots past the end of this list hide none.
+    /// The messages that each picture leaves out, by the picture's index. Pictures past the end of this list hide none.
     hidden: Vec<Vec<FlightId>>,
     skipped: usize,
-    /// How many events the trace has at the first picture.
+    /// The length of the trace at the first picture, in events.
     start: u32,
-    /// The trace event at which a sequence diagram begins.
+    /// The trace event at which an exported sequence diagram begins.
     first_event: u32,
 }
 
@@ -162,7 +162,7 @@ impl Series {
         slide.draw(&view, last.step)
     }
 
-    /// Says how long the series is.
+    /// Describes the length of the series of pictures.
     #[cfg(target_arch = "wasm32")]
     pub fn summary(&self) -> String {
         match self.kind {

@@ -50,8 +50,8 @@ pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
     still(view, style, Part::default()).0
 }
 
-/// Draws a still picture of the stage. Also returns how many requests a sequence diagram leaves out before and after
-/// those that it shows.
+/// Draws a still picture of the cluster. For a sequence diagram, also returns how many requests are left out, as [before,
+/// after] the ones shown.
 pub(super) fn still(view: &View<'_>, style: SlideStyle, part: Part) -> (Picture, [usize; 2]) {
     let mut slide = Slide::new(style, None, part.first);
     slide.make_room(view);
@@ -67,8 +67,8 @@ fn needs_key(view: &View<'_>) -> bool {
     shown.shows_one_key() && has_others && !is_shop && !key.is_empty()
 }
 
-/// Draws moments of one run at 16:9 and without controls, whatever the size of the window. Only a still picture of a
-/// long sequence diagram is wider.
+/// Draws moments of one run as 16:9 slides without controls, whatever the window's size. A slide is wider only if it's a
+/// still picture of a long sequence diagram.
 pub(super) struct Slide {
     cache: SceneCache,
     style: SlideStyle,
@@ -76,13 +76,13 @@ pub(super) struct Slide {
     unit: i32,
     /// The extra room below the stage for tall carts, which hang over the stage's bottom edge however tall the stage is.
     spare: i32,
-    /// A lower bound on the picture's `unit`. It's set if the stage doesn't fit at any slide size, so that the picture
-    /// grows around the stage instead.
+    /// A lower bound on the picture's `unit` of length. It's set if the stage (the cluster's drawing) fits no slide size.
+    /// The picture then grows around the stage.
     outer_unit: i32,
     /// The width beyond 16:9 that a still picture needs for its sequence diagram.
     widening: i32,
     names_key: bool,
-    /// Whether it's an animation, which people watch from afar instead of reading it.
+    /// Whether the slide is an animation. People watch an animation from afar, but read a still picture.
     pub is_film: bool,
 }
 
@@ -105,7 +105,7 @@ impl Slide {
         }
     }
 
-    /// Grows the slide until the moment in `view` fits too, because a slide can't scroll.
+    /// Grows the slide until it can also hold the run at the time in `view`. A slide can't scroll.
     pub fn make_room(&mut self, view: &View<'_>) {
         self.names_key |= needs_key(view);
         let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
@@ -176,7 +176,8 @@ impl Slide {
         self.cache.hide_messages(messages);
     }
 
-    /// Draws the moment in `view` as a slide. `step` is the trace event of the command that the caption names.
+    /// Draws a slide of the run at the time in `view`. `step` is the trace event of the command that is named in the
+    /// caption.
     pub fn draw(&mut self, view: &View<'_>, step: Option<u32>) -> Picture {
         let selection = self.selection(view);
         let scene = self.cache.captioned(&View { selection: &selection, ..*view }, step);
@@ -285,7 +286,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Labels the ring, the links and the partition.
+    /// Labels the ring, the network links and the partition.
     fn tags(&mut self) {
         let Self { out, stage, colors } = self;
         let card = Card::tag(colors);

@@ -26,8 +26,8 @@ const LETTERS: i32 = 130;
 const NAME_LETTERS: i32 = 150;
 /// The greatest width of a lane's name, in ems.
 const NAME_WIDTH_MAX: f32 = 13.0;
-/// The most messages that still get labels, because more labels would hide the arrows. Labels that show a value get
-/// twice this limit.
+/// Messages get labels only if there are at most this many, because more labels would hide the arrows. The limit is doubled
+/// for labels that show a value.
 const LABELED_MAX: usize = 24;
 const LABEL_WIDTH_MAX: f32 = 1_600.0;
 
@@ -104,7 +104,7 @@ struct Drawing<'a> {
     colors: &'static Palette,
     /// The margin for the lanes' names.
     left: i32,
-    /// The last time to draw. `end` is its horizontal position in the lanes.
+    /// The last time to draw. Its horizontal position is in the `end` field.
     until: SimTime,
     end: i32,
     /// The number of messages that still wait for manual delivery.
@@ -130,8 +130,8 @@ impl Drawing<'_> {
         has_room
     }
 
-    /// Tries to put a label on the line from `from` to `to`, and returns true if there was room. The label avoids the
-    /// lanes that the line crosses, the crosses of lost messages, and all messages except `own`.
+    /// Tries to put a label on the line from `from` to `to`, and returns true if there was room. The label avoids lanes,
+    /// the X marks of lost messages, and all messages except `own`.
     fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) -> bool {
         let (at, Timeline { lanes, strokes, .. }) = (self.placer(), self.timeline);
         let along = |part: i32, whole: i32| Point {
@@ -179,8 +179,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Labels the timeline's landmarks in two rows above the lanes. The most severe landmarks are placed first, and those
-    /// that don't fit get no label.
+    /// Labels the timeline's landmarks (notable events) in two rows above the lanes. The most severe are placed first, and
+    /// those that don't fit get no label.
     fn landmarks(&mut self) {
         let at = self.placer();
         let Self { timeline, colors, until, end, .. } = *self;

@@ -23,7 +23,8 @@ pub(crate) struct AnswerKey {
     board: Option<SavedBoard>,
 }
 
-/// A lesson's question, with the world as the lesson's own scripts have left it when the question is asked.
+/// A lesson's question, and the state of the simulation when it's asked. Only the lesson's own scripts have acted on that
+/// state.
 #[derive(Debug)]
 pub(crate) struct Asked {
     /// The number of the question's lesson step, counted from 1.
@@ -74,8 +75,8 @@ impl AnswerKey {
         self.board.is_some()
     }
 
-    /// Checks whether the receipt's moves solve the puzzle. Returns `None` if there is no puzzle or it has
-    /// changed.
+    /// Checks whether the moves in `receipt`, a student's submitted result, solve the puzzle. Returns `None` if there is no
+    /// puzzle or it has changed.
     pub fn is_solved(&self, receipt: &Receipt) -> Option<bool> {
         let puzzle = self.lesson.puzzle().filter(|_| !receipt.has_retired_solution)?;
         let board = self.board.as_ref()?;
@@ -128,7 +129,7 @@ impl SavedBoard {
     }
 }
 
-/// Returns a saved file's fields and its script's steps.
+/// Splits a saved file into (its fields, its script's steps).
 fn split(file: &str) -> Option<(BTreeMap<&str, &RawValue>, Vec<&RawValue>)> {
     let fields: BTreeMap<&str, &RawValue> = serde_json::from_str(file).ok()?;
     let script: &RawValue = fields.get(SCRIPT)?;

@@ -30,7 +30,7 @@ pub(crate) struct SetLesson {
     /// The title of a teacher's own lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own: Option<String>,
-    /// The file of a teacher's own lesson. A hand-in leaves this out, because only the teacher's copy counts.
+    /// The file of a teacher's own lesson. A student's submission leaves this out, because only the teacher's copy counts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) text: Option<String>,
 }
@@ -45,8 +45,8 @@ impl Assignment {
         serde_json::from_str(text).ok().filter(Self::is_valid)
     }
 
-    /// Parses what a teacher enters as the assignment: a text that contains the assignment's link, or the link or file of a
-    /// single lesson.
+    /// Parses the text that a teacher enters as the assignment. It may contain the assignment's link, or be the link or
+    /// file of a single lesson.
     pub(crate) fn meant(text: &str) -> Option<Self> {
         use TeachingPage::{Assignment, Homework, Marks, Print};
         let pages = [Assignment, Homework, Marks, Print].into_iter();
@@ -66,8 +66,8 @@ impl Assignment {
         Self { lessons, ..Self::default() }
     }
 
-    /// Returns false if the assignment exceeds a limit, has a lesson key that could be a path, or has a kind of question
-    /// that this version lacks.
+    /// Returns true if the assignment is within its limits and has only known kinds of question. No lesson's key may look
+    /// like a path.
     pub(crate) fn is_valid(&self) -> bool {
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
         self.lessons.len() <= ASSIGNED_LESSONS_MAX
@@ -76,7 +76,7 @@ impl Assignment {
             && self.practice.values().all(|count| *count <= PRACTICE_QUESTIONS_MAX)
     }
 
-    /// Returns the assignment packed for a link, or an empty string if nothing is set yet.
+    /// Returns the assignment encoded for a URL, or an empty string if nothing is assigned yet.
     pub(crate) fn code(&self) -> String {
         match *self == Self::default() {
             true => String::new(),
@@ -88,7 +88,7 @@ impl Assignment {
         self.lessons.is_empty() && self.practice.is_empty()
     }
 
-    /// Counts the lessons and questions, in words.
+    /// Returns a phrase that says how many lessons and questions the assignment has.
     pub(crate) fn contents(&self) -> String {
         words::contents(self.lessons.len(), self.practice().map(|(_, it)| usize::from(it)).sum())
     }
@@ -101,8 +101,8 @@ impl Assignment {
         Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
     }
 
-    /// Returns true if `outline`, from a hand-in, describes this assignment. Unicode text-direction controls are
-    /// ignored.
+    /// Returns true if `outline`, from a student's submission, describes this assignment. Unicode text-direction controls
+    /// are ignored.
     pub(crate) fn has_outline(&self, outline: &Self) -> bool {
         let title = |lesson: &SetLesson| lesson.own.as_deref().map(without_overrides);
         let is_same = |(set, named): (&SetLesson, &SetLesson)| {
@@ -114,8 +114,8 @@ impl Assignment {
             && self.lessons.iter().zip(&outline.lessons).all(is_same)
     }
 
-    /// Returns the key under which this assignment lists the teacher's lesson `json`, ignoring Unicode text-direction
-    /// controls. An unlisted lesson gets its own key.
+    /// Returns the ID under which this assignment lists the teacher's lesson `json`. Matching ignores Unicode
+    /// text-direction controls. For an unlisted lesson, returns the lesson's own digest.
     pub(crate) fn key_of(&self, json: &str) -> String {
         let key = own_key(json);
         if self.lessons.iter().any(|set| set.key == key) {
@@ -134,7 +134,7 @@ impl Assignment {
         self.lessons.iter().filter(|lesson| lesson.own.is_none()).map(|lesson| &*lesson.key)
     }
 
-    /// Returns each kind of practice question that the assignment includes, with how many questions it sets.
+    /// Returns each kind of practice question in the assignment, with its number of questions.
     pub(crate) fn practice(&self) -> impl Iterator<Item = (PracticeKind, u8)> {
         let counted = PracticeKind::ALL.into_iter().map(|kind| (kind, self.count(kind)));
         counted.filter(|(_, count)| *count > 0)
@@ -187,12 +187,12 @@ impl SetLesson {
     }
 }
 
-/// Returns the key of a teacher's own lesson. It doesn't depend on spaces or on the order of fields.
+/// Returns the digest that identifies a teacher's own lesson. It doesn't depend on spaces or on the order of fields.
 pub(crate) fn own_key(json: &str) -> String {
     digest(&canonical(json))
 }
 
-/// Returns a lesson's key, computed without its Unicode text-direction controls, as release 0.5.0 saved it.
+/// Returns a lesson's identifying digest as release 0.5.0 saved it: without the lesson's Unicode text-direction controls.
 fn bare_key(json: &str) -> String {
     own_key(&without_overrides(&canonical(json)))
 }

@@ -12,8 +12,9 @@ use crate::sort::Gather;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Returns a clock answer's input fields, one per member. If any choice needs another kind of actor, such as a client,
-/// adds all actors of that kind: a single extra field would give the answer away.
+/// Returns the input fields for answering with a vector clock, one per member. A possible answer may need another kind of
+/// actor, such as a client. Then all actors of that kind get a field, because a single extra field would give the answer
+/// away.
 pub(crate) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) -> Vec<ClockEntry> {
     let names = world.names();
     let needed = needed(prediction);

@@ -19,7 +19,7 @@ const NO_MARK: [&str; 5] = ["", "-", "needs grading", "needs marking", "in progr
 pub(crate) struct Gradebook {
     sheet: Sheet,
     roster: Roster,
-    /// The index of the header's row in the sheet. `students` has the indexes of the students' rows.
+    /// The index of the header's row in the sheet.
     header: usize,
     students: Vec<usize>,
 }
@@ -29,7 +29,7 @@ pub(crate) struct Filled {
     pub file: Vec<u8>,
     pub summary: String,
     pub warnings: Vec<String>,
-    /// The hand-ins whose marks aren't in the file, each with the reason.
+    /// The submissions whose marks aren't in the file, each with the reason.
     pub unmatched: Vec<String>,
     /// The students whose cell is unchanged.
     pub unmarked: Vec<String>,
@@ -62,7 +62,7 @@ impl Gradebook {
         Ok(gradebook)
     }
 
-    /// Lists the columns that may take marks, with their indexes.
+    /// Lists the columns in which students' marks may be entered, with their indexes.
     pub fn columns(&self) -> impl Iterator<Item = (usize, &str)> {
         let titles = self.sheet.rows[self.header].cells.iter().map(String::as_str).enumerate();
         // A remark such as "late" looks like a username.
@@ -125,8 +125,8 @@ impl Gradebook {
         Filled { file: self.sheet.with_numbers(column, &numbers), summary, ..filled }
     }
 
-    /// Matches hand-ins to students, and returns the hand-ins for each row of the sheet. Records the rest in `filled`
-    /// as left out.
+    /// Matches students' submissions to the sheet's rows, and returns each row's submissions. Records unmatched ones in
+    /// `filled` as left out.
     fn assign<'a>(
         &self,
         column: usize,
@@ -177,8 +177,8 @@ impl Gradebook {
         first.is_some_and(|row| self.roster.issued(row, Issuer::Moodle).is_some())
     }
 
-    /// Returns the column's maximum mark, if the sheet states it. Each learning system puts the maximum in a different
-    /// place, which doesn't depend on the sheet's language.
+    /// Returns the column's maximum mark, if the sheet states it. Each learning platform has its own place for the maximum,
+    /// the same in every language.
     fn maximum(&self, column: usize) -> Option<&str> {
         let rows = &self.sheet.rows;
         let first = *self.students.first()?;

@@ -72,7 +72,7 @@ impl Content {
         Some(&all.first()?.work.student)
     }
 
-    /// Returns a text for comparing submissions, which is the same only for identical work. It's empty if there is no
+    /// Returns a key for comparing submissions. Two keys are equal only for identical work. The key is empty if there's no
     /// work.
     fn key(&self) -> String {
         match self {
@@ -151,7 +151,7 @@ struct Depth {
     mail_parts: u8,
 }
 
-/// Reads one file that the teacher gave, with everything inside it, within one set of limits.
+/// A reader for one file from the teacher, such as a zip. One set of limits covers the file and everything inside it.
 #[derive(Default)]
 struct Inbox {
     budget: Budget,
@@ -233,9 +233,8 @@ impl Inbox {
     }
 }
 
-/// Returns the sender named in a Canvas-style file name. Returns `None` if the file seems to hold a whole class's work and
-/// no student's name in it matches. That check is needed because an ordinary file name, such as `cs_101_2026_hw1`, has the
-/// same form.
+/// Returns the sender named in a Canvas-style file name. An ordinary name such as `cs_101_2026_hw1` has the same form. So
+/// this returns `None` if the file seems to hold a whole class's work, unless a student named in it matches the sender.
 fn canvas_sender(file: &str, found: &[Submission]) -> Option<Sender> {
     let sender = Sender::in_canvas(file_name(file))?;
     let names_another = |it: &Submission| match it.sender.issuer {

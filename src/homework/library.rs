@@ -35,7 +35,7 @@ impl LoadFailure {
 pub(crate) struct LessonCopy {
     pub text: String,
     pub lesson: Rc<Lesson>,
-    /// The lesson's point to remember. Empty if the lesson has none, or if its wording depends on facts of its run.
+    /// The lesson's takeaway. Empty if the lesson has none, or if its wording depends on the results of its run.
     pub point: String,
 }
 

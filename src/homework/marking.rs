@@ -24,11 +24,12 @@ use std::rc::Rc;
 /// Where the marking got its assignment from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// The teacher gave the assignment.
+    /// The teacher supplied the assignment to mark against.
     Given,
     /// The assignment is the one that most hand-ins name.
     HandIns,
-    /// No assignment is known: students handed in only lesson receipts, and each is marked against its own lesson.
+    /// No assignment is known. Students handed in only their answers to single lessons, and each set is marked against its
+    /// own lesson.
     #[default]
     Receipts,
 }
@@ -38,7 +39,7 @@ pub(crate) struct Marking {
     pub assignment: Assignment,
     pub origin: Origin,
     pile: Pile,
-    /// The title and answer key of each lesson whose key has been computed so far. An entry is `None` if the teacher's copy
+    /// The title and answer key of each lesson, as far as they've been computed. An entry is `None` if the teacher's copy
     /// of that lesson is missing.
     keys: Vec<Option<(String, AnswerKey)>>,
     /// The marks of each file that has been marked so far.
@@ -144,8 +145,8 @@ impl Marking {
         self.rows.push(row);
     }
 
-    /// Marks the first of a file's hand-ins that belongs to this assignment, and writes the marks into `row`. Returns a
-    /// text that identifies the student, to detect duplicates, and a function that words the note on a duplicate.
+    /// Grades the first of `hand_ins` that belongs to this assignment, and writes the marks into `row`. Returns two things
+    /// for reporting duplicates: a text that identifies the student, and a function that writes the note.
     fn mark_hand_in(&self, hand_ins: &[HandIn], row: &mut MarkedRow) -> Option<Duplicate> {
         let ours = hand_ins.iter().find(|it| self.assignment.has_outline(&it.assignment));
         let HandIn { assignment, work } = ours.or(hand_ins.first())?;
@@ -230,14 +231,14 @@ impl Marking {
 /// The function takes the first file's name and returns the note for the duplicate.
 type Duplicate = (String, fn(&str) -> String);
 
-/// Returns the key of the receipt's lesson. If the receipt includes a lesson's file, the key comes from that file, and the
-/// lesson name in the receipt is ignored.
+/// Returns the key of the lesson that `receipt` (a learner's record of answers) is for. If the receipt includes the
+/// lesson's file, the key comes from that file, not from the lesson's name.
 fn lesson_key(receipt: &Receipt, assignment: &Assignment) -> String {
     receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), |text| assignment.key_of(text))
 }
 
-/// Guesses the assignment, and returns it with the source of the guess. It's the assignment that most hand-ins name.
-/// Without hand-ins, it's made up of the built-in lessons that the receipts name.
+/// Guesses the assignment, and returns it with the source of the guess. It's the assignment that most hand-ins name. If
+/// students sent only their answers to single lessons, it's made up of the built-in lessons among those.
 fn guess(files: &[Submission]) -> (Assignment, Origin) {
     let (mut votes, mut lessons) = (BTreeMap::new(), BTreeSet::new());
     for file in files {

@@ -17,7 +17,7 @@ pub(crate) struct Receipt {
     /// The edition of the lesson that the learner saw. `edition` may have been migrated to a newer one since.
     #[serde(skip)]
     pub written_edition: usize,
-    /// The source of a custom lesson.
+    /// The file contents of a custom lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The learner's answers, keyed by step number, starting at 1.
@@ -64,7 +64,8 @@ impl Receipt {
         Some(receipt)
     }
 
-    /// Maps answers to their current step numbers and retires those whose question was removed.
+    /// Updates the saved answers to the lesson's current step numbers. An answer whose question was removed moves to
+    /// `retired`.
     pub(crate) fn migrate(&mut self) {
         self.written_edition = self.edition;
         for (step, answer) in std::mem::take(&mut self.answers) {

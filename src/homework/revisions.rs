@@ -79,8 +79,8 @@ const REWORDED: &[(&str, &str)] = &[
     ("vector-clocks", "04682fa42a99b03a9ce7292258ee3fc3"),
 ];
 
-/// Returns true if `digest` names an earlier file of a built-in lesson that was only reworded, so answers stored for it
-/// still fit.
+/// Returns true if `digest` identifies an earlier file of a built-in lesson that differs only in wording. Answers stored
+/// for that file still fit.
 pub(crate) fn is_reworded(lesson: &str, digest: &str) -> bool {
     REWORDED.contains(&(lesson, digest))
 }

@@ -39,7 +39,7 @@ pub(super) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Returns an id without a leading `#` or apostrophe, or a fraction of zeros. Brightspace writes "#aquill", and
+/// Strips an id of a leading `#` or apostrophe, and of a trailing fraction such as ".00". Brightspace writes "#aquill", and
 /// spreadsheets put an apostrophe before digits that are text.
 fn bare_id(cell: &str) -> &str {
     whole(cell.trim_start_matches(['#', '\'']))
@@ -141,7 +141,7 @@ impl Roster {
         self.clues(row).filter(move |it| it.0 == heading).map(|it| it.2)
     }
 
-    /// Returns true if the row has the guessed id, in a column with the same title as the column that the guess came from.
+    /// Returns true if the row has the guessed `id` in a column with the guess's `title`.
     pub fn confirms(&self, row: &Row, Guess { title, id }: &Guess) -> bool {
         let mut titled = self.clues(row).filter(|it| it.1.title == *title);
         !title.is_empty() && titled.any(|it| bare_id(it.2).eq_ignore_ascii_case(id))
@@ -207,7 +207,8 @@ impl Roster {
         Sender { guesses, is_name_guessed: !own().any(|it| it.0.is_name()), ..sender }
     }
 
-    /// Returns the id that the learning system `issuer` would put in the file paths of this row's student.
+    /// Returns this row's student's id in the learning system `issuer`, such as Moodle. That system puts the id in the
+    /// paths of the student's files.
     pub fn issued<'a>(&self, row: &'a Row, issuer: Issuer) -> Option<&'a str> {
         let record = self.cells(row, Heading::RecordId).next().map(whole);
         match issuer {

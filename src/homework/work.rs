@@ -15,7 +15,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// First answers, by step or question number. `None` means that the student looked the answer up.
+/// The student's first answer to each question, by step or question number. `None` means that the student looked the answer
+/// up.
 pub(crate) type Answers = BTreeMap<usize, Option<Answer>>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,7 +32,7 @@ pub(crate) struct Work {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct LessonWork {
-    /// The edition of the lesson that the step numbers refer to.
+    /// The revision of the lesson at the time of this work. The step numbers refer to that revision.
     pub edition: usize,
     pub answers: Answers,
     pub puzzle: Option<Attempt>,
@@ -53,11 +54,11 @@ pub(crate) struct HandIn {
     pub work: Work,
 }
 
-/// All work on this computer, which several students may share.
+/// All students' homework on this computer. Several students may share one computer.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Binder {
-    /// Who is working on each assignment, by its id.
+    /// Maps each assignment's id to the student who is working on it.
     students: BTreeMap<String, String>,
     /// Each student's work on each assignment, by the assignment's id and the student's name.
     works: BTreeMap<String, Work>,
@@ -91,7 +92,7 @@ fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
 }
 
 impl LessonWork {
-    /// Returns the work as a receipt for the lesson's current edition.
+    /// Returns the work as a receipt (a record of the answers and the solution), updated to the lesson's current revision.
     pub fn receipt(&self, key: &str) -> Receipt {
         let given = self.answers.iter().filter_map(|(step, said)| Some((*step, said.clone()?)));
         let mut receipt = Receipt {
@@ -108,8 +109,8 @@ impl LessonWork {
         receipt
     }
 
-    /// Updates the work to the lesson's current edition. It drops the answers and puzzle attempt that no longer apply,
-    /// so the student can redo them.
+    /// Updates the work to the lesson's current revision. It drops the answers and puzzle attempt that no longer apply, so
+    /// the student can redo them.
     fn migrate(&mut self, key: &str) {
         let moved = |(step, said)| Some((revisions::current_step(key, self.edition, step)?, said));
         self.answers = std::mem::take(&mut self.answers).into_iter().filter_map(moved).collect();

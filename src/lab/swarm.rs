@@ -70,23 +70,23 @@ use std::rc::Rc;
 /// How many simulator steps pass between checks that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
-/// Seeds that repeat the runs of seed 0 onward, with each crash turned into a kill. They have their own range, because
-/// choosing kills at random would change the runs of the pinned seeds.
+/// Seeds for runs in which each crash becomes a kill. Otherwise they repeat the runs of seeds 0, 1, 2 and so on. They have
+/// their own range, because choosing kills at random would change the runs of the pinned seeds.
 pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
 
-/// Seeds that repeat the runs of seed 0 onward, with clocks that drift.
+/// Seeds for runs with drifting clocks. Apart from the drift, they repeat the runs of seeds 0, 1, 2 and so on.
 pub(super) const DRIFT_SEEDS: Range<u64> = 20_000_000_000..26_000_000_000;
-/// Seeds that repeat the runs of seed 0 onward, with clients that contact the replicas directly.
+/// Seeds for runs whose clients contact the replicas directly. Otherwise they repeat the runs of seeds 0, 1, 2 and so on.
 pub(super) const DIRECT_SEEDS: Range<u64> = 30_000_000_000..31_000_000_000;
 /// The factor that converts a random clock offset into a drift rate. Offsets are at most a second, and the factor makes the
 /// drift large enough to show in a run of a few seconds.
 const RATE_PER_OFFSET: i64 = -40_000;
 
-/// A change to a run's randomly drawn commands. The range that the seed is in decides which one applies.
+/// A change to a run's randomly drawn commands. Each variant has its own range of seeds.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Variation {
     None,
-    /// Each crash becomes a kill.
+    /// Each crash becomes a kill, which lets the node's messages in flight still arrive.
     Kills,
     /// Each clock that is set also drifts.
     Drift,
@@ -104,8 +104,8 @@ struct Harness {
     log_order: LogOrder,
     /// The checker for the nodes' queues. Set only in runs with capacities.
     queues: Option<capacity::Queues>,
-    /// The checker for acknowledged writes. `None` in the plainest runs, which have no extra faults and no feature of a
-    /// later seed range.
+    /// The checker for acknowledged writes. It's `None` in the plainest runs: those without extra faults, and without the
+    /// features that higher seed ranges add.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
     /// The original network conditions, restored for the liveness phase.
@@ -140,7 +140,7 @@ pub fn run_further(seed: u64) -> Result<u64, Box<Failure>> {
     run_with(seed, Further::draw(seed))
 }
 
-/// Returns the fingerprint of a seed's run. A pure refactoring of the engine doesn't change it.
+/// Returns the fingerprint (the hash of the trace) of a seed's run. A pure refactoring of the engine doesn't change it.
 pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
     fingerprint(trace_of(seed, further).events())
 }

@@ -84,8 +84,8 @@ pub(super) enum Measure {
     /// The number of nodes that store a write.
     Holders(OpIndex),
     Verdict(Rc<str>, FactWord),
-    /// A node's share of the ring or, without a node, the largest share divided by the mean. If the flag is set, all N
-    /// replicas count.
+    /// The given node's share of the ring. Without a node, it's the largest share divided by the mean. If the flag is true,
+    /// a share counts all N replicas of each key.
     Ring(Option<NodeId>, bool),
     Moved(bool),
     /// A property of the Keys view, and the view's settings to measure it with.

@@ -193,7 +193,7 @@ fn step(
     Some(step.reading_its_keys())
 }
 
-/// Compiles a question's wrong answers. `changed` has the compiled `if` steps of each one.
+/// Compiles a question's wrong answers. `changed` has, for each answer, the compiled steps of its `if` field.
 fn wrong_answers(
     scope: &mut Scope<'_>,
     measure: &super::Measure,

@@ -34,8 +34,7 @@ impl Estimate {
         Self::AsLong(saturate(times))
     }
 
-    /// Estimates how many times its fair share a node's `load` is, rounded to a whole number. The fair share is `all /
-    /// nodes`.
+    /// Returns a node's `load` as a multiple of its fair share, rounded to a whole number. The fair share is `all / nodes`.
     pub(super) fn times(load: usize, all: usize, nodes: usize) -> Self {
         match load {
             0 => Self::None,

@@ -51,8 +51,8 @@ fn choice(scope: &mut Scope<'_>, given: KeysShown, place: &Place<'_>) -> KeysCho
 }
 
 impl Lesson {
-    /// Returns what the Keys view shows for the step at index `part`. The puzzle and the ending get the default, which
-    /// shows the run itself.
+    /// Returns the Keys view's settings for the step at index `part`, before or after it has played. The puzzle and the
+    /// ending get the default, which shows the run itself.
     pub(crate) fn keys(&self, part: usize, has_played: bool) -> KeysChoice {
         let keys = self.steps.get(part).map(|step| step.keys);
         keys.map(|keys| if has_played { keys.after } else { keys.before }).unwrap_or_default()
@@ -60,8 +60,8 @@ impl Lesson {
 }
 
 impl Step {
-    /// Tells each of the step's texts, and its measure, which state of the Keys view to describe: the one before the
-    /// step plays, or the one after.
+    /// Links the step's texts and its question to a state of the Keys view. Each describes the view either before the step
+    /// plays, or after.
     pub(super) fn reading_its_keys(mut self) -> Self {
         let StepKeys { before, after } = self.keys;
         self.say.iter_mut().chain(&mut self.note).for_each(|text| text.read_keys(before));
@@ -201,7 +201,7 @@ fn total(loads: &BTreeSet<(usize, NodeId)>) -> usize {
     loads.iter().map(|(load, _)| load).sum()
 }
 
-/// Returns each node once for every key that it gains.
+/// Lists the nodes that gain keys. A node appears once for each key that it gains.
 fn gainers(placed: &Placed<'_>) -> impl Iterator<Item = NodeId> {
     (0..placed.keys.len()).flat_map(|at| placed.gainers(at))
 }

@@ -36,7 +36,7 @@ pub struct Choice {
     pub because: Option<Text>,
 }
 
-/// A wrong answer that is not offered.
+/// A wrong answer that was left out of a question's options.
 #[derive(Clone, Debug)]
 pub(super) struct LeftOut {
     /// The wrong answer's index in the question's `others`.

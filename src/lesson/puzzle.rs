@@ -29,7 +29,7 @@ pub struct Missing {
     pub told: Option<String>,
     /// The expectation's index in the puzzle's list.
     pub(crate) index: usize,
-    /// Whether `told` is the feedback on a specific mistake that this attempt made.
+    /// True if the `told` field holds feedback on a specific mistake in this attempt.
     pub(crate) is_mistake: bool,
 }
 
@@ -131,14 +131,14 @@ impl Puzzle {
         !self.expect.trial_scripts(0).is_empty()
     }
 
-    /// Returns the steps that [`Self::judge`] plays in copies of the run at `moment`.
+    /// Returns the puzzle's tests. [`Self::judge`] plays each test's steps in a copy of the run at `moment`.
     pub(crate) fn test_cases(&self, moment: &Moment<'_>) -> Vec<TestCase> {
         let scripts = self.expect.trial_scripts(moment.operations().len()).into_iter().enumerate();
         let title = |at: usize| self.tests.get(at).map(|title| title.fill(moment));
         scripts.map(|(at, (index, script))| TestCase { index, title: title(at), script }).collect()
     }
 
-    /// Returns the first limit that a test puts on latency.
+    /// Returns the first latency limit in the puzzle's tests.
     pub(crate) fn latency_goal(&self) -> Option<LatencyGoal> {
         let mut limits = self.expect.tried_visits().flat_map(|it| {
             [
@@ -191,7 +191,7 @@ impl Lesson {
     }
 }
 
-/// Returns the command's kind of move, or `None` for script-only commands.
+/// Returns the kind of puzzle move that the command is, or `None` if only scripts can give it.
 pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
     Some(match command {
         Command::Invoke(invocation) => match &invocation.operation {

@@ -7,7 +7,7 @@ use crate::scenario::{self, Moment, Performance, Script};
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-/// A lesson's run, its current time and the operations that the file has started.
+/// A lesson's simulation, with its current time and the requests that the lesson's file has started.
 #[derive(Debug)]
 pub struct LessonRun {
     pub history: History,

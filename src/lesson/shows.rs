@@ -12,9 +12,9 @@ impl Lesson {
         self.steps.iter().any(|step| step.shows.is_some())
     }
 
-    /// Returns true if the picture shows the concept `word` in the lesson's part at index `part`. If the lesson has no
-    /// `shows` lists, it depends on the lesson's source. A lesson from the catalog shows a term once its prose has used it,
-    /// while a teacher's own lesson may assume that terms are known from class.
+    /// Returns true if the picture shows the concept `word` in the lesson's part at index `part`. The lesson's `shows`
+    /// lists decide, if it has any. Otherwise a lesson from the catalog shows a term once its text has used it. A teacher's
+    /// own lesson may assume that students know the terms from class.
     pub(crate) fn shows(&self, word: ShowWord, part: usize, is_in_catalog: bool) -> bool {
         if part >= self.steps.len() && self.puzzle.iter().any(|it| it.shows.contains(&word)) {
             return true;

@@ -19,8 +19,8 @@ pub(crate) struct Stop {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DecidingMessage {
     pub id: FlightId,
-    /// The moment to show the message: when it's lost, or else halfway through the part of its flight that the step
-    /// plays.
+    /// When to show the message. That's when it's lost, or else halfway through its flight. Only the flight time within the
+    /// lesson's step counts.
     pub at: SimTime,
 }
 
@@ -34,7 +34,8 @@ impl Stop {
         }
     }
 
-    /// Plays `script` in a copy of the run, and returns the message that this stop describes, if there is one.
+    /// Finds the message at which a lesson's playback should pause, by playing `script` in a copy of the run. Returns
+    /// `None` if no message fits this `Stop`.
     pub fn find(
         &self,
         lesson: &Lesson,

@@ -31,8 +31,8 @@ enum Part {
     Replicas(Rc<str>),
     Siblings(Rc<str>),
     Keys(KeysFact, KeysChoice),
-    /// A fact about the shop's traffic. The number says which opening of the shop: 0 is the latest, 1 the one before
-    /// it, and so on.
+    /// A fact about the shop's traffic. The shop can open several times, and the number picks one: 0 is the latest, 1 the
+    /// one before it, and so on.
     Traffic(TrafficFact, usize),
 }
 
@@ -251,7 +251,8 @@ fn sentences(text: &str) -> usize {
     ends.count()
 }
 
-/// Returns true if a punctuation mark ends a sentence, given the text `before` it and the text `behind` it.
+/// Returns true if a punctuation mark ends a sentence. `before` is the text before the mark, and `behind` is the text after
+/// it.
 fn is_end(before: &str, behind: &str) -> bool {
     let word = before.rsplit([' ', '(']).next().expect_or_default();
     // A placeholder can start a sentence.

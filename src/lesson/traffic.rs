@@ -9,7 +9,8 @@ use crate::sim::traffic::{Percentiles, Totals};
 use crate::time::SimDuration;
 use serde_json::Value;
 
-/// Shares of visits are rounded to multiples of `1 / PARTS`. A few hundred visits can't support a finer guess.
+/// Sets the rounding of shares of shoppers' visits: they're multiples of `1 / PARTS`. A few hundred visits can't support a
+/// finer guess.
 const PARTS: usize = 10;
 
 pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
@@ -33,7 +34,7 @@ pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
     })
 }
 
-/// Returns an error message if the run lacks the visits needed to answer a question about `word`.
+/// Returns an error message if the run lacks the shopper traffic needed to answer a question about `word`.
 pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str> {
     let both = |of: fn(&Totals) -> Option<Percentiles>| {
         of(&run.history().visits_of_opening(0))
@@ -82,7 +83,7 @@ pub(super) enum TrafficFact {
     Put,
     Get,
     PutP99,
-    /// How many visits are saved when the same run plays on a cluster with one leader.
+    /// How many shoppers' puts are acknowledged when the same run plays on a cluster with one leader.
     LeaderSaved,
 }
 
@@ -94,8 +95,8 @@ impl TrafficFact {
         })
     }
 
-    /// Formats this fact for the visits of one period in which the shop was open. `back` picks the period: 0 is the latest,
-    /// 1 the one before it, and so on.
+    /// Formats this fact for one period of shopper traffic. `back` picks the period: 0 is the latest, 1 the one before it,
+    /// and so on.
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
         let totals = run.history().visits_of_opening(back);
         let in_ms = |latency: Option<SimDuration>| match latency {

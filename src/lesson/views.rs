@@ -67,8 +67,8 @@ impl Lesson {
         }
     }
 
-    /// Returns the history of reads and writes that the step at index `part` asks about, if the lesson's file spells
-    /// one out.
+    /// Returns the history of reads and writes for the question in step `part`. Returns `None` unless the lesson's file
+    /// spells one out.
     pub(crate) fn typed_history(&self, part: usize) -> Option<Rc<Judged>> {
         self.history_measure(part)?.typed.clone()
     }
@@ -101,7 +101,7 @@ impl Lesson {
             .filter(|_| self.view(part) == StageView::Load)
     }
 
-    /// Returns true if the step at index `part` plays no script and asks how the puts' 99th-percentile latency changed.
+    /// Returns true if step `part` asks how the 99th-percentile latency of puts changed, and plays no script.
     pub(crate) fn asks_tail(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
         if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
@@ -120,7 +120,7 @@ impl Lesson {
         })
     }
 
-    /// Returns true if the lesson's part at index `part` shows how the same run goes on a cluster with one leader.
+    /// Returns true if the lesson's part at index `part` shows the same run replayed on a single-leader cluster.
     pub(crate) fn shows_leader_replay(&self, part: usize) -> bool {
         self.has_leader_replay && part < self.steps.len() && self.view(part) == StageView::Load
     }

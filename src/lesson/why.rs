@@ -10,8 +10,8 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns true if [`Self::why`] explains this question's answer itself. For a count, a verdict or a comparison, it
-    /// only explains a related request.
+    /// Returns true if [`Self::why`] explains this question's own answer. Returns false for a count, a verdict or a
+    /// comparison, where it only explains a related request.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
             Measure::Operation(..)
@@ -23,8 +23,8 @@ impl Question {
         }
     }
 
-    /// Returns the question that **Why?** explains after this lesson question. If the lesson asks for a count or a
-    /// verdict, the last request is explained.
+    /// Returns what the **Why?** button explains once this lesson question is answered. If the lesson asks for a count or a
+    /// verdict, that's the last request.
     pub fn why(&self, moment: &Moment<'_>) -> Option<why::Question> {
         let history = moment.observed().history();
         let (world, ledger) = (history.world(), Ledger::of(history.trace()));

@@ -17,7 +17,7 @@ pub(crate) enum TeachingPage {
     Homework,
     /// A student's checklist.
     Assignment,
-    /// One student's work, as a receipt.
+    /// The page that shows one student's submitted work.
     HandIn,
     Marks,
     Print,

@@ -16,10 +16,10 @@ pub(super) enum Role {
 pub(super) struct Known {
     nodes: Vec<String>,
     clients: Vec<String>,
-    /// How many of the names in `clients` are listed in the story's setup.
+    /// The number of names in `clients` that the setup lists explicitly.
     listed: usize,
-    /// Each name's role and its index in `nodes` or `clients`. It's stored under both its own spelling and its lower
-    /// case.
+    /// Maps a name to its role and its index in `nodes` or `clients`. Each name has an entry for its own spelling, and one
+    /// in lower case.
     places: BTreeMap<String, (Role, usize)>,
     /// The keys' names as written, by their lower-case form.
     keys: BTreeMap<String, String>,
@@ -80,8 +80,8 @@ impl Known {
             || self.nodes.iter().any(|it| start(it) == start(name))
     }
 
-    /// Returns a new node's name. A name with a single letter is capitalized if the existing nodes' names are all in
-    /// capitals.
+    /// Adapts a new node's name to the existing ones. If they're all in capitals, a name with a single letter is
+    /// capitalized too.
     pub fn like_nodes(&self, name: &str) -> String {
         let is_short = name.chars().filter(|it| it.is_alphabetic()).count() == 1;
         let are_capitals = self.nodes.iter().all(|it| !it.contains(char::is_lowercase));
@@ -89,7 +89,7 @@ impl Known {
     }
 }
 
-/// Splits a pattern into its words, slots and signs.
+/// Splits a step's text pattern into its words, `{placeholders}` and symbols.
 pub(super) fn elements(pattern: &str) -> impl Iterator<Item = &str> {
     let words = pattern.split([' ', ',', ':']).flat_map(|it| it.split_inclusive('}'));
     words.filter(|it| !it.is_empty())
@@ -108,7 +108,7 @@ fn words_at(parts: &[Part], pick: fn(usize) -> bool) -> BTreeSet<String> {
     picked.flat_map(|it| words_of(it.1)).gather()
 }
 
-/// Every word of every form, in lower case.
+/// Every keyword of the plain-text notation for steps, in lower case.
 pub(super) static KEYWORDS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| words_at(&[Part::Start, Part::Request, Part::Detail, Part::Step], |_| true));
 

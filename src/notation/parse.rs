@@ -40,9 +40,10 @@ pub(super) struct Parsed {
     pub removed: Vec<String>,
     pub expected: Vec<String>,
     pub via: Option<Who>,
-    /// The nodes and clients that the step names, with one list for each slot of its form or side of a partition.
+    /// The nodes and clients that the step names. There's one list per placeholder in the sentence pattern, or per side of
+    /// a partition.
     pub names: Vec<Vec<Who>>,
-    /// The step's number: a count, or a duration in microseconds.
+    /// The number given in the step: a count, or a duration in microseconds.
     pub number: Option<i64>,
     /// A request's own quorum settings, each as a letter such as W and a level. A level without a letter is the
     /// request's R or W.
@@ -95,7 +96,8 @@ struct Parser<'a> {
     rest: &'a [Token],
     known: &'a Known,
     parsed: Parsed,
-    /// An error in one of the slots. It's reported only if the rest of the form matches.
+    /// An error in a name or value that fills a placeholder. It's reported only if the rest of the sentence pattern
+    /// matches.
     problem: Option<String>,
 }
 

@@ -18,14 +18,15 @@ use crate::text::notation as words;
 use crate::time::{SimDuration, SimTime};
 use head::Detail;
 
-/// How many times the text is read back and replayed before all remaining steps are written in full detail at once.
+/// The most times that the printer replays its own text to check it. After that, it writes all remaining steps in full
+/// detail at once.
 const REPLAYS_MAX: usize = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ending {
-    /// The printed story plays until the cluster is idle, and has no comments.
+    /// The printed steps run on until the cluster is idle, and have no comments.
     ForEditing,
-    /// The printed story ends when the run does, and has each step's result as a comment.
+    /// The printed steps end when the run does, and each step's result is added as a comment.
     AsPlayed,
 }
 
@@ -87,7 +88,7 @@ pub(crate) fn line_of(step: &Step, names_keys: bool) -> String {
     started(&step.start, &line.text()).trim_start().to_owned()
 }
 
-/// Prints the story of `run` as text. `scenario` provides the story's setup.
+/// Prints the setup and steps of `run` as text. `scenario` provides the setup.
 pub(crate) fn print(
     scenario: &Scenario,
     run: &History,
@@ -216,8 +217,8 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// Finds the request that sent the message which the entry at index `at` acts on, and returns that request's number,
-    /// counted from 1. Returns `None` if it's the last request before the entry.
+    /// Returns the number of the request whose message is the target of entry `at`, counted from 1. Returns `None` if
+    /// that's simply the last request before the entry.
     fn other_request(&self, at: usize) -> Option<usize> {
         let own = self.entries[at].step.target()?.request?;
         let is_request = |it: &&Entry<'_>| !it.is_omitted && it.step.command.request().is_some();
@@ -288,8 +289,8 @@ impl<'a> Printer<'a> {
         lines
     }
 
-    /// Returns the kind of value that the printed story must declare in order to be parsed correctly. If the run has both
-    /// numbers and carts, returns numbers, because a list is parsed as a cart in any story.
+    /// Returns the kind of value that the printed text must declare to be parsed correctly. If the run has both numbers and
+    /// carts, returns numbers, because a list is always parsed as a cart.
     fn values(&self) -> Option<ValueKind> {
         let keys = self.entries.iter().filter_map(|it| it.step.command.request()).map(|it| &it.key);
         let kinds = Vec::from_iter(keys.filter_map(|key| ValueKind::of_key(self.run, key)));
@@ -351,9 +352,9 @@ impl<'a> Printer<'a> {
         (0..count).find(|it| Self::action(self.run, *it) != Self::action(again, *it))
     }
 
-    /// Adds detail to a printed step, because replaying the printed text (`again`) gave a different command at `index` than
-    /// the original run. `culprit` is the index of the entry that produced the replay's command. Returns false if there's
-    /// no more detail to try.
+    /// Adds detail to a printed step that didn't replay correctly. `again` is the replay of the printed text, and it
+    /// differs from the original run at command `index`. `culprit` is the index of the entry that produced the differing
+    /// command. Returns false if there's no more detail to try.
     fn mend_step(
         &mut self,
         index: usize,

@@ -29,7 +29,7 @@ pub(super) enum Given {
 }
 
 impl Given {
-    /// Returns true if a step of a story can change this setting, and false if only the setup can give it.
+    /// Returns true if a step can change this setting during a run. Returns false if only the initial setup can give it.
     pub fn can_change(&self) -> bool {
         let Self::Rule(name, _) = self else { return false };
         let is_fixed = knob(name).is_some_and(Knob::is_fixed);

@@ -62,8 +62,8 @@ pub(super) struct Preamble {
 }
 
 impl Preamble {
-    /// Splits the statements into the preamble and the steps. Steps that give a key its first value may come between
-    /// the settings.
+    /// Splits the statements into the preamble (the title and settings) and the steps. A step that gives a key its initial
+    /// value may appear among the settings.
     pub fn take(all: Vec<Statement>, remarks: &mut Remarks) -> (Self, Vec<Statement>) {
         let (mut preamble, mut steps, mut all) = (Self::default(), Vec::new(), all.into_iter());
         for statement in all.by_ref() {

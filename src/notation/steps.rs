@@ -22,8 +22,8 @@ use crate::time::SimTime;
 use action::Writer;
 use std::rc::Rc;
 
-/// The most times that a typed story may say "the leader". There is a limit because each mention replays the story so far
-/// to find out which node leads.
+/// The most times that typed steps may say "the leader". There is a limit because each mention replays the earlier steps to
+/// find out which node leads.
 const LEADERS_MAX: usize = 16;
 
 pub(super) struct Composer<'a> {
@@ -201,7 +201,7 @@ impl<'a> Composer<'a> {
         writer.step(form)
     }
 
-    /// Returns what the user meant by a line beyond its command, such as the items added to a cart.
+    /// Returns the intent that a line's command doesn't capture, such as which items the user added to a cart.
     fn basis(&self, parsed: &Parsed) -> Basis {
         match parsed.form {
             Some(Form::PutAgain | Form::Add | Form::Remove | Form::AddAndRemove) => {
@@ -218,7 +218,7 @@ impl<'a> Composer<'a> {
         }
     }
 
-    /// Adds the steps for one parsed line of the story. Returns the line's warnings, or its error message.
+    /// Adds the steps for one parsed line of text. Returns the line's warnings, or its error message.
     fn add(&mut self, parsed: &Parsed) -> Result<Vec<String>, String> {
         if self.end.is_some() {
             return Err(words::AFTER_THE_END.to_owned());
@@ -330,8 +330,8 @@ impl<'a> Composer<'a> {
     }
 }
 
-/// Returns true if a typed story may contain the command. It may not contain shop traffic or manual delivery, which set
-/// their own pace. Nor may it name a message by ID, because messages get their IDs only when the story is played.
+/// Returns true if the command is allowed in steps typed as text. Shop traffic and manual delivery aren't, because they set
+/// their own pace. Neither is naming a message by ID, because messages get their IDs only when the steps are played.
 pub(super) fn is_for_story(command: &Command) -> bool {
     command.message().is_none()
         && !matches!(

@@ -9,7 +9,7 @@ use crate::text::notation as words;
 
 /// The most tokens in a line. It's enough for a partition that lists every node and client.
 const TOKENS_MAX: usize = 3 * NODES_MAX as usize;
-/// Words that a colon ends even if no space follows. After any other word, such a colon is part of the word, as in
+/// The words that end at a colon even if no space follows it. In any other word, such a colon is part of the word, as in
 /// `cart:42`.
 const HEADINGS: [&str; 14] = [
     "split",

@@ -11,8 +11,8 @@ use taffy::{
 
 /// A preferred length so large that a block takes all the room available.
 pub(crate) const ALL: i32 = 100_000;
-/// Child blocks share spare room in proportion to how far each is below its preferred length. This is the largest shortfall
-/// that counts.
+/// The most that a child block can claim when spare room is shared. Each child's share is proportional to how far it is
+/// below its preferred length, up to this cap.
 const WANT_MAX: i32 = 2_000;
 
 #[derive(Clone, Copy)]

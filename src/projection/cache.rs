@@ -70,7 +70,7 @@ struct StepPicture {
     picture: Rc<Picture>,
     /// The period from the shown request's start to its time-out. Set only while the request is waiting.
     wait: Option<Range<SimTime>>,
-    /// What the labels of messages may not cover.
+    /// The areas that message labels must not cover.
     obstacles: Vec<Area>,
     prepared: Vec<Prepared>,
     stage: Stage,
@@ -121,8 +121,8 @@ impl SceneCache {
         });
     }
 
-    /// Adds the traffic strip to the scene if the run has a shop. Also sets the headline to the one about the traffic,
-    /// unless the stage shows the History view or a preview of the keys.
+    /// Adds the traffic chart to the scene if the run has simulated shoppers. Also makes the headline describe the traffic,
+    /// unless the page shows the History view or a preview of the keys.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
         if view.history.edge_world().shop().is_some() && self.extras.focus.chart.is_none() {
             let (strip, headline) = self.strip.draw(view.history, view.selection);
@@ -137,8 +137,8 @@ impl SceneCache {
         scene
     }
 
-    /// Builds only a scene's stage. A visitor's first minute needs nothing more, so the panels' code can stay out of
-    /// the part of the page that loads first.
+    /// Builds only the scene's stage (the cluster's picture), without the panels. The first-visit introduction needs
+    /// nothing more, so the panels' code can load later.
     pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
         let step = match self.step.take() {
             Some(step) if step.holds(view) => step,

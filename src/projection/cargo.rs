@@ -44,8 +44,8 @@ pub fn carried(
     few.map(|record| live.values(source, record)).unwrap_or_default()
 }
 
-/// Returns the key's name for a transfer or repair of another key than the `shown` one, in a run with many keys. Its
-/// values would otherwise be mistaken for versions of the shown key.
+/// Returns the name of the key that a transfer or repair carries, if it isn't the `shown` key and the run has many keys.
+/// Without that name, the values would look like versions of the shown key.
 pub(super) fn other_key<'a>(
     world: &'a World,
     message: &Message,
@@ -61,7 +61,7 @@ pub fn whole(values: &[HeldValue]) -> String {
     values.iter().map(page::held).collect::<Vec<_>>().join(carts::BETWEEN_SIBLINGS)
 }
 
-/// Returns the texts that show the values, longest first. Empty if there are no values.
+/// Returns alternative labels for the values that a message carries, longest first. Empty if there are no values.
 pub fn texts(label: &FlightLabel, values: &[HeldValue]) -> Vec<String> {
     let mut bodies = match values {
         [] => return Vec::new(),
@@ -77,7 +77,7 @@ pub fn texts(label: &FlightLabel, values: &[HeldValue]) -> Vec<String> {
     bodies.iter().flat_map(prefixed).collect()
 }
 
-/// Returns the texts for a message's arrow on the timeline, longest first. The last is its plain label.
+/// Returns alternative labels for a message's arrow on the timeline, longest first. The last is the message's plain label.
 pub(crate) fn arrow_texts(index: &TraceIndex, world: &World, envelope: &Envelope) -> Vec<String> {
     let label = label(index, world.names(), envelope);
     let values = carried(index, world, &LiveVersions::default(), (&envelope.message, &label));

@@ -34,7 +34,7 @@ pub struct ClientCards<'a> {
     pub index: &'a TraceIndex,
     pub world: &'a World,
     pub now: SimTime,
-    /// The selected key. `live` has its versions.
+    /// The selected key. Its versions are in the `live` field.
     pub key: KeyId,
     pub live: &'a LiveVersions,
     pub trace: &'a [TraceEvent],
@@ -350,7 +350,8 @@ impl CardText {
         Self { result, why: Vec::new(), carts: Vec::new(), tone, needs_value: false }
     }
 
-    /// Returns a one-line form of the card's text. If there is a single value, it's moved into the result's wording.
+    /// Returns a one-line form of the card's text. If the card has only one value, that value becomes part of the result
+    /// text.
     pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
         if let [only] = &self.carts[..]

@@ -30,13 +30,14 @@ pub(super) fn order_under(policy: &Policy) -> Order {
     }
 }
 
-/// Returns true if the version's dot must be shown apart from its clock. That is needed when the policy uses dots, and a
-/// plain vector clock would include writes that the version's writer never saw.
+/// Returns true if the version's dot (its own write's clock entry) must be shown apart from its clock. That's so if the
+/// policy uses dots, and a plain vector clock would include writes that the writer never saw.
 fn needs_dot(order: Order, version: &Version) -> bool {
     order == Order::Events && !version.is_contiguous()
 }
 
-/// Returns the one clock that a copy's siblings share, if the policy gives them none of their own.
+/// Returns the one clock that a copy's siblings share. Returns `None` if it has no siblings, or if the policy doesn't give
+/// them a shared clock.
 pub(super) fn shared(order: Order, copy: &Record) -> Option<&VectorClock> {
     (order == Order::Clocks && copy.siblings.len() > 1).then_some(&copy.clock)
 }
@@ -64,8 +65,8 @@ pub(super) fn counters(world: &World, of: &VectorClock) -> String {
     page::clock(&clock(world.names(), of))
 }
 
-/// Formats the context that the version's writer had seen. Returns `None` unless a plain vector clock for the version would
-/// include writes that the writer never saw.
+/// Formats the context that the version's writer had seen. It's needed only if a plain vector clock would include writes
+/// that the writer never saw. Otherwise returns `None`.
 pub(super) fn saw(world: &World, order: Order, version: &Version) -> Option<Rc<str>> {
     needs_dot(order, version).then(|| page::saw(&clock(world.names(), version.past())).into())
 }

@@ -13,7 +13,8 @@ use crate::sim::command::Command;
 use crate::text::page::compare::{self as words, Staleness};
 use crate::text::page::{risks, shop};
 
-/// The shares of bad visits, in thousandths, at which a table cell's tint gets one shade deeper.
+/// The thresholds at which a table cell's tint gets one shade deeper. Each is a share of the shoppers' visits that went
+/// wrong, in thousandths.
 const TINTS: [u32; 4] = [0, 10, 100, 300];
 
 pub(crate) fn table(sweep: &Sweep, preset: &str) -> SettingsTable {

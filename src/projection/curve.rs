@@ -66,8 +66,8 @@ impl Curve {
         self.piece(part).at(part * self.steps() - self.index(part) as f64)
     }
 
-    /// Finds the first point that passes `is_meant`, and returns the position of the point before it, as a fraction of the
-    /// way along the curve.
+    /// Finds the first point for which `is_meant` is true. Returns the position of the point before it, as a fraction of
+    /// the curve's length.
     pub fn find(&self, is_meant: &dyn Fn(Point) -> bool) -> Option<f64> {
         let at = self.0.iter().position(|point| is_meant(*point))?;
         Some(at.saturating_sub(1) as f64 / self.steps())

@@ -36,14 +36,15 @@ use std::rc::Rc;
 pub(super) struct Facts {
     /// Indexed by node ID.
     pub nodes: Vec<NodeRow>,
-    /// Indexed by client ID. If the branch has traffic, the shoppers come last.
+    /// The clients, indexed by client ID. Shoppers (the clients that generate background traffic) come last, if this branch
+    /// has any.
     pub clients: Vec<ClientRow>,
     /// The key's replicas, in order of preference.
     pub replicas: Vec<NodeId>,
-    /// The pairs of a partition's sides where the first can't reach the second.
+    /// The blocked directions between a partition's sides, as (from, to).
     pub blocked: Vec<(u16, u16)>,
-    /// The quorum progress of the request that the stage shows. It's set from the request's start until the user's
-    /// first action after it has ended.
+    /// The quorum progress of the request on screen. It's set when the request starts. After the request ends, the user's
+    /// next action clears it.
     pub request: Option<QuorumProgress>,
     /// Whether another client's request ran at the same time as `request`.
     pub has_rival: bool,
@@ -55,17 +56,18 @@ pub(super) struct Facts {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct NodeRow {
-    /// The node's health, side of a partition and status. Its position and marks aren't set yet.
+    /// The node's health, its status, and which side of a partition it's on. The glyph's position and marks aren't set yet.
     pub glyph: NodeGlyph,
     /// The node's own versions of the key, followed by those that it keeps for other nodes.
     pub carts: Vec<StoredCart>,
-    /// The node's answer to the shown get, if that answer counted and the node's copy has changed since.
+    /// What the node answered to the get on screen. Set only if that answer counted, and the node's copy has changed since.
     pub answered: Option<HeldValue>,
-    /// The replicas for which this node keeps a copy of the key, as their stand-in.
+    /// The replicas that this node stands in for. It keeps a copy of the key for each.
     pub keeps_for: Vec<NodeId>,
     /// The replicas for which this node, as a coordinator, holds a hint for the key.
     pub hints_for: Vec<NodeId>,
-    /// The length of the hint window, if the node missed a write of the key because it was away for longer than that.
+    /// The length of the hint window. Set only if the node missed a write of the key because it was away for longer than
+    /// that.
     pub missed_window: Option<SimDuration>,
     /// How many whole days the node was away, if it has just returned and no headline says so.
     pub days_away: Option<u64>,
@@ -83,13 +85,13 @@ pub(super) struct NodeRow {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ClientRow {
-    /// The client's symbol on the stage. Its position and marks aren't set yet.
+    /// The client's symbol in the cluster's picture. Its position and marks aren't set yet.
     pub glyph: ClientGlyph,
     pub text: CardText,
     /// The context that the client's pending put has sent, or else the one that its next put would send.
     pub context: Option<String>,
     pub latest: Option<OpId>,
-    /// The quorum progress of the pending request that the client's card shows. `None` if the stage is already about that
+    /// The quorum progress of the client's pending request, for its card. `None` if the main picture already shows that
     /// request.
     pub waits_for: Option<QuorumProgress>,
 }
@@ -302,8 +304,8 @@ fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> O
     (days > 0 && last_but_one.is_none_or(|it| it.invoked_event < end)).then_some(days)
 }
 
-/// Returns true if the request is still running or is selected, if the last command was a request, or if the user hasn't
-/// acted since the request ended.
+/// Returns true if the request still matters to the picture. That's so while it's running or selected, if the last command
+/// was any request, or if the user hasn't acted since it ended.
 fn is_current(Moment { index, history, selection, .. }: Moment<'_>, op: OpId) -> bool {
     let is_last_command = history.last_done().is_some_and(|it| it.command.request().is_some());
     let Some(end) = index.ledger.get(op).and_then(|it| it.completed_event) else { return true };
@@ -343,8 +345,8 @@ impl NodeRow {
         }
     }
 
-    /// Returns true if the node keeps its versions of the key for different replicas, such as one in its own copy and one
-    /// as a stand-in.
+    /// Returns true if the node holds versions of the key on behalf of several replicas. For example, one is in its own
+    /// copy and it keeps another as a stand-in.
     pub fn has_mixed_carts(&self) -> bool {
         self.carts.windows(2).any(|pair| pair[0].kept_for != pair[1].kept_for)
     }

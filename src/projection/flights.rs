@@ -27,28 +27,28 @@ use std::rc::Rc;
 
 /// How long the cross for a lost message stays visible.
 pub const CROSS: SimDuration = SimDuration::from_ms(15);
-/// The font size of a message's pill. Like `PILL_HEIGHT` and the horizontal `PILL_PADDING`, it's in unscaled CSS
-/// pixels.
+/// The font size of a message's pill (its label), in unscaled CSS pixels. `PILL_HEIGHT` and the horizontal `PILL_PADDING`
+/// use the same unit.
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 23.0;
 const PILL_PADDING: f64 = 6.0;
 const PILL_WEIGHT: u16 = 600;
-/// The maximum width of a message's pill that shows values, in unscaled CSS pixels.
+/// The maximum width of a message's pill (its label) when it shows values, in unscaled CSS pixels.
 const PILL_WIDTH_MAX: f64 = 200.0;
-/// A message's pill gets a longer text only if that text is readable along enough of the route: at least this share of the
-/// distance over which the shortest text is readable.
+/// Decides when a message's label may use a longer text. The longer text must stay readable for at least this share of the
+/// distance that the shortest text does.
 const READABLE_SHARE: f64 = 0.5;
-/// Above this many messages, pills become unreadable.
+/// The most messages that are drawn as labeled pills. With more, the labels become unreadable.
 const PILLS_MAX: usize = 80;
 /// The spacing between held messages on a link, in thousandths of the route's length.
 const QUEUE: u16 = 130;
 /// The last position in a link's queue of held messages. Any further messages are drawn on top of each other there.
 const QUEUE_MAX: u16 = 3;
-/// The grid step used to search for free room for a pill beside its route, in unscaled CSS pixels.
+/// The grid step for finding a free spot for a message's pill (its label) beside its route, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
-/// The most messages for which the presenter view moves overlapping pills aside. With more messages, it shrinks the pills
-/// instead.
+/// The presenter view moves overlapping pills (the labels of messages) aside if there are at most this many messages. With
+/// more, it shrinks the pills.
 const REFUGEES_MAX: usize = 12;
 
 /// A message with its route and label computed.
@@ -63,21 +63,22 @@ pub struct Prepared {
     cargo: Option<Rc<str>>,
     role: FlightRole,
     course: Curve,
-    /// The start and end of the longest part of the route where the message's pill overlaps nothing.
+    /// The start and end of the longest stretch of the route on which the message's label overlaps nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
     /// Whether a lesson has paused playback at this message.
     is_deciding: bool,
-    /// The position beside the route for a message that a lesson has paused at, if the route has no room for its pill.
+    /// A position beside the route for the message's label. It's used when a lesson has paused at this message and the
+    /// route has no room.
     aside: Option<Point>,
-    /// Free positions on and beside the message's route, in the presenter view. If the message's pill would overlap
-    /// something, it moves to one of them instead of shrinking.
+    /// Free positions on and beside the message's route, in the presenter view. If the message's pill (its label) would
+    /// overlap something, it moves to one of them instead of shrinking.
     refuges: Rc<[Point]>,
-    /// How much of the way from sender to recipient `course` covers, in thousandths. It's less than 1,000 if a partition
-    /// stops the message early.
+    /// How far `course` reaches from sender to recipient, in thousandths of the distance. It's less than 1,000 if a
+    /// partition stops the message early.
     way: u16,
-    /// The width and height of the message's pill, in tenths of a CSS pixel.
+    /// The width and height of the message's pill (its label), in tenths of a CSS pixel.
     pill: (i32, i32),
 }
 
@@ -85,7 +86,7 @@ pub(super) struct Preparing<'a> {
     pub index: &'a TraceIndex,
     pub names: &'a Names,
     pub layout: &'a Layout,
-    /// Areas that pills must not cover.
+    /// The areas that message labels must not cover.
     pub obstacles: &'a [Area],
     pub live: &'a LiveVersions,
     pub ways: &'a dyn Ways,
@@ -178,8 +179,8 @@ impl Preparing<'_> {
         }
     }
 
-    /// Sets the text of a message's pill to the longest wording that its route has room for. Also records the part of the
-    /// route where the pill overlaps nothing.
+    /// Sets a message's label to the longest wording that fits on its route. Also records the part of the route where the
+    /// label overlaps nothing.
     fn choose_text(&self, world: &World, shown_key: &str, this: &mut Prepared) {
         let message = (&this.flight.envelope.message, &this.label);
         let texts = if let Some(key) = cargo::other_key(world, message.0, shown_key) {
@@ -212,7 +213,7 @@ impl Preparing<'_> {
         }
     }
 
-    /// Returns the point nearest to the middle of the message's route at which the message's pill covers nothing.
+    /// Finds a spot where the message's pill (its label) covers nothing, as near as possible to the middle of its route.
     fn find_room_beside(&self, this: &Prepared) -> Option<Point> {
         let middle = this.course.at(0.5).point();
         let step = self.layout.units(ASIDE_STEP);
@@ -264,7 +265,7 @@ impl Prepared {
         self.aside.unwrap_or_else(|| self.course.at(self.part(time)).point())
     }
 
-    /// Returns the fraction of its route that the message has traveled at `time`. A held message stops where its pill is
+    /// Returns the fraction of its route that the message has traveled at `time`. A held message stops where its label is
     /// readable.
     fn part(&self, time: SimTime) -> f64 {
         let gone = self.flight.gone_at(time).saturating_sub(self.behind * QUEUE);
@@ -339,12 +340,13 @@ impl Prepared {
     }
 }
 
-/// Returns true if there are too many messages to draw pills.
+/// Returns true if there are too many messages to draw each with a label.
 pub fn is_crowd(flights: &[FlightGlyph]) -> bool {
     flights.len() > PILLS_MAX
 }
 
-/// Moves or shrinks messages that would overlap a disc, a text or another pill. The selected message keeps its pill.
+/// Moves or shrinks messages that would overlap a node's disc, a text or another message's label. The selected message
+/// keeps its label.
 pub fn make_room(
     flights: &mut [FlightGlyph],
     places: &mut [Point],
@@ -397,13 +399,13 @@ pub fn pill_font(layout: &Layout) -> Font {
     Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
 }
 
-/// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
+/// Returns the width and height of a message's pill (its label) with this text, in tenths of a CSS pixel.
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
     (width, tenths(PILL_HEIGHT * layout.scale))
 }
 
-/// Returns the width of an unscaled pill with this text, in tenths of a CSS pixel.
+/// Returns the unscaled width of a message's pill (its label) with this text, in tenths of a CSS pixel.
 #[deprecated(note = "the stage scales its pills; use their sizes from the scene")]
 #[doc(hidden)]
 pub fn pill_width(text: &str) -> i32 {

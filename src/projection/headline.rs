@@ -24,7 +24,8 @@ use crate::sim::world::Health;
 use crate::text::why::Wording;
 use crate::text::{log, page};
 
-/// What headlines are worded from: a run at its cursor, and the key that the stage shows.
+/// The inputs for writing headlines (the text that says what has just happened): a run at its cursor, and the key on
+/// display.
 #[derive(Clone, Copy)]
 pub(crate) struct Headlines<'a> {
     pub index: &'a TraceIndex,

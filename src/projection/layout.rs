@@ -39,7 +39,7 @@ pub struct Layout {
     /// Whether to use the desktop layout: nodes get power buttons where there is room, and a client shows only its name and
     /// result.
     pub is_desk: bool,
-    /// Whether the stage is on a projector.
+    /// Whether the picture is laid out for a projector.
     pub is_large: bool,
     /// Whether the stage is in the presenter view, and has no controls on it.
     pub(crate) presents: bool,
@@ -47,17 +47,18 @@ pub struct Layout {
     pub scale: f64,
     /// Minimum font size, in CSS pixels.
     pub least_letters: f64,
-    /// The discs, by node ID.
+    /// The area of each node's disc, by node ID.
     pub nodes: Vec<Area>,
     /// The area reserved around each node's disc for its carts and its note, by node ID. In views other than the ring, a
     /// node without such an area is drawn as only a disc.
     pub stalls: Vec<Option<Stall>>,
     /// The height reserved for messages to arc above a row of discs. With 0, they go straight from disc to disc.
     pub headroom: i32,
-    /// Whether the discs stand around `center`, with arrows between them.
+    /// Whether the nodes' discs are arranged in a circle around `center`, with arrows between them.
     pub is_circle: bool,
     pub client_form: ClientForm,
-    /// The area of each client's card, indexed by client ID. If the branch has traffic, the shoppers' card comes last.
+    /// The area of each client's card, indexed by client ID. If the run has simulated shoppers, their shared card comes
+    /// last.
     pub clients: Vec<Area>,
     /// The space that the clients leave for the nodes.
     pub region: Area,
@@ -66,7 +67,7 @@ pub struct Layout {
     /// The radius of the ring, measured to the middle of its band.
     pub radius: f64,
     pub thickness: f64,
-    /// The short forms of the nodes' names. They're chosen for the whole branch, so they don't change between steps.
+    /// The short forms of the nodes' names. They're chosen once for the whole run, so they don't change between steps.
     pub(crate) node_names: Rc<ShortNames>,
     pub(crate) client_names: Rc<ShortNames>,
 }
@@ -180,7 +181,7 @@ impl Layout {
         f64::from(tenths) / 10.0 / self.scale
     }
 
-    /// Scales a length in CSS pixels and converts it to tenths.
+    /// Scales a length in CSS pixels, and converts it to tenths of a pixel.
     pub fn units(&self, length: f64) -> i32 {
         tenths(length * self.scale)
     }
@@ -218,7 +219,7 @@ impl From<Point> for PointF {
     }
 }
 
-/// Converts CSS pixels to tenths.
+/// Converts CSS pixels to tenths of a pixel.
 pub fn tenths(length: f64) -> i32 {
     truncate((length * 10.0).round())
 }

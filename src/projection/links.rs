@@ -63,8 +63,8 @@ fn fate(rule: &LinkRule) -> Option<LinkFate> {
     })
 }
 
-/// Returns the marks of a link's label, placed to touch the link's arrow `way`: beside the arrow if there is room, or else
-/// on top of it.
+/// Returns the shapes and text of a link's label. The label touches the link's arrow, `way`. It goes beside the arrow if
+/// there is room, or else on top of it.
 fn word(layout: &Layout, fate: LinkFate, taken: &[Area], way: &Curve) -> Vec<Mark> {
     let (font, text) = (pill_font(layout), page::link_fate(fate));
     let (width, height) = (font.width(text) + layout.units(14.0), layout.units(21.0));

@@ -17,7 +17,8 @@ use crate::text::page::{self, carts};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// How many of a key's recent versions a shortened value must be told apart from. No version graph shows this many.
+/// How many of a key's recent versions are compared when a value is shortened, so that the short forms stay distinct. No
+/// version graph shows this many.
 const ANCESTORS_MAX: usize = 32;
 /// The length in bytes of the longest value that fits on a client's card.
 const SHORT_BYTES_MAX: usize = 16;
@@ -43,7 +44,7 @@ pub struct LiveVersions {
     peers: Rc<[(Rc<str>, usize)]>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
-    /// Whether no version shows its clock, not even a sibling.
+    /// Whether clocks are hidden on all versions, even siblings.
     hides_clocks: bool,
     /// Whether timestamps decided a recent conflict, so that every version shows its timestamp.
     shows_stamps: bool,
@@ -114,8 +115,8 @@ impl LiveVersions {
         }
     }
 
-    /// Adds the values of the key's recent versions to `peers`, if the picture shows those versions. `peers` lists the
-    /// values that a shortened value must be told apart from.
+    /// Adds the values of the key's recent versions to `peers`, if the picture shows those versions. A shortened value must
+    /// stay distinct from every value in `peers`.
     #[must_use]
     pub(crate) fn with_ancestors(self, source: Source<'_>) -> Self {
         let known = source.index.versions.get(&source.key).filter(|_| self.shows_clocks);
@@ -136,8 +137,8 @@ impl LiveVersions {
         Self { hides_clocks, ..self }
     }
 
-    /// Turns timestamps on if they decided a recent conflict. That's the case if a recent write's client hadn't seen
-    /// another client's previous write, or if a write has an earlier timestamp than the previous one.
+    /// Shows timestamps if they decided a recent conflict. It's a conflict if a client wrote without having seen another
+    /// client's previous write. It's also one if a write has an earlier timestamp than the previous write.
     #[must_use]
     pub(crate) fn with_stamps(self, source: Source<'_>, is_wanted: bool) -> Self {
         let Source { index: TraceIndex { ledger, .. }, world, key } = source;
@@ -184,8 +185,8 @@ impl LiveVersions {
         (!text.is_empty()).then(|| text.into())
     }
 
-    /// Returns a copy that keeps only `peers`, the values that a shortened value must be told apart from. On that copy,
-    /// [`Self::bare`] doesn't reorder a row's cells.
+    /// Returns a clone with every field cleared except `peers`, the values that a shortened value must not look like. On
+    /// that clone, [`Self::bare`] doesn't reorder a row's cells.
     pub(crate) fn only_peers(&self) -> Self {
         Self { peers: Rc::clone(&self.peers), ..Self::default() }
     }
@@ -245,7 +246,7 @@ impl LiveVersions {
         value
     }
 
-    /// Formats a version. `has_company` is true if its copy holds others too.
+    /// Formats a version. `has_company` is true if the same copy also holds other versions.
     pub(super) fn value(
         &self,
         source: Source<'_>,
@@ -331,9 +332,8 @@ fn has_close_stamps(index: &TraceIndex, world: &World, key: KeyId) -> bool {
     stamps.windows(2).any(|pair| carts::in_whole_ms(pair[0]) == carts::in_whole_ms(pair[1]))
 }
 
-/// Pairs each sibling with the letter that labels it. Two siblings can have been given the same letter if a replaced
-/// version is live again, which happens while its replacement is on a node that is down. The older sibling then borrows a
-/// free letter.
+/// Pairs each sibling with the letter that labels it. If two siblings have the same letter, the older one borrows a free
+/// letter. That happens when a replaced version is live again, because its replacement is on a node that is down.
 fn lettered(
     siblings: &[Rc<Version>],
     known: &[WrittenVersion],

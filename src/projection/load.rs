@@ -21,10 +21,10 @@ const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;
 /// The shortest period that a load bar averages over. A shorter one would make the bar jump with every job.
 const MEASURED_MS_MIN: u64 = 200;
-/// The hot cart is blamed for a full node if it causes at least `1 / HOT_PART` of the node's jobs.
+/// The hot key gets the blame for a node at capacity if it causes at least `1 / HOT_PART` of the node's jobs.
 const HOT_PART: u32 = 4;
-/// Extra jobs, such as retries, are blamed for an overload only if the visits alone would need at most this percentage
-/// of the capacity.
+/// Extra jobs, such as retries, get the blame for an overload only if the plain traffic needs at most this percentage of
+/// the capacity.
 const NEEDED_PERCENT_MAX: u64 = 90;
 
 pub(crate) fn load(history: &History) -> Load {
@@ -32,8 +32,8 @@ pub(crate) fn load(history: &History) -> Load {
     during(history, seconds.clone(), (seconds.end - seconds.start) * 1_000, is_settled)
 }
 
-/// Returns the load for a lesson's chart. The load is empty if the cluster has changed since the shop's last visits, or if
-/// those visits belong to the lesson's previous step.
+/// Returns the load for a lesson's chart. The load is empty if the cluster has changed since the background traffic
+/// stopped, or if that traffic belongs to the lesson's previous step.
 pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     let is_open = history.world().shop().is_some_and(Shop::is_open);
     let is_current =
@@ -48,7 +48,8 @@ pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     Load { score: (score.saved + score.failed > 0).then_some(score), ..bars }
 }
 
-/// Returns the load since the shop opened. Returns `None` once the shop has had a whole second of visits, or has closed.
+/// Returns the load since background traffic started. Returns `None` once the traffic has run for a whole second, or has
+/// stopped.
 fn since_opening(history: &History) -> Option<Load> {
     let now = history.world().now();
     let last = history.done().iter().rfind(|it| matches!(*it.command, Command::Traffic(_)))?;
@@ -146,8 +147,8 @@ fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool))
     }
 }
 
-/// Returns true if only the hot cart can explain why nodes are at full capacity: no node is slowed, and no jobs were
-/// dropped just before the cart got hot. Dropped jobs would show an earlier overload, which retries can keep going.
+/// Returns true if only the hot key can explain why nodes are at capacity. No node may be slowed, and no jobs may have been
+/// dropped just before the key got hot. Dropped jobs would show an earlier overload, which retries can keep going.
 fn only_hot_key_explains_load(history: &History) -> bool {
     let world = history.world();
     let rates = history.done().iter().rev().filter_map(|logged| match *logged.command {
@@ -160,8 +161,8 @@ fn only_hot_key_explains_load(history: &History) -> bool {
     world.cluster().capacities.is_empty() && before.iter().all(|it| it.dropped == 0)
 }
 
-/// Returns true if the nodes would have capacity to spare if each visit took `usual` jobs and the jobs were spread
-/// evenly.
+/// Returns true if the nodes would have spare capacity under an even load of `usual` jobs per visit. A visit is one
+/// shopper's get, put and reload.
 fn has_room(load: &Load, usual: u32) -> bool {
     let slowest = load.nodes.iter().filter(|it| it.is_member).filter_map(|it| it.capacity).min();
     let seconds = load.seconds.end - load.seconds.start;
@@ -210,8 +211,8 @@ fn bottleneck(
     })
 }
 
-/// Returns a bottleneck if the nodes have enough capacity for the visits, but extra jobs from retries or hinted handoff
-/// keep them full. `usual` is the number of jobs that a visit normally takes.
+/// Returns a bottleneck if only extra jobs, from retries or hinted handoff, keep the nodes at capacity. `usual` is the
+/// normal number of jobs per visit (one shopper's get, put and reload).
 fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
     let [visits, _, failed] = load.visits.map(u64::from);
     let mut members = load.nodes.iter().filter(|it| it.is_member);

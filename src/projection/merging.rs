@@ -19,14 +19,15 @@ pub(super) struct Side {
     pub client: Option<ClientId>,
 }
 
-/// What a merge does with an item's tag that only some of the copies hold. The most informative case comes first.
+/// What a merge of CRDT sets does with a tag (the ID of one add) that only some copies hold. The most informative case
+/// comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fate {
-    /// The tag stays, because this client removed the item without having seen the tag.
+    /// The tag (the ID of one add to the set) stays, because this client removed the item without having seen that tag.
     AddWins(ClientId),
-    /// The item is gone, because this client removed it after having seen the tag.
+    /// This client saw the tag (the ID of one add to the set) and then removed the item, so the item is gone.
     Removed(ClientId),
-    /// The tag stays, because nobody has tried to remove the item.
+    /// The tag (the ID of one add to the set) stays, because nobody has tried to remove the item.
     New,
 }
 

@@ -85,7 +85,7 @@ fn step_label(step: &ExchangeStep) -> String {
     }
 }
 
-/// Returns the node that the message's sender tried before it tried the message's receiver.
+/// Returns the node that the sender tried before this message's receiver, if any.
 fn asked_before(operation: &RequestRecord, envelope: &Envelope) -> Option<NodeId> {
     let Endpoint::Node(to) = envelope.to else { return None };
     match envelope.from {

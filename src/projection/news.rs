@@ -20,15 +20,15 @@ pub(super) use spread::{Spread, Way};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Topic {
     Nothing,
-    /// The latest change of members.
+    /// The latest membership change.
     Change,
     /// What the other nodes believe about this node: whether it's up or down.
     Failure(NodeId),
 }
 
 impl Topic {
-    /// Returns the topic of the latest command that has one. While a change of members is still spreading, that stays
-    /// the topic.
+    /// Returns the Gossip view's topic, taken from the latest command that has one. A membership change stays the topic
+    /// while it's still spreading.
     pub(crate) fn of(history: &History) -> Self {
         let world = history.world();
         if is_spreading(world) {
@@ -81,7 +81,7 @@ pub(crate) fn period(world: &World) -> Option<SimDuration> {
     world.cluster().policy.gossip.filter(|_| !world.cluster().manual)
 }
 
-/// Returns the failure detector that is in force, or `None` under manual delivery.
+/// Returns the failure detector that is in force, or `None` if a script delivers each message.
 pub(crate) fn detector(world: &World) -> Option<Detector> {
     let policy = &world.cluster().policy;
     match policy.detector {

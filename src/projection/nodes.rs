@@ -124,7 +124,7 @@ pub struct NodeReader<'a> {
 }
 
 impl NodeReader<'_> {
-    /// Returns one row for each node. With `is_blank`, the rows say nothing about the key: no replica order, no copy
+    /// Returns one row for each node. If `is_blank`, the rows say nothing about the selected key: no replica order, no copy
     /// and no request.
     pub(super) fn rows(mut self, groups: &Groups, is_blank: bool) -> Vec<NodeRow> {
         let n = self.world.cluster().policy.quorum.n;
@@ -264,7 +264,7 @@ impl NodeReader<'_> {
         }
     }
 
-    /// Names the nodes for which `host` holds hints. While the page follows one visit, only hints for that visit's cart
+    /// Names the nodes for which `host` holds hints. While the page follows one shopper, only hints for that shopper's cart
     /// count.
     fn kept_for(&self, host: &Host) -> Vec<Rc<str>> {
         let store = host.node.store();

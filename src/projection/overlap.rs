@@ -22,7 +22,7 @@ pub fn verdict(policy: &Policy) -> QuorumVerdict {
     }
 }
 
-/// Returns how the real system differs from the simulated one at this policy's W, if it does.
+/// Returns a note on how the real system differs from the simulation at this policy's W, or `None` if it doesn't differ.
 pub(crate) fn caveat(preset: &str, policy: &Policy) -> Option<&'static str> {
     let (stored, n) = (policy.quorum.stored(), policy.quorum.n);
     match (System::named(preset), policy.topology) {

@@ -229,8 +229,9 @@ fn clients(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     clients.map(|client| (client.id.0, Rc::clone(world.names().client(client.id)))).collect()
 }
 
-/// The most clients that a menu lists. `PEERS_MAX` is the most peers that a menu lists.
+/// The most clients that a menu lists.
 const CLIENTS_MAX: usize = 4;
+/// The most peers that a menu lists.
 const PEERS_MAX: usize = 12;
 
 fn peers(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {

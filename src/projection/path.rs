@@ -123,8 +123,8 @@ impl RequestPath {
         }
     }
 
-    /// Returns the chains of hops at the cursor, counting duplicated messages once. A new chain starts when a
-    /// sender retries elsewhere or coordinates a request it had forwarded.
+    /// Returns the request's route so far, as chains of hops. A duplicated message counts once. A new chain starts when a
+    /// sender retries elsewhere, or coordinates a request that it had forwarded.
     pub fn chains(&self, world: &World) -> Vec<HopChain> {
         let names = world.names();
         let mut chains: Vec<HopChain> = Vec::new();

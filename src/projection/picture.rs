@@ -25,10 +25,10 @@ pub(super) struct Picture {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub clients: Rc<[Rc<ClientGlyph>]>,
     pub pieces: Rc<StagePieces>,
-    /// The labels around the quorum's slots.
+    /// The labels around the quorum counter, which has one slot per answer.
     pub middle: Rc<Vec<Label>>,
     pub split: Split,
-    /// What a message's label may not cover.
+    /// The areas that a message's label must not cover.
     pub obstacles: Vec<Area>,
     /// A headline from the view, shown instead of the run's own.
     pub headline: Option<Headline>,
@@ -41,7 +41,7 @@ pub(super) enum Setting {
     Open(Arcs),
 }
 
-/// What a view other than the ring has laid out and drawn.
+/// The layout and drawing of one view of the cluster. Every view except the ring produces one.
 pub(super) struct Arranged {
     pub layout: Layout,
     pub drawing: Drawing,
@@ -125,7 +125,7 @@ impl Picture {
     }
 }
 
-/// Adds each disc and its cart stack to the pieces, and returns the nodes' glyphs.
+/// Adds each node's disc and its stack of stored carts to `all_pieces`. Returns the nodes' glyphs.
 pub(super) fn add_nodes(
     all_pieces: &mut StagePieces,
     layout: &Layout,

@@ -10,8 +10,9 @@ pub(super) mod listing;
 pub(super) mod note;
 pub(super) mod slots;
 
-/// The gap between the parts of one thing, in unscaled CSS pixels. `GAP` is the larger gap between two things.
+/// The gap between the parts of one thing, in unscaled CSS pixels.
 pub(super) const GAP_SMALL: f64 = 3.0;
+/// The gap between two separate things, in unscaled CSS pixels.
 pub(super) const GAP: f64 = 6.0;
 
 /// The smallest font size for the pieces that views share, such as carts and notes, in unscaled CSS pixels.

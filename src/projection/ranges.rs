@@ -4,11 +4,12 @@ use crate::dynamo::ids::{NodeId, Position};
 use crate::sim::world::World;
 use crate::text::page::ranges::{self as words, number};
 
-/// The most ranges to list for a ring whose positions were given as numbers. `HASHED_MAX` is the limit for a hashed ring.
+/// The most ranges to list if the ring's token positions were given as numbers, rather than hashed.
 const GIVEN_MAX: usize = 16;
+/// The most ranges to list if the ring's token positions are hashed.
 const HASHED_MAX: usize = 4;
 
-/// Returns one line for each range whose first replica is `node`. Too many ranges are counted instead.
+/// Returns one line for each range whose first replica is `node`. If there are too many ranges, returns only their count.
 pub(super) fn of_node(world: &World, node: NodeId) -> Vec<String> {
     let cluster = world.cluster();
     let (ranges, boundary) = (cluster.view.ring.ranges_of(node), cluster.policy.boundary);

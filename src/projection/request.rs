@@ -137,8 +137,8 @@ impl<'a> RequestView<'a> {
         Some(request_view)
     }
 
-    /// Returns the coordinators of the request `shown`, even if it has finished. Adds every other busy node, as the
-    /// coordinator of its newest request.
+    /// Returns the coordinators of the request `shown`, even if it has finished. Also lists every other node that is
+    /// coordinating a request, with its newest one.
     pub fn all_coordinators(
         index: &TraceIndex,
         world: &World,
@@ -160,7 +160,7 @@ impl<'a> RequestView<'a> {
         found
     }
 
-    /// Returns true if the request ended without being acknowledged, and the trace has a command after that end.
+    /// Returns true if the request ended unacknowledged, and the user has given another command since.
     pub(super) fn is_old_failure(&self, index: &TraceIndex, trace: &[TraceEvent]) -> bool {
         let failure =
             index.ledger.get(self.operation.request.op).filter(|it| !it.is_acknowledged());
@@ -324,8 +324,8 @@ impl Coordinated {
         }
     }
 
-    /// Returns the kind of request that this phase acts as, given the kind of the `whole` request. The read phases of a
-    /// delete count as gets.
+    /// Returns the request kind of this phase, given the kind of the `whole` request. For example, a delete's read phases
+    /// count as gets.
     fn kind(&self, whole: RequestKind) -> RequestKind {
         if self.part.is_read_of_delete() || self.only_reads { RequestKind::Get } else { whole }
     }

@@ -18,12 +18,13 @@ use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
-/// How long the stage keeps showing a named client's key after that client's request, before it returns to the shop's
-/// ongoing traffic.
+/// How long the picture stays on a key after a named client, such as Alice, has used it. It then returns to the shop's
+/// background traffic.
 const RESULT_SHOWN: SimDuration = SimDuration::from_s(5);
 
-/// Returns the shop if the run should play in real time. A watched visit and a named client's request play in slow
-/// motion instead. After the shop closes, real time continues until the next command.
+/// Returns the shop (the simulated shopper traffic) if the run should play in real time. Returns `None` during slow motion:
+/// while the user watches one shopper, or a named client such as Alice awaits a reply. After the shop closes, real time
+/// continues until the next command.
 pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     let world = history.world();
     let shop = world.shop().filter(|_| history.watched().is_none())?;
@@ -32,7 +33,7 @@ pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     (!is_waiting && (shop.is_busy() || shop.closed().is_some_and(is_latest))).then_some(shop)
 }
 
-/// Returns the shop if the stage currently shows the shop's traffic rather than one key.
+/// Returns the shop (the simulated shoppers) if the picture shows their traffic rather than one key.
 pub(crate) fn on_stage(history: &History) -> Option<&Shop> {
     let request = history.last_done().filter(|last| matches!(*last.command, Command::Invoke(_)));
     let shows_result = request.is_some_and(|last| history.world().now() < last.at + RESULT_SHOWN);

@@ -15,7 +15,8 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The most rows in a list. A longer list drops its oldest requests or its newest skipped steps, and a note says so.
+/// The most rows in a comparison's lists. A list of requests drops its oldest rows, and a list of skipped steps drops its
+/// newest. A note reports the omission.
 const ROWS_MAX: usize = 100;
 
 /// One of the two runs in a comparison of systems. It's complete, with its cursor at the end.
@@ -129,8 +130,8 @@ impl Both<'_> {
         notes.into_iter().flatten().map(Rc::from).collect()
     }
 
-    /// Finds the first request whose result differs between the runs. It ignores messages, because different systems
-    /// send different ones from the very start.
+    /// Finds the first request whose result differs between the runs. It doesn't compare messages, because different
+    /// systems send different ones from the very start.
     fn first_other_result(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides;
         let same = |request: &OpRecord| other.ledger.get(*self.counterparts.get(&request.op)?);
@@ -166,8 +167,8 @@ impl Both<'_> {
         Some((difference, [Some(request.op), same(request).map(|it| it.op)]))
     }
 
-    /// Finds the first result that differs between the runs. Visits leave no events, so their counts for each second
-    /// are compared instead.
+    /// Finds the first result that differs between the runs. Simulated shoppers leave no trace events, so for them it
+    /// compares the outcome counts of each second.
     pub fn first_difference(&self) -> Option<(Difference, Counterparts)> {
         let [run, other] = self.sides.map(|side| side.history);
         let [ours, theirs] =
@@ -201,8 +202,8 @@ pub(crate) fn titles(presets: [&str; 2], worlds: [&World; 2]) -> [Rc<str>; 2] {
     })
 }
 
-/// Returns the rows that compare the visits so far in both runs: saved, not saved, stale, lost, and the latency of
-/// puts.
+/// Returns the rows that compare both runs' visits so far (a visit is one shopper's get, put and reload). The rows show
+/// saved, not saved, stale and lost visits, and the latency of puts.
 pub(crate) fn totals(worlds: [&World; 2]) -> Vec<OutcomeRow> {
     let totals = worlds.map(|world| world.shop().map(Shop::totals).unwrap_or_default());
     let row = |subject: &str, cell: fn(&Totals) -> String| OutcomeRow {

@@ -29,12 +29,13 @@ use crate::time::SimTime;
 use std::rc::Rc;
 use viewport::{BAR_WIDTH, Viewport, bars};
 
-/// The timeline width that each message needs for messages to be drawn one by one, in tenths of a pixel.
+/// The least timeline width per message, in tenths of a pixel. With less, messages aren't drawn one by one.
 const STROKE_ROOM: i32 = 10;
 /// The greatest distance between a lost message's cross and its receiver's lane.
 const CROSS_DISTANCE_MAX: i32 = 200;
-/// The least spacing between landmarks in the overview. `OVERVIEW_GRAVITY_MIN` is the least severity shown there.
+/// The least distance between the markers for notable events in the timeline's overview.
 const OVERVIEW_LANDMARK_ROOM: i32 = 150;
+/// The least severity that an event needs to get a marker in the timeline's overview.
 const OVERVIEW_GRAVITY_MIN: usize = 2;
 
 /// The timeline's cache key.
@@ -46,8 +47,8 @@ pub struct TimelineKey {
     has_background: bool,
     is_by_event: bool,
     hidden: Option<FlightRole>,
-    /// The playhead's position on the timeline's folded time axis. Set only if more steps follow the playhead at the same
-    /// simulated instant, because the time alone doesn't locate it then.
+    /// The current position on the timeline's compressed time axis. It's set only if more steps follow at the same
+    /// simulated instant, because the time alone is then ambiguous.
     playhead: Option<u64>,
     whole: Stretch,
     /// The range shown in the lanes. It doesn't affect the overview.

@@ -101,7 +101,8 @@ pub struct TraceIndex {
     skipped_hints: BTreeMap<(KeyId, NodeId), Vec<hints::SkippedHint>>,
     /// The verdicts on reads that aren't stale but show another anomaly.
     odd_reads: BTreeMap<OpId, Finding>,
-    /// Whether the stage hides the verdicts on reads, because a lesson or a question may ask for them.
+    /// Whether the picture hides the checkers' verdicts on reads, such as "stale". A lesson or a question may ask the
+    /// learner for them.
     pub(super) withholds_verdicts: bool,
     /// One entry for each message, sorted by message ID.
     pub tracks: Vec<Track>,
@@ -121,8 +122,8 @@ pub struct TraceIndex {
     /// Two indexes of message activity: the first without background traffic, the second with it.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
-    /// For each key, the values of its newest merged copies: those that hold siblings, a set or a counter rather than
-    /// one version.
+    /// The values in each key's newest merged copies. A merged copy holds siblings, a set or a counter rather than one
+    /// version.
     pub merged_copies: BTreeMap<KeyId, Vec<Vec<Value>>>,
     letters: BTreeMap<KeyId, letters::Letters>,
     /// For each key that is a set or a counter, the merges of its copies.
@@ -140,14 +141,14 @@ pub struct TraceIndex {
     places: BTreeMap<(OpId, Option<Dot>), usize>,
     /// Operations that have produced a version.
     written: BTreeSet<OpId>,
-    /// Fingerprints of the sibling sets already logged, so each conflict gets one landmark rather than one
-    /// per replica.
+    /// Fingerprints of the sibling sets already logged. They give each conflict one timeline marker, rather than one per
+    /// replica.
     conflicts: BTreeSet<(KeyId, u64)>,
-    /// Writes already logged as superseding siblings.
+    /// The writes that the log has already reported as replacing siblings.
     mergers: BTreeSet<OpId>,
     /// The leaders that have given up on semi-synchronous replication.
     unwaiting: BTreeSet<NodeId>,
-    /// The keys whose repairs aren't logged as separate steps, because their last anti-entropy exchange found too many
+    /// The keys whose repairs aren't logged one by one, because their last anti-entropy exchange found too many
     /// differences.
     mended_in_bulk: BTreeSet<KeyId>,
 }
@@ -217,7 +218,7 @@ impl TraceIndex {
         self.policy.has_leaders()
     }
 
-    /// Returns true if the index was built for a different branch, or for a different watched visit.
+    /// Returns true if the index was built for a different branch, or while the user was watching a different shopper.
     pub fn is_for_other_branch(&self, history: &History) -> bool {
         let start = |watch: &Watch| (watch.key, watch.first_visit);
         self.branch != history.current()
@@ -283,7 +284,7 @@ impl TraceIndex {
         self.lines.push(line);
     }
 
-    /// Adds a log line and a landmark for it.
+    /// Adds a log line, and a landmark (a marker on the timeline) for it.
     fn push_landmark(
         &mut self,
         context: &EventContext<'_>,
@@ -303,8 +304,8 @@ impl TraceIndex {
         self.open_outage(node).is_some_and(|outage| outage.state == NodeState::Down)
     }
 
-    /// Returns true unless the node is down or paused. Under manual delivery, even such a node updates which peers it
-    /// suspects, and the log uses this check to leave those updates out.
+    /// Returns true unless the node is down or paused. When a script delivers each message, down and paused nodes still
+    /// update which peers they suspect. The log uses this check to omit those updates.
     fn is_running(&mut self, node: NodeId) -> bool {
         self.open_outage(node).is_none()
     }
@@ -324,7 +325,7 @@ impl<'a> EventContext<'a> {
         self.of().cause.and_then(|cause| find(self.read, cause))
     }
 
-    /// Returns the following events, up to the first gap left by pruning.
+    /// Returns the following events, up to the first gap where events were dropped to save memory.
     fn next(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let numbers = self.event..;
         self.rest.iter().zip(numbers).skip(1).map_while(|(event, number)| {

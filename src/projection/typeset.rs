@@ -15,8 +15,9 @@ pub struct Font {
     pub weight: u16,
 }
 
-/// A font's ascent above the baseline, in ems. `BELOW` is its descent.
+/// A font's ascent above the baseline, in ems.
 const ABOVE: f64 = 0.78;
+/// A font's descent below the baseline, in ems.
 const BELOW: f64 = 0.24;
 /// The distance from the center of a line of text to its baseline, in ems: half the height of a capital letter.
 const TO_BASELINE: f64 = 0.36;
@@ -38,7 +39,7 @@ impl Font {
         shortened(text, self.size_f32(), Weight(self.weight), room).into_owned()
     }
 
-    /// Returns the first alternative that fits, or truncates the last. List them longest first.
+    /// Returns the first of `texts` that fits in `room`, or else truncates the last. `texts` must be ordered longest first.
     pub fn fitted<T: AsRef<str>>(self, texts: &[T], room: i32) -> String {
         let texts = || texts.iter().map(AsRef::as_ref);
         let fits = texts().find(|text| self.width(text) <= room);
@@ -94,7 +95,7 @@ impl Font {
         if self.width(&short) <= room + 1 { short.into_owned() } else { String::new() }
     }
 
-    /// Works like [`Self::fitted_name`], but never returns a short form that could be mistaken for another of `names`.
+    /// Shortens a name like [`Self::fitted_name`], but never to a form that could be mistaken for another of `names`.
     pub(crate) fn name_among(self, name: &str, names: &ShortNames, room: i32) -> String {
         let cut = self.fitted_name(name, room);
         if cut == name {
@@ -108,7 +109,7 @@ impl Font {
         short.unwrap_or_default()
     }
 
-    /// Works like [`Self::shortened`], but never returns a short form that could be mistaken for another text in `all`.
+    /// Shortens `text` like [`Self::shortened`], but never to a form that could be mistaken for another text in `all`.
     pub(crate) fn shortened_among(self, text: &str, all: &[&str], room: i32) -> String {
         let cut = self.shortened(text, room);
         if cut == text || all.iter().all(|other| *other == text || !could_mean(&cut, other)) {
@@ -117,7 +118,7 @@ impl Font {
         excerpt(text, all, &|it| self.width(it) <= room)
     }
 
-    /// Returns the whole value if it fits, and otherwise its distinguishing items.
+    /// Formats the whole value if it fits. Otherwise lists only the items that distinguish it from its siblings.
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
         let items = value.telling_items();
         match items.is_empty() || self.width(&page::held(value)) <= room {

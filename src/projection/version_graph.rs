@@ -81,8 +81,8 @@ impl<'a> Lineage<'a> {
         self.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
-    /// Returns the matching live version, if any. A row written twice may have a later timestamp than the
-    /// indexed one.
+    /// Returns the live version that matches `written`, if any. If a row was written twice, the live version may have a
+    /// later timestamp than `written`.
     fn live_version(&self, written: &WrittenVersion) -> Option<&Rc<Version>> {
         let Version { origin, dot, value, .. } = written.version.as_ref();
         let is_it = |live: &&Rc<Version>| {

@@ -31,9 +31,9 @@ pub struct Selection {
     pub repair: RepairChoice,
     /// Whether a view may add buttons that change settings, such as R and W.
     pub offers_settings: bool,
-    /// Whether the run is shown as a figure, whose stage has no buttons.
+    /// Whether the run is shown as a figure embedded in another page. Its stage then has no buttons.
     pub is_figure: bool,
-    /// Whether the Versions view leaves out its verdict and its rule, because a lesson's question is open.
+    /// Whether the Versions view hides its verdict and its rule. It does so while a lesson waits for the learner's answer.
     pub hides_verdict: bool,
     /// What the stage must not show, because an open practice question asks for it.
     pub withheld: Option<Withheld>,

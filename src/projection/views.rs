@@ -47,7 +47,8 @@ pub(super) struct Moment<'a> {
     pub live: &'a LiveVersions,
     /// The acknowledged writes to the shown key that have been lost.
     pub lost: &'a [OpId],
-    /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
+    /// The playhead's time. A view that depends on it must also report when its picture goes out of date, as
+    /// [`next_change`] does.
     pub now: SimTime,
     pub extras: &'a Extras,
     /// What to leave out of the picture, according to both the selection and the lesson.
@@ -55,7 +56,7 @@ pub(super) struct Moment<'a> {
 }
 
 impl Moment<'_> {
-    /// Returns the kind of value that the run's keys hold as a whole. It decides whether texts say "carts" or "keys".
+    /// Returns one kind of value that describes all of the run's keys. It decides whether texts say "carts" or "keys".
     fn all_values(&self) -> ValueKind {
         ValueKind::of_all_keys(self.history).unwrap_or(self.extras.values)
     }
@@ -79,7 +80,7 @@ impl<K: PartialEq, V: Clone> Memo<K, V> {
     }
 }
 
-/// What views keep between steps. Under traffic, every frame is a new step.
+/// Data that the views reuse from one step of the run to the next. With shop traffic, every frame is a new step.
 #[derive(Debug, Default)]
 pub(super) struct ViewCache {
     ring: RingCache,

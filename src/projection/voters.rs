@@ -7,7 +7,7 @@ use crate::sim::names::Names;
 use crate::sim::world::World;
 use crate::text::log::conditions as words;
 
-/// Describes a transaction's voters. Returns `None` without several data centers.
+/// Describes which data centers vote on a transaction. Returns `None` unless the cluster has several.
 pub(super) fn voters(names: &Names, only: Option<CenterId>) -> Option<String> {
     let all = names.several_centers()?;
     Some(words::voters(all.centers.len(), only.map(|center| all.name(center))))

@@ -22,7 +22,8 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
-/// Returns a `Wait` for each waiting client, and then one for the shopper who waits for the request `shown`, if any.
+/// Returns a `Wait` for each waiting client. If a simulated shopper is waiting for the request `shown`, adds that shopper's
+/// `Wait` last.
 pub(super) fn with_shopper(world: &World, shown: Option<OpId>) -> Vec<Wait> {
     let mut waits = of_clients(world);
     waits.extend(shown.and_then(|op| of_client(world, &world.ahead(), shopper_behind(op)?, op)));

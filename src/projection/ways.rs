@@ -27,8 +27,8 @@ pub(super) trait Ways: Debug {
         self.way(from, to, if from < to { FlightRole::Request } else { FlightRole::Reply })
     }
 
-    /// Returns the path of a message that doesn't arrive. It ends at the partition that blocks it, or else leaves room
-    /// for a cross before its receiver.
+    /// Returns the path of a lost message. If a partition blocks it, the path ends there. If its receiver is down or
+    /// overloaded, the path stops short to leave room for a cross.
     fn lost_way(&self, from: Endpoint, to: Endpoint, role: FlightRole, loss: Loss) -> Curve {
         let way = self.way(from, to, role);
         let last = (1.0 - way.part_for((CROSS - HALO) * self.layout().scale)).max(0.5);
@@ -42,10 +42,11 @@ pub(super) trait Ways: Debug {
     }
 }
 
-/// The height of a reply's path above a row of discs, as a fraction of the free space there. `REQUEST_LANE` and `LINK_LANE`
-/// are the heights for requests and for links.
+/// The height of a reply's path above a row of discs, as a fraction of the free space there.
 const REPLY_LANE: f64 = 0.5;
+/// The height of a request's path above a row of discs, as a fraction of the free space there.
 const REQUEST_LANE: f64 = 0.72;
+/// The height of a faulty link's arrow above a row of discs, as a fraction of the free space there.
 const LINK_LANE: f64 = 0.98;
 
 #[derive(Debug)]
@@ -55,7 +56,7 @@ pub(super) struct Arcs {
 }
 
 impl Arcs {
-    /// Returns the point just off a disc, `turn` turns clockwise from its top.
+    /// Returns a point just outside a disc. `turn` is its angle clockwise from the top, as a fraction of a full turn.
     fn rim(&self, disc: Area, turn: f64) -> PointF {
         PointF::from(disc.middle())
             .at_turn(turn, f64::from(disc.width) / 20.0 + HALO * self.layout.scale)

@@ -84,7 +84,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
     }
 }
 
-/// Returns follow-up questions about the replicas that lack a write, except those that the explanation already covers.
+/// Returns follow-up questions about the replicas that lack a write. Skips replicas that the explanation already covers.
 fn related(inquiry: &Inquiry, key: Key) -> Vec<Prompt> {
     let (world, steps) = (inquiry.world(), inquiry.steps().unwrap_or_default());
     let mut replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
@@ -113,8 +113,8 @@ pub fn prompts(
     Question::about(node, key, ledger, world, now).into_iter().map(prompt).collect()
 }
 
-/// Returns the messages of an explanation's step that were sent but didn't arrive. A node that missed a write because
-/// nobody sent it gets no arrow.
+/// Returns the messages that were sent but didn't arrive, for one step of an explanation. They're drawn as arrows. If
+/// nobody sent a node the write that it missed, there's no arrow.
 fn undelivered(step: &Step, question: Question, trace: &[TraceEvent]) -> Vec<StoryMessage> {
     let Fact::Unreached { cargo, .. } = step.fact else { return Vec::new() };
     let subject = step.write.or(question.op());
@@ -164,9 +164,9 @@ fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
     light
 }
 
-/// Compares a run with its fork: lists the outcome in both of each of the last requests before the question, and then the
-/// question's answer in both. `played` has the run and the fork at the same moment, so that a request can't appear
-/// unfinished in one merely because less time has passed there.
+/// Compares a run with its fork (a replay with one change). Returns a row for each of the last requests before the
+/// question, then a row for the question's answer. `played` has both runs at the same moment, so a request can't look
+/// unfinished in one just because less time has passed there.
 pub fn outcomes(
     inquiry: &Inquiry,
     trial: &Trial,
@@ -206,8 +206,8 @@ pub fn outcomes(
     rows
 }
 
-/// An event, reduced to what the stage shows of it. Message and event numbers are left out, because they'd differ
-/// between runs for no real reason.
+/// An event, reduced to what the cluster's picture shows of it. Message and event numbers are left out, because they'd
+/// differ between runs for no real reason.
 #[derive(Clone, Copy, PartialEq)]
 enum Visible<'a> {
     Sends(Endpoint, Endpoint, MessageKind),

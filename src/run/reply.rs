@@ -20,8 +20,8 @@ pub struct Reply {
     pub siblings: Vec<Sibling>,
     /// The node that asked the replicas, if the request got that far.
     pub coordinator: Option<String>,
-    /// The replicas and stand-ins that had answered the coordinator when it replied. It can be empty after a
-    /// failure, where [`Run::why`](super::Run::why) says who answered.
+    /// The replicas and stand-ins that had answered by the time the coordinator replied. The list can be empty after a
+    /// failure. In that case, [`Run::why`](super::Run::why) says who answered.
     pub answered: Vec<String>,
     /// How long the client waited, in simulated time. `None` while it still waits.
     pub latency: Option<Duration>,

@@ -50,7 +50,7 @@ impl Scenario {
     }
 }
 
-/// Returns the calm network preset, or a faster network if the preset's latency would cause time-outs.
+/// Returns the `Calm` network preset, or a faster network if that preset's latency would cause time-outs.
 fn calm(world: &World) -> Network {
     let policy = &world.cluster().policy;
     let remote_latency = world.network().and_then(|it| it.remote_latency.clone());

@@ -180,8 +180,8 @@ fn lists_tokens(cluster: &Cluster) -> bool {
     cluster.tokens.is_some() && !cluster.places_only_keys()
 }
 
-/// Writes the quorum and the time-outs of `policy` into `cluster` explicitly, in the cases where the defaults would
-/// otherwise adapt to the number of nodes or the distance between data centers.
+/// Writes `policy`'s quorum and time-outs into `cluster` explicitly, where they would otherwise change. Their defaults
+/// adapt to the number of nodes and the distance between data centers.
 fn pin_keyspace(cluster: &mut Cluster, policy: &Policy, scenario: &Scenario) {
     let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > scenario.setup.names.nodes.len();
     if cluster.data_centers.is_some() {
@@ -242,8 +242,8 @@ impl Scenario {
         given.and_then(System::named).unwrap_or_default().name()
     }
 
-    /// Returns true if this scenario could be `original` after any number of saves and changes to its cluster. It
-    /// compares what those preserve: the title, the description and the network as written.
+    /// Returns true if this scenario could be an edited copy of `original`. It compares the parts that survive saves and
+    /// cluster changes: the title, the description and the network as written.
     pub(crate) fn descends_from(&self, original: &Self) -> bool {
         let (head, other) = (&self.head, &original.head);
         let bare = |text: &Option<String>| text.as_deref().map(without_overrides);
@@ -258,7 +258,8 @@ impl Scenario {
         self.setup.names.clients.push(Rc::clone(name));
     }
 
-    /// Returns a copy to make blank runs from, in which the key `new` takes over the ring position given to `old`.
+    /// Returns a copy in which the key `new` takes over the ring position given to `old`. The copy is a template for runs
+    /// without a script.
     pub(crate) fn with_position_of(&self, old: &str, new: &str) -> Self {
         let mut source = self.clone();
         if let Some(positions) = source.head.cluster.as_mut().and_then(|it| it.positions.as_mut())
@@ -270,8 +271,8 @@ impl Scenario {
         source
     }
 
-    /// Returns a copy of the scenario to make blank runs from. In the copy, keys keep their given ring positions when the
-    /// nodes get new tokens.
+    /// Returns a copy of the scenario, as a template for runs without a script. In the copy, keys keep their given ring
+    /// positions when the nodes get new tokens.
     pub(crate) fn keeping_positions(&self) -> Self {
         let mut source = self.clone();
         if let Some(cluster) = &mut source.head.cluster

@@ -26,7 +26,8 @@ pub struct Scenario {
     /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
     pub(super) warnings: Vec<Problem>,
-    /// The script's `story` step, and whether the setup and the script are still those that it was saved with.
+    /// The script's `story` step, which holds the user's saved steps, and a flag. The flag is true if the setup and the
+    /// script haven't changed since that step was saved.
     pub(super) story: Option<(Rc<format::Story>, bool)>,
 }
 
@@ -62,7 +63,7 @@ impl Scenario {
         self
     }
 
-    /// Replaces the scenario's warnings. Used for a scenario that was generated from a story's text.
+    /// Replaces the scenario's warnings. Used for a scenario that was generated from a list of steps in text form.
     pub(crate) fn with_warnings(self, warnings: Vec<Problem>) -> Self {
         Self { warnings, ..self }
     }
@@ -82,7 +83,7 @@ pub struct Script {
 }
 
 impl Script {
-    /// Returns true if a command follows a wait of a fixed length.
+    /// Returns true if the script has a command that comes right after a fixed-length wait.
     pub(crate) fn has_timed_move(&self) -> bool {
         self.steps.windows(2).any(|pair| {
             let waits = matches!(pair[0].task, Task::Advance(_))
@@ -123,14 +124,16 @@ impl Claims {
         })
     }
 
-    /// Returns each trial's index and its steps, for a run in which the file has started `begun` operations.
+    /// Returns each trial's index and steps. A trial plays extra steps on a copy of the run. `begun` is the number of
+    /// operations that the scenario file has started.
     pub(crate) fn trial_scripts(&self, begun: usize) -> Vec<(usize, Script)> {
         self.trials()
             .map(|(at, it)| (at, Script { steps: it.steps.as_slice().into(), begun }))
             .collect()
     }
 
-    /// Returns the expected visit counts from every `traffic` expectation in the trials.
+    /// Returns the expected counts of shoppers' visits from each `traffic` expectation inside a trial. A trial plays extra
+    /// steps on a copy of the run.
     pub(crate) fn tried_visits(&self) -> impl Iterator<Item = &format::VisitCounts> {
         self.trials().flat_map(|(_, trial)| &trial.expect.forms).filter_map(|form| match form {
             Expected::Traffic(counts) => Some(&**counts),
@@ -138,8 +141,8 @@ impl Claims {
         })
     }
 
-    /// Returns the request and the fact that these expectations check, if they check only one request's outcome or
-    /// holders.
+    /// Returns the request and the fact that these expectations check. Returns `None` unless they check just one thing: a
+    /// request's outcome, or the nodes that store its write.
     pub(crate) fn sole_fact(&self) -> Option<(OpIndex, format::FactWord)> {
         match self.0[..] {
             [Expected::Operation { op: Subject::Scripted(op), .. }] => {
@@ -197,7 +200,7 @@ pub(super) enum Task {
     Set {
         /// The rules that change.
         rules: Box<format::Cluster>,
-        /// The policy computed at compile time, used if `rules` conflict with the run's policy.
+        /// The fallback policy, computed at compile time. It's used if `rules` conflict with the run's policy.
         policy: Box<Policy>,
     },
     /// Restores the nodes' disks as they were at `as_of`. The old contents are looked up at run time.
@@ -250,7 +253,7 @@ pub(super) enum Task {
 }
 
 impl Task {
-    /// Converts the task to a command for a story. Returns `None` for a task that only a script can hold, such as a
+    /// Converts the task to a plain simulator command. Returns `None` for a task that only a script can hold, such as a
     /// wait or a check.
     pub fn into_command(self) -> Option<Command> {
         Some(match self {

@@ -18,7 +18,7 @@ const UNITS: [(&str, u64); 6] = [
     ("d", 86_400_000_000),
 ];
 
-/// The words that tell the user, in an error message, what a valid duration looks like.
+/// A description of a valid duration, for error messages.
 pub const DURATION: &str = "a duration such as \"5ms\" (units: us, ms, s, m, h, d)";
 pub const SIGNED_DURATION: &str =
     "a duration such as \"5ms\" or \"-5ms\" (units: us, ms, s, m, h, d)";

@@ -39,12 +39,12 @@ impl Problem {
         Self { kind, path, is_about_name: false, sentence, line: 0, column: 0 }
     }
 
-    /// Creates an error that has no place in a file.
+    /// Creates an error without a file location.
     pub(crate) fn without_place(sentence: impl Into<String>) -> Self {
         Self::new(ProblemKind::Error, Place::Root.path(), sentence)
     }
 
-    /// Creates a problem that points at a whole line of a story's text.
+    /// Creates a problem that points at a whole line of a story (steps written as plain text).
     pub(crate) fn on_line(kind: ProblemKind, line: usize, sentence: impl Into<String>) -> Self {
         Self::new(kind, Place::Root.path(), sentence).at((line, 0))
     }

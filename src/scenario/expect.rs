@@ -144,11 +144,11 @@ pub(super) enum Expected {
     Any(Vec<Expected>),
     Not(Box<Expected>),
     Trial(Trial),
-    /// An expectation that is tracked over the whole run, by its index in the scenario's watches.
+    /// An expectation that is tracked over the whole run. Holds its index in the scenario's list of such expectations.
     Watched(usize),
 }
 
-/// The filter of a `some` expectation.
+/// Selects the operations that a scenario's `some` expectation looks at.
 #[derive(Clone, Debug)]
 pub(super) struct OperationFilter {
     pub kind: KindWord,

@@ -191,8 +191,8 @@ impl Runner<'_> {
         }
     }
 
-    /// Advances toward `goal`. Returns `None` if it runs out of `steps` or has to pause first. Otherwise returns
-    /// `Some`, with a finding if the goal is unreachable or is a convergence check.
+    /// Advances the run toward `goal`. Returns `None` if it stops early, because it runs out of `steps` or has to pause.
+    /// Otherwise returns `Some`. That holds a finding if the goal was unreachable, or was a convergence check.
     fn advance_to(&mut self, goal: &Goal, steps: &mut u64) -> Option<Option<Finding>> {
         let last = match goal {
             Goal::Time(time) | Goal::Converged(_, time) => *time,

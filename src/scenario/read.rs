@@ -132,7 +132,8 @@ impl<'a> FileReader<'a, '_> {
         self.problems.error(&Place::Root.field("version"), sentence);
     }
 
-    /// Warns of a word such as `"six"` in place of a list of names, because it's read as the only name.
+    /// Warns if a spelled-out count such as `"six"` stands where a list of names belongs. It would be read as a single
+    /// name.
     fn check_spelled_count(&mut self, place: &Place<'_>, advice: fn(u16) -> String) {
         let written = self.document.find(&place.path());
         let word = written.strip_prefix('"').and_then(|it| it.strip_suffix('"'));

@@ -60,7 +60,8 @@ pub fn written_for_people(file: &File) -> String {
     json::or_panic(try_written_for_people(file))
 }
 
-/// Converts the run's current branch, up to its live edge, to a scenario file. An unchanged run keeps its story.
+/// Converts the run's whole current branch to a scenario file. If the run is unchanged, the file keeps its story (the
+/// user's editable list of steps).
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     let file = CommandLog::of(history).file(scenario);
     match &scenario.story {
@@ -91,7 +92,7 @@ pub(crate) struct CommandLog {
 }
 
 impl CommandLog {
-    /// Copies the current branch up to its live edge.
+    /// Copies the commands of the current branch, up to the latest time simulated.
     pub(crate) fn of(history: &History) -> Self {
         let world = history.edge_world();
         Self {
@@ -112,8 +113,8 @@ impl CommandLog {
         json::or_panic(json::compact(&self.file(scenario)))
     }
 
-    /// Returns `scenario` with these commands as its script. Also saves `story`, unless the commands alone give the
-    /// same story.
+    /// Returns `scenario` with these commands as its script. Also saves `story`, the user's editable list of steps, unless
+    /// that can be rebuilt from the commands.
     pub(crate) fn file_with(&self, scenario: &Scenario, story: Option<StoryToSave<'_>>) -> File {
         let file = self.file(scenario);
         match story.and_then(|it| story::story(scenario, it)) {

@@ -13,12 +13,12 @@ const DATA_CENTERS: &str =
 
 #[derive(Debug)]
 pub(crate) struct ScalePlan {
-    /// The presets of the two systems: the run's, and then its rival's. The rival has one leader, or is a ring if the
-    /// run has one leader.
+    /// The presets of the two systems being compared, with the run's own first. The other is a single-leader system, or a
+    /// ring if the run already has a single leader.
     pub presets: [&'static str; 2],
     /// How many jobs each node can serve in a second.
     pub capacity: u32,
-    /// Empty runs: the first system in each of [`SIZES`], and then the second.
+    /// The clusters to measure, as scenarios without steps: the first system in each of [`SIZES`], and then the second.
     clusters: Vec<Scenario>,
 }
 
@@ -60,8 +60,7 @@ impl ScalePlan {
         Ok(Self { presets: [scenario.preset(), preset], capacity, clusters })
     }
 
-    /// Starts measuring every cluster twice: first with visits spread evenly over the carts, and then with one hot
-    /// cart.
+    /// Starts measuring every cluster twice: first with traffic spread evenly over the carts, and then with one hot cart.
     pub(crate) fn scaling(&self) -> Scaling {
         let all = |is_hot| {
             self.clusters.iter().map(move |it| Candidate { setup: it.setup.clone(), is_hot })
@@ -69,7 +68,7 @@ impl ScalePlan {
         Scaling::new(all(false).chain(all(true)).collect())
     }
 
-    /// Returns the empty run that [`Self::scaling`] measures as its candidate number `candidate`.
+    /// Returns the cluster, as a scenario without steps, that [`Self::scaling`] measures at index `candidate`.
     pub(crate) fn cluster_of(&self, candidate: usize) -> &Scenario {
         &self.clusters[candidate % self.clusters.len()]
     }

@@ -7,8 +7,8 @@ use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
 use crate::limits::NODES_MAX;
 use serde_json::Value;
 
-/// The names of the settings that aren't a `Knob`, in the order to apply them. Each setting restricts the values that the
-/// later ones may have.
+/// The names of the settings that aren't a `Knob` (a field of `Policy`), in the order to apply them. Each one restricts the
+/// values of the later ones.
 const BASICS: [&str; 11] =
     ["preset", "topology", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
 
@@ -192,7 +192,7 @@ fn truth(value: &str) -> Option<bool> {
     }
 }
 
-/// Finds a preset by its name, with or without its maker's: `Cassandra` or `Apache Cassandra`.
+/// Finds a preset by name. The vendor's name is optional: both `Cassandra` and `Apache Cassandra` match.
 fn preset(name: &str) -> Result<&'static str, String> {
     let known: Vec<_> = PRESETS.iter().map(|preset| preset.name).collect();
     let is_maker =

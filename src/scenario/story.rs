@@ -25,7 +25,8 @@ pub(crate) struct StoryToSave<'a> {
 
 pub(crate) struct ReadStory {
     pub story: Story,
-    /// For each step, the index of its command in the run, or `None` if the step is struck out.
+    /// The index of each step's command in the run. `None` if the step was skipped, which the page shows by striking it
+    /// out.
     pub commands: Vec<Option<usize>>,
     pub first_system: Option<Scenario>,
     pub more_nodes: Option<MoreNodes>,
@@ -33,8 +34,8 @@ pub(crate) struct ReadStory {
 }
 
 impl Scenario {
-    /// Returns the story of `run`, which was played from this file. Uses the file's saved story if it fits the run, and
-    /// guesses a step for each command that no saved step covers.
+    /// Returns the list of steps for `run`, which was played from this file. Uses the file's saved steps if they fit the
+    /// run, and guesses a step for each command that they don't cover.
     pub(crate) fn story_of(&self, run: &History) -> PlayedStory {
         let saved = self
             .read_story()
@@ -46,8 +47,8 @@ impl Scenario {
     }
 }
 
-/// Returns the base policy for `preset`: the scenario's if it has that preset, or else the preset's own. A saved story
-/// lists only the rules that differ from it.
+/// Returns the base policy for `preset`: the scenario's if it uses that preset, or else the preset's own. Saved steps list
+/// only the settings that differ from it.
 pub(super) fn usual_policy(scenario: &Scenario, preset: &str) -> Policy {
     match preset == scenario.preset() {
         true => scenario.setup.policy.clone(),

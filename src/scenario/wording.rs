@@ -61,7 +61,7 @@ pub(super) fn of(reason: Reason, written: &str, path: &[Segment]) -> Wording {
     }
 }
 
-/// Returns the message for a keyword or a cell that isn't simulated.
+/// Returns the error message for a value that uses an unsupported feature. The value is a keyword or a row's cell.
 fn not_simulated_value(value: &Value, path: &[Segment]) -> Option<String> {
     match path {
         [.., Segment::Field(row), Segment::Field(_)] if row == "value" => {

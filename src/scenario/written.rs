@@ -36,7 +36,7 @@ pub(crate) struct EmbeddedFile(pub String);
 /// Fields that hold stored data. They aren't normalized, because their bytes affect the run's fingerprint.
 const DATA: [&str; 5] = ["value", "values", "cells", "initial", "answer"];
 
-/// The fields in which "off" is read as null. Durations and limits aren't listed, because there it could also mean
+/// The fields in which "off" is read as null. Durations and limits aren't listed, because for them "off" could also mean
 /// zero.
 const SWITCHES: [&str; 2] = ["gossip", "anti_entropy"];
 const NOTHING: [&str; 4] = ["none", "never", "disabled", "null"];

@@ -41,8 +41,8 @@ impl Stage {
         (best, step)
     }
 
-    /// Returns a position for the badge of each cause whose event is in view: beside that event, on the lane of the
-    /// cause's first node or client.
+    /// Positions a badge for each cause in an explanation, if the cause's event is in view. The badge goes beside that
+    /// event, on the lane of the cause's first node or client.
     pub(crate) fn badges_on_events<'a>(
         &self,
         sequence: &Sequence,

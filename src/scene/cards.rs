@@ -44,8 +44,8 @@ pub enum NodeStatus {
     /// Refused the inspected request.
     Refused {
         needed: u8,
-        /// How many eligible nodes the refusing node believes are up. `None` if it refused for another reason than too few
-        /// nodes.
+        /// How many eligible nodes are up, as far as the refusing node knows. `None` unless it refused because too few are
+        /// up.
         up: Option<u8>,
     },
     /// Coordinating this client's request.
@@ -79,7 +79,7 @@ pub enum NodeStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyCount {
     pub keys: usize,
-    /// Whether to call the keys "carts", because the run has a fill or a shop.
+    /// Whether to call the keys "carts". True if the run has filled the store with carts, or has shoppers' traffic.
     pub are_carts: bool,
 }
 
@@ -113,7 +113,7 @@ pub struct NodeGlyph {
     /// Messages queued while it's paused.
     pub unread: usize,
     pub ring_is_old: bool,
-    /// The replicas it holds hints or stand-in copies for, of any key. A leader's log doesn't count.
+    /// The replicas for which this node holds hints or stand-in copies, of any key. A leader's log doesn't count.
     pub hints_for: Vec<Rc<str>>,
     pub role: LeaderRole,
     pub selected: bool,
@@ -137,10 +137,11 @@ pub struct HeldValue {
     pub items: Vec<Rc<str>>,
     /// How it differs from its siblings, as in "+eggs". Empty unless they have items in common.
     pub(crate) difference: Vec<Rc<str>>,
-    /// The key's values that can appear in the same picture, each with its number of items. They're used to shorten
-    /// this value so that it still looks different.
+    /// The values of this key that can appear in the same picture, each with its number of items. When this value is
+    /// shortened, it must still look different from them.
     pub(crate) peers: Rc<[(Rc<str>, usize)]>,
-    /// The version's letter. Set only while there are several live siblings.
+    /// The index of the version's color (despite the name, no letter is shown). Set only while there are several live
+    /// siblings.
     pub letter: Option<VersionLetter>,
     /// The version's color, which never changes. `None` for a cell, or a row that mixes several writes.
     pub color: Option<VersionLetter>,
@@ -148,7 +149,7 @@ pub struct HeldValue {
     pub writer: Option<Rc<str>>,
     /// Its clock or timestamp. Set in the versions view, and for siblings.
     pub clock: Option<Rc<str>>,
-    /// The context that the version's writer had seen, if the version's clock skipped a number. It's shown only
+    /// The context that the version's writer had seen. Set only if the version's clock skipped a number, and shown only
     /// together with `clock`.
     pub(crate) saw: Option<Rc<str>>,
     /// Whether to prefer the clock to the writer's name when space is short.
@@ -157,7 +158,7 @@ pub struct HeldValue {
     /// Whether it's a tombstone that reads ignore by now.
     pub(crate) is_expired: bool,
     pub(crate) is_row: bool,
-    /// The value's key, if the chip that shows the value may name it.
+    /// The value's key. Set only if the value's label is allowed to show it.
     pub(crate) key: Option<Rc<str>>,
 }
 
@@ -167,8 +168,8 @@ impl HeldValue {
         Self { items: vec![Rc::clone(&text)], text, ..Self::default() }
     }
 
-    /// Returns the items to show where the whole value doesn't fit: its difference from its siblings, or else all its
-    /// items.
+    /// Returns the items to show when the whole value doesn't fit. Those are the items that set it apart from its siblings,
+    /// or all its items if none do.
     pub(crate) fn telling_items(&self) -> &[Rc<str>] {
         if self.difference.is_empty() { &self.items } else { &self.difference }
     }

@@ -12,7 +12,8 @@ pub(crate) struct SettingsTable {
     pub cells: Vec<SettingCell>,
     /// A summary of what the numbers show, once all cells have been measured.
     pub finding: Option<String>,
-    /// Which visits were counted, and under which conditions.
+    /// Notes that say which visits were counted, and under which conditions. In a visit, a shopper reads, saves and reloads
+    /// a cart.
     pub notes: Vec<String>,
     /// Whether the table compares consistency levels. Each cell is then a whole row, for one level.
     pub is_by_level: bool,
@@ -23,9 +24,9 @@ pub(crate) struct SettingCell {
     pub setting: Setting,
     pub r: String,
     pub w: String,
-    /// Failures, stale reads and lost writes, in that order. Empty until the replay has finished. A consistency level's
-    /// row always has four entries instead: its name, its latencies, how it fares without the last data center, and the
-    /// stale reads there. Each has a value in `share` and a caption in `count`.
+    /// The cell's results: failures, stale reads and lost writes, in that order. Empty until the replay has finished. In a
+    /// table of consistency levels, there are always four entries instead: the level's name, its latencies, how it fares
+    /// without the last data center, and the stale reads there. Each has a value in `share` and a caption in `count`.
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
@@ -40,17 +41,17 @@ pub(crate) struct SettingCell {
     pub description: String,
 }
 
-/// One way in which visits go wrong, such as stale reads, and how often it happened.
+/// One kind of problem that shoppers had, such as stale reads, and how often it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
     pub name: &'static str,
-    /// The share of visits that went wrong, such as "3.2%" or "none".
+    /// The share of visits that went wrong, such as "3.2%" or "none". A visit is one shopper's read, put and reload.
     pub share: String,
     /// The same rate as a count, such as "32 in 1,000". If `share` is "none", it's just "in 1,000".
     pub count: String,
     pub is_zero: bool,
     /// False if there was nothing to count.
     pub has_data: bool,
-    /// Whether some visits had the problem that this measure counts, and that problem is worse than a stale read.
+    /// Whether this measure's problem occurred at all, and is worse than a stale read.
     pub is_severe: bool,
 }

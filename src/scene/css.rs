@@ -25,8 +25,8 @@ pub fn push_point(text: &mut String, point: Point) {
     push_px(text, point.y);
 }
 
-/// Like [`polyline`], but leaves out the points that change the line by less than a quarter of a pixel. Trails are
-/// written and parsed on every frame.
+/// Like [`polyline`], but leaves out the points that change the line by less than a quarter of a pixel. That saves time,
+/// because messages' trails are written and parsed on every frame.
 pub(crate) fn curved_line(points: &[Point]) -> String {
     let mut kept = Vec::new();
     let mut last = 0;

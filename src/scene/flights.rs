@@ -44,7 +44,7 @@ impl FlightGlyph {
     }
 }
 
-/// The label on a message's pill.
+/// The text on a message's pill (the rounded label that travels along its route).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FlightLabel {
     /// A client's request.
@@ -77,7 +77,7 @@ pub struct FlightGlyph {
     /// The recipient's name.
     pub to: Rc<str>,
     pub label: FlightLabel,
-    /// The text on the message's pill: the values that the message carries if they fit, and otherwise the message's label.
+    /// The text drawn on the message. It lists the message's values if they fit, and is otherwise the message's label.
     pub text: Rc<str>,
     /// The values that the message carries, in full.
     pub cargo: Option<Rc<str>>,
@@ -89,17 +89,17 @@ pub struct FlightGlyph {
     pub status: FlightStatus,
     pub selected: bool,
     pub shape: FlightShape,
-    /// The width of the message's pill, in tenths of a CSS pixel.
+    /// The width of the message's pill (its label), in tenths of a CSS pixel.
     pub width: i32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightShape {
-    /// A labeled pill.
+    /// A rounded label with the message's text.
     Pill,
-    /// A disc, used when a pill would cover a card or another label.
+    /// A small disc. It's used when the full label would cover a card or another label.
     Disc,
-    /// A dot, used when there are too many messages for pills.
+    /// A dot. It's used when there are too many messages to draw each as a labeled pill.
     Dot,
 }
 

@@ -7,13 +7,14 @@ use crate::sim::traffic::{LatencyGoal, Traffic};
 use crate::stage_view::Chart;
 use std::rc::Rc;
 
-/// What the stage shows besides the run and the selection.
+/// The inputs to the cluster's picture other than the run and the user's selection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
     /// The IDs of messages to leave out. A slide that shows one round of messages hides those of later rounds.
     pub hidden_messages: Vec<u64>,
     pub plot: Option<Rc<ScalePlot>>,
-    /// The name of the run's preset, and the load when the same run is replayed on a cluster with one leader.
+    /// The result of replaying the run on a single-leader cluster, as (name of the original run's preset, load in the
+    /// replay).
     pub leader_replay: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
     /// The kind of value, such as a cart, that clients would write to a key that has none yet.
@@ -29,9 +30,9 @@ pub(crate) enum Purpose {
     #[default]
     Workbench,
     Lesson,
-    /// An exported still, or one picture of a series.
+    /// An exported picture, on its own or as part of a series.
     Slide,
-    /// The still picture that a lecture scene's link shows while the page loads.
+    /// The still picture that the link to a lecture's scene shows while the page loads.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program draws them"))]
     Poster,
     /// A figure in the guide. A test draws them.
@@ -55,7 +56,7 @@ impl Purpose {
     }
 }
 
-/// What a lesson's step tells the stage to show or leave out. The default hides nothing and adds nothing.
+/// What a lesson's step tells the cluster's picture to show or leave out. The default hides nothing and adds nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Focus {
     /// The commands that the lesson step has yet to issue.
@@ -64,10 +65,11 @@ pub(crate) struct Focus {
     pub earlier_requests: u32,
     /// The first trace event after the setup of the current lesson step or puzzle has played.
     pub first_event: Option<u32>,
-    /// The earliest request that the lesson step either highlights or sends itself.
+    /// The earliest request that the lesson's step highlights or sends.
     pub first_request: Option<OpId>,
     pub omitted: Omissions,
-    /// The ID of the message that decides the step's result, while playback is paused at it.
+    /// The ID of the message that decides the result of the lesson's step. Set only while playback is paused at that
+    /// message.
     pub deciding: Option<u64>,
     /// The nodes that hold a copy in any step of the lesson. The picture has room for them from the first step on.
     pub holders: Vec<NodeId>,
@@ -77,9 +79,9 @@ pub(crate) struct Focus {
     pub goal: Option<LatencyGoal>,
     /// Whether a practice question is about two clocks, so the Versions view shows only their counters.
     pub compares_clocks: bool,
-    /// Whether the step highlights the key, so the ring shows its hash and which copies moved.
+    /// Whether the lesson's step highlights the key. If so, the ring shows the key's hash and which copies moved.
     pub explains_placement: bool,
-    /// The two writes whose clocks the Versions view lines up.
+    /// The two writes whose clocks the Versions view compares.
     pub compared: Option<[OpId; 2]>,
 }
 
@@ -92,13 +94,14 @@ impl Focus {
         self.upcoming.iter().filter_map(Command::request)
     }
 
-    /// Returns true if an upcoming request will replace the key's last read (if `is_read`) or last write in the Quorum
-    /// view. An upcoming write replaces both, and a read only the read.
+    /// Returns true if an upcoming request will push an earlier one out of the Quorum view. `is_read` selects the key's
+    /// last read, and otherwise its last write. An upcoming write replaces both, but an upcoming read replaces only the
+    /// read.
     pub(crate) fn replaces_earlier(&self, key: &str, is_read: bool) -> bool {
         self.upcoming_requests().any(|it| *it.key == *key && (is_read || !it.operation.is_read()))
     }
 
-    /// Returns the step's next opening of the shop, and its index in `upcoming`.
+    /// Returns the lesson step's next command that starts background traffic, as (index in `upcoming`, traffic settings).
     pub(crate) fn upcoming_traffic(&self) -> Option<(usize, Traffic)> {
         self.upcoming.iter().enumerate().find_map(|(at, command)| match command {
             Command::Traffic(traffic) => Some((at, (*traffic)?)),

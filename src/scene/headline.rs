@@ -28,12 +28,12 @@ pub(crate) enum Cure {
 pub struct LectureCard {
     /// Zero-based scene index.
     pub number: usize,
-    /// What to watch for. Shown until the scene starts.
+    /// A text that tells the audience what to watch for. It's shown until the scene starts.
     pub watch: Option<Rc<str>>,
-    /// The cue button's label. `None` if the scene is over or the run was changed.
+    /// The label of the button that plays the next part of the scene. `None` if the scene is over or the run was changed.
     pub cue: Option<&'static str>,
     /// Whether the scene played to the end without changes.
     pub is_over: bool,
-    /// Whether a cue is playing.
+    /// Whether a cue (the part of a scene that one press plays) is playing.
     pub is_playing: bool,
 }

@@ -34,7 +34,7 @@ pub(crate) struct RungChoice {
     pub proof: usize,
 }
 
-/// What the History view shows. The default is the run, with every guarantee.
+/// What the History view shows. By default, it shows the run's own requests and every consistency guarantee.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HistoryFocus {
     /// The chosen guarantee. `None` picks the weakest one that fails, if any does.
@@ -71,9 +71,10 @@ pub(crate) struct Handle {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum HistoryAction {
     Choose(RungChoice),
-    /// Asks why the run's request with this number ended as it did.
+    /// Asks for an explanation of how a request ended. The `u32` is the request's number in the run.
     Ask(u32),
-    /// Changes the result of this read in a typed history to the next value that it could have returned.
+    /// Cycles this read's result to the next value that it could have returned. It applies to a history that the user
+    /// typed.
     NextValue(usize),
     Move(Handle),
 }

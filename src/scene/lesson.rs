@@ -13,7 +13,7 @@ pub enum LessonList {
     /// The list of lessons has loaded.
     There {
         path: LessonPath,
-        /// The path's lessons, in order.
+        /// The lessons of the learning path, in order.
         rows: Rc<[LessonRow]>,
     },
     /// The lesson editor is open.
@@ -76,7 +76,7 @@ pub enum RecordedQuestion {
     Values,
 }
 
-/// A selection of lessons for a given amount of time.
+/// A learning path: a selection of lessons that fits a given amount of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LessonPath {
     FiveMinutes,
@@ -86,7 +86,7 @@ pub enum LessonPath {
 }
 
 impl LessonPath {
-    /// In the order that the page offers them.
+    /// All learning paths, in the order that the page offers them.
     pub const ALL: [Self; 3] = [Self::OneLecture, Self::FiveMinutes, Self::Everything];
 }
 
@@ -94,7 +94,7 @@ impl LessonPath {
 pub struct LessonRow {
     /// The name used in links.
     pub name: Rc<str>,
-    /// The number that old links use for it, such as `3a`, or else empty. The page doesn't show it.
+    /// The lesson's number in old links, such as `3a`. Empty if it has none. The page doesn't show it.
     pub number: Rc<str>,
     pub title: Rc<str>,
     pub question: Rc<str>,
@@ -137,8 +137,8 @@ pub struct LessonScene {
     pub has_diagram: bool,
     /// The few buttons that a puzzle or a task needs. They're shown instead of the panels.
     pub(crate) pad: Option<Rc<super::Pad>>,
-    /// Whether any step of the lesson shows a line with N, R, W or a rule above the stage. If so, the other steps leave
-    /// room for that line.
+    /// Whether any step of the lesson shows N, R, W or another setting in a line above the cluster's picture. If so, the
+    /// other steps leave room for that line.
     pub(crate) has_counts: bool,
 }
 
@@ -150,7 +150,7 @@ pub struct Spotlight {
     pub panels: Vec<LessonPanel>,
     /// The numbered causes in the open **Why?** explanation.
     pub causes: Vec<super::Cause>,
-    /// The open explanation's messages that didn't arrive.
+    /// The messages in the open **Why?** explanation that never arrived.
     pub story: Vec<StoryMessage>,
     /// The open explanation's trace events.
     pub events: Rc<[u32]>,
@@ -226,14 +226,15 @@ pub struct LessonCard {
     /// Set if the lesson is a practice question.
     pub practice: Option<super::PracticeCard>,
     pub(crate) invitation: Option<Invitation>,
-    /// The step's sentence about the message that decides its result, while playback is paused at that message.
+    /// The lesson's sentence about the message that decides the step's result. Set only while playback is paused at that
+    /// message.
     pub(crate) held: Option<Rc<str>>,
     /// The titles of this lesson's parts, from the first to the furthest that the learner has reached.
     pub(crate) seen: Vec<Rc<str>>,
     pub(crate) may_skip: bool,
     /// The name and title of the lesson that this step links to.
     pub(crate) see: Option<(Rc<str>, Rc<str>)>,
-    /// The lines of text that go with a course's recap picture.
+    /// The lines of text that go with the summary picture at the end of a course.
     pub(crate) recap: Vec<Rc<str>>,
 }
 
@@ -259,7 +260,7 @@ impl LessonCard {
     }
 }
 
-/// The learner's activity in a step.
+/// What the learner does in one step of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonPart {
     /// Read and watch.
@@ -388,11 +389,11 @@ pub struct PuzzleCard {
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
-    /// How many of the puzzle's goals are met, counting up to the first unmet one. The total is `goals`, which counts the
-    /// goals that the author has written a text for.
+    /// How many of the puzzle's goals are met, counting up to the first unmet one. The total is `goals`, which only
+    /// includes goals that have a text.
     pub(crate) met: usize,
     pub(crate) goals: usize,
-    /// The title of the puzzle's test that the stage is showing, if any.
+    /// The title of the puzzle's test that's on screen, if any.
     pub(crate) test: Option<Rc<str>>,
     pub is_solved: bool,
     /// The takeaway: what the learner has shown by solving the puzzle.
@@ -419,7 +420,7 @@ pub struct LessonEnd {
     pub next: Option<(Rc<str>, Rc<str>)>,
     /// The problem that the next lesson solves.
     pub(crate) next_problem: Option<Rc<str>>,
-    /// The name and title of the lesson that solves the problem that this lesson showed.
+    /// The name and title of a follow-up lesson, which solves the problem shown in this one.
     pub(crate) cure: Option<(Rc<str>, Rc<str>)>,
 }
 
@@ -431,7 +432,7 @@ pub struct LessonReview {
     pub rows: Vec<ReviewRow>,
 }
 
-/// A question and the answer recorded in a receipt.
+/// One question with the learner's answer, taken from a receipt (a learner's saved answers).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
     /// The question's step, counted from 1.

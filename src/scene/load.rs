@@ -18,7 +18,7 @@ pub(crate) struct Load {
     pub seconds: Range<u64>,
     /// Whether the shop has closed since these seconds of traffic.
     pub is_over: bool,
-    /// Three counts of the visits that began in `seconds`: all of them, those saved so far, and those that failed.
+    /// Counts of the shopper visits that began in `seconds`, as `[all, saved so far, failed]`.
     pub visits: [u32; 3],
     /// Which nodes are full, and why. `None` without visits or capacities, and right after a change.
     pub bottleneck: Option<Bottleneck>,
@@ -43,9 +43,9 @@ pub(crate) struct NodeLoad {
     /// Whether it's a member, and neither down nor paused.
     pub is_working: bool,
     pub is_full: bool,
-    /// Whether much of its work is for the hot cart.
+    /// Whether much of this node's work is for the hot cart (the key that gets much of the traffic).
     pub is_hot: bool,
-    /// Whether it's one of the hot cart's replicas.
+    /// Whether this node is a replica of the hot cart (the key that gets much of the traffic).
     pub keeps_hot_cart: bool,
     pub leads: bool,
 }
@@ -59,12 +59,13 @@ pub(crate) enum Bottleneck {
     /// These nodes are full, and are slower than every node that has room.
     Slow(Vec<NodeId>),
     HotCart(Vec<NodeId>),
-    /// The nodes could serve the visits, but retries make each visit cause more jobs than usual.
+    /// The nodes have enough capacity for the shoppers' visits, but retries add work. A visit now causes `each` jobs
+    /// instead of `usual`.
     Retries {
         each: u32,
         usual: u32,
     },
-    /// Each visit causes more jobs than usual, but the extra jobs are mostly hints, and do no harm.
+    /// Each shopper's visit causes more jobs than usual. The extra jobs are mostly hints, and do no harm.
     CatchingUp,
     /// Most nodes are full, or all of them.
     Cluster {
@@ -99,7 +100,7 @@ impl NodeLoad {
     }
 }
 
-/// The results of the visits since the shop last opened.
+/// The results of the shoppers' visits since the shop last opened. A visit is one shopper's get, put and reload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Score {
     pub saved: u32,
@@ -108,11 +109,11 @@ pub(crate) struct Score {
     pub latency: Option<crate::time::SimDuration>,
 }
 
-/// A plot of how many visits a second two systems can save at most, for each cluster size.
+/// A plot of two systems' maximum throughput at each cluster size, in saved shopper visits a second.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ScalePlot {
-    /// The plot's lines: one for the run's system and one for the system that it's compared with, then the same two systems
-    /// with one hot cart.
+    /// The plot's lines. The first two are the run's system and the system that it's compared with. The next two are the
+    /// same systems with one hot key.
     pub lines: Vec<ScaleLine>,
     /// How many jobs each node can serve in a second.
     pub capacity: u32,
@@ -131,7 +132,8 @@ pub(crate) struct ScalePoint {
     /// The point's index among the points of all lines.
     pub index: usize,
     pub nodes: u16,
-    /// The most visits a second that the cluster saves. `None` until it's measured.
+    /// The highest rate of shopper visits per second at which the cluster still saves the carts. `None` until it's
+    /// measured.
     pub visits: Option<u16>,
 }
 

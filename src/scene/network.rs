@@ -101,7 +101,7 @@ pub enum LinkFate {
     Silent,
 }
 
-/// A faulty link on the stage.
+/// The arrow and label that mark a faulty network link in the cluster's picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkMark {
     pub id: u32,

@@ -5,36 +5,36 @@ use super::Withheld;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(serde::Deserialize))]
 pub(crate) enum Omit {
-    /// A view's judgment, such as which version is newer.
+    /// Hides a view's conclusion, such as which version is newer.
     Verdict,
-    /// The 99th-percentile latency of the visits since the shop last opened.
+    /// Hides the 99th-percentile latency of the shoppers' visits since their traffic last started.
     Tail,
-    /// What merging the copies would give.
+    /// Hides what merging the copies would give.
     Merge,
-    /// The sentences that a view writes in its picture. Screen readers still get them.
+    /// Hides the sentences that a view writes in its picture. Screen readers still get them.
     Sentences,
-    /// The workbench's headline and cards. When they're omitted, the picture itself shows their information.
+    /// Hides the headline and the cards around the picture. The picture itself then shows their information.
     Panels,
-    /// The quorum's slots in the ring's hub. The hub then names the replicas instead.
+    /// Hides the quorum counter in the ring's center. The center then names the replicas.
     Quorum,
     Coordinator,
     Suspicion,
     Forwarding,
     Handoff,
-    /// The arrows and notes that repairs leave.
+    /// Hides the arrows and notes that remain after a repair.
     Repair,
-    /// Read repair's messages.
+    /// Hides read repair's messages.
     RepairMessages,
-    /// Predictions about later requests, which could give a puzzle's solution away.
+    /// Hides predictions about later requests, which could give a puzzle's solution away.
     Outlook,
-    /// The requests of a lesson's earlier steps.
+    /// Hides the requests of a lesson's earlier steps.
     EarlierRequests,
-    /// The lanes of clients without a request.
+    /// Hides the lanes of clients that have no request.
     IdleClients,
-    /// Writes that don't use Paxos, so that the Quorum view keeps showing a Paxos proposal instead.
+    /// Hides writes that don't use Paxos. The Quorum view then keeps showing a Paxos proposal.
     PlainPuts,
-    /// In the Versions view of a set or a counter: which client wrote each copy, and the copies that went into the last
-    /// merge.
+    /// Hides which client wrote each copy, and which copies went into the last merge. It applies to the Versions view of a
+    /// set or a counter.
     Meetings,
 }
 

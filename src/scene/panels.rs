@@ -51,7 +51,7 @@ pub struct ClientPanel {
 /// What a client's controls need to know about the type of its key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct KeyForm {
-    /// The types that the system has.
+    /// The data types that the simulated system supports.
     pub offered: Vec<DataType>,
     /// Set once an update has made the key a set or a counter.
     pub written: Option<DataType>,
@@ -83,7 +83,7 @@ pub enum Replaces {
     NothingThere,
     /// The put replaces these values, which the client got in its last reply.
     Seen(Vec<Rc<str>>),
-    /// The put replaces these values, unless the coordinator also holds a version that isn't among them.
+    /// The put replaces these values only if the coordinator holds no other version.
     SeenIfNothingElse(Vec<Rc<str>>),
     /// The put replaces anything with an older timestamp.
     Older,
@@ -317,7 +317,7 @@ pub enum RequestEnding {
     NoLeader,
     /// A delete's initial read got too few responses.
     NotRead,
-    /// A blocking read repair updated too few replicas in time.
+    /// A blocking read repair didn't update enough replicas before the time-out.
     NotMended,
     /// The client timed out even though a coordinator reached its quorum.
     AnswerMissed,
@@ -456,7 +456,8 @@ pub struct NodePanel {
     pub member_status: MemberStatus,
     /// The share of the ring that the node owns, in thousandths.
     pub share_thousandths: u32,
-    /// The hash ranges for which the node is the first replica, or else one text that gives only their number.
+    /// The hash ranges for which the node is the first replica. It may instead hold a single summary text, which says how
+    /// many ranges there are.
     pub ranges: Vec<String>,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,

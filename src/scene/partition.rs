@@ -55,7 +55,8 @@ pub enum PartitionProblem {
     ApartAlready,
 }
 
-/// The tinted area under one card during a partition. The areas of one group merge, and a gap separates the groups.
+/// The tinted area under one node's or client's card during a network partition. The areas of one group merge, and a gap
+/// separates the groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupArea {
     pub id: u32,
@@ -67,13 +68,13 @@ pub struct GroupArea {
     #[deprecated(note = "the partition tag lists the groups")]
     #[doc(hidden)]
     pub label: Option<Point>,
-    /// Whether the label has room only for the number.
+    /// Whether the label has room only for the group's number.
     #[deprecated(note = "the partition tag lists the groups")]
     #[doc(hidden)]
     pub is_short: bool,
 }
 
-/// The tag that opens the controls for healing a partition.
+/// The label on a network partition's line. Pressing it opens the controls for healing the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionTag {
     pub area: Area,

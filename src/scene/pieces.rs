@@ -9,7 +9,7 @@ pub(crate) struct Piece {
     pub subject: Subject,
     pub area: Area,
     pub marks: Vec<Mark>,
-    /// The point that the piece moves in from when it appears.
+    /// Where the piece's entry animation starts.
     pub origin: Option<Point>,
 }
 
@@ -39,7 +39,7 @@ pub(crate) enum Subject {
         row: u8,
         node: Option<u16>,
     },
-    /// The way that a message took.
+    /// An arrow along the path that a message took.
     Arrow {
         /// The message's ID, or `None` if the arrow stands for a failed connection.
         message: Option<u64>,
@@ -71,7 +71,8 @@ pub(crate) struct StagePieces {
     /// marks as one flat list.
     pub nodes: Vec<Rc<[Piece]>>,
     pub arrows: Rc<[Piece]>,
-    /// The hub and its slots. The hub's text is in the stage's `middle` field.
+    /// The hub (the quorum counter in the ring's center), with a slot for each required answer. Its text is in the stage's
+    /// `middle` field.
     pub hub: Rc<[Piece]>,
     pub power_buttons: Rc<[PowerButton]>,
 }

@@ -3,16 +3,16 @@
 /// A topic of practice questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PracticeKind {
-    /// A question on which nodes store a key.
+    /// A question that asks which nodes store a key.
     #[default]
     Ring,
     /// A question on how two vector clocks compare.
     Clocks,
-    /// A question on what N, R and W allow.
+    /// A question that asks what N, R and W allow.
     Quorum,
-    /// A question on which side of a partition can read or write.
+    /// A question that asks which side of a partition can read or write.
     Partition,
-    /// A question on which hashes two Merkle trees compare.
+    /// A question that asks which hashes get compared between two Merkle trees.
     Merkle,
     /// A question on what a read returns under last write wins.
     LastWrite,
@@ -53,7 +53,7 @@ impl PracticeKind {
     }
 }
 
-/// The open practice question, and how many were answered and right since the page was loaded.
+/// The open practice question, with the score since the page was loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PracticeCard {
     pub kind: PracticeKind,
@@ -63,21 +63,21 @@ pub struct PracticeCard {
     pub right: usize,
 }
 
-/// What the stage must hide, because an open practice question asks for it.
+/// What the cluster's picture must hide, because it would give away the answer to an open practice question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Withheld {
-    /// The stage hides which nodes are the key's replicas.
+    /// The cluster's picture hides which nodes are the key's replicas.
     Replicas,
-    /// The stage hides the order of two versions, or of a history's requests.
+    /// The cluster's picture hides the order of two versions, or of a history's requests.
     Order,
     R,
     W,
-    /// The stage hides how many replicas can be down.
+    /// The cluster's picture hides how many replicas can be down.
     Failures,
-    /// The stage hides which sides of a partition have a quorum.
+    /// The cluster's picture hides which sides of a partition have a quorum.
     Sides,
     /// The stage hides the hashes that anti-entropy compares.
     Hashes,
-    /// The stage hides the value that a read returns.
+    /// The cluster's picture hides the value that a read returns.
     Value,
 }

@@ -19,13 +19,13 @@ pub struct RepairChoice {
     /// How many commands had run when `pair` was picked. If a later command starts a comparison, the view shows that
     /// comparison's replicas instead of `pair`.
     pub picked_after: usize,
-    /// The hash that was pressed.
+    /// The Merkle tree hash that the user clicked.
     pub pinned: Option<TreePlace>,
-    /// The hash under the pointer. It's shown instead of the pinned one.
+    /// The Merkle tree hash under the mouse pointer. It's shown instead of the clicked one (`pinned`).
     pub pointed: Option<TreePlace>,
 }
 
-/// The two trees on the stage.
+/// The two Merkle trees on display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownTrees {
     /// The left and the right replica.
@@ -34,9 +34,9 @@ pub struct ShownTrees {
     /// The hashes drawn for each replica, level by level.
     pub places: Vec<TreePlace>,
     pub pinned: Option<TreePlace>,
-    /// The key that the Repair card offers to change: one that the pinned hash covers, or else any key that both replicas
-    /// share.
+    /// The key that the Repair card offers to change. It's a key under the selected Merkle tree hash, or else any key that
+    /// both replicas share.
     pub key: Option<Rc<str>>,
-    /// Whether the right replica stores `key`.
+    /// Whether the replica shown on the right stores `key`.
     pub right_has_key: bool,
 }

@@ -4,7 +4,7 @@
 use super::{Area, CardTone, Mark};
 use std::rc::Rc;
 
-/// A mark's purpose. Scenes hold its string, which is also its CSS classes.
+/// The purpose of a drawn shape or text, which decides its style. A scene stores the role as a string of CSS classes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Role {
@@ -28,17 +28,17 @@ pub(crate) enum Role {
     Solid,
     /// A ring's arc in a pale hue.
     Faint,
-    /// A fill in the stage's background color, to set a mark off from what is behind it.
+    /// A fill in the picture's background color. It makes a shape or text stand out from what is behind it.
     Backing,
     Line,
     ThinLine,
     DashedLine,
     FaintLine,
     ThinDashes,
-    /// Text in the page's color.
+    /// Text in the page's normal text color.
     Ink,
     Muted,
-    /// Text in the color of its shape's hue.
+    /// Text in the same hue as its shape.
     Hued,
     /// Text on a `Solid` box.
     OnSolid,
@@ -105,10 +105,10 @@ pub(crate) enum Role {
     CoordinatorRing,
     #[strum(serialize = "chip is-old")]
     ChipOld,
-    /// The chip for the value that a node answered with, before its copy changed.
+    /// The label for the value that a node answered with, before its copy changed.
     #[strum(serialize = "chip is-answer")]
     ChipAnswer,
-    /// The chip for a value that doesn't belong to one version.
+    /// The label for a value that doesn't belong to a single version.
     #[strum(serialize = "chip is-unversioned")]
     ChipPlain,
 
@@ -174,12 +174,12 @@ impl Role {
         self.into()
     }
 
-    /// Returns a rounded box in this role.
+    /// Returns a rounded box with this role's style.
     pub(crate) fn boxed(self, area: Area, corner: i32) -> Mark {
         Mark::Box { area, corner, role: self.class() }
     }
 
-    /// Returns an SVG path in this role.
+    /// Returns an SVG path with this role's style.
     pub(crate) fn path(self, path: impl Into<Rc<str>>) -> Mark {
         Mark::Path { path: path.into(), role: self.class() }
     }

@@ -6,7 +6,8 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The visible part of a space-time diagram. Places are on the stage, and may lie outside `window`.
+/// The visible part of a space-time diagram. Its coordinates are relative to the stage (the whole picture), and may lie
+/// outside `window`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Sequence {
     /// The part of the stage that scrolls sideways, right of the lanes' heads.
@@ -88,12 +89,12 @@ pub(crate) struct SequenceFocus {
     /// The scroll position that the user chose. With `None`, the view follows the playhead.
     pub offset: Option<i32>,
     pub old_arrival: Option<OldArrival>,
-    /// In an exported series of pictures, the trace's length in the first picture. All pictures from that point to the end
-    /// of the branch use the same scale and lanes.
+    /// Where an exported series of pictures starts, as the number of trace events in its first picture. All pictures from
+    /// that point to the end of the branch use the same scale and lanes.
     pub series_start: Option<u32>,
     /// An export leaves out what came before this trace event.
     pub first_event: u32,
-    /// Whether the run is the example for one of the cluster's risks. Its whole diagram must then fit on a phone.
+    /// Whether the run is an example from the "What can go wrong?" panel. Its whole diagram must then fit on a phone.
     pub is_example: bool,
 }
 

@@ -100,8 +100,8 @@ pub struct StageButton {
     pub area: Area,
     /// The accessible name.
     pub label: Rc<str>,
-    /// The shapes that show the button, on the page but not in exports. Empty if the picture under the button already
-    /// shows it.
+    /// The shapes that draw the button. They appear on the page, but not in exports. Empty if the picture under the button
+    /// already shows it.
     pub face: Vec<Shape>,
     /// Whether a toggle button is pressed. `None` if the button doesn't toggle.
     pub is_pressed: Option<bool>,
@@ -144,6 +144,6 @@ impl StageAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RerunAction {
     Crash(super::conditions::CrashAt),
-    /// Runs the cluster that was measured for the point with this index, in the plot of visits against nodes.
+    /// Runs the cluster behind one point in the plot of shoppers' visits a second against nodes. Holds the point's index.
     RunPoint(usize),
 }

@@ -22,12 +22,12 @@ pub struct Stage {
     pub has_controls: bool,
     pub view: StageView,
     pub drawing: Rc<Drawing>,
-    /// The band of virtual nodes. Empty unless the stage shows a ring.
+    /// The ring's circular band, with one arc for each virtual node. Empty unless the stage shows a ring.
     pub band: Rc<Band>,
     pub key: Option<Rc<KeyMark>>,
-    /// The words in the ring's hub.
+    /// The text in the center of the ring.
     pub middle: Rc<Vec<Label>>,
-    /// Whether messages cover the text inside the ring. Always false, because they go around it.
+    /// Whether messages cover the text inside the ring. Always false, because messages are routed around that text.
     pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
     #[doc(alias = "font_size")]
@@ -43,9 +43,9 @@ pub struct Stage {
     pub flights: Rc<[FlightGlyph]>,
     /// The position of each of `flights`. Kept separate because it changes every frame.
     pub places: Rc<[Point]>,
-    /// The dots of the shop's recent requests, or the Sequence view's growing arrows. They change every frame.
+    /// The dots for the shoppers' recent requests, or the Sequence view's growing arrows. They change every frame.
     pub trips: Rc<[Shape]>,
-    /// Links with fault rules.
+    /// The network links that have a fault rule.
     pub links: Rc<Vec<LinkMark>>,
     /// Partition boundaries.
     pub cuts: Rc<Vec<CutLine>>,
@@ -57,7 +57,7 @@ pub struct Stage {
     pub(crate) sequence: Option<Rc<super::Sequence>>,
     /// Whether a ring is drawn. False when a picture of a leader or of data centers replaces the ring.
     pub(crate) is_ring: bool,
-    /// The hub's rim, which shrinks as the time-out nears. It changes every frame.
+    /// The ring around the quorum counter, which shrinks as the time-out nears. It changes every frame.
     pub(crate) countdown: Rc<[Shape]>,
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether the network is partitioned. It's set even in a view that doesn't label the partition.

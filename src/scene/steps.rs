@@ -5,7 +5,7 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Lock {
-    /// The run is a lecture's scene, and listing its steps would give its later cues away.
+    /// The run is a prepared lecture scene. Listing its steps would give away what happens next.
     Scene,
     Traffic,
     ManualDelivery,

@@ -5,7 +5,7 @@ use crate::checked::narrow;
 use crate::dynamo::message::MessageKind;
 use crate::time::SimTime;
 
-/// A message as a stroke between two lanes.
+/// The line that shows one message between two lanes of the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stroke {
     pub id: u64,
@@ -24,7 +24,7 @@ pub struct Stroke {
     pub events: (u32, Option<u32>),
 }
 
-/// The part of a stroke under the pointer.
+/// The part of a stroke (a message's line on the timeline) under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StrokePart {
     /// The line between the stroke's two ends.
@@ -33,7 +33,7 @@ pub enum StrokePart {
     End,
 }
 
-/// Hit radius of a stroke's ends, in tenths of a pixel.
+/// Hit radius of the ends of a stroke (a message's line on the timeline), in tenths of a pixel.
 const DOT_REACH: i32 = 60;
 
 /// Returns the index of the nearest stroke within `reach`, and the part that was hit. Ends take priority.

@@ -19,7 +19,7 @@ pub struct SystemPanel {
     pub(crate) has_log: bool,
     /// The settings that have no field of their own in this panel.
     pub knobs: Vec<KnobRow>,
-    /// The rules that the real system runs but that are off here, each with the value that switches it on.
+    /// The settings that the real database has on but this run has off. Each comes with the value that switches it on.
     pub(crate) switched_off: Vec<(Knob, KnobValue)>,
     /// The initial nodes.
     pub nodes: Vec<Rc<str>>,
@@ -30,15 +30,16 @@ pub struct SystemPanel {
     pub(crate) partitions: Option<RingSizes>,
     /// The random seed.
     pub seed: u64,
-    /// The arrangement of racks and data centers. `None` if a file gave one that the panel doesn't offer.
+    /// The arrangement of racks and data centers. `None` if the scenario file uses an arrangement that the panel doesn't
+    /// offer.
     pub places: Option<super::Places>,
 }
 
 /// The possible numbers of partitions in Riak's ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RingSizes {
-    /// The choices, each as (number of partitions, tokens per node that produce that number). The current number of
-    /// partitions is paired with the current tokens per node.
+    /// The choices, each as (number of partitions, tokens per node that give that number). The entry for the current number
+    /// of partitions has the current tokens per node.
     pub choices: Vec<(u16, u16)>,
 }
 

@@ -22,7 +22,7 @@ pub struct TimeScale {
 }
 
 impl TimeScale {
-    /// Builds a scale, skipping any knot that doesn't increase in both time and x.
+    /// Builds a scale from `knots`, which pair a time with its x coordinate. Skips any knot that doesn't increase in both.
     pub fn new(knots: impl IntoIterator<Item = Knot>) -> Self {
         Self { knots: rising(knots, SimTime::lt), playhead: None }
     }
@@ -78,7 +78,7 @@ impl TimeScale {
         edges.is_some_and(|(first, last)| first.at <= time && time <= last.at)
     }
 
-    /// Returns the last knot that satisfies `is_before`, and the one after it.
+    /// Returns the last knot (a time with its x coordinate) that satisfies `is_before`, and the knot after it.
     fn around(&self, is_before: impl Fn(&Knot) -> bool) -> (Option<Knot>, Option<Knot>) {
         let next = self.knots.partition_point(is_before);
         let last = next.checked_sub(1).and_then(|last| self.knots.get(last));

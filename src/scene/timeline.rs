@@ -31,7 +31,8 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Returns the sends and arrivals at `time` as (event, x), if that instant's events are drawn side by side.
+    /// Returns the sends and arrivals at `time`, as (event number, x). Only applies if the timeline widens that instant to
+    /// draw its events side by side.
     fn steps_at(&self, time: SimTime) -> impl Iterator<Item = (u32, i32)> {
         let strokes = if self.scale.has_steps(time) { &self.strokes[..] } else { &[] };
         let ends = strokes.iter().flat_map(|it| {
@@ -47,8 +48,8 @@ impl Timeline {
             .map_or_else(|| self.scale.x_of(at), |step| step.1)
     }
 
-    /// Returns the number of the trace event drawn nearest to `x`. Returns `None` unless `x` lies in an instant that the
-    /// timeline widens to draw its simultaneous events side by side.
+    /// Returns the number of the trace event drawn nearest to `x`. The timeline widens some instants to draw simultaneous
+    /// events side by side. Returns `None` if `x` isn't in such an instant.
     pub(crate) fn step_near(&self, x: i32) -> Option<u32> {
         Some(self.steps_at(self.scale.time_at(x)).min_by_key(|step| step.1.abs_diff(x))?.0)
     }
@@ -60,7 +61,7 @@ pub struct Overview {
     pub scale: TimeScale,
     /// A histogram of sent messages.
     pub bars: Vec<Bar>,
-    /// The landmarks shown on the overview, which are only the more severe ones.
+    /// The markers for notable events on the overview. Only the more severe events get one.
     pub landmarks: Vec<Landmark>,
 }
 
@@ -99,9 +100,9 @@ pub struct Lane {
     pub y: i32,
     /// Periods when the lane's node was down or paused, as (left, right, state) in tenths of a pixel.
     pub outages: Vec<(i32, i32, NodeState)>,
-    /// A histogram of its traffic, used when there are too many messages to draw.
+    /// A histogram of the lane's messages, used when there are too many to draw.
     pub bars: Vec<Bar>,
-    /// Periods when a job that the timeline shows was queued or being served at this node, as (left, right).
+    /// The periods when this node had a job queued or in service, as (left, right). Only jobs shown on the timeline count.
     pub(crate) waits: Vec<(i32, i32)>,
 }
 
@@ -149,7 +150,7 @@ impl LandmarkKind {
     /// The number of severity levels.
     pub const GRAVITIES: usize = 6;
 
-    /// Returns the severity, which decides the icon for merged landmarks.
+    /// Returns the severity. When several events share one timeline marker, the most severe decides its icon.
     pub fn gravity(self) -> usize {
         match self {
             Self::LostWrite => 5,

@@ -42,7 +42,7 @@ impl ValueKind {
         }
     }
 
-    /// Returns the kind of the key's first write, even if that is ahead of the playhead.
+    /// Returns the kind of value in the key's first write, even if playback hasn't reached that write yet.
     pub fn of_key(history: &History, key: &str) -> Option<Self> {
         history.commands().iter().find_map(|logged| match &*logged.command {
             Command::Fill(count) => (fill::number(key)? <= *count).then_some(Self::Carts),
@@ -53,8 +53,8 @@ impl ValueKind {
         })
     }
 
-    /// Returns the kind that describes the run's keys as a whole, for sentences that count keys. A run with filled
-    /// carts or a shop counts as carts, even if a few keys hold other values.
+    /// Returns the kind of value that best describes all the run's keys, for sentences that count keys. A run with
+    /// bulk-loaded carts or shopper traffic counts as carts, even if a few keys hold other values.
     pub fn of_all_keys(history: &History) -> Option<Self> {
         let mut found = None;
         for logged in history.commands() {

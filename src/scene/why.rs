@@ -5,7 +5,7 @@ pub use crate::check::why::Question;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A question that the page offers.
+/// A question that the user can ask about the run, to get an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prompt {
     pub question: Question,
@@ -17,12 +17,12 @@ pub struct WhyPanel {
     pub asked: Prompt,
     /// The answer in one sentence. `None` while the causes are being tested.
     pub(crate) lead: Option<Rc<str>>,
-    /// The key's replicas and their faults. `None` while the causes are being tested.
+    /// A description of the key's replicas and their faults. `None` while replays are still testing the causes.
     pub setting: Option<Rc<str>>,
-    /// The causes and what they highlight. Empty while they're being tested.
+    /// The result's causes, and what to highlight for them. Empty while replays are still testing the causes.
     pub light: Spotlight,
     pub alternatives: Vec<Alternative>,
-    /// Whether what-if changes are still being tried in forks. `alternatives` is empty until that's done.
+    /// Whether replays are still trying out changes that might alter the result. `alternatives` is empty until that's done.
     pub is_trying: bool,
     /// Related questions about the same key.
     pub related: Vec<Prompt>,
@@ -45,13 +45,14 @@ pub struct Cause {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alternative {
     pub change: Rc<str>,
-    /// The result with this change. `None` until the fork has run.
+    /// The result with this change. `None` until a replay has tried the change.
     pub result: Option<Rc<str>>,
     pub differs: bool,
     pub can_open: bool,
 }
 
-/// A run and its fork, shown at the same simulated time. In each pair of values, the run's comes first.
+/// A run and its fork (a replay with one change), shown at the same simulated time. In each pair, the original run comes
+/// first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub change: Rc<str>,
@@ -64,9 +65,9 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Returns the row to show with the two pictures, which is usually the last row whose answers differ. For a replay on
-    /// another system, it's the first such row if the replay has traffic totals, or if the time shown isn't past the runs'
-    /// first difference.
+    /// Returns the row of answers to show with the two runs' pictures. It's usually the last row in which the runs differ.
+    /// A replay on another database uses the first such row in two cases: it has traffic totals, or playback hasn't passed
+    /// the first difference.
     pub(crate) fn deciding_row<'a>(
         &'a self,
         replay: Option<&'a SystemReplay>,
@@ -95,14 +96,14 @@ pub struct OutcomeRow {
     pub answers: [Rc<str>; 2],
 }
 
-/// What a [`Comparison`] adds when its second run is on another system.
+/// The extra data of a [`Comparison`] whose second run uses another database's preset.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SystemReplay {
     pub presets: [&'static str; 2],
     /// How much of the two runs has been played, in percent. There is no comparison until both are complete.
     pub percent: u64,
     pub titles: [Rc<str>; 2],
-    /// The totals of the shop's visits, up to the time that both runs show. Empty if the shop never opens.
+    /// The totals of the background traffic, up to the moment that both runs show. Empty if there's never any traffic.
     pub totals: Vec<OutcomeRow>,
     pub notes: Rc<[Rc<str>]>,
     pub skipped: Rc<[SkippedStep]>,

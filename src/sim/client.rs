@@ -95,8 +95,8 @@ pub struct Client {
     pub pending: BTreeMap<OpId, Pending>,
     /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
-    /// The context for the next put, by key. A key has an entry only if its last reply answered a put and contained
-    /// siblings that the client never read.
+    /// The context for the next put, by key. A key has an entry only if its last reply was to a put and had siblings that
+    /// the client never read.
     narrowed: BTreeMap<KeyId, VectorClock>,
     /// The client's own writes. Shoppers record none, because they always read first.
     pub(super) written: OpSet,
@@ -106,8 +106,8 @@ pub struct Client {
     pub failure_detector: Beliefs,
     /// The leader named in the last `NotLeader` reply.
     pub leader: Option<NodeId>,
-    /// The latest request that may fail over, and the node that it was last sent to. Until it's sent, that's the
-    /// client's first choice.
+    /// The latest request that may fail over, and the node that it was last sent to. Before the request is sent, the node
+    /// is the client's first choice.
     pub(crate) connection: Option<(OpId, NodeId)>,
     /// The wall clock's offset when it was last set, in microseconds. A client whose clock is skewed or drifts
     /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.

@@ -27,7 +27,7 @@ use std::rc::Rc;
 /// Which context a write sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WriteContext {
-    /// The clock from the client's last reply for the key, without siblings that it never read or wrote.
+    /// The clock from the client's last reply for the key. It leaves out any siblings that the client never read or wrote.
     Last,
     /// An explicit clock. An empty clock makes a blind write.
     Given(VectorClock),
@@ -128,7 +128,7 @@ pub struct Seed {
     /// The nodes to store it on. Defaults to all primaries.
     pub on: Option<Vec<NodeId>>,
     pub clock: VectorClock,
-    /// The latest event in `clock`.
+    /// The version's dot: the entry in `clock` for the latest write.
     pub dot: Option<Dot>,
     pub timestamp_us: i64,
 }
@@ -146,7 +146,8 @@ impl Seed {
         order > (other.timestamp_us, false)
     }
 
-    /// Builds the version to store. Its context is the seed's clock minus its dot.
+    /// Builds the version to store. Its context is this initial value's clock, minus the entry for the write itself
+    /// (`dot`).
     pub fn version(&self, versioning: Versioning, origin: OpId, now: SimTime) -> Version {
         if versioning == Versioning::LastWriteWins {
             let stamp = Stamp { timestamp_us: self.timestamp_us, written_at: now, origin };
@@ -243,14 +244,16 @@ pub enum Command {
     Compact(Vec<NodeId>),
     /// Deletes the copies that these nodes no longer own (`nodetool cleanup`).
     Cleanup(Vec<NodeId>),
-    /// Stores the carts `cart:1` up to this number as initial data, on all their replicas, running or not.
-    /// Skips those that an earlier command wrote, seeded or filled.
+    /// Stores the carts from `cart:1` up to this number as initial data. They go to all their replicas, running or not.
+    /// Skips carts that an earlier command wrote, seeded or filled.
     Fill(u16),
-    /// Opens the shop or changes its settings. `None` closes it, and visits under way finish.
+    /// Starts the simulated shoppers' traffic, or changes its settings. `None` stops it, but shoppers who have begun still
+    /// finish.
     Traffic(Option<Traffic>),
     /// Gives one node its own capacity, in jobs a second. `None` restores the cluster's.
     Capacity(NodeId, Option<u32>),
-    /// Lets this much time pass, and skips the background rounds that can change nothing. The next command cuts it short.
+    /// Lets this much time pass. Periodic background work is skipped if it can't change anything. The next command cuts the
+    /// wait short.
     Wait(SimDuration),
 }
 
@@ -264,8 +267,8 @@ impl Command {
         matches!(self, Self::Invoke(_) | Self::Seed(_) | Self::Fill(_))
     }
 
-    /// Returns true if exports and the list of steps give this command a number. Initial data and commands that only
-    /// move messages along get none.
+    /// Returns true if exports and the list of steps give this command a number. Commands get none if they store initial
+    /// data or only move messages along.
     pub(crate) const fn is_numbered(&self) -> bool {
         !matches!(
             self,

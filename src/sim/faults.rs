@@ -62,8 +62,8 @@ impl LinkRule {
 }
 
 impl LinkEffect {
-    /// Returns what remains of this effect after `later` overrides the conflicting parts. A delay adds to the
-    /// link's conditions, so those two don't conflict.
+    /// Returns what remains of this effect once `later` overrides the parts that conflict. A delay doesn't conflict with
+    /// link conditions such as latency, because it adds to them.
     fn before(&self, later: &Self) -> Option<Self> {
         match (self, later) {
             (_, Self::Usual) => None,

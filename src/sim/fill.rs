@@ -12,7 +12,8 @@ use std::rc::Rc;
 const PREFIX: &str = "cart:";
 const ITEMS: [&str; 7] = ["tea", "rice", "jam", "soap", "figs", "oats", "salt"];
 
-/// The writer of every filled cart. No scenario has enough named actors to reach its number.
+/// The vector clock actor for the carts that a `Fill` command bulk-loads. No scenario has enough named actors to reach its
+/// number.
 pub(crate) const ACTOR: Actor = Actor::Named(u16::MAX);
 pub(crate) const ACTOR_NAME: &str = "fill";
 pub(crate) const DOT: Dot = Dot { actor: ACTOR, counter: 1 };
@@ -21,7 +22,7 @@ pub(crate) fn name(cart: u16) -> Rc<str> {
     Rc::from(format!("{PREFIX}{cart}"))
 }
 
-/// Returns the cart's number, if a fill can store a key of this name.
+/// Returns the cart number in `key`, or `None` if a `Fill` command (a bulk load of keys) could never store that key.
 pub(crate) fn number(key: &str) -> Option<u16> {
     let digits = key.strip_prefix(PREFIX).filter(|digits| !digits.starts_with(['0', '+']))?;
     digits.parse().ok().filter(|cart| u32::from(*cart) <= KEYS_MAX)
@@ -54,26 +55,27 @@ pub(crate) fn blank(key: Rc<str>) -> Seed {
     Seed { key, value, on: None, clock, dot: None, timestamp_us: Seed::OLDEST_US }
 }
 
-/// Returns the initial data for a client's own cart. It has the same items as a filled cart, but an empty clock, so
-/// that the client's first put makes no sibling.
+/// Returns the initial data for a client's own cart. It has the same items as a bulk-loaded cart, but an empty clock, so
+/// the client's first put creates no sibling.
 pub(crate) fn own_cart(cart: u16) -> Seed {
     seed(cart, false)
 }
 
-/// Returns true if the command stores an [`own_cart`], or the [`blank`] that saved runs may have instead.
+/// Returns true if the command stores a client's initial cart: an [`own_cart`], or the [`blank`] that a saved run may have
+/// in its place.
 pub(crate) fn is_own_cart(command: &Command) -> bool {
     let Command::Seed(seed) = command else { return false };
     number(&seed.key).is_some_and(|it| *seed == own_cart(it) || *seed == blank(name(it)))
 }
 
-/// The carts that a run's fills have stored so far.
+/// The carts that a run's `Fill` commands (bulk loads of keys) have stored so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Filled {
-    /// The most carts that any fill command has asked for.
+    /// The most carts that any `Fill` command (a bulk load of keys) has asked for.
     pub count: u16,
-    /// The carts that were written or seeded before a fill reached them.
+    /// The carts that already had a write or a seed when a `Fill` (a bulk load of keys) reached them.
     taken: Rc<BTreeSet<u16>>,
-    /// The carts in `taken` whose initial data came from [`own_cart`].
+    /// The carts in `taken` that began as a client's own cart, with data from [`own_cart`].
     own: Rc<BTreeSet<u16>>,
 }
 
@@ -87,7 +89,8 @@ impl Filled {
         carts
     }
 
-    /// Records the run's next command: how far a fill reaches, or which cart is written before a fill reaches it.
+    /// Takes note of the run's next command. For a `Fill` (a bulk load of keys), it records the number of carts. For a
+    /// write, it records the cart if no fill has reached it yet.
     pub(crate) fn note(&mut self, command: &Command) {
         let written = match command {
             Command::Fill(count) => return self.count = self.count.max(*count),
@@ -104,24 +107,25 @@ impl Filled {
         }
     }
 
-    /// Returns the carts that a fill of `count` would store now.
+    /// Returns the numbers of the carts that a bulk load of `count` carts would still have to store.
     pub(crate) fn missing(&self, count: u16) -> impl Iterator<Item = u16> {
         let carts = (self.count..count).map(|before| before + 1);
         carts.filter(|cart| u32::from(*cart) <= KEYS_MAX && !self.taken.contains(cart))
     }
 
-    /// Returns true if the run has had a fill.
+    /// Returns true if the run has had a `Fill` command (a bulk load of keys).
     pub(crate) fn is_used(&self) -> bool {
         self.count > 0
     }
 
-    /// Returns true if a fill stored this key, or skipped it because it's a client's own cart.
+    /// Returns true if a `Fill` command (a bulk load of keys) stored this key, or skipped it because it's a client's own
+    /// cart.
     pub(crate) fn covers(&self, key: &str) -> bool {
         self.has(key)
             || number(key).is_some_and(|cart| cart <= self.count && self.own.contains(&cart))
     }
 
-    /// Returns true if a fill stored this key.
+    /// Returns true if a `Fill` command (a bulk load of keys) stored this key.
     pub(crate) fn has(&self, key: &str) -> bool {
         number(key).is_some_and(|cart| cart <= self.count && !self.taken.contains(&cart))
     }

@@ -156,8 +156,7 @@ impl History {
         self.branch().id
     }
 
-    /// Returns the fingerprint (the hash of the trace) that the branch would have once all events still due at its latest
-    /// time have run.
+    /// Returns the branch's fingerprint (the hash of its trace), as if all events still due at its latest time had run.
     pub fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
         let mut rest = Trace::new();
@@ -169,13 +168,13 @@ impl History {
         summary.with_traffic(world.shop()).fingerprint()
     }
 
-    /// Returns the events up to the cursor, except thinned ones.
+    /// Returns the events up to the cursor, except those dropped to save memory.
     pub fn trace(&self) -> &[TraceEvent] {
         let events = self.whole_trace();
         &events[..place(events, self.here.trace_length())]
     }
 
-    /// Returns the current branch's events up to its edge, except thinned ones.
+    /// Returns the current branch's events, including those after the cursor. Events dropped to save memory are missing.
     pub fn whole_trace(&self) -> &[TraceEvent] {
         self.excerpt().map_or(self.branch().trace.events(), |excerpt| &excerpt.events)
     }
@@ -186,7 +185,7 @@ impl History {
         self.branch().trace.whole_from()
     }
 
-    /// Returns the summary of the whole branch, including thinned events.
+    /// Returns the summary of the whole branch, including events that were dropped to save memory.
     pub fn summary(&self) -> Summary {
         let trace = &self.branch().trace;
         trace.summary.and_then(trace.events()).with_traffic(self.edge_world().shop())
@@ -348,15 +347,16 @@ impl History {
         self.here = world;
     }
 
-    /// Saves the current world as the branch's latest one, if the cursor is at the live edge. Call this before moving the
-    /// cursor.
+    /// Saves the current world as the branch's latest one, if the cursor is at the branch's end. Call this before moving
+    /// the cursor.
     fn leave_edge(&mut self) {
         if self.is_at_edge() {
             self.branches[self.place].edge = Some(Rc::clone(&self.here));
         }
     }
 
-    /// Forks at the cursor and switches to the new branch. Returns false at the branch limit.
+    /// Starts a new branch at the cursor and switches to it. Returns false if the run already has the maximum number of
+    /// branches.
     fn fork(&mut self) -> bool {
         let parent = self.place;
         if self.has_all_branches() && !self.branches[parent].is_redundant() {
@@ -371,7 +371,7 @@ impl History {
         true
     }
 
-    /// Appends the step just simulated to the branch, and thins the branch if needed.
+    /// Appends the step just simulated to the branch. Drops old data from the branch when that's due, to save memory.
     fn advanced(&mut self) {
         self.cursor = Cursor(self.here.steps());
         let checkpoint_budget = self.max_bytes / CHECKPOINTS_SHARE;

@@ -84,8 +84,8 @@ pub(crate) struct JobQueue {
     jobs: VecDeque<Job>,
     /// When the first job ends, or would have ended if the node hadn't been paused.
     pub(super) ends_at: SimTime,
-    /// The time lost by rounding earlier jobs' durations down, in microseconds multiplied by the node's capacity. It
-    /// carries over to the next job.
+    /// The time lost by rounding earlier jobs' durations down, which carries over to the next job. The value is that time
+    /// in microseconds, multiplied by the node's capacity.
     remainder: u32,
 }
 
@@ -107,8 +107,9 @@ impl JobQueue {
         self.jobs.front()
     }
 
-    /// Returns the kind of job that a message becomes in this queue, if any. The leader's data for a rebuilt follower must
-    /// wait behind queued log entries. If those entries ran later, they would bring back writes that the leader has lost.
+    /// Returns the kind of job that a message becomes in this queue, if any. When a follower is rebuilt, the leader's data
+    /// must wait behind the queued log entries. If those entries ran later, they would bring back writes that the leader
+    /// has lost.
     pub(super) fn kind_of(&self, message: &Message) -> Option<JobKind> {
         match message {
             Message::LeaderAnnounce { asked: Some(_), .. } => {

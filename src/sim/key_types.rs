@@ -27,9 +27,9 @@ pub(crate) struct KeyTypes {
     written: BTreeMap<Rc<str>, DataType>,
     /// Every item that an add or a remove has named, by key.
     items: BTreeMap<Rc<str>, BTreeSet<Rc<str>>>,
-    /// The most carts that any fill command has stored. The next field, `shop_carts`, is the most carts that the shop has
-    /// had.
+    /// The most carts that any fill command has stored.
     filled: u16,
+    /// The most carts that the shop has had.
     shop_carts: u16,
 }
 

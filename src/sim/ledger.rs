@@ -51,8 +51,8 @@ pub struct OpRecord {
     /// The write's version, once a coordinator has created it.
     pub written: Option<Rc<Version>>,
     /// The time and trace event at which a coordinator created the write's version. That moment determines which versions
-    /// the write replaces. If the version was created more than once, the first time counts. With leaders, the last time
-    /// counts instead, but only until the write reaches a quorum or another write builds on it.
+    /// the write replaces. If the version was created more than once, this is the first time. With leaders, each new
+    /// creation overwrites it, until the write reaches a quorum or another write builds on it.
     pub made: Option<(SimTime, u32)>,
     /// The writes that this write's leader accepted before it. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
@@ -91,7 +91,8 @@ pub struct OpRecord {
     is_followed: bool,
     /// The nodes for which the coordinator stored a hint.
     pub hinted: Vec<NodeId>,
-    /// Each hint that a coordinator stored or a stand-in confirmed, as (the replica that it's for, its trace event).
+    /// The write's hints, as (target replica, trace event). A hint counts once a coordinator has stored it or a stand-in
+    /// has confirmed it.
     hints: Vec<(NodeId, u32)>,
     /// How conflicts were resolved when the write's version was created.
     pub(crate) resolution: Option<Resolution>,
@@ -112,7 +113,7 @@ pub struct OpRecord {
     checked: Vec<OpId>,
 }
 
-/// A node storing a write.
+/// A record that one node stored the write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Store {
     pub node: NodeId,
@@ -146,9 +147,9 @@ impl OpRecord {
         sent.unwrap_or((self.invoked_at, self.invoked_event))
     }
 
-    /// Returns the time and trace event that order this write: its creation, or its acknowledgment if that came first.
-    /// That happens when a delete finds nothing and is acknowledged, and a duplicate of the request later writes a
-    /// tombstone.
+    /// Returns the time and trace event by which this write is ordered. That's its creation or its acknowledgment,
+    /// whichever came first. The acknowledgment comes first if a delete finds nothing, and a duplicate of the request later
+    /// writes a tombstone.
     pub fn place(&self) -> (SimTime, u32) {
         let made = self.made.filter(|_| self.is_write()).unwrap_or_else(|| self.began());
         let acknowledged = self.completed_at.zip(self.completed_event);
@@ -222,8 +223,8 @@ impl OpRecord {
         }
     }
 
-    /// Replaces the context that the client sent with that of the write's `version`, and records whether the clock
-    /// limit cut it.
+    /// Replaces the client's context with the context of the written `version`. Also records whether the limit on a vector
+    /// clock's size truncated it.
     fn adopt_context(&mut self, version: &Version) {
         self.is_truncated = self.resolution == Some(Resolution::Siblings)
             && !version.clock().descends(&self.context);

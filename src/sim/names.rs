@@ -250,8 +250,8 @@ impl Names {
         self.given_ring.as_ref().filter(|given| !given.tokens.is_empty())
     }
 
-    /// Returns the key to show by default: the first one used, or else the first with a given position. Keys
-    /// of a fill or of the shop come last.
+    /// Returns the key to show by default: the first key used, or else the first key that the scenario places on the ring.
+    /// The shop's carts and keys from a bulk fill come last.
     pub(in crate::sim) fn first_key(&self, filled: &Filled) -> Option<&Rc<str>> {
         let given = || self.given_positions()?.positions.first().map(|(name, _)| name);
         let mut used = self.keys.iter().map(|(name, _)| name);

@@ -50,7 +50,7 @@ impl KeysChoice {
         Vec::from_iter(words.into_iter().flatten()).join(",")
     }
 
-    /// Reverses [`Self::written`]. Returns `None` for an unknown word or a number outside the limits.
+    /// Parses the text that [`Self::written`] produces. Returns `None` for an unknown word or a number outside the limits.
     pub(crate) fn read(text: &str) -> Option<Self> {
         let mut choice = Self::default();
         for word in text.to_ascii_lowercase().split(',') {
@@ -101,7 +101,8 @@ pub(crate) struct Placed<'a> {
     pub names: Vec<Rc<str>>,
     pub members: Members,
     pub spread: Spread,
-    /// The membership change to show: the previewed one, or else the run's latest, which stays until the next command.
+    /// The membership change to show. It's the previewed one, or else the run's latest. The latest stays on display until
+    /// the next command.
     pub change: Option<Change>,
 }
 
@@ -162,18 +163,18 @@ impl<'a> Placed<'a> {
         Self { world, choice, spread: place(&members), keys, names, members, change }
     }
 
-    /// Returns what the change of members moves.
+    /// Returns how much data the membership change moves.
     pub(crate) fn moved(&self) -> Option<Moved> {
         Some(self.spread.moved_since(&self.change.as_ref()?.before, self.choice.copies))
     }
 
-    /// Returns the nodes that become replicas of the key at this index through the membership change.
+    /// Returns the nodes that the membership change makes new replicas of the key at index `at`.
     pub(crate) fn gainers(&self, at: usize) -> impl Iterator<Item = NodeId> {
         let (spread, copies) = (&self.spread, self.choice.copies);
         self.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
     }
 
-    /// Returns what the change of members would move if keys were placed by hash mod N.
+    /// Returns how much data the membership change would move if keys were placed by hash mod N.
     pub(crate) fn moved_by_modulo(&self) -> Option<Moved> {
         let before = &self.change.as_ref()?.members_before;
         let (hashes, n) = (hashes(self.world, &self.keys), self.world.cluster().policy.quorum.n);
@@ -188,8 +189,8 @@ impl<'a> Placed<'a> {
             || store.is_some_and(|store| store.get(self.keys[at].id, Replica::own(node)).is_some())
     }
 
-    /// Counts the copies on each node, by node ID. If only first replicas count, a copy that is still being transferred
-    /// counts for its old node.
+    /// Counts the copies on each node, by node ID. With `Copies::First`, only each key's first replica counts, and a copy
+    /// in transfer still counts for its old node.
     pub(crate) fn loads(&self) -> Vec<usize> {
         if self.choice.is_preview() {
             return self.spread.loads(self.choice.copies, self.names.len());
@@ -215,7 +216,7 @@ impl<'a> Placed<'a> {
         loads
     }
 
-    /// Counts the copies that the node keeps until a cleanup. A preview has none.
+    /// Counts the copies that the node no longer owns but keeps until a cleanup. A preview has none.
     pub(crate) fn leftovers(&self, node: NodeId) -> usize {
         let node = self.world.node(node).filter(|_| !self.choice.is_preview());
         node.map_or(0, |node| node.leftovers(self.world.cluster().policy.quorum.n).count())
@@ -227,7 +228,7 @@ impl<'a> Placed<'a> {
         self.spread.replicas(at, self.choice.copies).iter().any(|node| !self.is_stored(at, *node))
     }
 
-    /// Counts the carts from a fill that no member stores anymore.
+    /// Counts the carts that a fill command (a bulk insert) created, but that no member stores anymore.
     pub(crate) fn gone(&self) -> usize {
         let (filled, names) = (self.world.filled(), self.world.names());
         let is_stored = |key: &Key| self.keys.binary_search_by_key(&key.id, |it| it.id).is_ok();
@@ -245,8 +246,8 @@ impl<'a> Placed<'a> {
         (self.copies() + members / 2) / members
     }
 
-    /// Returns the placement from before a membership change, while keys are being transferred and the old replicas
-    /// still serve the reads.
+    /// Returns the key placement from before a membership change. Returns `None` unless keys are still being transferred,
+    /// with the old replicas serving the reads.
     fn transferring_from(&self) -> Option<&Spread> {
         let stage = self.world.cluster().view.change.as_ref()?.stage;
         let is_transferring = stage == ChangePhase::Transferring && !self.choice.is_preview();
@@ -266,8 +267,8 @@ impl<'a> Placed<'a> {
         self.world.hosts().get(usize::from(node.0)).is_some_and(|host| host.health != Health::Up)
     }
 
-    /// Returns true if the key at index `at` has too few replicas up for a read or a write. With data centers, it's enough
-    /// that the clients of one data center lack a quorum. Stand-ins don't count.
+    /// Returns true if the key at index `at` has too few replicas up for a read or a write. With data centers, returns true
+    /// if the clients of any one of them lack a quorum. Stand-ins don't count.
     pub(crate) fn lacks_quorum(&self, at: usize) -> bool {
         let replicas = self.transferring_from().unwrap_or(&self.spread).replicas(at, Copies::All);
         let up = || replicas.iter().copied().filter(|node| !self.is_down(*node));
@@ -286,8 +287,8 @@ impl<'a> Placed<'a> {
     }
 }
 
-/// Returns each key's true hash. A key's position can differ from it, because a ring that the scenario gives rounds or
-/// replaces the hash.
+/// Returns each key's true hash. A key's ring position can differ from its hash, because a scenario's custom ring rounds or
+/// replaces it.
 fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
     let names = world.names();
     let hash = |key: &Key| {
@@ -314,8 +315,8 @@ fn resized(world: &World, now: &Members, count: usize, names: &mut Vec<Rc<str>>)
     Members { ring, nodes }
 }
 
-/// Returns the members before the latest membership change, if it's still running or was the last command. Returns
-/// `None` if N has changed since, or if keys were added, because those never moved.
+/// Returns the members from before the latest membership change. That change must still be running, or be the last command.
+/// Returns `None` if N has changed since, or if keys were added, because the new keys never moved.
 fn before_latest_change(history: &History, keys: &[Key]) -> Option<Members> {
     let world = history.world();
     let before = world.before_change().filter(|it| it.n == world.cluster().policy.quorum.n)?;

@@ -26,9 +26,9 @@ pub enum StreamPurpose {
     Practice,
     /// Latency, loss and duplication on the link between two numbered endpoints.
     Link(u32, u32),
-    /// The times and carts of the shop's visits.
+    /// When shoppers arrive, and which carts they use.
     Traffic,
-    /// A node's waits after Paxos rejections.
+    /// The random delays with which a node retries after Paxos rejections.
     BackOff(u16),
 }
 

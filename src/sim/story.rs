@@ -39,10 +39,10 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 use timing::End;
 
-/// The most commands in a run that is treated as a story. Recording and replaying a longer one would take noticeable
-/// time.
+/// The most commands that a run can have and still be a story (an editable list of steps). Recording and replaying a longer
+/// run would take noticeable time.
 pub(crate) const STEPS_MAX: usize = 200;
-/// The most simulation steps in a run that is treated as a story.
+/// The most simulation steps that a run can have and still be a story (an editable list of the user's steps).
 pub(crate) const EVENTS_MAX: u64 = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ pub(crate) struct Story {
     pub setup: Setup,
     steps: Vec<Step>,
     end: End,
-    /// The cues of a lecture's scene. Empty for any other story.
+    /// The cues, if this is a lecture scene. A cue is the part that one press plays. Empty otherwise.
     cues: Cues,
     next_id: StepId,
 }
@@ -76,27 +76,28 @@ pub(crate) struct Origin {
     pub preset: &'static str,
     pub names: Rc<Names>,
     pub policy: Rc<Policy>,
-    /// How many nodes the ring had.
+    /// How many nodes the ring had when the step was recorded.
     pub members: usize,
-    /// The earlier step that this one builds on, for its context, its sibling, its request or its backup.
+    /// The earlier step that this one depends on. That step supplies this one's context, sibling, request or backup.
     pub source: Option<StepId>,
     pub basis: Basis,
-    /// Whether the step is a conditional put whose expected value was the one that its client last saw.
+    /// Whether the step is a conditional put that expected the value its client last saw.
     pub expects_last_seen: bool,
-    /// Whether something already blocked the step when it was recorded. If so, being blocked is part of the story, and a
-    /// replay doesn't skip or reroute the step.
+    /// Whether the step was already blocked when it was recorded. If so, that's intended, and a replay doesn't skip or
+    /// reroute the step.
     pub was_blocked: bool,
 }
 
-/// What a step needs to remember besides its command. The command only shows what the step did in one run.
+/// The extra data that a step needs in order to be replayed after an edit. Its command isn't enough, because that only
+/// shows what the step did in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Basis {
     Nothing,
     /// The items that a put adds and removes. The whole cart is computed when the step plays. A put without this writes
     /// exactly its value.
     Cart(CartChange),
-    /// The initial values of the clients' own carts. A fill step stores them first, unless they already exist when it
-    /// plays.
+    /// The initial values of the clients' own carts. A step that fills the store with many carts stores these first, unless
+    /// they already exist.
     OwnCarts(Vec<Seed>),
     /// The network settings before the step. The step applies only the fields that it changed.
     Network(Box<Network>),
@@ -106,28 +107,29 @@ pub(crate) enum Basis {
     Versions(usize),
     /// For a step that sets an initial value, all initial values of its key.
     Seeds(Vec<Seed>),
-    /// For a restore, how long after the start of the `source` step its backup was taken.
+    /// For a step that restores a backup: when the backup was taken, measured from the start of the `source` step.
     Backup(SimDuration),
     Message(Target),
 }
 
-/// The message that a step acts on, in the run that the step was recorded in.
+/// Identifies the message that a step acts on, as it was when the step was recorded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Target {
     pub id: FlightId,
     pub name: MessageName,
     pub op: Option<OpId>,
-    /// The step that made the request which this message belongs to.
+    /// The step that sent the client request behind this message.
     pub request: Option<StepId>,
-    /// Whether a replay may act on the message before it reaches this step. That's safe if the message wasn't held, and no
-    /// earlier message could be mistaken for it.
+    /// Whether a replay may act on the message before the replay gets to this step. That's safe if the message wasn't held,
+    /// and no earlier message could be mistaken for it.
     pub can_catch_early: bool,
-    /// Whether the step names the message's sender, receiver or both. Set only if the step was typed as text, in which case
-    /// it applies to any message that fits.
+    /// Whether the step names the message's sender, receiver or both. Set only if the step was typed as text. Such a step
+    /// applies to any message that matches.
     pub typed: Option<NamedEnds>,
 }
 
-/// Which ends of a message a typed step names. An end that it doesn't name is meaningless in its [`MessageName`].
+/// Whether a step that the user typed names a message's sender, its receiver or both. In the step's [`MessageName`], the
+/// field for an unnamed end is meaningless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NamedEnds {
     Sender,
@@ -135,21 +137,23 @@ pub(crate) enum NamedEnds {
     Both,
 }
 
-/// A story, and how each of its steps played in one run.
+/// A story (a setup and the user's steps), with what happened at each step in one run.
 #[derive(Clone, Debug)]
 pub(crate) struct PlayedStory {
     pub story: Story,
-    /// How each of the story's steps played, in the same order.
+    /// What happened when each step was played, in the order of the steps.
     pub steps: Vec<PlayedStep>,
     /// How many commands the run has.
     pub commands: usize,
-    /// When the story ended. That can be after the last event, if it ended with a wait for the cluster to recover.
+    /// When the story (the list of the user's steps) ended. That can be after the last event, if the last step waited for
+    /// the cluster to recover.
     pub ends_at: SimTime,
-    /// The position in the run at each cue of a lecture's scene, followed by the position at the scene's end.
+    /// Where each cue of a lecture scene is in the run, followed by where the scene ends. A cue is the part that one press
+    /// plays.
     pub stops: Vec<Stop>,
     pub deviations: Vec<Deviation>,
-    /// The total time spent waiting for the cluster to recover after what-ifs that end an outage, such as restarts and
-    /// heals.
+    /// The total time spent waiting for the cluster to recover after the user ended an outage in a what-if run, such as by
+    /// a restart or a heal.
     pub recovery: SimDuration,
 }
 
@@ -163,8 +167,8 @@ pub(crate) struct PlayedStep {
     pub is_guessable: bool,
 }
 
-/// A position in a run. It needs both a time and a cursor, because many simulation steps can share a time, and time
-/// passes between them.
+/// A position in a run: a time, and a cursor that identifies the simulation step. It needs both, because many steps can
+/// share a time, and time passes between steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Stop {
     pub at: SimTime,
@@ -182,7 +186,8 @@ impl Stop {
 }
 
 impl Story {
-    /// Creates a story from these steps. `next_id` must be above every ID that the steps have or refer to.
+    /// Creates a story (a setup and its steps) from these steps. `next_id` must be above every ID that the steps have or
+    /// refer to.
     pub fn of_steps(
         preset: &'static str,
         setup: &Setup,
@@ -227,12 +232,12 @@ impl Step {
 }
 
 impl PlayedStory {
-    /// Returns true if this story can be rebuilt from a file's script alone.
+    /// Returns true if these editable steps can be rebuilt from a scenario file's script alone.
     pub fn is_guessable(&self) -> bool {
         self.steps.iter().all(|it| it.is_guessable)
     }
 
-    /// Returns a step ID for a command that was added to the run after the story's last step. `command` is its index among
+    /// Returns a step ID for a command that was added to the run after the last listed step. `command` is its index among
     /// the run's commands.
     pub fn id_of_later(&self, command: usize) -> StepId {
         StepId(self.story.next_id.0 + command - self.commands)
@@ -247,7 +252,7 @@ impl PlayedStory {
         self.steps.get(self.story.index_of(id)?).copied()
     }
 
-    /// Lists each step with how it played.
+    /// Lists each step together with what happened when it was played.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Step, &PlayedStep)> {
         self.story.steps.iter().zip(&self.steps)
     }

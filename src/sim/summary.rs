@@ -66,7 +66,7 @@ impl Summary {
         }
     }
 
-    /// Returns a copy of this summary that also counts those `events` that it doesn't cover yet.
+    /// Returns a copy of this summary with `events` added. Events that it already covers are skipped.
     #[must_use]
     pub fn and_then(&self, events: &[TraceEvent]) -> Self {
         let mut summary = self.clone();
@@ -74,8 +74,8 @@ impl Summary {
         summary
     }
 
-    /// Adds the shop's message counts and hash, because its events aren't in the trace. Don't add further events to the
-    /// result.
+    /// Adds the message counts and hash of the shoppers' background traffic, whose events aren't in the trace. Don't add
+    /// further events to the result.
     pub(crate) fn with_traffic(mut self, shop: Option<&Shop>) -> Self {
         if let Some(shop) = shop {
             let _ = writeln!(self.fingerprint, "traffic {}", shop.digest());

@@ -22,7 +22,8 @@ impl Trace {
         self.summary.until
     }
 
-    /// Lists the events that thinning would keep: all but those of background rounds that changed nothing.
+    /// Lists the events that stay when the trace is thinned out. Only the events of background rounds that changed nothing
+    /// are dropped.
     pub(crate) fn eventful(events: &[TraceEvent]) -> Vec<&TraceEvent> {
         events
             .iter()
@@ -39,8 +40,8 @@ impl Trace {
         summary.until = summary.until.max(until);
     }
 
-    /// Drops the background events that changed nothing, from event number `from` to the last event that the summary
-    /// covers. Returns the bytes freed.
+    /// Drops the background events that changed nothing, and returns the bytes freed. Starts at event number `from`, and
+    /// stops after the last event that the trace's summary covers.
     pub(super) fn thin(&mut self, from: u32) -> u64 {
         let first = place(&self.events, from);
         let stays = stays(&self.events[..first], &self.events[first..]);
@@ -57,8 +58,8 @@ impl Trace {
     }
 }
 
-/// Returns, for each of `events`, whether thinning keeps it. Only the traffic's events may be missing from `events`.
-/// `before` is the earlier trace, already thinned.
+/// Returns one flag for each of `events`: true if it stays when the trace is thinned out. `events` must have no gaps,
+/// except for the shop traffic's events. `before` is the earlier trace, already thinned.
 fn stays(before: &[TraceEvent], events: &[TraceEvent]) -> Vec<bool> {
     let from = events.first().map_or(0, |first| first.number);
     let place_of = |number: u32| {

@@ -129,7 +129,7 @@ pub struct Trace {
     pub(super) events: Vec<TraceEvent>,
     pub(super) summary: Summary,
     muted: bool,
-    /// Picks which of the traffic's events to record. With `None`, none are recorded.
+    /// Picks which events of the shop's background traffic to record. With `None`, none are recorded.
     watch: Option<Watch>,
     pub(super) effects: Effects,
 }

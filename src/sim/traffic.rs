@@ -25,15 +25,15 @@ use crate::limits::{CLIENTS_MAX, SHOPPERS_MAX, VISITS_MAX};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The shop's settings.
+/// The settings of the shop, a steady stream of background traffic. In each visit, a shopper gets, puts and reloads a cart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Traffic {
     pub visits_per_second: u16,
     /// The number of carts, named `shop:1`, `shop:2` and so on.
     pub keys: u16,
-    /// The time from a put's acknowledgment to the reload.
+    /// How long a shopper waits after an acknowledged put before reading the cart again.
     pub pause: SimDuration,
-    /// The share of all visits that goes to `shop:1`. With zero, it's a cart like any other.
+    /// The percentage of the traffic that goes to the hot key `shop:1`. At zero, that key gets its normal share.
     pub hot_percent: u8,
 }
 
@@ -50,12 +50,12 @@ pub(crate) fn cart_name(cart: u16) -> Rc<str> {
     Rc::from(format!("{PREFIX}{cart}"))
 }
 
-/// Returns the number in a shop cart's key, such as 7 for `shop:7`. Returns `None` for any other key.
+/// Returns the number in a background traffic key, such as 7 for `shop:7`. Returns `None` for any other key.
 pub(crate) fn cart_number(key: &str) -> Option<u16> {
     key.strip_prefix(PREFIX).filter(|digits| !digits.starts_with(['0', '+']))?.parse().ok()
 }
 
-/// One of a visit's three requests.
+/// One of the three requests in a shopper's visit: the first get, the put, or the reload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     Read,
@@ -63,8 +63,8 @@ pub(crate) enum Phase {
     Reload,
 }
 
-/// The first operation ID of the range reserved for the shop's visits. Because visits have their own range, a request keeps
-/// its ID in a fork, and the named clients' requests are numbered as they would be without traffic.
+/// The first request ID in the range reserved for background traffic. With a separate range, a request keeps its ID in a
+/// changed replay, and the named clients' requests are numbered as they would be without traffic.
 const FIRST_OP: u32 = 1 << 31;
 const _: () = assert!(VISITS_MAX < FIRST_OP / 4);
 
@@ -74,7 +74,7 @@ impl Phase {
     }
 }
 
-/// Returns the number of the shop visit (from 0) that a request belongs to, and which of the visit's requests it is.
+/// Maps a request to its visit (one shopper's get, put and reload), as (visit number from 0, which of the three it is).
 /// Returns `None` if a named client made the request.
 pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
     let number = op.0.checked_sub(FIRST_OP)?;
@@ -82,7 +82,8 @@ pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
     Some((number / 4, *phase))
 }
 
-/// The first client ID of the shoppers. Visits take the IDs from here in turn, so that each has its own client.
+/// The first client ID for background traffic. Each visit (one shopper's get, put and reload) takes the next ID in turn, so
+/// it has its own client.
 pub(crate) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
 const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOPPER.0);
 
@@ -90,7 +91,8 @@ fn shopper_of(visit: u32) -> ClientId {
     ClientId(FIRST_SHOPPER.0 + narrow::<u16>(visit % u32::from(SHOPPERS_MAX)))
 }
 
-/// Returns the shopper who made a request, even if the trace doesn't have it.
+/// Returns the shopper (a client that generates background traffic) who made the request `op`. Works even if the request
+/// isn't in the trace.
 pub(crate) fn shopper_behind(op: OpId) -> Option<ClientId> {
     visit_of(op).map(|(visit, _)| shopper_of(visit))
 }

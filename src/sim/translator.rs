@@ -23,7 +23,7 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Why a step, or a part of it, doesn't apply to the run that plays it.
+/// Why a step, or a part of it, can't be replayed in another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Incompatibility {
     Rule(Knob, KnobValue),
@@ -55,14 +55,14 @@ pub(crate) enum Incompatibility {
     NoHint,
     NoAntiEntropy,
     TooFewNodes,
-    /// The step opens the shop, which can't run if clients ask the replicas themselves.
+    /// The step starts shopper traffic, which can't run if clients contact the replicas directly.
     NoTraffic,
 }
 
 #[derive(Debug)]
 pub(crate) struct Translator {
     preset: &'static str,
-    /// For each step translated so far: when it began in the other run, and the ID of its request there, if any.
+    /// For each step translated so far: (when it began in the replay, the ID of its request there, if any).
     done: BTreeMap<StepId, (SimTime, Option<OpId>)>,
     ledger: Ledger,
     /// The nodes that were told to leave, or were replaced.
@@ -82,8 +82,8 @@ impl Translator {
         self.done.get(&step)?.1
     }
 
-    /// Returns the rules for carrying the step's settings over to this system. Returns `None` if the step was recorded
-    /// on the same system, where every setting fits.
+    /// Returns the rules that convert the step's settings to the target preset, such as from Dynamo to Riak. Returns `None`
+    /// if the step was recorded with the same preset, where every setting fits.
     fn rules(&self, step: &Step) -> Option<Rules> {
         (step.origin.preset != self.preset).then(|| Rules::new(step.origin.preset, self.preset))
     }
@@ -94,8 +94,8 @@ impl Translator {
         step.origin.preset == self.preset && shape(then) == shape(now)
     }
 
-    /// Adapts the step's `command` to the run `other`, which must have run all events that are due by `now`. Returns an
-    /// error if the whole step doesn't apply, and adds to `incompatibilities` if parts don't.
+    /// Adapts the step's `command` for replay in the run `other`. That run must have processed all events due by `now`.
+    /// Returns an error if the whole step doesn't apply, and adds to `incompatibilities` if parts don't.
     pub fn translate(
         &mut self,
         step: &Step,
@@ -164,8 +164,8 @@ impl Translator {
         Ok(command)
     }
 
-    /// Returns the policy of `world`, after applying the same changes that `step` made to the policy of its original run.
-    /// `after` is the policy that the step set in that run.
+    /// Returns the policy of `world` with the changes that `step` made in its original run. `after` is the policy that the
+    /// step set in that run.
     fn settings(
         &self,
         step: &Step,
@@ -189,8 +189,8 @@ impl Translator {
         }
     }
 
-    /// Returns the ID that the request `op` has in the other run. `step` is the step that made the request. A shopper's
-    /// request has the same ID in every run.
+    /// Returns the ID that the request `op` has in the run being replayed. `step` is the step that made the request. A
+    /// shopper's request has the same ID in every run.
     fn request_of(&self, op: OpId, step: Option<StepId>) -> Option<OpId> {
         visit_of(op).map(|_| op).or_else(|| self.op(step?))
     }

@@ -15,7 +15,7 @@ pub(crate) struct NodeUsage {
     pub writes_us: u64,
     /// How many jobs arrived, not counting the handoffs that were turned away.
     pub jobs: u32,
-    /// How many of `jobs` were for the shop's hot cart.
+    /// How many of `jobs` were for the hot cart, which gets a fixed share of the shoppers' traffic.
     pub hot: u32,
     /// How many of `jobs` found the queue full.
     pub dropped: u32,
@@ -52,7 +52,8 @@ struct UsedSecond {
     nodes: Vec<NodeUsage>,
 }
 
-/// The seconds in which a node had a job, in order. Checkpoints share the ones that didn't change.
+/// The nodes' work in each second, in order. Seconds without a job are left out. Checkpoints share the seconds that didn't
+/// change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Usage(Rc<Vec<Rc<UsedSecond>>>);
 
@@ -92,7 +93,7 @@ impl Usage {
         by_second(period).for_each(|(second, us)| *self.at(second, node).time_mut(kind) += us);
     }
 
-    /// Subtracts `period` from a node's busy time. It's the unserved end of a job that a crash or a pause cut short.
+    /// Subtracts `period` from a node's busy time. `period` is the rest of a job that a crash or a pause cut short.
     pub(super) fn refund(&mut self, node: NodeId, kind: JobKind, period: Range<SimTime>) {
         by_second(period).for_each(|(second, us)| *self.at(second, node).time_mut(kind) -= us);
     }

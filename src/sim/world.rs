@@ -112,7 +112,8 @@ enum Event {
         count: u32,
         event: u32,
     },
-    /// The shop's next visit begins. Ignored if the command at trace event `opening` is no longer in force.
+    /// The next visit (one shopper's get, put and reload) begins. Ignored if the command at trace event `opening` is no
+    /// longer in force.
     Visit {
         opening: u32,
     },
@@ -222,7 +223,7 @@ impl World {
         self.steps
     }
 
-    /// Returns the number of trace events so far, including thinned ones.
+    /// Returns the number of trace events so far, including old ones that were dropped to save memory.
     pub fn trace_length(&self) -> u32 {
         self.next_event
     }

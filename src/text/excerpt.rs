@@ -19,8 +19,8 @@ pub(crate) fn could_mean(shown: &str, text: &str) -> bool {
     rest.is_some_and(|rest| !rest.is_empty())
 }
 
-/// Returns an excerpt of `text`, such as "Meet…on Friday", that can't be mistaken for another text in `all`. If `fits`
-/// accepts no such excerpt, the result is told apart by the number of `text` in `all`.
+/// Returns an excerpt of `text`, such as "Meet…on Friday", that can't be mistaken for another text in `all`. If no such
+/// excerpt `fits`, the result includes a number instead: the position of `text` in `all`.
 pub(crate) fn excerpt(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
     match row::cells(text) {
         Some(cells) => row::excerpt(text, &cells, all, fits),
@@ -77,9 +77,9 @@ impl<'a> Excerpt<'a> {
         found.unwrap_or(self.pieces.len() - 1)
     }
 
-    /// Returns an excerpt of `text` that can't be mistaken for any of `others`, or `None` if no such excerpt fits. It adds
-    /// one word or letter at a time, at the point where `text` begins to differ from the most similar of the texts that
-    /// still match.
+    /// Returns an excerpt of `text` that can't be mistaken for any of `others`, or `None` if no such excerpt fits. The
+    /// excerpt grows by one word or letter at a time. Each time, it finds the most similar text that still matches, and
+    /// grows where `text` first differs from it.
     fn telling(
         mut self,
         text: &str,

@@ -11,7 +11,7 @@ pub(crate) use values::{Style, is_bare_client, is_reserved, length, network, quo
 
 use strum::{EnumString, VariantArray};
 
-/// A placeholder in a form's pattern, such as `{nodes}`.
+/// A placeholder in a step's sentence pattern, such as `{nodes}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
 #[strum(serialize_all = "snake_case")]
 pub(crate) enum Slot {
@@ -44,7 +44,7 @@ pub(crate) enum Slot {
     /// How much time a drifting clock gains, such as "4 s a day".
     Gain,
     Loss,
-    /// How long after its usual start a step begins.
+    /// A delay, which is added to the step's usual start time.
     Later,
     Counts,
     Level,
@@ -55,7 +55,7 @@ pub(crate) enum Slot {
     Remark,
 }
 
-/// The role of a form in a line: the step's timing, the step itself, or a request's detail.
+/// What a sentence pattern describes: a step's timing, the step itself, or a detail of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     /// The words before a step that say when it starts, such as "Meanwhile:".
@@ -65,8 +65,8 @@ pub(crate) enum Part {
     Detail,
     /// Any step but a request.
     Step,
-    /// A step that has a wording only for its row in the Steps list. A story's text writes such a step as JSON, or leaves
-    /// it out.
+    /// A step that is put into words only in the Steps list. The editable text of the steps shows it as JSON, or leaves it
+    /// out.
     Row,
 }
 
@@ -75,9 +75,9 @@ pub(crate) struct Words {
     pub line: &'static str,
     /// The other ways to write the line.
     pub also: &'static [&'static str],
-    /// The step as a noun phrase, which names it in Undo, branch names and explanations.
+    /// The step as a noun phrase. Undo, branch names and explanations use it.
     pub name: &'static str,
-    /// The step in the past tense, for Why?. It's empty if the wording depends on the run.
+    /// The step in the past tense, for the **Why?** explanations. It's empty if the wording depends on the run.
     pub past: &'static str,
 }
 
@@ -271,7 +271,7 @@ forms! {
 }
 
 impl Form {
-    /// Lists every way to write the forms of one part.
+    /// Lists every sentence pattern for this `part` of a step's line, each with the form that it expresses.
     pub fn patterns(part: Part) -> impl Iterator<Item = (Self, &'static str)> {
         let own = Self::VARIANTS.iter().filter(move |it| it.words().part == part);
         own.flat_map(|form| {

@@ -40,8 +40,8 @@ fn views() -> String {
     format!("Write {} or {}.", others.join(", "), last.concat())
 }
 
-/// Returns advice on an option in a link that the page doesn't know. `suggestion` is empty, or a question that starts with
-/// a semicolon and suggests a known option.
+/// Returns advice about an unknown option in a link. `suggestion` is appended to propose a known option. It's either empty
+/// or a question that starts with a semicolon.
 pub(crate) fn unknown(name: &str, suggestion: &str) -> String {
     match suggestion {
         "" => {
@@ -56,8 +56,8 @@ pub(crate) fn no_lesson(why: &str) -> String {
     format!("Couldn't open this link. {}", invalid(why))
 }
 
-/// Reports an unknown lesson, followed by `meant`, which suggests the closest name or is empty. A list of all names
-/// would be too long for a notice.
+/// Reports an unknown lesson, and appends `meant`: a suggestion of the closest name, or nothing. A list of all names would
+/// be too long for a notice.
 pub(crate) fn unknown_lesson(name: &str, meant: &str) -> String {
     let advice = if meant.is_empty() { "; choose one from the list" } else { meant };
     format!("unknown lesson \"{name}\"{advice}")

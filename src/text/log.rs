@@ -163,7 +163,7 @@ pub fn length(length: SimDuration) -> String {
     }
 }
 
-/// The duration from which a plain number of seconds is hard to read: two minutes, in microseconds.
+/// The shortest duration that is hard to read as plain seconds: two minutes, in microseconds.
 pub(crate) const LONG_US: u64 = 120_000_000;
 
 /// Formats a duration in its largest unit and the one after that, as in "1 hour 5 min".

@@ -130,7 +130,8 @@ pub fn tree_key(key: &str, node: &str, peer: &str, difference: Difference) -> St
     }
 }
 
-/// Like [`live_versions`], but doesn't call two leaders' copies siblings.
+/// Returns a short label for a key with `live` current versions, like [`live_versions`]. Conflicting copies from two
+/// leaders are called "diverged", not siblings.
 pub fn versions_tag(live: u32, order: Order) -> Cow<'static, str> {
     match (order, live) {
         (Order::Leader, 2..) => Cow::Borrowed("diverged"),
@@ -182,7 +183,7 @@ pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
     }
 }
 
-/// The title of the section on quorum guarantees if there are no stand-ins.
+/// The title of the section on quorum guarantees. It's used when no node can stand in for a replica.
 pub const READ_RULE: &str = "The R + W rule";
 pub const CANNOT_FIT: &str = ": can't fit";
 pub const INTERVALS_HELP: &str =

@@ -11,7 +11,7 @@ pub(crate) struct Terms {
     pub backlog: &'static str,
     /// The words that follow "kept the write", such as "as a hint".
     pub kept_as: &'static str,
-    /// The nouns for the message that delivers a hint or another missed write, and for that message's acknowledgement.
+    /// Two nouns: one for the message that delivers a missed write (such as a hint), and one for its acknowledgement.
     handoff: [&'static str; 2],
     /// The noun for several versions of one key, such as "siblings".
     pub versions: &'static str,
@@ -19,7 +19,7 @@ pub(crate) struct Terms {
     pub deletion: &'static str,
     /// The sentence about what a delete removes.
     pub delete_rule: &'static str,
-    /// The sentence about a stored write that timed out.
+    /// The sentence about a write that was stored although its request timed out.
     pub time_out_rule: &'static str,
     /// The names of a read from the leader, and of a read from any replica.
     pub reads: [&'static str; 2],
@@ -68,8 +68,8 @@ const PARTITION_LEADER: Terms =
     Terms { reads: ["strongly consistent read", "eventually consistent read"], ..LEADER };
 
 impl Terms {
-    /// Returns the terms of the system that resolves conflicts this way. `has_clock` is true for MySQL, which counts
-    /// writes like a GTID set, and false for DynamoDB.
+    /// Returns the vocabulary of the system that resolves conflicts this way. `has_clock` tells the two systems with
+    /// leaders apart. It's true for MySQL, which counts writes like a GTID set, and false for DynamoDB.
     fn of(resolution: Resolution, has_clock: bool) -> &'static Self {
         match resolution {
             Resolution::Siblings => &SIBLINGS,
@@ -84,7 +84,7 @@ impl Terms {
         Self::of(Resolution::of_policy(policy), policy.has_clocks())
     }
 
-    /// Returns the terms of the system that made a run's last write.
+    /// Returns the vocabulary, such as "siblings", of the system that made a run's last write.
     pub fn of_ledger(ledger: &Ledger) -> &'static Self {
         ledger
             .iter()

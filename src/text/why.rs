@@ -67,7 +67,8 @@ pub fn first_difference(at: SimTime) -> String {
     format!("First difference at {}", moment(at))
 }
 
-/// Formats a step's time. If `is_lasting`, the step lasts for a whole request, and "from" goes before the time.
+/// Formats the time of a step in an explanation. `is_lasting` means that the step spans a whole request, and puts "from"
+/// before the time.
 pub(crate) fn time(at: SimTime, is_lasting: bool) -> String {
     if is_lasting { format!("from {}", moment(at)) } else { moment(at) }
 }
@@ -76,8 +77,8 @@ pub fn only_in(is_fork: bool, event: &str) -> String {
     format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
 }
 
-/// Appends to `difference` that the fork's later commands, including faults, were postponed by `delay` to wait for a slower
-/// request.
+/// Appends a sentence to `difference` about a replay with one change. It says that later commands and faults were postponed
+/// by `delay` to wait for a slower request.
 pub(crate) fn with_delay(difference: &str, delay: crate::time::SimDuration) -> String {
     let delay = super::log::length(delay);
     format!("{difference} With the change, later steps and faults wait {delay} for replies.")
@@ -132,7 +133,7 @@ pub struct Wording<'a> {
 }
 
 impl<'a> Wording<'a> {
-    /// Words an inquiry's question, and also asks about the request's duration if that was long.
+    /// Puts the question behind an explanation into words. If the request took long, also asks why.
     pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
         if let (true, Some(op)) = (inquiry.is_about_delay(), inquiry.question().op()) {
             return self.question(Question::Delay(op), inquiry.answer());
@@ -335,8 +336,8 @@ impl<'a> Wording<'a> {
         question.op().and_then(|op| self.ledger.get(op)?.update()).is_some()
     }
 
-    /// Names the write that produced the copy in this step of the explanation, or returns "the repair" if the copy comes
-    /// from read repair.
+    /// Names the write behind the copy in this step of the explanation. Returns "the repair" if the copy comes from read
+    /// repair.
     fn cargo(self, step: &Step) -> String {
         step.write.map_or_else(|| "the repair".to_owned(), |write| self.written(write))
     }

@@ -213,7 +213,7 @@ mod tests {
         assert_eq!(without_middle("👨‍👩‍👧", SIZE, Weight::BOLD, 1.0), "👨‍👩‍👧…");
     }
 
-    /// Collects the characters under `path` that the font lacks, skipping test modules.
+    /// Scans the files under `path` for characters that the font lacks. Skips test modules.
     fn collect_unknown(path: &Path, unknown: &mut Vec<(PathBuf, char)>) {
         if path.ends_with("tests.rs") || path.ends_with("tests") {
             return;

@@ -45,18 +45,18 @@ mod workbench;
 
 /// The storage key for the run.
 const RUN: &str = "quorumscope.run";
-/// The storage key for the story's text while it's being typed.
+/// The storage key for the run's steps as plain text, while the user is typing them.
 const TEXT: &str = "quorumscope.text";
 
 pub(crate) enum PageMsg {
     App(Msg),
-    /// Applies a selection message and shows its panel.
+    /// Applies a message that selects something, and shows the panel for that selection.
     Inspect(Msg),
     /// A shortcut's action and the key that triggered it.
     Act(ShortcutAction, String),
     Panel(Panel),
     LeavePanel,
-    /// Opens an action under "Add a step".
+    /// Opens an action's form in the "Add a step" panel.
     Action(Option<Action>),
     /// Highlights these trace events in the Sequence view.
     Point(Option<Range<u32>>),
@@ -68,9 +68,9 @@ pub(crate) enum PageMsg {
     CloseNode,
     /// The window was resized past a breakpoint, so the `Screen` may have changed.
     Resized,
-    /// Makes a phone's bar show this client.
+    /// Switches the control bar on a phone to this client.
     TurnTo(u16),
-    /// Shows the card for something clicked on the stage.
+    /// Shows the details card for whatever the user clicked in the cluster's picture.
     Show(Shown),
     LinkDraft(LinkDraft),
     PartitionDraft(PartitionDraft),
@@ -111,14 +111,14 @@ pub(crate) struct App {
     keyboard: Rc<Keyboard>,
     menu: Option<u16>,
     screen: Screen,
-    /// The client that a phone's bar shows.
+    /// The client whose controls appear in the bar on a phone.
     phone_client: u16,
     unfolded: Unfolded,
-    /// The open action under "Add a step".
+    /// The action whose form is open in the "Add a step" panel.
     action: Option<Action>,
-    /// The trace events of the step under the pointer.
+    /// The trace events that belong to the step under the mouse pointer.
     pointed: Option<Range<u32>>,
-    /// The input of the form for link rules. It's kept here so that it survives hiding the card.
+    /// What the user has entered in the form for link rules. It's kept here so that it isn't lost when the card is hidden.
     link_draft: LinkDraft,
     partition_draft: PartitionDraft,
     /// The network partition that the partition form was last filled from.
@@ -294,7 +294,7 @@ impl App {
         }
     }
 
-    /// Updates the model with `msg`, and then carries out what the model asks the browser to do.
+    /// Updates the model with `msg`, and then performs the side effects that the update requests.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
         if msg.uses_drafts() {
@@ -359,7 +359,7 @@ impl App {
         self.announce(context);
     }
 
-    /// Returns true if a lesson or the first-minute introduction is open, and so shows its main button.
+    /// Returns true if a lesson or the first-visit introduction is open. Both show a main button.
     fn has_onward(&self) -> bool {
         self.model.is_in_lesson() || self.model.is_in_first_minute()
     }
@@ -407,7 +407,8 @@ impl App {
         }
     }
 
-    /// Opens the stored run, and then the link in the URL, so that Undo returns from the link's run to the stored one.
+    /// Opens the stored run first, and then any link in the URL. That way, Undo goes back from the linked run to the stored
+    /// one.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment().or_else(requests::unfinished_lesson);
         if fragment.is_none()

@@ -44,8 +44,8 @@ pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// Returns true inside another page's frame. There, the page leaves the focus, the history and the stored run
-/// to its host.
+/// Returns true if the page runs inside an iframe. It then leaves the focus, the browser history and the stored run to the
+/// host page.
 pub(crate) fn is_framed() -> bool {
     window()
         .is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
@@ -358,12 +358,12 @@ pub(crate) fn show_dialog(id: &str, open: bool) {
     }
 }
 
-/// Returns the value of the event's `input`, `textarea` or `select` element, without direction controls.
+/// Returns the value of the event's `input`, `textarea` or `select` element, without Unicode text-direction controls.
 pub(crate) fn value_of(event: &Event) -> String {
     without_overrides(&prose_of(event))
 }
 
-/// Returns the text of the event's field exactly as typed, including any direction controls.
+/// Returns the text of the event's field exactly as typed, including any Unicode text-direction controls.
 pub(crate) fn prose_of(event: &Event) -> String {
     let value = event.target().map(|target| target.unchecked_into::<HtmlInputElement>().value());
     value.unwrap_or_default()

@@ -20,7 +20,7 @@ pub(crate) enum Fold {
 impl Fold {
     const ALL: [Self; 6] =
         [Self::Request, Self::Replicas, Self::Log, Self::Timeline, Self::Sheet, Self::Details];
-    /// The panels that take the place of the steps. At most one of them is open.
+    /// The panels that replace the Steps list while they're open. At most one of them is open.
     const PANELS: [Self; 3] = [Self::Request, Self::Replicas, Self::Log];
 
     pub(crate) fn name(self) -> &'static str {

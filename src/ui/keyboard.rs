@@ -159,7 +159,7 @@ fn name_of(event: &KeyboardEvent) -> String {
 const WITH_KEYS: &str = "input:not([type=checkbox]), .sequence-window";
 /// Sliders that handle Home and End themselves, because their ends aren't the run's start and end.
 const WITH_ENDS: &str = ".keys-tokens input";
-/// Elements that handle paging keys. Inputs are excluded so that clickers keep working.
+/// Elements that handle paging keys themselves. Inputs are excluded so that a presenter's remote keeps working.
 const WITH_PAGES: &str = ".log-lines";
 
 fn control_of(event: &Event) -> Option<Element> {

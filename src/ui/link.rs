@@ -5,7 +5,7 @@ use crate::scene::ValueKind;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A handle for sending messages. It only changes with the moves that a lesson allows or with a key's type, so it
+/// A handle for sending messages to the app. It changes only when a lesson's allowed moves or the key's type change, so it
 /// rarely causes a re-render.
 #[derive(Clone, PartialEq)]
 pub(crate) struct AppLink {
@@ -39,7 +39,7 @@ impl AppLink {
         Self { values, ..self }
     }
 
-    /// Returns a copy of this handle whose changes to settings apply from the run's start.
+    /// Returns a copy of this handle for editing the setup. Settings changed through it apply from the start of the run.
     pub(crate) fn for_setup(&self) -> Self {
         Self { is_for_setup: true, ..self.clone() }
     }
@@ -48,7 +48,7 @@ impl AppLink {
         if self.is_for_setup { self.send.reform(Msg::for_setup) } else { self.send.clone() }
     }
 
-    /// Returns false if a lesson forbids this kind of move, so its controls must not be shown.
+    /// Returns true if the controls for this kind of move may be shown. Returns false if a lesson forbids the move.
     pub(crate) fn offers(&self, word: MoveWord) -> bool {
         self.offer.has(word)
     }
@@ -68,7 +68,7 @@ impl AppLink {
         self.sender().reform(move |_| msg.clone())
     }
 
-    /// Returns a callback that passes `msg` to `inspect`.
+    /// Returns a callback that sends the selection message `msg` and shows the selection's panel.
     pub(crate) fn inspects<E: 'static>(&self, msg: impl Into<Msg>) -> Callback<E> {
         let msg = msg.into();
         self.inspect.reform(move |_| msg.clone())

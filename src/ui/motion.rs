@@ -15,10 +15,10 @@ const BEAT_MS: u32 = 1_000;
 #[derive(Properties, PartialEq)]
 pub(crate) struct MotionProps {
     pub is_moving: bool,
-    /// Whether forks are being computed. That work needs animation frames, even under reduced motion.
+    /// Whether what-if replays of the run are being computed. That work needs animation frames, even under reduced motion.
     pub has_forks: bool,
-    /// Whether Compare settings, the search for risks or "How far does it scale?" is computing. Like forks, they always
-    /// need animation frames.
+    /// Whether a long computation is running: **Compare settings**, the search for risks, or "How far does it scale?".
+    /// These always need animation frames, as what-if replays do.
     pub is_comparing: bool,
 }
 

@@ -27,11 +27,11 @@ pub(crate) struct Screen {
 /// Where the control that switches between the stage's views is placed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ViewsPlace {
-    /// Beside the headline, with a button for each main view.
+    /// The view switch is beside the headline, with a button for each main view.
     Row,
-    /// Beside the headline, as one menu.
+    /// The view switch is one menu, beside the headline.
     Menu,
-    /// In the header, because a phone's headline needs the whole width.
+    /// The view switch is in the page header, because a phone needs the whole width for the headline.
     Header,
 }
 

@@ -10,6 +10,6 @@ pub(crate) enum Shown {
     /// Opens the shop's card.
     Shop,
     Partition,
-    /// Opens the per-link rules.
+    /// Opens the fault rules for single network links.
     Links,
 }

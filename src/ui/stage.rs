@@ -264,7 +264,7 @@ pub(crate) struct ForkStageProps {
     pub light: Spotlight,
 }
 
-/// One of the two stages of a comparison.
+/// Renders one of the two cluster pictures in the side-by-side view.
 #[component]
 pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     let room = use_room(RoomOptions { is_fork: true, ..RoomOptions::default() });

@@ -32,8 +32,8 @@ impl Swipe {
         matches!(self, Self::Across(..))
     }
 
-    /// Decides the swipe's direction once the finger has moved far enough. A vertical swipe that reaches the stage is
-    /// passed on to the stage, where it draws a partition.
+    /// Decides the swipe's direction once the finger has moved far enough. If a vertical swipe reaches the cluster's
+    /// picture, it's passed on and draws a network partition there.
     pub(crate) fn follow(&mut self, event: &PointerEvent) {
         if !is_finger(event) {
             return;
@@ -54,8 +54,8 @@ fn is_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"
 }
 
-/// If the finger is now over the stage, sends the stage a press at the swipe's start (`x`, `y`) and the rest of the
-/// swipe.
+/// Hands a swipe over to the stage (the cluster's picture) if the finger is now above it. The stage gets a press at the
+/// swipe's start (`x`, `y`), and then the rest of the swipe.
 fn hand_to_stage(event: &PointerEvent, x: i32, y: i32) -> Option<()> {
     let stage = browser::closest_at((event.client_x(), event.client_y()), ".stage")?;
     let press = PointerEventInit::new();

@@ -19,8 +19,8 @@ impl Numbers {
     }
 }
 
-/// Generates operations that take effect 10 time units apart and extend up to `spread` either way. Writes
-/// pick from `values` values, or are all distinct if it is `None`.
+/// Generates operations that take effect 10 time units apart. Each starts and ends within `spread` of that moment. `values`
+/// is the number of different values to write. With `None`, every write has its own.
 fn made(operations: u32, spread: u64, values: Option<u32>) -> Vec<Operation> {
     let mut numbers = Numbers(u64::from(operations) + spread);
     let mut held = None;

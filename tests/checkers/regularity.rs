@@ -10,7 +10,8 @@ use crate::oracle::{first_violation, histories, irregular_reads};
 
 use Irregularity::{NeverWritten, Overwritten, Siblings};
 
-/// Name, initial value, history, irregular reads, and stale reads paired with the write they missed.
+/// One test case: (name, initial value, history, irregular reads, stale reads). Each stale read is paired with the write
+/// that it missed.
 type Case = (
     &'static str,
     Option<u32>,

@@ -5,11 +5,11 @@ use quorumscope::check::session_guarantees;
 
 use crate::notation::history;
 
-/// Violations as pairs of a write and a read, or an earlier and a later read.
+/// The violations, as pairs. Each is either (write, read) or (earlier read, later read).
 type Pairs = &'static [(u32, u32)];
 
-/// A list of violations, each as three operations: an earlier operation, a write that follows it, and a read that sees the
-/// write but not the earlier operation.
+/// Violations, each as (earlier operation, later write, read). The write follows the earlier operation, and the read sees
+/// the write but not that operation.
 type Triples = &'static [(u32, u32, u32)];
 
 struct Case {

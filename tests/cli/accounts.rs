@@ -5,7 +5,8 @@ use crate::zip::deflated;
 use crate::{quorumscope, written};
 use base64::prelude::*;
 
-/// Returns how many items the summary counts as marked, skipped and unread, after checking them against the rows.
+/// Runs `marks` on a file, and returns its summary's counts as `[marked, skipped, unread]`. Also checks those counts
+/// against the output's rows.
 fn counts(name: &str, bytes: &[u8]) -> [usize; 3] {
     let path = written(name, "");
     std::fs::write(&path, bytes).expect("a file");

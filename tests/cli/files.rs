@@ -20,7 +20,7 @@ fn link_of(file: &str) -> String {
     output.trim_end().to_owned()
 }
 
-/// Returns true if the file triggers a warning on purpose.
+/// Returns true if the file is one that is meant to trigger a warning.
 fn is_warned(path: &std::path::Path) -> bool {
     ["any-follower-has-the-whole-data-set.json", "three-replicas-on-one-node-have-no-quorum.json"]
         .iter()

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 
 pub type Row = BTreeMap<String, String>;
 
-/// Marks a folder with these files, and returns the rows by the file's path in it.
+/// Runs `quorumscope marks` on a folder with these files. Returns the graded rows, keyed by each file's path in the folder.
 pub fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTreeMap<String, Row> {
     let root = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(folder);
     let _ = fs::remove_dir_all(&root);
@@ -45,7 +45,7 @@ fn released() -> Vec<Value> {
     ["006572b", "479f356a"].into_iter().flat_map(read).collect()
 }
 
-/// Returns the JSON of a released receipt.
+/// Returns the JSON of a learner's answers to `lesson`, as an earlier release encoded them.
 pub fn receipt(lesson: &str) -> Value {
     let found = released().into_iter().find(|it| it["lesson"] == lesson).expect("a receipt");
     let code = found["link"].as_str().and_then(|it| it.strip_prefix("receipt=")).expect("a link");

@@ -23,8 +23,8 @@ const NAMES: [(&str, &str); 9] = [
 ];
 /// The number of students in the class. Student number `n` earns `n` marks, so a score identifies its student.
 const STUDENTS: usize = 5;
-/// The number of the lesson step that the released receipt answers wrongly. The receipt also has three right answers and a
-/// solved puzzle.
+/// The number of the lesson step with a wrong answer in the released receipt (a learner's saved work). The receipt also has
+/// three right answers and a solved puzzle.
 const WRONG_STEP: &str = "3";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,7 +43,7 @@ enum Route {
     PairWithId,
     /// The student hands in through a form, which has a partner's email address and no id number.
     Pair,
-    /// The student hands in through a form whose only id number is a partner's, in a column with an unknown title.
+    /// The student hands in through a form. Its only id number is a partner's, and that column has an unknown title.
     ForeignPair,
     Workbook,
     Mailbox,

@@ -69,7 +69,7 @@ impl Desk {
         ended
     }
 
-    /// Asserts that the command fails, names the output, and changes no file. Returns its error.
+    /// Asserts that the command fails without changing any file, and that its error names `output`. Returns that error.
     #[track_caller]
     fn refuses(&self, words: &str, output: &str) -> String {
         let (before, ended) = (self.files(), self.run(&format!("{words} -o {output}")));

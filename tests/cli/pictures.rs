@@ -52,18 +52,18 @@ impl Still {
         self.texts.iter().filter(|it| it.y > self.height * 7.9 / 9.0)
     }
 
-    /// Returns the sentences at the left of the band below the stage.
+    /// Returns the caption's text, from the left half of the strip below the cluster's picture.
     pub fn caption(&self) -> String {
         let lines = self.band().filter(|it| it.x < self.width / 2.0);
         Vec::from_iter(lines.map(|it| it.words.as_str())).join(" ")
     }
 
-    /// Returns true if the right half of the band below the stage contains the text `part`.
+    /// Returns true if the text `part` appears in the right half of the strip below the cluster's picture.
     pub fn is_marked(&self, part: &str) -> bool {
         self.band().any(|it| it.x > self.width / 2.0 && it.words.contains(part))
     }
 
-    /// Counts the labels that begin a request's bar.
+    /// Counts the requests in the picture, by the labels that start with a verb such as "put" or "get".
     pub fn requests(&self) -> usize {
         let verbs = ["put", "get", "delete", "merge", "add", "remove"];
         let is_request =

@@ -20,7 +20,7 @@ fn text<'a>(report: &'a Value, field: &str) -> &'a str {
     report[field].as_str().expect("a text")
 }
 
-/// Returns the one step of this kind, which must be a cause.
+/// Returns the explanation's only step of this kind. Asserts that it's a cause, not just background.
 fn cause<'a>(report: &'a Value, kind: &str) -> &'a Value {
     let steps = report["explanation"].as_array().expect("a list");
     let own = Vec::from_iter(steps.iter().filter(|it| it["kind"] == kind));

@@ -13,7 +13,7 @@ struct Case {
     /// The steps that the explanation must have. Each is written as the step's kind, followed by the nodes or clients that
     /// it's about.
     steps: Vec<String>,
-    /// How many of the what-if changes that the report lists give a different answer than the original run.
+    /// How many of the report's what-if changes lead to a different answer than the original run.
     differing: usize,
     says: Vec<String>,
     never: Vec<String>,

@@ -18,7 +18,7 @@ fn found(cluster: &str, steps: &str) -> Vec<(bool, String)> {
     checked.map(|checked| (checked.finding.held, checked.finding.found)).collect()
 }
 
-/// Like `found`, but asserts that every expectation fails.
+/// Runs a script like `found`, asserts that every expectation fails, and returns the failure messages.
 fn failures(cluster: &str, steps: &str) -> Vec<String> {
     let found = found(cluster, steps);
     let held: Vec<&String> = found.iter().filter(|(held, _)| *held).map(|(_, text)| text).collect();

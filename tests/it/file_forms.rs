@@ -174,7 +174,8 @@ fn names_match_with_decomposed_accents() {
     assert_eq!(scenario::parse(titled).expect("a scenario").title(), "Zoë");
 }
 
-/// Ambiguous or invalid input: file, line, column and cause.
+/// Test cases with ambiguous or invalid input. Each has the file's bytes, the error's line and column, and a label for the
+/// mistake.
 const REFUSED: &[(&[u8], usize, usize, &str)] = &[
     (b"{\"version\": 1,\n \"title\": \"Caf\xE9\"}", 2, 15, "Latin-1"),
     (b"{\"version\": 1, \"cluster\": {\"nodes\": 6.5}}", 1, 37, "a fraction"),

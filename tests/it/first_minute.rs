@@ -5,7 +5,7 @@ use quorumscope::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, Requ
 use std::rc::Rc;
 
 const FRAME_US: u64 = 20_000;
-/// The ways to finish a beat: frames, reduced-motion ticks and skipping ahead.
+/// The ways to finish one step of the introduction: animation frames, reduced-motion ticks and skipping ahead.
 const CLOCKS: [Msg; 3] = [
     Msg::Time(TimeMsg::Frame(FRAME_US)),
     Msg::Time(TimeMsg::Tick),

@@ -36,7 +36,7 @@ fn put(client: u16, key: &str, item: &str) -> Command {
     })
 }
 
-/// Returns a run with `commands` puts and some crashes, at its live edge.
+/// Returns a run with `commands` puts and some crashes. Its cursor is at the end.
 fn busy(commands: u64) -> History {
     let mut history = History::new(&setup());
     for number in 0..commands {

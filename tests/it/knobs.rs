@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Lists each rule's name, a value other than Dynamo's, its text in a trace, and whether it can change at run
-/// time.
+/// Lists the protocol settings. Each tuple holds the name, a value other than Dynamo's, that value's text in a trace, and
+/// whether the setting can change at run time.
 fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
     vec![
         ("hash", json!("murmur3"), "hash=murmur3", false),
@@ -58,7 +58,7 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
     ]
 }
 
-/// Cluster fields that aren't rules: names, sizes, and parameters of other fields.
+/// The cluster's fields that aren't protocol settings: names, sizes, and parameters of other fields.
 const NO_RULES: [&str; 10] = [
     "capacity",
     "data_centers",

@@ -111,7 +111,8 @@ const NEVER: [(&str, &[&str]); 5] = [
 /// The engine's layers, which must not use serde, because their types don't define the file format.
 const WITHOUT_SERDE: [&str; 3] = ["dynamo", "sim", "check"];
 
-/// The engine's files that may use serde, because scenario files spell outcomes and policy choices as the engine does.
+/// The engine's source files that may use serde. They need it because scenario files reuse the engine's names for outcomes
+/// and policy choices.
 const NAMES_IN_FILES: [&str; 3] =
     ["dynamo/message/outcome.rs", "dynamo/policy/fields.rs", "dynamo/policy/text.rs"];
 

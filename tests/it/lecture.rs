@@ -7,7 +7,7 @@ use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, Ti
 use quorumscope::scenario;
 use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
 
-/// The headline's tone after each cue of each scene.
+/// The expected tone of the headline after each cue (the part that one press plays), for each scene of the lecture.
 const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle],
     &[Warning],

@@ -123,7 +123,7 @@ fn arrow(from: Area, to: Area, parts: &BTreeMap<&String, Area>) -> Option<String
     })
 }
 
-/// Draws a bar for each second of traffic, with its stale visits on top.
+/// Draws a bar for each second of shop traffic. Shoppers' visits that read a stale cart are at the top of the bar.
 fn visits(model: &Model) -> (Area, String) {
     let played = scenario::play(&scenario::parse(&model.saved_run()).expect("a run"));
     let report = serde_json::json!(scenario::report(&played));

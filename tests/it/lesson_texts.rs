@@ -46,7 +46,7 @@ fn every_step_fits_beside_the_stage() {
     }
 }
 
-/// Receipts store answers by step number. If a line changes here, add a row to
+/// Learners' saved answers refer to questions by step number. If a line changes here, add a row to
 /// `src/homework/revisions.rs` before you accept it.
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]

@@ -13,8 +13,8 @@ fn file(script: Value) -> Value {
         "network": {"latency": {"fixed": "10ms"}, "client_latency": {"fixed": "1ms"}}})
 }
 
-/// Returns steps that take two seconds: `first`, and then ten shop visits. Each shopper pauses long enough for the put to
-/// reach the replicas before the reload.
+/// Returns steps that take two seconds: `first`, and then traffic from ten shoppers. Each shopper pauses after its put, so
+/// that the put reaches the replicas before the shopper reads again.
 fn ten_visits(first: Value) -> Vec<Value> {
     let open = json!({"traffic": {"visits_per_second": 10, "pause": "20ms"}});
     vec![first, open, json!({"after": "1s", "traffic": false}), json!({"advance": "1s"})]

@@ -124,7 +124,7 @@ const OF_THE_PARTS: &[(&str, &str)] = &[
     ("a comment of a list", r#"{"version": 1, "comment": ["one", "two"]}"#),
 ];
 
-/// Files with unreadable sections. Checks that depend on those are skipped, and the rest still run.
+/// Files with unreadable sections. The loader skips the checks that depend on those sections, and still runs the rest.
 const OF_SEVERAL_PARTS: &[(&str, &str)] = &[
     (
         "a cluster that cannot be read",

@@ -82,7 +82,7 @@ fn shape(place: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// Tries each wrong value at `place` and returns the cases that were handled badly.
+/// Tries each wrong value at `place`. Returns the cases that the program handled badly.
 fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
     let mut faults = Vec::new();
     let here = file.pointer(place).into_iter().flat_map(misshapen);

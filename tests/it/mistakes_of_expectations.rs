@@ -168,8 +168,8 @@ pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Nests `all` so that the text is within the depth limit, but its parsed form isn't: parsing wraps the operand of each
-/// `all` in a list.
+/// Nests `all` so deeply that only the parsed form exceeds the depth limit, and not the text. Parsing adds depth because it
+/// wraps the operand of each `all` in a list.
 #[test]
 fn short_forms_that_nest_too_deep_get_the_same_error_as_deep_text() {
     let refusal = |depth: usize| {

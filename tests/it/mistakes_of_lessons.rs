@@ -21,8 +21,8 @@ const CLOCK: &str = r#"{"op": "p2", "of": "clock"}"#;
 const SHARE: &str = r#"{"ring": {"node": "A"}}"#;
 const PUZZLE: &str = r#"[{"some": {"kind": "put", "outcome": "unavailable"}}]"#;
 
-/// Mistakes to plant in a lesson. Each has the text replacements that make it, and its name. `mistakes_of_lessons.txt` pins
-/// where each mistake is reported.
+/// Mistakes to plant in a lesson, each as (text replacements that cause it, name). `mistakes_of_lessons.txt` records where
+/// each mistake must be reported.
 const MISTAKES: &[(&[(&str, &str)], &str)] = &[
     (
         &[(r#""w": 3"#, r#""w": 2"#), (r#""answer": "unavailable""#, r#""answer": "ok""#)],

@@ -36,8 +36,8 @@ fn replicas_that_are_all_down_agree_in_the_picture_as_in_a_script() {
     assert_eq!(model.scene().replicas.agreement, Agreement::Converged);
 }
 
-/// Checks that the report's verdict and the `diverged` expectation both treat two copies as different if they have the same
-/// dot and value, but one has a larger clock.
+/// Checks that two copies with the same dot and value count as different if one has a larger clock. The report's verdict
+/// and the `diverged` expectation must agree on that.
 #[test]
 fn verdicts_and_expectations_agree_on_convergence() {
     let text = r#"{"version": 1, "clients": ["Ann"],

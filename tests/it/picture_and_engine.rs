@@ -65,7 +65,7 @@ fn compare_all(path: &Path) {
     compare_log(&history, &picture(&mut cache, &history, &selection), path);
 }
 
-/// Checks that the log warns of a possible duplicate no more often than a request is restarted.
+/// Checks that the log has at most one warning of a possible duplicate for each restart of a request.
 fn compare_log(history: &History, scene: &Scene, path: &Path) {
     let mut begun: BTreeMap<(OpId, bool), usize> = BTreeMap::new();
     let mut asked_again = 0;

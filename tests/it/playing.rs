@@ -28,7 +28,7 @@ pub fn play(model: &mut Model) {
     panic!("the run never becomes idle");
 }
 
-/// Steps back to the start and forward again, asserting the same scenes in both directions.
+/// Steps back to the start and forward again. Asserts that each step draws the same picture in both directions.
 pub fn walk_both_ways(model: &mut Model) {
     let mut seen = vec![model.scene()];
     while !model.position().at_start {

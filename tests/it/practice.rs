@@ -41,7 +41,7 @@ pub fn numbers(text: &str) -> Vec<i64> {
     words.filter_map(|word| word.parse().ok()).collect()
 }
 
-/// Reveals the correct answer without answering the question, and returns that answer.
+/// Reveals and returns the correct answer, without answering the question.
 pub fn look_up(model: &mut Model) -> String {
     update(model, LessonMsg::Onward);
     update(model, LessonMsg::Onward);
@@ -104,9 +104,9 @@ fn solve_quorum(say: &str, ask: &str) -> (String, Vec<String>) {
     (answer.to_string(), vec![feature.to_owned()])
 }
 
-/// Asserts that `solve` and the page give the same answer to each question of this `kind`. A full-size run also asserts
-/// that the questions show `features` distinct features, each at least `least` times, and that at least `different`
-/// questions are distinct.
+/// Asserts that `solve` and the page give the same answer to each question of this `kind`. A full-size test run also checks
+/// variety. The questions must show `features` distinct features, each at least `least` times. At least `different` of the
+/// questions must be distinct.
 pub fn assert_agrees(kind: &str, solve: Solver, (features, least): (usize, u32), different: usize) {
     let (mut seen, mut counts) = (BTreeSet::new(), BTreeMap::<String, u32>::new());
     let mut model = question(kind, 0);

@@ -179,8 +179,8 @@ fn has_gap(stage: &Stage, band: &BTreeSet<u16>) -> bool {
     })
 }
 
-/// Returns the selections to test: the workbench's stage sizes, which have steppers for settings, and two sizes of an
-/// embedded figure, which have none.
+/// Returns the display settings to test. They cover the main simulator's sizes, with steppers for settings, and two sizes
+/// of an embedded figure, without steppers.
 pub fn selections(history: &History) -> Vec<Selection> {
     let workbench = STAGES.iter().map(|&(stage, is_large, needs)| Selection {
         stage,

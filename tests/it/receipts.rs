@@ -26,7 +26,7 @@ const LESSON: &str = r#"{
 }"#;
 const STEPS: usize = 5;
 
-/// Opens a receipt with these answers, keyed by step number.
+/// Opens a learner's submission with these answers, which are keyed by step number. Returns the model and the link.
 fn opened(answers: &Value) -> (Model, String) {
     let receipt = json!({"lesson": "", "text": LESSON, "answers": answers, "later": {"x": 1}});
     let link = link::to_receipt(&receipt.to_string());

@@ -49,7 +49,8 @@ fn counts(stage: &Stage) -> Vec<usize> {
 #[derive(Default)]
 struct Said {
     hashes: BTreeMap<(u8, u32), u64>,
-    /// The Merkle tree's hashes, as (level, index), whose children or keys node A has asked for.
+    /// The positions in the Merkle tree that node A has expanded, as (level, index). A expands a hash by asking for its
+    /// children or keys.
     opened: BTreeSet<(u8, u32)>,
     carts: BTreeSet<u32>,
 }

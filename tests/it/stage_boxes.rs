@@ -55,7 +55,7 @@ pub struct StageRow {
     window: [i32; 2],
     /// The stage's width and height in the workbench.
     stage: [i32; 2],
-    /// The stage's width and height in the workbench, above the traffic strip.
+    /// The width and height of the stage (the cluster's picture) in the workbench, when the traffic chart is below it.
     pub above_strip: [i32; 2],
     /// The stage's width and height in a lesson: first without a panel, then with one.
     pub lesson: Vec<[i32; 2]>,
@@ -218,9 +218,8 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     faults
 }
 
-/// The sampling interval for simulator steps that only move gossip, which the first view hides. Most steps are like that,
-/// so each is drawn on only one in this many stages, in rotation. The number has no factor in common with the number of
-/// views.
+/// Gossip-only simulator steps are drawn on just one in this many stages (pictures of the cluster), in rotation. Most steps
+/// only move gossip, which the first view hides. The number has no factor in common with the number of views.
 const QUIET_SAMPLE: usize = 11;
 
 /// Returns a map from each layout error in a run to the first step that shows the error.

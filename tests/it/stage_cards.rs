@@ -18,7 +18,7 @@ fn said(marks: &[Mark], role: &str) -> Vec<String> {
         .collect()
 }
 
-/// Returns each chip's role and its text. The role identifies the chip's color.
+/// Returns the role and text of each chip (a small colored box with a value). The role identifies the chip's color.
 fn chips(marks: &[Mark]) -> Vec<(&'static str, String)> {
     let role = |mark: &Mark| match mark {
         Mark::Box { role, .. } => role.starts_with("chip").then_some(*role),
@@ -27,7 +27,7 @@ fn chips(marks: &[Mark]) -> Vec<(&'static str, String)> {
     marks.iter().filter_map(role).zip(said(marks, "value")).collect()
 }
 
-/// Returns the nodes whose name appears in a quorum's slot as well as on their own disc in the picture.
+/// Returns the nodes that the picture names twice: on their own disc, and in a slot of the quorum counter.
 fn in_slots(scene: &Scene) -> BTreeSet<u16> {
     let picture = export::svg(scene);
     let is_repeated = |name: &str| picture.matches(&format!(">{name}</text>")).count() > 1;

@@ -39,8 +39,8 @@ fn value_lines(node: &NodeGlyph) -> Vec<&str> {
     texts(&node.marks).filter(|it| it.role == "value").map(|it| &*it.text).collect()
 }
 
-/// Returns true unless the node's card leaves out an item of a value that has at most three items. A sibling may instead
-/// show only how it differs, with + and −.
+/// Returns true if the node's card shows every item of its short values (up to three items). A sibling may instead show
+/// only how it differs, with + and −.
 fn is_whole(node: &NodeGlyph) -> bool {
     let shown = value_lines(node).join(" ");
     let mut named = node.holds.iter().take(if node.holds.len() > 2 { 1 } else { 2 });
@@ -216,8 +216,8 @@ fn every_step_of_every_lesson_keeps_its_data() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
-/// Checks that siblings still show their items at stage sizes where a client's card and the partition's border leave a
-/// stand-in no room outside the ring.
+/// Checks that siblings still show their items on a cramped stage. At these sizes, a client's card and the partition's
+/// border leave no room outside the ring for a stand-in's carts.
 #[test]
 fn a_cornered_sibling_keeps_its_items() {
     let mut found = BTreeMap::new();

@@ -4,7 +4,8 @@ use crate::stage_boxes::{STAGES, faults, stages, texts};
 use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{Area, End, Size, Stage, StageNeeds};
 
-/// Returns the stage at the end of a scene's first cue.
+/// Returns the stage (the cluster's picture) after the first cue of a lecture scene. A cue is the part that one press
+/// plays.
 fn after_cue(scene: &str, (size, is_large, needs): (Size, bool, StageNeeds)) -> Stage {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(format!("example={scene}")));

@@ -11,8 +11,8 @@ fn sheets() -> impl Iterator<Item = (PathBuf, String)> {
         .map(|path| (path.clone(), fs::read_to_string(path).unwrap()))
 }
 
-/// Chromium restyles the subjects of all `:has()` rules together. If one rule's subject matches any element, as `*` does,
-/// every step of a run restyles the whole page.
+/// Chromium restyles the subjects of all CSS `:has()` rules together. If one rule's subject matches every element, as `*`
+/// does, every step of a run restyles the whole page.
 #[test]
 fn a_rule_with_has_names_its_subject() {
     let mut unnamed = Vec::new();

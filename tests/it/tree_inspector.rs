@@ -8,7 +8,7 @@ use quorumscope::dynamo::node::Progress;
 use quorumscope::scene::{TreeCell, TreeFound, TreePanel};
 use quorumscope::text::{log, page};
 
-/// One key is stale on C, one exists only on A, and one is the same everywhere.
+/// A scenario with three keys: one is stale on C, one exists only on A, and one is the same everywhere.
 const RUN: &str = r#"{
   "version": 1,
   "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 2, "w": 2}},

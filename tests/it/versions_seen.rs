@@ -35,7 +35,7 @@ use std::rc::Rc;
 /// The versions of each write. There are several if more than one node coordinated it.
 type Known = BTreeMap<OpId, Vec<Rc<Version>>>;
 
-/// The scene and the engine state for one key at one step.
+/// What the page draws and what the engine holds, for one key at one step.
 struct Moment<'a> {
     history: &'a History,
     world: &'a World,

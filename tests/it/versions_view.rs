@@ -52,7 +52,8 @@ fn ids(stage: &Stage) -> Vec<u32> {
     stage.drawing.buttons.iter().map(|button| id(button.action)).collect()
 }
 
-/// Returns the stage's layout errors, including text that is too small and a verdict whose end is cut off.
+/// Returns the picture's layout errors. They include text that is too small, and a comparison of versions whose text is cut
+/// off.
 fn all_faults(stage: &Stage, selection: &Selection) -> Vec<String> {
     let (mut found, labels) = (faults(stage), labels(stage));
     let least = selection.needs.least_letters.max(110);
@@ -86,7 +87,7 @@ fn a_sample_of_runs_fits_every_stage() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
-/// Plays `writes` blind puts on seven replicas, through one node after the other.
+/// Plays `writes` puts without a context on seven replicas. The nodes take turns as coordinator.
 fn blind_puts(writes: usize) -> History {
     let nodes = ["A", "B", "C", "D", "E", "F", "G"];
     let put = |at: usize| {

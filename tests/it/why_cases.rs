@@ -19,7 +19,8 @@ struct Case {
     ask: String,
     /// The expected cause: the kind of fact or obstacle, followed by the names of the nodes or clients where it happened.
     cause: String,
-    /// Whether a fork must prove the expected cause. Set it to false for a cause that only the trace shows, such as a wait.
+    /// Whether a what-if replay must prove the expected cause. Set it to false for a cause that only the trace shows, such
+    /// as a wait.
     has_proof: Option<bool>,
     /// A kind of fact that the explanation must not contain.
     without: Option<String>,

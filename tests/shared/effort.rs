@@ -17,8 +17,8 @@ pub fn is_small() -> bool {
     !is_set("QUORUMSCOPE_LARGE_SAMPLES") && !is_thorough()
 }
 
-/// Returns `small` if the tests take a small sample, and otherwise `large`. Use it for a number of cases, or for the least
-/// that those cases must find.
+/// Returns `small` if the tests take a small sample, and otherwise `large`. Use it for a number of cases, or for the
+/// minimum number of findings among them.
 pub fn small_or<T>(small: T, large: T) -> T {
     if is_small() { small } else { large }
 }
@@ -28,7 +28,7 @@ pub fn thinned<T>(cases: impl IntoIterator<Item = T>, one_in: usize) -> impl Ite
     cases.into_iter().step_by(small_or(one_in, 1))
 }
 
-/// Returns n, where a long sweep runs every nth case: 1 in a thorough run, and otherwise 10.
+/// Returns the step between the cases of a long test sweep: 1 (every case) in a thorough run, and otherwise 10.
 pub fn stride() -> usize {
     if is_thorough() { 1 } else { 10 }
 }

@@ -10,7 +10,7 @@ pub const MANY: u16 = 4_000;
 /// The most that a run with [`MANY`] keys may cost, as a multiple of the cost with [`FEW`] keys.
 pub const RATIO_MAX: u32 = 15;
 
-/// Each workload's name and its steps after the fill.
+/// The workloads, each as (name, steps to run once the cluster is filled with keys).
 pub const WORKLOADS: [(&str, &str); 4] = [
     ("fill", r#"{"run_until": "idle"}"#),
     ("join", r#"{"join": ["G"]}, {"run_until": "idle"}"#),

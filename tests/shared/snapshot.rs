@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 pub enum Kind {
     /// Changes when a sentence is reworded.
     Wording,
-    /// Changes only with behavior: fingerprints, answers and the positions of errors.
+    /// A snapshot that changes only when behavior does, such as fingerprints, answers and the positions of errors.
     Data,
 }
 

@@ -22,8 +22,7 @@ use quorumscope::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// A time that is later than every time-out, but earlier than the arrival of any message that the exploration hasn't chosen
-/// to deliver.
+/// A time after every time-out. Messages that the search hasn't chosen to deliver arrive later still.
 const TIMEOUTS_END: SimTime = SimTime(1_800_000_000);
 const W: usize = 2;
 
@@ -36,7 +35,7 @@ pub enum Pace {
     Prompt,
 }
 
-/// The state counts of an exploration.
+/// The numbers of states that an exhaustive search found, in total and by the put's outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Found {
     /// Distinct states.

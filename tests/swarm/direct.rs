@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 const CLIENTS: [&str; 2] = ["Alice", "Bob"];
-/// The first of the swarm's seeds in which clients ask the replicas directly, without a coordinator.
+/// The first seed of the randomized runs in which clients ask the replicas directly, without a coordinator.
 const FIRST_SEED: u64 = 30_000_000_000;
 const VIEWS: [StageView; 9] = {
     use StageView::*;

@@ -99,7 +99,7 @@ impl Clock {
     }
 }
 
-/// Returns a script of puts, drifts and steps, and each put's timestamp and value.
+/// Returns a random script of puts, clock drifts and clock jumps. Also returns each put's (timestamp, value).
 fn random_script(seed: u64) -> (Vec<Value>, Vec<(i64, String)>) {
     let mut stream = Stream::new(seed, StreamPurpose::Tokens);
     let mut below = |limit: u64| stream.below(limit).cast_signed();

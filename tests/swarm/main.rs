@@ -161,7 +161,7 @@ fn a_seed_is_the_same_run_everywhere() {
     snapshot::file(snapshot::Kind::Data, "swarm/seeds.txt", &computed);
 }
 
-/// Returns how many of a sweep's `all` seeds to run.
+/// Returns how many of a test's `all` seeds to run. The environment variable `SWARM_SEEDS` overrides the default.
 fn how_many(all: u64) -> u64 {
     let asked = std::env::var("SWARM_SEEDS").ok();
     let usual = all.div_ceil(effort::small_or(300, effort::stride() as u64));

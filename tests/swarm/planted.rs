@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 const SEEDS: u64 = 5_000;
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
-/// A step or a cluster field that the test plants in a scenario, and the phrases by which an explanation could name it.
+/// A step or a cluster field that the test adds to a scenario, with the phrases that an explanation could use for it.
 struct Planted {
     json: Value,
     names: Vec<String>,
@@ -127,8 +127,8 @@ fn files(seed: u64) -> (Value, Value, Planted) {
     (without, with, part)
 }
 
-/// Plays a scenario file. Returns the run, the question about its last request (Dave's), and that request's result. Returns
-/// `None` if the file is invalid because its system lacks a step or setting that it uses.
+/// Plays a scenario file. Returns the run, a question that asks to explain its last request (Dave's), and that request's
+/// result. Returns `None` if the file uses a step or setting that its system doesn't have.
 fn play(file: &Value) -> Option<(Played, Question, Answer)> {
     let played = scenario::play(&scenario::parse(&file.to_string()).ok()?);
     let ledger = Ledger::of(played.history.trace());
@@ -137,8 +137,8 @@ fn play(file: &Value) -> Option<(Played, Question, Answer)> {
     Some((played, question, answer))
 }
 
-/// Returns true if `step` names a fault as a cause, although no fork confirms it. A fault that only made the request slow
-/// needs no confirmation.
+/// Returns true if `step` names a fault as a cause, although no replay without the fault confirms it. A fault that only
+/// made the request slow needs no confirmation.
 fn is_refuted(step: &Step, all: &[Step]) -> bool {
     let is_about_time = |step: &Step| ["waited", "extra-rounds"].contains(&(&step.fact).into());
     let is_fault = matches!(
@@ -153,8 +153,8 @@ fn is_refuted(step: &Step, all: &[Step]) -> bool {
         && !all.iter().any(is_about_time)
 }
 
-/// Returns true if the two answers differ. If `answer` has several siblings, only the number of values is compared, because
-/// that's what a question about siblings asks for.
+/// Returns true if the two answers differ. If `answer` has several siblings, compares only their number, because an
+/// explanation of siblings is about how many there are.
 fn differs(answer: &Answer, other: &Answer) -> bool {
     match (answer, other) {
         (Answer::Values(all), Answer::Values(others)) if all.len() > 1 => all.len() != others.len(),

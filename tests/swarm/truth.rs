@@ -75,8 +75,8 @@ fn has_answered(history: &History, node: NodeId, request: OpId, until: u32) -> b
     })
 }
 
-/// Returns a term in `text` that doesn't apply to any policy that the run has had, such as "sibling" in a run without
-/// vector clocks.
+/// Finds a term in `text` that fits none of the run's policies so far. An example is "sibling" in a run without vector
+/// clocks.
 fn foreign_word(history: &History, text: &str) -> Option<&'static str> {
     let commands = || history.commands().iter().map(|logged| &*logged.command);
     let later =

@@ -100,8 +100,8 @@ fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
     }
 }
 
-/// Checks that every claim in the explanations is true and, in a full test run, that more than four in five questions got a
-/// cause. An explanation with only background steps is allowed, but must be the exception.
+/// Checks that every claim in the explanations is true. In a full test run, it also checks that more than four in five
+/// explanations name a cause. The others only list events that no replay confirmed as a cause.
 fn assert_mostly_confirmed(tally: &Tally) {
     tally.claims.assert_all_are_true();
     if effort::is_small() {

@@ -15,7 +15,7 @@ use serde_json::Value;
 /// replicas per key.
 const NODES: u16 = 30;
 const COPIES: u8 = 3;
-/// Rings sampled per data point. Rings with few tokens vary more and need more samples.
+/// The minimum number of rings sampled per data point. Rings with few tokens vary more and need more samples.
 const RINGS_MIN: u64 = 16;
 const RINGS_MAX: u64 = 256;
 const TOLERANCE: f64 = 0.025;

@@ -74,7 +74,8 @@ fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Tra
     op
 }
 
-/// Returns the fraction of reads that see the preceding write, if each read starts `after` the write was acknowledged.
+/// Returns the fraction of reads that see the preceding write. `after` is the delay from the write's acknowledgment to the
+/// start of the read.
 fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     let (mut world, mut trace) = (world(quorum, fit), Trace::muted());
     let key = world.names().as_ref().clone().add_key("x");

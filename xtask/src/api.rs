@@ -14,7 +14,7 @@ const LIST: &str = "tests/released/api.txt";
 const LITERALS: &str = "tests/released/literals.txt";
 
 /// The number of public paths in hidden modules. They stay public because they were released. Raise this number only for a
-/// released enum's new variant without fields, or for a new variant of a re-exported library enum. Checking the count also
+/// new variant: one without fields in a released enum, or any in a re-exported library enum. Checking the count also
 /// catches any other path that was listed by hand.
 const HIDDEN: usize = 3563;
 
@@ -81,8 +81,8 @@ fn addable(listed: &Paths, public: &Public) -> Paths {
     &(&public.all - &public.hidden) - listed
 }
 
-/// Fails if a struct in `listed` has changed its fields, or if other crates could write an unlisted struct as a literal. A
-/// struct that they write as a literal can never gain a field.
+/// Fails if a struct in `listed` has changed its fields. Also fails if other crates could build an unlisted struct with a
+/// struct literal. Such a struct could never gain a field without breaking them.
 fn compare_literals(listed: &Paths, public: &Public) -> Result<()> {
     let broken = Vec::from_iter(listed - &public.literals);
     ensure!(

@@ -14,12 +14,13 @@ const FIRST_PART: usize = 560_000;
 /// The size budget in compressed bytes for the extra wasm that a lesson's first step needs, on top of `FIRST_PART`.
 const LESSON_PART: usize = 720_000;
 
-/// The size budget in compressed bytes for the wasm that a link to a scene or a run needs.
+/// The size budget, in compressed bytes, for the wasm that opens a lecture scene or a run from a link.
 const WORKBENCH_PART: usize = 1_420_000;
 
-/// The size budget in compressed bytes for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons'
-/// cards, since only a lesson link loads one. It also leaves out the two-part build of the program, which a visit loads
-/// instead of the three-part build. The app never loads the guide or the systems page, so they don't count either.
+/// The size budget in compressed bytes for wasm, JavaScript, styles, HTML and the font combined. Lesson cards don't count,
+/// since only a lesson link loads one. The program is built both in two parts and in three, and a browser loads only one of
+/// these builds, so only the three-part build counts. The app never loads the guide or the systems page, so they don't
+/// count either.
 const TOTAL: usize = 2_550_000;
 
 /// The size budget in bytes for the page as one HTML file, measured on disk. Mail and course systems refuse large

@@ -100,7 +100,7 @@ fn build_unsplit() -> Result<()> {
     build_dist(Build::Release { wasm_opt: node::wasm_opt()? }, || Ok(()))
 }
 
-/// Returns true if `dist/` is the split release of the current sources.
+/// Returns true if `dist/` holds a release build of the current sources, with its wasm split into several files.
 pub fn is_current_release() -> bool {
     sources::require_fresh_dist().is_ok() && split::is_split(&workspace::dist())
 }

@@ -11,7 +11,7 @@ use std::path::{self, Path, PathBuf};
 use std::time::Instant;
 use std::{env, fs};
 
-/// Profile settings that replace minutes of optimization. The steps of the build stay the same.
+/// Cargo profile settings that turn off optimization, which saves minutes. The steps of the build stay the same.
 const UNOPTIMIZED: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -40,7 +40,7 @@ pub fn run(options: &Options) -> Result<()> {
 /// The program, installed twice for testing: once from a git URL and once from the package.
 struct Installs {
     folder: PathBuf,
-    /// How long each install took, in sentences.
+    /// Sentences that report how long each install took.
     times: String,
 }
 

@@ -17,7 +17,7 @@ const TESTS: [&str; 5] =
 /// The tests that mutation testing skips: the statistical tests, and two exhaustive tests of error messages and layout.
 /// They take longer than all the others combined.
 const LEFT_OUT: [&str; 4] = ["balance", "staleness", "mistakes_anywhere", "stage_boxes"];
-/// Number of swarm seeds to run in addition to the pinned ones.
+/// The number of random seeds for the swarm (the randomized tests), in addition to the pinned ones.
 const SEEDS: &str = "10";
 /// Minimum percentage of mutants that must be caught.
 const MIN_CAUGHT: u32 = 90;

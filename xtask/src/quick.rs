@@ -71,7 +71,7 @@ fn stages_for(files: &[&str]) -> Vec<Stage> {
     stages
 }
 
-/// Returns the stages that a file can make fail. A file that isn't known here affects all.
+/// Returns the check stages that a change to `file` could break. An unknown file affects all of them.
 fn affected_by(file: &str) -> &'static [Stage] {
     use Stage::{
         ClippyNative, ClippyWasm, Format, IntegrationTests, JavaScript, Manual, UnitTests,

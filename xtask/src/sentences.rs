@@ -68,7 +68,7 @@ fn record(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Returns the names of the browser specs that use the snapshot.
+/// Returns the file names of the browser tests that use the snapshot of the page's sentences, through `sentences.mjs`.
 fn specs() -> Result<Vec<OsString>> {
     let mut names = Vec::new();
     for path in files(&workspace::end_to_end(), ".spec.mjs")? {

@@ -103,7 +103,7 @@ impl Server {
     }
 }
 
-/// The longest head of a request, in bytes.
+/// The maximum size of an HTTP request's line and headers, in bytes.
 const HEAD_MAX: u64 = 64 * 1024;
 
 struct Host {

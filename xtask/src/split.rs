@@ -21,8 +21,8 @@ use std::path::{Path, PathBuf};
 /// to declare the table's final size.
 const TABLE: &str = "--initial-table=12000";
 
-/// The name prefixes of functions that run only once a collection reaches some size. No rehearsal can grow every collection
-/// that far.
+/// The name prefixes of functions that run only once a collection reaches some size. The build's trial run of the page,
+/// which finds the code to load first, can't grow every collection that far.
 const COLLECTION_INTERNALS: [&str; 5] = [
     "alloc::collections::btree::fix::",
     "alloc::collections::btree::node::",
@@ -99,8 +99,8 @@ impl Splitter {
         page::add_pictures(&dist, &self.folder)
     }
 
-    /// Splits the Wasm file `whole` by what a browser script runs. The script runs against `dist/`, with an instrumented
-    /// `whole` in place of the file `served`. The functions that ran go to the file `called`, and the others to `rest`.
+    /// Splits the Wasm file `whole` in two: the functions that a browser script runs go to `called`, and the others to
+    /// `rest`. The script runs against `dist/`, with an instrumented `whole` in place of the file `served`.
     fn split_by(
         &self,
         script: &str,
@@ -122,7 +122,7 @@ impl Splitter {
         self.wasm_split(&[whole, &profile, TABLE, "--placeholdermap", "-o1", called, "-o2", rest])
     }
 
-    /// Repeats the split until the file `called` contains every function of [`COLLECTION_INTERNALS`] that its code calls.
+    /// Repeats the split until the file `called` has all the [`COLLECTION_INTERNALS`] functions that it needs.
     fn keep_collections_whole(&self, [whole, called, rest]: [&str; 3]) -> Result<()> {
         let print = [whole, &format!("--print-profile={called}.merged")];
         let profile = self.binaryen.command("wasm-split", &self.folder, &print).read()?;

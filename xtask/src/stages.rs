@@ -17,16 +17,16 @@ use serde::{Deserialize, Serialize};
 /// `tests/e2e/effort.mjs` read it.
 pub const THOROUGH: &str = "QUORUMSCOPE_THOROUGH";
 
-/// The environment variable that makes sweeps take a large sample of their cases instead of a small one.
+/// The environment variable that makes sampled tests run a large sample of their cases instead of a small one.
 pub const LARGE_SAMPLES: &str = "QUORUMSCOPE_LARGE_SAMPLES";
 
-/// The environment variables for a test run of normal effort. Optimization makes the sweeps five times faster. `.ci/run`
-/// sets the same variables. A Cargo process that a test starts inherits them too.
+/// The environment variables for a test run of normal effort. Optimization makes the tests that cover many cases five times
+/// faster. `.ci/run` sets the same variables. If a test starts Cargo, that process inherits them too.
 const NORMAL_SETTINGS: [(&str, &str); 2] =
     [(LARGE_SAMPLES, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "1")];
 
-/// The environment variables for a thorough test run. It optimizes more, because its sweeps take far longer than compiling.
-/// LTO is "false" rather than "off", which lets small functions be inlined across codegen units.
+/// The environment variables for a thorough test run. That run optimizes more, because its tests take far longer than
+/// compiling. LTO is "false" rather than "off", which lets small functions be inlined across codegen units.
 const THOROUGH_SETTINGS: [(&str, &str); 3] =
     [(THOROUGH, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "2"), ("CARGO_PROFILE_TEST_LTO", "false")];
 

@@ -92,8 +92,8 @@ fn require_tools(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Builds the page while it runs the native checks and tests. Compiling and splitting the page keep only one core busy, so
-/// they run in the background.
+/// Builds the page in the background while the native checks and tests run. Compiling and splitting the page keep only one
+/// core busy.
 fn build_and_test_natively(report: &mut Report, options: &Options) -> Result<()> {
     // Run these first, because concurrent calls of rustup or npm conflict.
     rust::ready_for_lints()?;

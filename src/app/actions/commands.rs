@@ -21,8 +21,8 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
-    /// Applies a command at the playhead. In the past, this inserts a step or creates a branch. Returns
-    /// false if a puzzle forbids the command or a limit was reached.
+    /// Applies a command at the playhead. If the playhead is before the run's end, this inserts a step or creates a branch.
+    /// Returns false if a puzzle forbids the command or a limit was reached.
     pub(in crate::app) fn act(&mut self, command: Command) -> bool {
         if !self.allows(&command) || !self.fits_types(&command) {
             return false;
@@ -94,7 +94,8 @@ impl Model {
         true
     }
 
-    /// Returns true if a demo or a lesson has paused playback at this point, and the user has no message selected.
+    /// Returns true if a lecture scene or a lesson is holding the run here, and the user has no message selected. That
+    /// includes a scene with traffic, and a puzzle just after an undo.
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
         let is_busy_demo = self.open_demo.is_some() && self.traffic_pace().is_some();
@@ -107,7 +108,7 @@ impl Model {
                 || self.lessons.is_at_step_end(&self.history, self.time))
     }
 
-    /// Starts an operation on the key in the client's draft. Returns true on success.
+    /// Starts an operation on the key that the client has selected. Returns true on success.
     pub(in crate::app) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
         let Some(draft) = self.editor.draft(client) else { return false };
         let key = Rc::clone(&draft.key);
@@ -298,8 +299,8 @@ impl Model {
         self.set_health(node, self.kill_command(), |health| health != Health::Down)
     }
 
-    /// Returns the constructor of the command that the **Kill** button sends. In a lesson that's the plain `Crash`, because
-    /// puzzles and their marks depend on how `Crash` behaves.
+    /// Returns the constructor of the command that the **Kill** button sends. That's `Kill`, except in a lesson. Lessons
+    /// use `Crash`, because puzzles and their marks depend on how it behaves.
     pub(super) fn kill_command(&self) -> fn(Vec<NodeId>) -> Command {
         if self.is_in_lesson() { Command::Crash } else { Command::Kill }
     }
@@ -375,7 +376,7 @@ impl Model {
         sides.iter().all(|it| !it.is_empty()) && self.act(Command::Partition(sides))
     }
 
-    /// Starts anti-entropy between a running node and a peer, and shows it unless a lesson chooses the view.
+    /// Starts anti-entropy between a running node and a peer. Also switches to the Repair view, unless a lesson is open.
     pub(in crate::app) fn compare(&mut self, node: u16, peer: u16) -> bool {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);

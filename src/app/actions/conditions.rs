@@ -17,7 +17,7 @@ impl Model {
         }
     }
 
-    /// Returns the copy in the client's last reply for the key that is currently entered for this client.
+    /// Returns the copy that the client last received for the key in its form.
     fn held(&self, client: u16) -> Option<&Record> {
         let world = self.history.world();
         let key = world.names().find_key(&self.editor.draft(client)?.key)?;

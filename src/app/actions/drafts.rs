@@ -41,7 +41,8 @@ impl Model {
         }
     }
 
-    /// Copies completed reads into the drafts, unless recorded history is being replayed.
+    /// Copies the results of completed reads into the clients' drafts (the values being edited for their next puts). Does
+    /// nothing while recorded history is being replayed.
     pub(in crate::app) fn apply_completed_reads(&mut self) {
         if self.playback.mode != Playback::Playing {
             self.editor.apply_completed_reads(self.history.world());

@@ -34,8 +34,7 @@ pub(crate) struct KeysPanel {
 #[cfg(any(test, target_arch = "wasm32"))]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TokenSlider {
-    /// For each of the slider's stops, the number of tokens per node that it previews. `None` stands for the run's own
-    /// ring.
+    /// The number of tokens per node that each slider position previews. `None` stands for the run's own ring.
     pub stops: Vec<Option<u16>>,
     /// The slider's position, as an index into `stops`.
     pub at: usize,
@@ -43,8 +42,8 @@ pub(crate) struct TokenSlider {
 }
 
 impl Model {
-    /// Returns the slider for the tokens per node. If the scenario specifies its own ring, the slider gets an extra first
-    /// stop for that ring. Moving to the second stop then changes only how tokens are picked.
+    /// Returns the slider that sets the tokens per node. If the scenario specifies its own ring, the slider's first
+    /// position stands for that ring. Moving to the second position then changes only how tokens are picked.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(in crate::app) fn token_slider(&self) -> TokenSlider {
         /// The slider's token counts. They're densest at the low end, where one more token makes the most difference.
@@ -109,9 +108,9 @@ impl Model {
         self.act(Command::Fill(count))
     }
 
-    /// Returns the commands that store the clients' own carts before a `Fill`. Without these commands, a client's first put
-    /// would conflict with the cart that `Fill` stores under the same key. They're added under every preset, because the
-    /// story may be replayed on any of them.
+    /// Returns the commands that store the clients' own carts before a `Fill` (a bulk insert). Without them, a client's
+    /// first put would conflict with the cart that `Fill` stores under the same key. They're added under every preset,
+    /// because the run may be replayed on any of them.
     pub(in crate::app) fn own_carts(&self, command: &Command) -> Vec<Command> {
         let (Command::Fill(count), false) = (command, self.is_in_lesson()) else {
             return Vec::new();

@@ -14,7 +14,7 @@ use crate::text::log;
 
 const THREE_RACKS: &str = include_str!("../../../runs/three-racks.json");
 const TWO_REGIONS: &str = include_str!("../../../runs/two-regions.json");
-/// The size of the cluster with a single data center. It equals the size of one data center in the other choices.
+/// The number of nodes if the user chooses a single data center. With several data centers, each has this many.
 const PLAIN_NODES: u16 = 6;
 
 impl Model {
@@ -76,8 +76,8 @@ impl Model {
         command.is_some_and(|command| self.act(command))
     }
 
-    /// Adapts the time-outs to a new latency between data centers, if they still have their defaults for the old
-    /// latency, `before`.
+    /// Adapts the time-outs to a new latency between data centers. It does so only if they still have their defaults for
+    /// the old latency, `before`.
     pub(super) fn follow_distance(&mut self, before: &Latency) {
         let network = self.history.world().network();
         let Some(now) = network.and_then(|network| network.remote_latency.clone()) else { return };

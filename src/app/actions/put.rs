@@ -85,8 +85,8 @@ impl Model {
         false
     }
 
-    /// Returns the item that the bar's Put button would add to the client's cart. The button adds an item so that two puts
-    /// don't write the same value.
+    /// Returns the item that the Put button would add to the client's cart. The button adds an item so that two puts don't
+    /// write the same value.
     pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
         let world = self.history.world();
         let draft = self.editor.draft(client).filter(|_| !self.is_in_lesson())?;
@@ -110,7 +110,7 @@ impl Model {
         self.selection.blind_clients.retain(|other| *other != client);
     }
 
-    /// Sends or cancels the put that waits for the user's choice about siblings. Returns true if the put was sent.
+    /// Sends or cancels a put, once the user has chosen what to do about its siblings. Returns true if the put was sent.
     pub(in crate::app) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
         let Some(put) = self.editor.waiting_put.take_if(|put| put.choice.client == client) else {
             return false;
@@ -134,8 +134,8 @@ impl Model {
         is_sent
     }
 
-    /// Returns a text that says what the client would lose by keeping only the sibling with the ID `kept`, or `None` if it
-    /// would lose nothing.
+    /// Describes what the client would lose by keeping only the sibling with the ID `kept`. Returns `None` if it would lose
+    /// nothing.
     pub(in crate::app) fn loss_of_keeping(&self, client: u16, kept: u32) -> Option<String> {
         let mut others = self.held_siblings(client);
         let kept = others.remove(others.iter().position(|sibling| sibling.id == kept)?);
@@ -180,7 +180,7 @@ impl Model {
         Some(PutChoice { client, title, reason, options })
     }
 
-    /// Returns the versions in the client's last reply for its draft's key.
+    /// Returns the versions in the client's last reply for its selected key.
     fn held_siblings(&self, client: u16) -> Vec<HeldSibling> {
         let world = self.history.world();
         let Some(draft) = self.editor.draft(client) else { return Vec::new() };

@@ -26,8 +26,8 @@ impl Model {
             RepairChoice { pair: Some(pair), picked_after, ..self.selection.repair };
     }
 
-    /// Pins a hash of the Merkle trees, or unpins it if it's pinned already. Pinning also selects one of the keys under
-    /// that hash for the clients.
+    /// Selects a hash in the Merkle trees, or deselects it if it's selected already. Selecting also switches the clients to
+    /// one of the keys under that hash.
     pub(in crate::app) fn pin_hash(&mut self, place: Option<TreePlace>) {
         let pinned = place.filter(|_| place != self.selection.repair.pinned);
         self.selection.repair.pinned = pinned;
@@ -37,8 +37,8 @@ impl Model {
         trees.key.iter().for_each(|key| self.select_key(Rc::clone(key)));
     }
 
-    /// Makes the first client put a changed value for the key that the Repair view shows, starting from a shown
-    /// replica's copy. Returns true if the put was sent.
+    /// Changes the key that the Repair view shows. The first client edits a shown replica's copy and puts the result.
+    /// Returns true if the put was sent.
     pub(in crate::app) fn change_shown_key(&mut self) -> bool {
         let Some((pair, name)) = self.keep_shown_key() else { return false };
         self.editor.follow_values(&self.history);
@@ -60,7 +60,7 @@ impl Model {
         self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }
 
-    /// Removes the shown key from the disk of the replica on the right. Returns true if the run changed.
+    /// Removes the shown key from the disk of the Repair view's right-hand replica. Returns true if the run changed.
     pub(in crate::app) fn wipe_shown_key(&mut self) -> bool {
         let Some(([_, right], key)) = self.keep_shown_key() else { return false };
         self.act(Command::Wipe(vec![NodeId(right)], Some(key)))

@@ -64,7 +64,7 @@ impl Model {
             && Policy::named(self.header.preset).is_some_and(|it| it.has_clocks())
     }
 
-    /// Returns what the quorum card says about the real system at the current W.
+    /// Returns the quorum card's caveat about how the real database behaves at the current W.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn quorum_caveat(&self) -> Option<&'static str> {
         self.caveat_in(self.history.world())
@@ -84,7 +84,8 @@ impl Model {
         repeats.or_else(|| projection::caveat(self.header.preset, policy))
     }
 
-    /// Returns the message that switches `knob` on, if the real system has it on but this run has it off.
+    /// Returns the message that switches `knob` on. Returns `None` unless the real database has it on and this run has it
+    /// off.
     pub(crate) fn switch_on(&self, knob: Knob) -> Option<ClusterMsg> {
         let value = self.history.world().cluster().policy.switched_off(self.header.preset, knob)?;
         Some(ClusterMsg::SetKnob(knob, value))
@@ -234,7 +235,7 @@ impl Model {
         }
     }
 
-    /// Warns and returns true if a lesson is open, since lessons can't switch clusters.
+    /// Returns true, and warns the user, if a lesson is open. The cluster can't be switched during a lesson.
     pub(in crate::app) fn keeps_cluster(&mut self) -> bool {
         let keeps = self.is_in_lesson();
         if keeps {

@@ -13,11 +13,12 @@ use crate::text::why as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// How many slices of fork work each frame runs. Several slices let several short forks finish in one frame.
+/// How many batches of replay steps run in each frame, to answer "why?". With several batches, several short replays can
+/// finish in one frame.
 const SLICES: u32 = 6;
 const SLICE_STEPS: u32 = 250;
-/// The most events in a run whose forks start in the first frame. In a longer run, collecting the candidate causes
-/// fills that frame, so forks start in the next.
+/// In a run with at most this many events, the replays that answer "why?" start in the first frame. In a longer run,
+/// collecting the possible causes fills that frame, so the replays start in the next.
 const SHORT_RUN_EVENTS: u32 = 2_000;
 
 impl Model {
@@ -115,7 +116,8 @@ impl Model {
         self.other_system.take_if(|replay| replay.run != stamp || self.why.is_some());
     }
 
-    /// Applies a playback control or an animation frame to the playhead that both runs of the side-by-side view share.
+    /// Moves the playhead of the side-by-side view, for a playback control or an animation frame. Both runs share that
+    /// playhead.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
         let us_per_second = self.playback.speed().us_a_second();
         self.change_comparison(|it| match msg {

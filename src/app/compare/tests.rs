@@ -4,7 +4,7 @@ use crate::text::page::workbench::{FOLLOWERS_CAN_LAG, RIAK_LOWERS_DW};
 use std::rc::Rc;
 
 impl Model {
-    /// Starts Compare settings, runs its replays to the end, and returns its table.
+    /// Starts the "Compare settings" feature, runs its replays to the end, and returns its table.
     pub(crate) fn compare_to_the_end(&mut self) -> Rc<SettingsTable> {
         update(self, CompareMsg::Start);
         while self.is_comparing() {

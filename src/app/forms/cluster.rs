@@ -46,8 +46,8 @@ impl ClusterDraft {
     }
 }
 
-/// Returns the error message for an invalid cluster, naming the form's field that is at fault. The problem's place in
-/// the scenario file would mean nothing to a user who never saw one.
+/// Returns the error message for an invalid cluster. It names the form field at fault, because a position in a scenario
+/// file would mean nothing to the user.
 pub(in crate::app) fn refusal(problem: &Problem) -> String {
     let fields = [
         ("cluster.nodes", labels::NODE_NAMES),

@@ -13,7 +13,7 @@ use crate::scene::{Onward, PracticeKind};
 use crate::text::log;
 use crate::text::page::homework as words;
 
-/// What the card of an open task says about homework.
+/// The homework information on an open task's card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TaskStatus {
     /// The text that says whether an answer to this step still counts for the marks.
@@ -211,8 +211,8 @@ impl Model {
         }
     }
 
-    /// Handles `Onward` and `Back` on an assignment's practice question, by opening the next or previous question, or else
-    /// the checklist. Returns true if it handled `msg`.
+    /// Opens an assignment's next practice question on `Onward`, or the previous one on `Back`. If there is no such
+    /// question, it shows the assignment's checklist. Returns true if it handled `msg`.
     pub(in crate::app) fn update_task(&mut self, msg: &LessonMsg) -> bool {
         let Some((Task::Practice(kind, number), open)) = self.task() else { return false };
         let next = match msg {

@@ -8,7 +8,7 @@ use crate::text::page::homework as words;
 pub(crate) struct HandInReceipt<'a> {
     pub title: &'a str,
     pub student: &'a str,
-    /// Each part's title, and what the hand-in holds for it.
+    /// One pair for each part of the assignment: its title, and what the hand-in holds for it.
     pub parts: Vec<(String, String)>,
 }
 

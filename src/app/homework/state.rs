@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub(in crate::app) struct Homework {
     /// The open homework page. It stays set while a student is in one of the assignment's lessons, or in the workbench.
     pub page: Option<TeachingPage>,
-    /// The assignment that is being set, done or printed.
+    /// The assignment that a teacher is creating or printing, or that a student is working on.
     pub(super) assignment: Assignment,
     pub library: Library,
     pub(super) binder: Binder,

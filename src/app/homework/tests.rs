@@ -27,7 +27,7 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
 }
 
-/// A model with a browser's fetching, storage and address bar.
+/// A `Model` inside a fake browser, which provides fetching, storage and an address bar.
 struct Browser {
     model: Model,
     stored: String,
@@ -94,8 +94,8 @@ impl Browser {
         self.model.lesson().expect("a lesson").card.part.clone()
     }
 
-    /// Answers the current question with the first option, the first node, `number` or the clock A:1, whichever its form
-    /// takes. Returns true if the lesson's card marks the answer as right.
+    /// Answers the current question. Depending on its kind, the answer is the first option, the first node, `number` or the
+    /// clock A:1. Returns true if it's marked correct.
     fn answer(&mut self, number: &str) -> bool {
         let LessonPart::Asks(form) = self.part() else { panic!("no question") };
         self.send(match form {
@@ -119,7 +119,8 @@ impl Browser {
         panic!("no answer is shown")
     }
 
-    /// Answers every question of a task, up to the checklist. Returns how many answers the cards called right.
+    /// Answers every question of a task, until the homework's checklist reappears. Returns how many answers were marked
+    /// correct.
     fn work_through(&mut self, task: Task) -> usize {
         self.send(HomeworkMsg::OpenTask(task));
         let mut right = 0;

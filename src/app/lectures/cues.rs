@@ -8,9 +8,9 @@ use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Splits a teacher's own run into cues. Returns the position at which each cue begins, and each cue's label. A command
-/// starts a new cue if no client is waiting, and it's either a request or later in time than the previous command. The
-/// run's opening settings get no cue.
+/// Splits a teacher's own run into cues (the parts that one press plays). Returns each cue's start position, and each cue's
+/// label. A request starts a new cue, and so does any command that comes later in time than the previous one. No cue starts
+/// while a client is waiting. The run's opening settings get no cue.
 pub(super) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
     use Command::{Capacity, Drift, Fill, Link, Network, Seed, Set, Skew};
     let is_setting = |it: &Command| {

@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 impl Model {
-    /// Turns the run that has just opened into a demo, and seeks to its first cue.
+    /// Turns the newly opened run into a lecture demo. Seeks to its first cue (the part that one key press plays).
     pub(in crate::app) fn begin_demo(&mut self, slot: Rc<Slot>) {
         let run = &self.history;
         let before = |ms: &u64| {
@@ -66,8 +66,8 @@ impl Model {
         Stop { at: self.time, cursor: self.history.cursor() }
     }
 
-    /// Moves the playhead to just before a cue that begins at the current time. Links and reloads store only the time,
-    /// not which side of the cue it's on.
+    /// Moves the playhead to just before a demo's cue (the part that one key press plays), if one begins at the current
+    /// time. Links and reloads store only the time, which doesn't say whether the cue has begun.
     pub(in crate::app) fn seek_to_cue(&mut self) {
         let cues = self.scripted_demo().and_then(|demo| demo.stops.split_last());
         if let Some(stop) = cues.and_then(|(_, cues)| cues.iter().find(|it| it.at == self.time)) {
@@ -87,12 +87,12 @@ impl Model {
         self.written_demo().is_some_and(|demo| demo.slot.built_in().is_some())
     }
 
-    /// Returns true if the run on the stage is a demo's, changed or not.
+    /// Returns true if the page is showing a lecture demo's run, even one that the user has changed.
     pub(crate) fn is_in_demo(&self) -> bool {
         self.open_demo.is_some()
     }
 
-    /// Returns the demo's opening question, or `None` once its first cue has played.
+    /// Returns the demo's opening question, or `None` once the demo's first part has played.
     pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
         let demo = self.asking_demo()?;
         Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
@@ -103,8 +103,8 @@ impl Model {
         self.scripted_demo().filter(|demo| demo.stops[0] == self.here()).filter(has_question)
     }
 
-    /// Returns what the stage shows and omits in a demo. While the question is open, it shows the requests that the
-    /// question asks about, and not those of the setup.
+    /// Returns what the cluster's picture shows and omits in a lecture demo. While the opening question is up, the picture
+    /// shows the requests that it asks about, and hides the setup's requests.
     pub(in crate::app) fn demo_focus(&self) -> Focus {
         let mut focus = Focus::default();
         focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
@@ -120,17 +120,17 @@ impl Model {
         }
     }
 
-    /// Returns true until the last cue is over.
+    /// Returns true until the lecture demo has played its last cue (the part that one key press plays).
     pub(in crate::app) fn has_cue_ahead(&self) -> bool {
         self.scripted_demo().is_some_and(|demo| demo.cue_at(self.here()).is_some())
     }
 
-    /// Returns true if a demo is open, and no edit has replayed its run.
+    /// Returns true if a lecture demo is open, and its steps haven't been edited.
     pub(in crate::app) fn is_scene_as_opened(&self) -> bool {
         self.open_demo.is_some() && self.history.root().0 == 0
     }
 
-    /// Returns true until a scene has been played to its end once.
+    /// Returns true if the open lecture demo is unchanged and has never been played to its end.
     pub(in crate::app) fn has_unplayed_cue(&self) -> bool {
         self.is_scene_as_opened() && self.open_demo.as_ref().is_some_and(|demo| !demo.has_ended)
     }
@@ -150,7 +150,8 @@ impl Model {
         })
     }
 
-    /// Returns the open demo's panel. If a what-if has replaced the demo's run, the panel offers the way back to it.
+    /// Returns the open demo's panel. If the user's experiment has replaced the demo's run, the panel offers a way back to
+    /// that run.
     pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
         let way_back = self.way_back();
         let question = self.demo_question();
@@ -242,7 +243,8 @@ impl Model {
         }
     }
 
-    /// Returns the headline that the demo's author wrote for the cue that has just ended, if it played as written.
+    /// Returns the author's headline for the cue (one key press's part of a demo) that has just ended. Returns `None`
+    /// unless the cue played as written.
     pub(in crate::app) fn demo_headline_after_cue(&self) -> Option<&'static str> {
         // Other views may have a headline of their own.
         let is_own = self.is_in_own_view() && !self.has_chosen_history();
@@ -254,7 +256,7 @@ impl Model {
         *demo.slot.built_in()?.points.get(finished_cue)?
     }
 
-    /// Returns the fixed headline that the demo shows while the current cue plays, if it has one.
+    /// Returns the demo's fixed headline for the current cue (the part that one key press plays), if it has one.
     pub(in crate::app) fn demo_headline_in_cue(&self) -> Option<&'static str> {
         if self.visit.is_some() || !self.is_in_own_view() {
             return None;
@@ -267,7 +269,8 @@ impl Model {
         demo.slot.built_in()?.meanwhile.get(cue).copied()
     }
 
-    /// Returns a bookmark that leads back to the demo as written, if a what-if has changed or replaced its run.
+    /// Returns a bookmark that leads back to the original demo. Returns `None` unless an experiment has changed or replaced
+    /// the demo's run.
     pub(crate) fn way_back(&self) -> Option<Bookmark> {
         let Some(demo) = &self.open_demo else { return self.bookmark.clone() };
         if demo.is_as_written(&self.history) {
@@ -279,7 +282,7 @@ impl Model {
         Some(own.unwrap_or_else(start))
     }
 
-    /// Returns the demo's last stop before the playhead, unless a what-if has changed its run.
+    /// Returns the demo's last pause point before the playhead. Returns `None` if the user has changed the demo's run.
     pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
         let demo = self.written_demo()?;
         let stop = match demo.stop_at(self.here()) {
@@ -289,18 +292,18 @@ impl Model {
         Some(Bookmark { slot: Rc::clone(&demo.slot), at: stop.at })
     }
 
-    /// Returns true if a demo is waiting for a cue or playing one.
+    /// Returns true if a lecture demo is playing one of its parts, or is waiting for the key press that starts one.
     pub(in crate::app) fn is_on_cue(&self) -> bool {
         self.is_at_demo_stop() || self.open_demo.as_ref().is_some_and(|it| it.until.is_some())
     }
 
-    /// Returns true if the playhead is right before a cue or at the end of the script.
+    /// Returns true if playback is at the demo's end, or right before a cue (the part that one key press plays).
     pub(in crate::app) fn is_at_demo_stop(&self) -> bool {
         self.scripted_demo().is_some_and(|demo| demo.stop_at(self.here()).is_some())
     }
 
-    /// Returns true if playback has reached the end of the demo's current cue, or of the step that was just inserted.
-    /// Playback must stop there explicitly, because a run with traffic never goes idle.
+    /// Returns true if playback has reached the end of a demo's cue (the part that one key press plays), or of a newly
+    /// inserted step. Playback must stop there explicitly, because a run with traffic never goes idle.
     pub(in crate::app) fn has_finished_cue(&self) -> bool {
         let until = self.open_demo.as_ref().and_then(|demo| demo.until);
         until.is_some_and(|until| self.here() >= until) || self.has_finished_step()
@@ -322,7 +325,8 @@ impl Model {
         }
     }
 
-    /// Stops playback at the next cue and keeps the clients' carts in sync with the script.
+    /// Stops playback at the demo's next cue (the part that one key press plays). Also keeps the clients' carts in sync
+    /// with the script.
     pub(in crate::app) fn follow_demo(&mut self) {
         let Some(mut demo) = self.open_demo.take() else { return };
         let is_on_script = demo.is_on_script(&self.history);

@@ -19,12 +19,12 @@ use serde_json::value::RawValue;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// The demos of the lecture in `docs/using/class-plans.md`.
+/// The prepared runs that make up the built-in lecture, which `docs/using/class-plans.md` describes.
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
-/// The furthest, in cues, that a lecture part's question may move when the part's run is edited. The search for the
-/// question's new cue needs this limit, because trying every cue takes quadratic time.
+/// How far a lecture's question may move when its run is edited, counted in cues (what one key press plays). The search for
+/// the new position needs this limit, because trying every cue takes quadratic time.
 const MOVE_MAX: usize = 32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -45,20 +45,22 @@ pub(crate) struct PlanPart {
     pub title: String,
     pub question: String,
     pub note: String,
-    /// How many of a run's cues have already played when the part opens and shows its question.
+    /// How many cues have already played when this part of the lecture opens and shows its question. A cue is what one key
+    /// press plays.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question_after: Option<usize>,
     #[serde(skip)]
     cues: OnceCell<Cues>,
 }
 
-/// The places in a teacher's run where the question can go.
+/// The cues of a teacher's run: the parts that each play on one key press. The teacher's question can go between them.
 #[derive(Clone, Debug, Default)]
 struct Cues {
     labels: Vec<Rc<str>>,
-    /// The index of the first cue that comes after a write.
+    /// The index of the first cue (what one key press plays) that comes after a write.
     first_with_data: Option<usize>,
-    /// Whether some cue plays several requests. The teacher's question can't go between the requests of one cue.
+    /// Whether some cue (what one key press plays) has several requests. The teacher's question can't go between those
+    /// requests.
     has_overlap: bool,
 }
 
@@ -94,7 +96,7 @@ pub(crate) enum Source {
     OwnLesson(Box<RawValue>),
 }
 
-/// A part's `plays` object as written in the file, before the check that it has exactly one field.
+/// The raw `plays` object of a lecture part, as written in the file. It's checked later for having exactly one field.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"scene\": \"quorum\"}")]
 struct WrittenSource {
@@ -144,8 +146,8 @@ impl PlanPart {
         }
     }
 
-    /// Replaces the part's run, and keeps the question before the matching cue. That's the cue with the same label
-    /// whose surrounding cues changed least.
+    /// Replaces this lecture part's run, and keeps its question at the matching cue (what one key press plays). The match
+    /// is the cue with the same label whose neighbors changed least.
     pub fn replace_run(&mut self, file: Box<RawValue>) {
         let (old, asked) = (self.cue_labels().to_vec(), self.asked_cue());
         (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
@@ -164,13 +166,14 @@ impl PlanPart {
         self.question_after = near.min_by_key(mismatch);
     }
 
-    /// Returns the index of the cue before which the part asks its question, or `None` if the part has no cues.
+    /// Returns the index of the cue (what one key press plays) that follows this lecture part's question. Returns `None` if
+    /// the part has no cues.
     pub fn asked_cue(&self) -> Option<usize> {
         let last = self.cue_labels().len().checked_sub(1)?;
         Some(self.question_after.unwrap_or(0).min(last))
     }
 
-    /// Returns the labels of a run's cues. Other parts have none.
+    /// Returns a label for each cue (what one key press plays). It's empty unless this lecture part is a recorded run.
     pub fn cue_labels(&self) -> &[Rc<str>] {
         &self.cues().labels
     }

@@ -10,8 +10,9 @@ use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
 use serde::Serialize;
 
-/// The posters' stage sizes, each with its minimum font size. The first is for an upright phone, and the second for a phone
-/// on its side or a low frame. The third is for anything larger, which may be a projector.
+/// The picture sizes for posters (the stills shown while a scene loads), each with its minimum font size. The first is for
+/// an upright phone, and the second for a phone on its side or a low frame. The third is for anything larger, which may be
+/// a projector.
 const STAGES: [(Size, i32); 3] = [
     (Size { width: 3_900, height: 4_800 }, 0),
     (Size { width: 7_500, height: 2_600 }, 0),
@@ -21,7 +22,7 @@ const STAGES: [(Size, i32); 3] = [
 #[derive(Serialize)]
 pub(crate) struct Poster {
     name: &'static str,
-    /// The fragments that open the demo, without options.
+    /// The URL fragments that open the lecture scene, without options.
     links: Vec<String>,
     question: String,
     view: &'static str,
@@ -69,7 +70,7 @@ impl Poster {
 }
 
 impl PosterPicture {
-    /// Draws the model's stage at the size `stage`, without room for controls. `least_letters` is the minimum font
+    /// Draws the cluster's picture at the size `stage`, without room for controls. `least_letters` is the minimum font
     /// size.
     fn of(model: &Model, (stage, least_letters): (Size, i32)) -> Self {
         let selection = Selection {

@@ -21,7 +21,7 @@ pub(crate) struct Slot {
     /// The question that the teacher typed for this part, if any.
     pub question: Option<Rc<str>>,
     pub note: Option<Rc<str>>,
-    /// How many cues of a teacher's run have already played when it opens and shows its question.
+    /// How many cues (parts that one press plays) have already played when a teacher's run opens and shows its question.
     pub setup_cues: usize,
     /// The link to the previous part, if there is one.
     pub previous: Option<String>,
@@ -63,24 +63,25 @@ impl Slot {
 pub(in crate::app) struct OpenDemo {
     pub slot: Rc<Slot>,
     pub question: Rc<str>,
-    /// Each cue's label.
+    /// The label of each cue (the part of the demo that one press plays).
     pub labels: Vec<Rc<str>>,
-    /// The commands that the cues play. Any others were issued by the lecturer.
+    /// The demo's scripted commands. Any other command in the run came from the lecturer.
     pub script: Vec<Logged>,
-    /// Where playback stops: right before each cue, and at the end.
+    /// Where playback stops: right before each cue (the part of the demo that one press plays), and at the end.
     pub stops: Vec<Stop>,
     /// The demo's header as written, without the lecturer's changes.
     pub written: Rc<Header>,
     pub written_stops: Vec<Stop>,
-    /// The demo's story with the lecturer's changes, or `None` until the lecturer changes something. Once it's set,
-    /// `script` comes from this story.
+    /// The demo's setup and steps with the lecturer's changes, or `None` until the lecturer changes something. Once it's
+    /// set, `script` comes from it.
     pub varied: Option<PlayedStory>,
     /// Whether the script has played to its end, so that its result is no longer a surprise.
     pub has_ended: bool,
-    /// Says how `script` ends differently from the demo as written.
+    /// A sentence that compares two endings: that of `script`, which has the lecturer's changes, and that of the original
+    /// demo.
     pub contrast: Option<String>,
     pub new_rule: Option<NewRule>,
-    /// The end of the current cue.
+    /// Where the current cue (the part of the demo that one press plays) ends.
     pub until: Option<Stop>,
 }
 
@@ -88,11 +89,11 @@ pub(in crate::app) struct OpenDemo {
 #[derive(Debug)]
 pub(in crate::app) struct NewRule {
     pub question: Rc<str>,
-    /// A sentence about a result that the lecturer's new rule changes before the demo asks its question. `None` if no such
-    /// result changes.
+    /// A sentence that reports an early effect of the lecturer's new rule: a result changes even before the demo asks its
+    /// question. `None` if no result changes that early.
     pub earlier_change: Option<String>,
-    /// A sentence that warns if one of the demo's own steps sets the rule that the lecturer changed, and so overrides the
-    /// change.
+    /// A warning that one of the demo's own steps overrides the lecturer's change, by setting the same rule. `None` if no
+    /// step does.
     pub overridden: Option<String>,
 }
 
@@ -105,7 +106,8 @@ impl OpenDemo {
         self.is_on_script(run) && self.varied.is_none()
     }
 
-    /// Returns the index of the first cue that isn't over at this position.
+    /// Returns the index of the first cue (a part of the demo that one press plays) that hasn't finished at the position
+    /// `here`.
     pub fn cue_at(&self, here: Stop) -> Option<usize> {
         self.stops[1..].iter().position(|stop| here < *stop)
     }
@@ -142,7 +144,7 @@ pub(crate) struct DemoPanel {
     pub slot: Rc<Slot>,
     pub title: String,
     pub state: DemoState,
-    /// The demo's question, until the first cue plays.
+    /// The demo's question. It's shown until the lecturer plays the first part of the demo.
     pub question: Option<Rc<str>>,
     /// Sentences about the steps so far that couldn't be played as written. At the end, they also say what the
     /// lecturer's changes led to.
@@ -158,7 +160,7 @@ pub(crate) enum DemoState {
     Waiting(Rc<str>),
     Playing,
     Over,
-    /// The lecturer made a change that the demo can be replayed with, as a what-if.
+    /// The lecturer made a change, and the demo can be replayed with that change as a what-if.
     Changed,
     /// The lecturer departed from the demo's script in a way that can't be replayed as a what-if.
     Left,

@@ -16,8 +16,8 @@ use crate::text::page::{contrast, lecture as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Returns the position just before the first write that one of `clocks` may have timestamped: a write whose client or
-/// coordinator is in that list.
+/// Finds the first write that one of `clocks` may have timestamped, and returns the run's position just before it. A write
+/// qualifies if its client or coordinator is in `clocks`.
 fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
     let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
         clocks.contains(&Endpoint::Client(write.client))
@@ -31,8 +31,8 @@ fn is_rule(logged: &Logged) -> bool {
     matches!(*logged.command, Command::Set(_))
 }
 
-/// Returns true if `contrast` is about a request that the `varied` story sends before its first stop, where the demo asks
-/// its question.
+/// Returns true if `contrast` concerns a request that is sent before the lecture's scene asks its question. The question
+/// comes at the first stop of `varied`, the scene with the lecturer's changes.
 fn precedes_question(
     contrast: &Contrast,
     before: &Ending<'_>,
@@ -45,8 +45,8 @@ fn precedes_question(
 }
 
 impl Model {
-    /// Replays the demo as soon as the lecturer changes a rule. Does nothing if the lecturer has also sent requests,
-    /// because the replay would drop them.
+    /// Replays the lecture's prepared run as soon as the lecturer changes a protocol setting. Does nothing if the lecturer
+    /// has also sent requests, because the replay would drop them.
     pub(in crate::app) fn follow_demo_rule(&mut self) {
         let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
         let is_due =
@@ -56,7 +56,7 @@ impl Model {
         }
     }
 
-    /// Plays the demo with the lecturer's changes. Returns false if there are none.
+    /// Plays the lecture's prepared run with the lecturer's changes. Returns false if there are no changes.
     pub(super) fn play_what_if(&mut self) -> bool {
         let has_changed = self.vary_demo();
         if has_changed && !self.history.is_at_edge() {
@@ -65,8 +65,8 @@ impl Model {
         has_changed
     }
 
-    /// Returns a header with the lecturer's new rules in its setup. Returns `None` if the setup stays the same, as when
-    /// a rule only undoes one of the demo's own steps.
+    /// Returns a header whose setup includes the protocol settings that the lecturer changed. Returns `None` if the setup
+    /// stays the same, as when a change only undoes a step of the prepared run.
     fn header_with_rules(&mut self, own: &[Logged]) -> Option<Rc<Header>> {
         let (first, last) =
             (own.iter().find(|it| is_rule(it))?, own.iter().rfind(|it| is_rule(it))?);
@@ -75,10 +75,10 @@ impl Model {
         Some(Rc::new(self.header.with(scenario))).filter(|it| it.setup != self.header.setup)
     }
 
-    /// Replays the demo with the lecturer's changes, and moves the playhead to the cue in which they were made. If the last
-    /// cue is over, or a rule or a clock changed, the playhead goes to the demo's question instead, so that old results
-    /// aren't mistaken for new ones. After a clock change, the first write that this clock stamped is replayed too. Returns
-    /// false if nothing changed.
+    /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue (the part that one press
+    /// plays) in which they were made. If the last cue is over, or a setting or clock changed, it returns to the opening
+    /// question instead, so that old results aren't mistaken for new ones. After a clock change, that clock's first write
+    /// is replayed too. Returns false if nothing changed.
     fn vary_demo(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);

@@ -89,7 +89,8 @@ impl OpenLesson {
         }
     }
 
-    /// Returns the step's sentence about the message at which playback is waiting, if it's waiting at one.
+    /// Returns the lesson's sentence about the message at which playback has paused. Returns `None` if it hasn't paused at
+    /// one.
     fn held_text(&self) -> Option<&Text> {
         self.hold.message()?;
         Some(&self.lesson.steps().get(self.at)?.stop.as_ref()?.say)

@@ -19,8 +19,8 @@ pub struct Listed {
     /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
-    /// Whether this lesson's number in links is the previous lesson's number plus a letter, as in `3a`. This applies only
-    /// in a host's own list of lessons.
+    /// Whether links number this lesson by adding a letter to the previous lesson's number, as in `3a`. This applies only
+    /// if the hosting site supplies its own list of lessons.
     #[serde(default)]
     pub is_inserted: bool,
     /// The title of the chapter that begins with this lesson. The chapter lasts until a later lesson begins another.
@@ -35,7 +35,7 @@ pub struct Listed {
     /// The lesson's closing sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     point: Option<Rc<str>>,
-    /// The terms, as exams use them, for what the lesson teaches.
+    /// The exam terms that the lesson teaches.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) terms: Vec<Rc<str>>,
 }
@@ -86,7 +86,7 @@ fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
     })
 }
 
-/// The names of the lessons in the core course, which the page offers as the path for one lecture.
+/// The names of the core course's lessons. The page offers them as the selection that fits one lecture.
 const CORE_COURSE: [&str; 8] = [
     "one-leader",
     "ring",
@@ -121,9 +121,8 @@ impl Catalog {
         text.and_then(|text| serde_json::from_str(text).ok()).map_or(Self::Failed, Self::There)
     }
 
-    /// Returns the name of the lesson that a link's author meant by `name`, which is a name in any letter case or a
-    /// lesson's number. If no lesson matches, the error suggests the closest name. Returns `None` until the list has
-    /// loaded.
+    /// Resolves `name` from a link to a lesson's real name. `name` may be a name in any letter case, or a lesson's number.
+    /// If no lesson matches, the error suggests the closest name. Returns `None` until the list has loaded.
     pub(in crate::app) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
         let Self::There(listed) = self else { return None };
         let is_meant = |(one, number): &(&Listed, String)| {

@@ -28,8 +28,8 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Records whether the learner's off-script moves changed the result of the script that has just played, compared
-    /// with the lesson's own run.
+    /// Records whether the learner's own actions changed the result of the lesson script that just played. It compares with
+    /// the lesson's unchanged run.
     pub(super) fn judge_detour(&mut self) {
         let (Some(detour), ScriptState::Plays(performance, _)) = (self.detour, &self.script_state)
         else {
@@ -48,8 +48,8 @@ impl OpenLesson {
         self.detour = Some(Detour { changes_result, ..detour });
     }
 
-    /// Ends the detour and forgets the snapshots that include its moves, so that a restarted step plays as the lesson
-    /// wrote it.
+    /// Ends the detour (the learner's own actions, off the lesson's script). Also drops the snapshots that include those
+    /// actions, so that a restarted step plays as the lesson wrote it.
     pub(super) fn end_detour(&mut self) {
         if let Some(detour) = self.detour.take() {
             self.begun.retain(|at, _| *at <= detour.began_in);

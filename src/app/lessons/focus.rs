@@ -33,7 +33,7 @@ impl Lessons {
         })
     }
 
-    /// Selects the key that the puzzle is about, if the lesson's steps have since selected another key.
+    /// Selects the puzzle's key again, if the lesson's steps have since selected another key.
     pub(super) fn recall_puzzle_key(&self, selection: &mut Selection) {
         let Some(lesson) = self.open().map(|open| &open.lesson) else {
             return;
@@ -108,7 +108,7 @@ impl OpenLesson {
         omitted
     }
 
-    /// Decides what the stage leaves out for the whole of the current lesson part.
+    /// Decides which details the cluster's picture hides throughout the current lesson part.
     pub(super) fn choose_omissions(&mut self) {
         let mut omitted = Omissions::default();
         for (part, word) in [
@@ -138,8 +138,8 @@ impl OpenLesson {
         self.lesson.lists_shown() && !self.shows(ShowWord::Repair)
     }
 
-    /// Counts the earlier requests that the stage shows together with the step's script. These are the requests of the
-    /// step's setup. If the step changes nothing, the requests of the last step that changed something count too.
+    /// Counts the earlier requests that stay in the picture while a lesson step plays. These are the requests in the step's
+    /// setup. If the step changes nothing, the count also includes the last step that did change something.
     fn own_requests(&self) -> usize {
         let requests = |script: Option<&Script>| {
             script.iter().flat_map(|it| it.commands()).filter(|it| it.request().is_some()).count()

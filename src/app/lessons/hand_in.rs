@@ -26,8 +26,9 @@ impl OpenLesson {
         }
     }
 
-    /// Fills in the answer that the student's receipt gives for this part of the lesson, or marks the answer as outdated if
-    /// it doesn't fit the question. The lesson's final part also lists answers to steps that were removed.
+    /// Fills in the student's answer for this part of the lesson, from the receipt that they handed in. If the answer
+    /// doesn't fit the question, marks it as outdated instead. The lesson's final part also lists answers to steps that
+    /// were removed.
     pub(super) fn fill_in_received(&mut self, world: &World) {
         let Some(receipt) = &self.receipt else { return };
         let number = self.at + 1;
@@ -47,7 +48,7 @@ impl OpenLesson {
         self.prompts.outdated = outdated;
     }
 
-    /// Returns the receipt's puzzle solution, rewound to just before the first move.
+    /// Returns the student's puzzle solution from a handed-in receipt, rewound to just before the first move.
     pub(super) fn received_solution(&self, first_move: usize) -> Option<LessonRun> {
         let solution = self.receipt.as_ref()?.solution.as_deref()?;
         let mut history =

@@ -8,15 +8,15 @@ use crate::sim::trace::{TraceKind, place};
 use crate::time::SimTime;
 
 impl OpenLesson {
-    /// Returns true while the learner's own moves are on the stage, and haven't solved the puzzle.
+    /// Returns true while the page shows the learner's own moves, and they haven't solved the puzzle yet.
     pub(super) fn is_being_solved(&self) -> bool {
         let is_open =
             self.phase.board().is_some_and(|board| !board.is_solved() && board.test.is_none());
         is_open && self.phase.review().is_none() && matches!(self.script_state, ScriptState::Ready)
     }
 
-    /// Finds the message at which the step's script should pause. Finds none after a learner's off-script move, which
-    /// could make the step's sentence about that message false.
+    /// Finds the message at which the lesson step's script should pause. Skips this if the learner has made an off-script
+    /// move, because the step's text about that message may no longer be true.
     pub(super) fn plan_hold(&mut self, history: &History, time: SimTime) {
         if let Part::Step(step) = self.part()
             && let (Some(stop), Some(script)) = (&step.stop, step.script())
@@ -38,15 +38,15 @@ impl OpenLesson {
     }
 }
 
-/// Returns true if the message sends a write to a replica. A read repair doesn't count, because the learner sent their get
-/// to cause that repair and should see it arrive.
+/// Returns true if the message sends a write to a replica. A read repair doesn't count: the learner sent a get in order to
+/// cause it, and should see it arrive.
 fn is_copy(message: &Message) -> bool {
     matches!(message, Message::ReplicaPut { purpose, .. } if *purpose != Purpose::Repair)
 }
 
-/// Returns true if a puzzle's playback should pause. Usually that's when a client has got its reply since `first_event`,
-/// while copies are still in flight. If the puzzle's solution needs a timed move, it's instead whenever some messages have
-/// just arrived and others are still in flight.
+/// Returns true if a puzzle's playback should pause. Usually it pauses when a client has had a reply since `first_event`
+/// and copies are still in flight. If the solution needs a precisely timed move, it pauses whenever some messages have just
+/// arrived and others are still in flight.
 pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
     let Some(open) = model.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
     else {

@@ -90,9 +90,9 @@ fn involves(answer: &Answer, asker: Option<(OpKind, &str)>, name: &str) -> bool 
     }
 }
 
-/// Returns true if `text` contains `name` as a whole word, as the lesson format promises for a step's `after` text. The
-/// page's own wording is never searched. An "A" that starts a sentence could be the article, so it matches only in a
-/// list or if the step already refers to that node (`is_expected`).
+/// Returns true if `text` contains `name` as a whole word. The lesson format promises this rule for a step's `after` text;
+/// texts that the page generates are never searched. An "A" that starts a sentence could be the article. It matches only in
+/// a list, or if the step already refers to that node (`is_expected`).
 fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
     text.match_indices(name).any(|(at, _)| {
         let before = &text[..at];

@@ -10,7 +10,7 @@ use crate::scene::{Chart, StageView};
 use crate::sim::world::World;
 
 impl Lessons {
-    /// Returns what the current lesson part offers. Outside a lesson, that's everything.
+    /// Returns the controls and terms that the current lesson part may show. Outside a lesson, that's all of them.
     pub(super) fn offer(&self) -> Offer {
         let open = self.shown();
         open.map_or_else(Offer::default, |open| match open.exercise {
@@ -19,14 +19,14 @@ impl Lessons {
         })
     }
 
-    /// Returns true if the lesson shows the run's replay on one leader.
+    /// Returns true if the lesson shows how the same run would go with a single leader.
     pub(in crate::app) fn shows_leader_replay(&self) -> bool {
         let open = self.shown();
         open.is_some_and(|open| open.lesson.shows_leader_replay(open.at))
     }
 
-    /// Returns true if the views must hide their verdicts, which could give away the answer to the question in this lesson
-    /// step or the next.
+    /// Returns true if the views must hide their verdicts, such as "stale". A verdict could give away the answer to this
+    /// lesson step's question, or the next step's.
     pub(in crate::app) fn hides_verdict(&self, world: &World) -> bool {
         self.shown().is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
@@ -49,8 +49,8 @@ impl OpenLesson {
         }
     }
 
-    /// Returns true if any step shows N, R, W or a rule above the stage. The lesson's other steps then leave room for
-    /// that line.
+    /// Returns true if any step shows N, R, W or another setting above the cluster's picture. The lesson's other steps then
+    /// leave room for that line.
     pub(super) fn has_counts(&self) -> bool {
         let lesson = &self.lesson;
         let has_any = |part| {
@@ -72,8 +72,8 @@ impl OpenLesson {
         self.lesson.shows(word, self.at, !self.name.is_empty())
     }
 
-    /// Sets which controls the lesson's current part offers: the moves that it allows, and those for terms that the lesson
-    /// has introduced.
+    /// Sets which controls the lesson's current part shows. It shows those for the allowed moves, and those for terms that
+    /// the lesson has introduced.
     pub(super) fn choose_offer(&mut self) {
         let is_about_counts = self.lesson.view(self.at) == StageView::Quorum;
         let bits = |words: &[MoveWord]| words.iter().fold(0, |all, word| all | bit(*word));

@@ -16,9 +16,10 @@ use std::rc::Rc;
 const IDLE_US_MAX: u64 = 1_200_000;
 /// Playback speeds up a lone slow message so that it takes as long on screen as a message with this latency.
 const HOP: SimDuration = SimDuration::from_ms(15);
-/// The shortest stretch that gets a "time passes" caption.
+/// The shortest idle period that gets a "time passes" caption.
 const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
-/// How many idle stretches play between doublings of the speed, once there have been `SPEED_UP_AFTER` of them.
+/// The number of idle periods after which playback doubles its speed again. The doubling starts after `SPEED_UP_AFTER` idle
+/// periods.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
 /// The extra speed multiplier during a puzzle's test. The test can play faster because it only repeats what the lesson's
@@ -43,8 +44,8 @@ impl Stretch {
 }
 
 impl Pace {
-    /// Returns the speed multiplier that was computed for the current stretch, or `None` if the playhead has left that
-    /// stretch.
+    /// Returns the speed multiplier that was computed for the current idle period, or `None` if the playhead has left that
+    /// period.
     pub(super) fn known(&self, history: &History, time: SimTime) -> Option<u64> {
         let stretch = self.stretch?;
         let is_here = (stretch.branch, stretch.done) == (history.current(), history.done().len())
@@ -103,7 +104,7 @@ fn pace_until(model: &Model, until: SimTime, usual: u64) -> u64 {
     if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
 }
 
-/// Returns the time of the next visible event. At the live edge, simulates a copy of the run to find it.
+/// Returns the time of the next visible event. If the playhead is at the run's end, simulates a copy of the run to find it.
 fn next_seen(model: &Model) -> SimTime {
     let crossed = |event: &TraceEvent| match event.kind {
         TraceKind::Lost(..) => Some(event.at + CROSS).filter(|until| *until > model.time),

@@ -16,7 +16,8 @@ use crate::sim::world::{Health, World};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// The moves that need the workbench's forms. A part that allows one gets no pad of buttons.
+/// The moves that need the simulator's full forms. If a lesson's part allows one, it shows those forms instead of its
+/// simple buttons.
 const FORM_MOVES: [MoveWord; 11] = [
     MoveWord::Add,
     MoveWord::Increment,
@@ -31,12 +32,12 @@ const FORM_MOVES: [MoveWord; 11] = [
     MoveWord::Capacity,
 ];
 
-/// Items to add to a cart to make it differ from earlier ones: short words that no built-in lesson's puzzle uses.
+/// Extra items that make a cart differ from earlier ones. They're short words that no built-in puzzle uses.
 const SPARE_ITEMS: [&str; 8] = ["rice", "figs", "ham", "oil", "nuts", "salt", "peas", "corn"];
 
 impl OpenLesson {
-    /// Chooses the pad: the buttons for the open puzzle or task. Returns `None` if the part gets the workbench's cards
-    /// instead.
+    /// Chooses the pad: the buttons for the open puzzle or task. Returns `None` if this part of the lesson needs the
+    /// simulator's full controls instead.
     pub(super) fn choose_pad(&self) -> Option<Pad> {
         let allowed = self.allowed_moves()?;
         let allows = |word| allowed.contains(&word);
@@ -79,7 +80,7 @@ impl OpenLesson {
     }
 }
 
-/// Returns true if a node's menu offers this move, and the pad of buttons doesn't.
+/// Returns true if the learner makes this move from a node's menu. Other moves use `pad`, the lesson's own buttons.
 pub(super) fn is_in_menu(pad: &Pad, word: MoveWord) -> bool {
     match word {
         MoveWord::Put
@@ -117,7 +118,8 @@ impl Lessons {
         self.shown()?.pad.as_deref()
     }
 
-    /// Gives each client a coordinator that it can reach, if the puzzle's or task's buttons let the learner choose one.
+    /// Gives each client a coordinator that it can reach. Does nothing unless the lesson's buttons let the learner choose
+    /// coordinators.
     pub(super) fn prepare_coordinators(&self, editor: &mut Editor, world: &World, view: StageView) {
         if !self.pad().is_some_and(|pad| pad.has_via) {
             return;
@@ -135,8 +137,8 @@ impl Lessons {
         }
     }
 
-    /// Changes the client's draft cart if an equal cart was written before, because two equal carts would look like one
-    /// version. The learner can't change the cart, since the lesson's pad of buttons has no field for items.
+    /// Changes the cart that the client is about to put, if an equal cart was written before. Two equal carts would look
+    /// like one version. The learner can't change the cart, because the lesson's buttons include no field for items.
     pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
         let Some(open) = self.shown().filter(|open| open.pad.is_some()) else { return };
         let solution = open.script().map(|it| it.commands()).unwrap_or_default();

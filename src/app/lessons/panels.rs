@@ -10,8 +10,8 @@ use crate::sim::world::World;
 use crate::sort::Sorted;
 
 impl OpenLesson {
-    /// Finds the panels that the current part of the lesson needs, and opens one of them. `trial` is a disposable copy of
-    /// the run, on which the lesson's solution is played to see which controls it uses.
+    /// Finds the panels that the current part of the lesson needs, and opens one of them. To see which controls are needed,
+    /// it plays the lesson's solution on `trial`, a disposable copy of the run.
     pub(super) fn choose_panels(&mut self, mut trial: LessonRun) {
         let world = std::rc::Rc::clone(trial.history.world());
         let looks = |step: &Step| -> Vec<LessonPanel> {

@@ -14,7 +14,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl OpenLesson {
-    /// Moves to a part, and resets all per-part state.
+    /// Moves to the lesson's part `at` (a step, the puzzle or the end), and resets all per-part state.
     pub(super) fn enter(&mut self, at: usize, is_in_lecture: bool) {
         self.at = at;
         self.furthest = self.furthest.max(at);
@@ -57,12 +57,12 @@ impl OpenLesson {
         LessonRun { history: history.aside(), at, operations: self.operations.clone() }
     }
 
-    /// Returns the moment at `time`, with the lesson's operation names resolved.
+    /// Returns the run's state at `time`, in a form that resolves the lesson's names for requests.
     pub(super) fn moment<'a>(&'a self, history: &'a History, time: SimTime) -> Moment<'a> {
         self.lesson.moment(history, time, &self.operations)
     }
 
-    /// Returns the run as the lesson step's text describes it. Returns `None` while a script is playing, or once the
+    /// Returns the run that the current lesson step describes. Returns `None` while a script is playing, or once the
     /// learner has acted.
     pub(super) fn described(&self, history: &History) -> Option<&LessonRun> {
         let is_playing = matches!(self.script_state, ScriptState::Plays(..));
@@ -72,8 +72,8 @@ impl OpenLesson {
             .filter(|run| !is_playing && run.history.commands().len() == commands)
     }
 
-    /// Returns the moment of the run that the lesson step's text and question refer to. It stays the same when the learner
-    /// moves the playhead.
+    /// Returns the moment that the current lesson step's text and question refer to. It stays the same when the learner
+    /// moves through time.
     pub(super) fn described_moment<'a>(
         &'a self,
         history: &'a History,
@@ -169,7 +169,7 @@ impl Quiz {
 }
 
 impl Lessons {
-    /// Returns true if the playhead is where a lesson's script left it.
+    /// Returns true if the page still shows the moment at which a lesson's script ended.
     pub(in crate::app) fn is_at_step_end(&self, history: &History, time: SimTime) -> bool {
         let open = self.shown();
         open.and_then(|open| open.described(history)).is_some_and(|run| run.at == time)

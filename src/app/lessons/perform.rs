@@ -161,8 +161,8 @@ impl Model {
         }
     }
 
-    /// Pauses a puzzle if the trace events since `first_event` give the learner a chance to act, such as a reply that
-    /// arrives while copies are still in flight.
+    /// Pauses a puzzle if the learner now has a chance to act, judging by the trace events since `first_event`. One example
+    /// is a reply that arrives while copies are still in flight.
     pub(in crate::app) fn hold_at_reply(&mut self, first_event: u32) {
         if super::hold::is_due(self, first_event) {
             self.playback.hold();
@@ -215,8 +215,8 @@ impl Model {
         true
     }
 
-    /// Skips ahead until the learner's pending requests have their replies, so that a get's result doesn't depend on
-    /// how soon it's pressed. Skips nothing while paused, since the learner then wants that exact moment.
+    /// Skips ahead until the learner's pending requests have their replies. That way, a get's result doesn't depend on how
+    /// soon the learner presses Get. Skips nothing while paused, since the learner then wants that exact moment.
     fn finish_requests(&mut self) {
         let is_live = !self.playback.is_paused() && self.history.is_at_edge();
         let Some(own) = self.lessons.awaited_by_get(&self.history).filter(|_| is_live) else {
@@ -252,7 +252,7 @@ impl Model {
         self.show_step();
     }
 
-    /// Tests the learner's moves. Returns false if the card doesn't offer a test.
+    /// Starts testing the learner's moves in a puzzle. Returns false if the lesson's card doesn't offer a test.
     pub(super) fn begin_offered_test(&mut self) -> bool {
         let is_offered = self.lessons.open().is_some_and(OpenLesson::offers_test);
         if is_offered {

@@ -16,8 +16,8 @@ use crate::time::SimTime;
 use std::ops::RangeFrom;
 
 impl Lessons {
-    /// Fills each client's draft with the cart that the client first puts in the puzzle's solution, so that a put by the
-    /// learner changes something. Also turns off conditional puts that earlier steps left on.
+    /// Prefills each client's cart with its first put from the puzzle's solution, so that a put by the learner changes
+    /// something. Also turns off any conditional puts that earlier steps turned on.
     pub(super) fn prepare_drafts(&self, editor: &mut Editor) {
         let Some(Part::Puzzle(puzzle)) = self.open().map(|open| open.part()) else {
             return;
@@ -49,9 +49,9 @@ impl Lessons {
         (!puzzle.solution.has_timed_move()).then_some(first..)
     }
 
-    /// Returns true if the learner's moves wait for the cluster to recover from an outage. They don't wait if the delay
-    /// could matter: the solution has a timed move, the lesson is about suspicions or hints, or the puzzle is a
-    /// teacher's own.
+    /// Returns true if each puzzle move is delayed until the cluster has recovered from an outage. Returns false if that
+    /// delay could matter: the solution has a timed move, the lesson is about suspicions or hints, or a teacher wrote the
+    /// puzzle.
     pub(in crate::app) fn waits_for_recovery(&self) -> bool {
         let Some(open) = self.shown().filter(|open| open.is_being_solved()) else { return false };
         let Part::Puzzle(puzzle) = open.part() else { return false };
@@ -70,7 +70,8 @@ impl OpenLesson {
         })
     }
 
-    /// Returns true if the command adjusts the same setting or clock as the last move, and so takes its place.
+    /// Returns true if the command changes the same setting or clock as the learner's last puzzle move. It then replaces
+    /// that move.
     pub(super) fn adjusts_last_move(&self, command: &Command, history: &History) -> bool {
         let is_own_last =
             self.moves_made(history) > 0 && history.done().len() == history.commands().len();
@@ -106,8 +107,8 @@ impl OpenLesson {
         Some(refusal)
     }
 
-    /// Evaluates the moves. The verdict is final only if pending events can't change it. Returns true if a new
-    /// verdict says that they solve the puzzle.
+    /// Evaluates the learner's puzzle moves. The verdict is final only if pending events can't change it. Returns true if
+    /// this call newly finds the puzzle solved.
     pub(super) fn judge_moves(
         &mut self,
         history: &History,

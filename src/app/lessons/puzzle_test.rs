@@ -9,7 +9,7 @@ use crate::lesson::LessonRun;
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-/// How long one case's result stays on the stage before the next begins, in real time.
+/// How long a puzzle shows one test case's result before the next case begins, in real time.
 pub(super) const REST_US: u64 = 1_500_000;
 
 impl Lessons {
@@ -24,8 +24,7 @@ impl Lessons {
 
 impl OpenLesson {
     /// Judges the learner's new moves once the cluster is idle, and offers to play the puzzle's test on them. Returns true
-    /// if they solve the puzzle. A correct solution counts at once, but the learner hears that moves are wrong only when
-    /// the test plays.
+    /// if they solve the puzzle. A correct solution counts at once. A wrong one is reported only when the test plays.
     pub(super) fn judge_by_tests(
         &mut self,
         history: &History,
@@ -56,8 +55,8 @@ impl OpenLesson {
         self.phase.board().is_some_and(|board| board.offers_test)
     }
 
-    /// Ends the current case of the puzzle's test. Then starts the pause before the next case or, after the last case,
-    /// gives the verdict. Returns false if no test has begun.
+    /// Ends the current test case of the puzzle. Then starts the pause before the next case, or gives the verdict after the
+    /// last one. Returns false if no test has begun.
     pub(super) fn end_case(&mut self) -> bool {
         self.script_state = ScriptState::Ready;
         let Phase::Puzzle { board, is_shown, .. } = &mut self.phase else { return false };

@@ -9,8 +9,8 @@ use crate::text::page::lesson_list as words;
 use std::rc::Rc;
 
 impl OpenLesson {
-    /// Returns a summary of the student's receipt, and the receipt's answers that match none of the lesson's current
-    /// questions.
+    /// Returns a summary of the student's receipt (the record of their answers). Also returns the answers that no longer
+    /// match a question in the lesson.
     pub(super) fn summarize_receipt(&self) -> Option<(LessonReview, Vec<Answer>)> {
         let receipt = self.receipt.as_ref()?;
         let key = AnswerKey::of(Rc::clone(&self.lesson));

@@ -27,7 +27,7 @@ use std::rc::Rc;
 /// A top-level tab of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
-    /// The workbench.
+    /// The workbench, where users play freely outside any lesson.
     #[default]
     #[doc(alias = "Workbench")]
     Sandbox,
@@ -65,19 +65,20 @@ impl Lessons {
         self.current.open.as_deref_mut()
     }
 
-    /// Returns the open lesson, unless the workbench is on the page.
+    /// Returns the open lesson, or `None` if the page shows the free-play workbench instead.
     pub fn shown(&self) -> Option<&OpenLesson> {
         if self.tab == Tab::Lessons { self.open() } else { None }
     }
 }
 
-/// Everything that ends when a lesson closes.
+/// The state that lasts only until the current lesson closes.
 #[derive(Debug, Default)]
 pub(in crate::app) struct CurrentLesson {
     /// The lesson being fetched.
     pub awaited: Option<Awaited>,
     pub open: Option<Box<OpenLesson>>,
-    /// The run that isn't on the page: the workbench's run during a lesson, or the lesson's run in the workbench.
+    /// The run that isn't on the page. During a lesson, it's the free-play workbench's run. In the workbench, it's the
+    /// lesson's run.
     pub(super) inactive: Option<Box<InactiveRun>>,
     /// The lesson's place in a lecture. Set only if the lesson that is open or being fetched is part of one.
     pub slot: Option<Rc<Slot>>,

@@ -71,7 +71,8 @@ impl Model {
         }
     }
 
-    /// Performs the main button's action. If the learner hasn't tried yet, the first press only prompts them.
+    /// Performs the main button's action. If the learner hasn't attempted the step yet, the first press only prompts them
+    /// to.
     fn onward(&mut self) {
         let Some(open) = self.lessons.open_mut() else { return };
         if !open.is_ready() && !open.prompts.is_nudged {
@@ -187,8 +188,8 @@ impl Model {
         }
     }
 
-    /// Undoes any playback past the moment that the step's text describes. Such playback could deliver a message that
-    /// the lesson says is late.
+    /// Rewinds to the moment that the step's text describes, if playback went past it. Playing further could deliver a
+    /// message that the lesson says is late.
     fn return_to_described(&mut self) {
         let described = self.lessons.open().and_then(|open| open.described(&self.history));
         if described.is_some_and(|run| self.history.edge() > run.history.edge())
@@ -303,7 +304,8 @@ impl Model {
         }
     }
 
-    /// Starts counting a puzzle's moves from the current position, and loads a receipt's solution.
+    /// Starts counting a puzzle's moves from the current position. If the lesson was opened from a receipt (a learner's
+    /// saved work), loads its solution.
     fn begin_moves(&mut self) {
         let Some(open) = self.lessons.open_mut() else { return };
         let before = self.history.done().len();
@@ -326,7 +328,7 @@ impl Model {
         }
     }
 
-    /// Shows the summary of a student's receipt, and replays the student's puzzle solution beside it.
+    /// Shows the summary of a student's receipt (their saved work), and replays their puzzle solution beside it.
     pub(super) fn show_review(&mut self) {
         let Some(open) = self.lessons.open() else { return };
         let Some((review, outdated)) = open.summarize_receipt() else { return };

@@ -25,7 +25,7 @@ pub enum ClientMsg {
     /// Answers the question about siblings that [`Model::put_choice`](crate::app::Model::put_choice) asks before a put is
     /// sent.
     AnswerPut(PutAnswer),
-    /// A condition, a serial read, or an update of a set or a counter.
+    /// A private message, such as one for a put's condition, a serial read, or an update of a set or a counter.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(IntentMsg),
 }
@@ -44,7 +44,8 @@ pub(crate) enum IntentMsg {
     SetConditional(bool),
     /// Makes the client write without a context, until it's switched off.
     SetBlind(bool),
-    /// Works like `PutOrAsk`, but first adds the item that the bar's Put button proposes for the cart, if any.
+    /// Works like `PutOrAsk`, but first adds a suggested item to the cart. That's the item that the bar's **Put** button
+    /// offers, if any.
     PutProposed,
     /// Retries a put whose condition failed, applying the same change to the value that the reply showed.
     TryAgain,

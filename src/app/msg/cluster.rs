@@ -31,11 +31,11 @@ pub enum ClusterMsg {
     AddNode,
     /// Applies the Keys view's preview to the cluster.
     UsePreview,
-    /// Puts a changed value for the key that the Repair view shows.
+    /// Writes a new value to the key shown in the Repair view.
     ChangeShownKey,
     /// Wipes the Repair view's key from the replica shown on the right.
     WipeShownKey,
-    /// Stores the carts `cart:1` up to this number.
+    /// Stores the carts from `cart:1` up to this number as initial data.
     Fill(u16),
     /// Removes the node permanently.
     Leave(u16),
@@ -113,11 +113,11 @@ pub enum ClusterMsg {
     /// Delivers the oldest held message.
     DeliverNext,
     SetQuorum {
-        /// Replicas per key.
+        /// The number of replicas per key.
         n: u8,
-        /// Replies a get waits for.
+        /// The number of replies that a get waits for.
         r: u8,
-        /// Acknowledgments a put waits for.
+        /// The number of acknowledgments that a put waits for.
         w: u8,
     },
     #[expect(private_interfaces, reason = "new messages are no promise")]
@@ -126,9 +126,9 @@ pub enum ClusterMsg {
     SetCount(QuorumCount, Option<Level>),
     /// Sets whether stand-ins count toward a quorum.
     SetSloppy(bool),
-    /// Sets a policy knob, starting a new run if it can't change at run time.
+    /// Changes one protocol setting. Starts a new run if that setting can't change at run time.
     SetKnob(Knob, KnobValue),
-    /// Resets the knobs, including N, R and W, to the preset's values.
+    /// Resets the protocol settings, including N, R and W, to the preset's values.
     ResetKnobs,
 }
 

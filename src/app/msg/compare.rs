@@ -9,7 +9,7 @@ pub enum CompareMsg {
     /// Runs the next batch of work on the replays that compare R and W settings.
     Work,
     Cancel,
-    /// Sets R and W to those of the table cell with this index. Cells are counted row by row.
+    /// Applies the R and W of one cell in the comparison table. Holds the cell's index, counted row by row.
     Use(usize),
 }
 

@@ -26,8 +26,8 @@ pub(crate) enum HomeworkMsg {
     MarkReceived,
     ContinueReceived,
     Teach(TeachMsg),
-    /// Sets the assignment to mark against, from a decoded link. Empty text clears it, and a hand-in's link is added to
-    /// the hand-ins instead.
+    /// Sets the assignment that work is marked against, from a decoded link. Empty text clears it. If the link is a
+    /// student's hand-in, it's added to the hand-ins instead.
     TypeAssignment(String),
     /// Shows the work of the student in this row, or the whole table if `None`.
     OpenRow(Option<usize>),

@@ -17,7 +17,7 @@ pub enum LessonMsg {
     TryAgain,
     /// The result of a fetch, or `None` if it failed.
     Fetched(LessonFile, Option<String>),
-    /// Loads the progress stored by an earlier visit.
+    /// Loads the progress that the browser stored in an earlier session.
     RecallProgress(String),
     /// Presses the lesson's main button.
     Onward,
@@ -85,14 +85,14 @@ pub enum PracticeMsg {
 /// A user action in the first-minute intro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMinuteMsg {
-    /// Starts the first minute for a new visitor. The run carries over to the workbench.
+    /// Starts the intro for a new visitor. When it ends, the user can go on with the same run.
     Begin,
-    /// Replays the first minute, then restores the workbench.
+    /// Replays the intro, then returns to the user's own run.
     Replay,
     /// Kills the node if it is a replica.
     Kill(u16),
     /// Presses the main button. At the end, it opens the lessons.
     Onward,
-    /// Opens the workbench.
+    /// Skips the rest of the intro, and opens the workbench (the tab for free experiments).
     Skip,
 }

@@ -3,7 +3,7 @@
 /// An action in the lesson editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecordMsg {
-    /// Turns the workbench run into lesson steps.
+    /// Turns the user's current run into lesson steps.
     Begin,
     Close,
     Type(RecordField, String),

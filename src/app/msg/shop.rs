@@ -22,7 +22,7 @@ impl ShopMsg {
 /// A control of the Load view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LoadMsg {
-    /// Gives the nodes a capacity if they have none, and opens the shop at a rate that they can take.
+    /// Starts shopper traffic at a rate that the nodes can handle. First gives the nodes a capacity if they have none.
     Begin,
     SetCapacity(Option<u32>),
     /// Slows a node down, or gives it the cluster's capacity again.

@@ -8,12 +8,13 @@ use crate::time::{SimDuration, SimTime};
 pub enum TimeMsg {
     /// Real time since the previous frame, in microseconds.
     Frame(u64),
-    /// Advances playback to the next event without animation. Replaces `Frame` under reduced motion.
+    /// Advances playback to the next event without animation. It's sent instead of `Frame` when the user prefers reduced
+    /// motion.
     Tick,
     TogglePlay,
-    /// Plays from the playhead, then follows the live edge.
+    /// Plays from the moment on screen. At the end of what has been simulated, it goes on simulating.
     Play,
-    /// Plays a demo's next cue, or skips to the end of the current one.
+    /// Plays the next part (cue) of a lecture's prepared run, or skips to the end of the part that's playing.
     Cue,
     Pause,
     StepForward,
@@ -21,7 +22,7 @@ pub enum TimeMsg {
     JumpToStart,
     /// Fast-forwards by this duration.
     LetPass(SimDuration),
-    /// Jumps to the live edge. If already there, runs until idle.
+    /// Jumps to the latest moment simulated so far. If already there, runs until idle.
     JumpToEnd,
     SeekTo(SimTime),
     /// Seeks to just after this trace event.
@@ -40,10 +41,10 @@ pub(crate) struct WaitMsg(pub SimDuration);
 /// An undo, redo or branch action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchMsg {
-    /// Undoes the last command before the playhead.
+    /// Undoes the last command before the moment on screen.
     Undo,
     Redo,
-    /// Shows this branch at its live edge.
+    /// Shows this branch at the latest moment simulated so far.
     Switch(u32),
     Rename(u32, String),
     Delete(u32),

@@ -16,8 +16,8 @@ pub enum ViewMsg {
     ChoosePair([u16; 2]),
     /// Shows which keys a Merkle tree's hash covers, while the pointer is on that hash.
     PointAtHash(Option<TreePlace>),
-    /// Pins a hash in a Merkle tree, so that the page keeps showing the keys under that hash and selects one of them.
-    /// Pinning the same hash again unpins it.
+    /// Pins a hash in a Merkle tree. The page then keeps showing the keys under that hash, and selects one of them. Pinning
+    /// the same hash again unpins it.
     PinHash(Option<TreePlace>),
     /// Makes this the key on the stage and in every client's draft.
     SelectKey(Rc<str>),

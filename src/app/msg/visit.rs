@@ -4,9 +4,10 @@ use super::Msg;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VisitMsg {
-    /// Replays one of the visits that began in this second of the run, choosing one with the worst outcome.
+    /// Replays a visit (one shopper's get, put and reload) that began in this second of the run. Picks one with the worst
+    /// outcome.
     Watch(u64),
-    /// Stops watching the visit, and returns to where the user was before.
+    /// Stops replaying one shopper's requests, and returns to where the user was before.
     Leave,
 }
 

@@ -12,7 +12,7 @@ pub enum WhyMsg {
     AskAbout(u32),
     /// Asks for an explanation of what the headline is about.
     AskAboutStage,
-    /// Simulates the next few steps of the forks that the explanation needs.
+    /// Advances the explanation's forks (replays with one change each) by a few simulator steps.
     Work,
     /// Shows the alternative with this index next to the run.
     Compare(usize),

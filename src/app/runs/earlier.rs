@@ -24,8 +24,8 @@ struct OwnRun {
     /// The run's header. `None` if the run was only read from storage: it may still be loading, or have failed to load.
     header: Option<Rc<Header>>,
     text: Rc<str>,
-    /// Whether the run is a demo. A demo can be opened again, so it isn't kept, and its what-ifs don't crowd out the
-    /// user's runs.
+    /// Whether the run is a prepared lecture scene. A scene can be opened again, so it isn't kept, and its variations don't
+    /// crowd out the user's runs.
     is_demo: bool,
 }
 
@@ -45,13 +45,13 @@ pub(crate) struct EarlierRuns {
     /// The earlier runs, newest first.
     runs: Vec<EarlierRun>,
     own: Option<OwnRun>,
-    /// How many of the newest `runs` are about to be overwritten in storage, which leaves this list with their only copy.
+    /// How many of the newest `runs` are about to be overwritten in storage. This list will then have their only copy.
     displaced: usize,
 }
 
 impl EarlierRuns {
-    /// Returns the earlier runs to offer, without the one that is open in this tab. Another tab may have moved that one
-    /// to the list.
+    /// Returns the earlier runs to offer, without the one that is open in this tab. That run can be in the list if another
+    /// tab moved it there.
     pub(crate) fn others(&self) -> Vec<EarlierRun> {
         let is_own = |run: &&EarlierRun| self.own.as_ref().is_some_and(|own| own.text == run.text);
         self.runs.iter().filter(|run| !is_own(run)).cloned().collect()
@@ -71,9 +71,9 @@ impl EarlierRuns {
         self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
-    /// Adds to the earlier runs whatever storing `text` would overwrite: the `stored` run, and this tab's previous run. The
-    /// previous run is skipped if it's a demo or an older state of `run`. `run` is `None` if `text` is being opened.
-    /// Returns true if a run was displaced and the user may not expect that.
+    /// Saves the runs that storing `text` would overwrite, by adding them to the earlier runs. Those are the `stored` run
+    /// and this tab's previous run. The previous run is skipped if it's a lecture scene or an older state of `run`. `run`
+    /// is `None` if `text` is being opened. Returns true if a run was displaced and the user may not expect that.
     pub(crate) fn make_room(
         &mut self,
         run: Option<&Snapshot>,
@@ -108,14 +108,14 @@ impl EarlierRuns {
         self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Drops the oldest run to free storage space. Returns false instead if the only runs left are those that the current
-    /// save overwrites, since this list has their only copy.
+    /// Drops the oldest run to free storage space. Returns false if there is none to drop. A run that the current save
+    /// overwrites is never dropped, since this list has its only copy.
     pub(crate) fn drop_oldest(&mut self) -> bool {
         self.runs.len() > self.displaced && self.runs.pop().is_some()
     }
 }
 
-/// Returns the scenario file in a stored text.
+/// Extracts the scenario file from a run that was stored as a link.
 fn file_in(text: &str) -> Option<String> {
     let Opens::Run(file) = link::read(text).ok()?.opens else { return None };
     Some(file)
@@ -126,8 +126,8 @@ fn run_in(text: &str) -> Option<Scenario> {
 }
 
 impl EarlierRun {
-    /// Creates the entry for a stored text, with a label that none of `others` has. Returns `None` if nothing happened
-    /// in the run. An unreadable run is kept, since another version of the page may read it.
+    /// Creates the list entry for the run stored in `text`, with a label that none of `others` has. Returns `None` if
+    /// nothing happened in the run. An unreadable run is kept, since another version of the page may read it.
     fn of(text: &str, others: &[Self]) -> Option<Self> {
         let label = match run_in(text) {
             Some(run) if run.is_blank() => return None,

@@ -70,8 +70,8 @@ impl Model {
         }
     }
 
-    /// Returns true if undo would restore the previous run: the current run is untouched, or all its commands
-    /// are ahead of the playhead.
+    /// Returns true if undo would restore the previous run. It would if the current run is untouched, or is rewound to
+    /// before its first command.
     pub(in crate::app) fn has_replaced_run(&self) -> bool {
         let is_untouched = |replaced: &ReplacedRun| {
             (self.history.branches().count() == 1 || self.header.is_quorum_example)

@@ -4,7 +4,8 @@ use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 
 impl Model {
-    /// Returns the link to embed. An unchanged demo is linked by its name, so that the figure has its cues.
+    /// Returns the link for embedding the run in another page. An unchanged lecture demo is linked by name, so that it
+    /// keeps its cues (the points where playback stops).
     pub(in crate::app) fn embed_link(&self) -> String {
         if let Some(lesson) = self.lesson_link() {
             return lesson;
@@ -21,7 +22,8 @@ impl Model {
     }
 }
 
-/// If `text` opens a figure, returns the link to the same run and view on the full page.
+/// Returns the full-page link for `text`, a link to an embedded figure. It opens the same run and view. Returns `None` for
+/// any other link.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn full_page_link(text: &str) -> Option<String> {
     use super::hand_written::{ReadLink, read_link, with_values};

@@ -15,7 +15,7 @@ pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
     pub values: Option<ValueKind>,
-    /// The story's text and the remarks on it, if the link holds a typed story. The run then stops at the first bad
+    /// The text and the parser's remarks on it, if the link holds steps typed as text. The run then stops at the first bad
     /// line.
     pub story: Option<(String, Remarks)>,
 }
@@ -34,7 +34,7 @@ fn split_story(text: &str) -> Option<(&str, &str)> {
     is_named(part, "story=").then(|| (options, &part["story=".len()..]))
 }
 
-/// Returns a link that plays the story in `text` and opens at its end. `options` is empty, or ends in `&`.
+/// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
     let (file, end) = reading.file();
@@ -92,7 +92,7 @@ fn read_settings(text: &str) -> Result<ReadLink, String> {
     Ok(read)
 }
 
-/// Splits at `&`, and at a comma, semicolon or space that a `name=` follows.
+/// Splits a link's text into settings at each `&`. A comma, semicolon or space also splits it, if `name=` comes next.
 fn split(text: &str) -> impl Iterator<Item = &str> {
     let is_gap = |letter| matches!(letter, ',' | ';' | ' ');
     let mut parts = Vec::new();

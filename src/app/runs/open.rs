@@ -285,7 +285,7 @@ impl Model {
         with_values(link::with_preview(link, &choice.written()), self.unwritten_values())
     }
 
-    /// Returns `Numbers` if the user chose numbers but nothing has been written yet, so that the run alone doesn't
+    /// Returns `Numbers` if the user chose numbers as values but hasn't written any yet. In that case the run alone doesn't
     /// reveal the choice.
     fn unwritten_values(&self) -> Option<ValueKind> {
         let is_hidden = |kind: &ValueKind| {
@@ -322,7 +322,7 @@ impl Model {
         Snapshot { header, log, story, time: self.time, is_demo: self.is_in_demo() }
     }
 
-    /// Tells the user where to find the earlier run that was displaced when this one was stored.
+    /// Tells the user where to find their earlier run. Storing the current run has displaced it.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn note_kept_run(&mut self) {
         self.notify(Tone::Information, text::page::workbench::RUN_KEPT);

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The position, time and drafts that Undo or Redo restores.
+/// What Undo or Redo restores: the position in the run, the time, and the text in the clients' forms.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Return {
     pub position: TakenBack,
@@ -24,12 +24,12 @@ pub(in crate::app) struct Return {
     pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
-/// A story, with the commands of the run that it describes. If a run has only the first few of these commands, only the
-/// story's first steps apply to that run.
+/// A story (a setup and its steps), with the commands that playing it produced. If a run has only the first few of these
+/// commands, only the story's first steps apply to that run.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct KeptStory {
     pub played: Rc<PlayedStory>,
-    /// The run's commands. A run from a file may have more of them than its story covers.
+    /// The run's commands. A run from a file may have extra commands that belong to none of the story's steps.
     commands: Vec<Rc<Command>>,
 }
 
@@ -38,14 +38,14 @@ impl KeptStory {
         Self { played, commands: commands.iter().map(|it| Rc::clone(&it.command)).collect() }
     }
 
-    /// Counts the commands at the start of `run` that are also this story's first commands. Compares them by pointer.
+    /// Returns the length of the common prefix of `run`'s commands and this story's commands. Compares them by pointer.
     pub fn shared_with(&self, run: &History) -> usize {
         let both = self.commands.iter().zip(run.commands());
         both.take_while(|(own, other)| Rc::ptr_eq(own, &other.command)).count()
     }
 }
 
-/// An edit, and the story that it made.
+/// An edit of a run, with the resulting story (the run's setup and steps).
 #[derive(Debug)]
 pub(in crate::app) struct Edit {
     pub story: KeptStory,
@@ -59,9 +59,9 @@ pub(in crate::app) struct Summary {
     pub name: Rc<str>,
     /// The titles of the run before the edit and after it.
     pub sides: [Rc<str>; 2],
-    /// The sentence that compares the run before the edit with the run after it. `None` if either story has no steps.
+    /// A sentence that compares the run before the edit with the run after it. `None` if either run has no steps.
     pub comparison: Option<Rc<str>>,
-    /// The period from the last result in the replay of the edited story to the end of that replay.
+    /// The final stretch of the edited run: from its last result to its end.
     pub ending: RangeInclusive<SimTime>,
     /// The request that the headline should be about after the edit, or `None` for the usual headline.
     pub request: Option<OpId>,
@@ -69,14 +69,14 @@ pub(in crate::app) struct Summary {
     pub has_new_loss: bool,
     pub old_arrival: Option<OldArrival>,
     pub old_results: BTreeMap<StepId, Rc<str>>,
-    /// Maps each request that both runs have from its ID in the old run to its ID in the replay.
+    /// Maps a request's ID in the old run to its ID in the replay. Only requests that occur in both runs are included.
     pub counterparts: BTreeMap<OpId, OpId>,
     /// For an edit of the setup, a command that makes the same change at the end of the unedited run instead.
     pub from_now: Option<Command>,
 }
 
 impl Summary {
-    /// Returns a summary without a comparison, for an edit whose results the page doesn't compare with the earlier run's.
+    /// Returns a summary of an edit that doesn't compare the new results with the earlier run's.
     pub fn unspoken(name: Rc<str>, ends_at: SimTime) -> Self {
         Self {
             sides: setup::sides(None, &name, false).map(Into::into),
@@ -102,9 +102,9 @@ struct Edition {
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Editions {
-    /// The run's editions. Empty until the first edit.
+    /// The run's editions: each edit of its setup or steps makes one. Empty until the first edit.
     all: Vec<Edition>,
-    /// The story and the commands that the run had when it was opened.
+    /// The run's story (its setup and steps) and its commands, as they were when the run was opened.
     pub opened: Option<KeptStory>,
     /// How many commands the run had right after its last edit, if the page has been reloaded since. The run as it was
     /// before that edit is no longer available.
@@ -124,14 +124,16 @@ impl Editions {
         self.all.iter_mut().map(|it| &mut it.header)
     }
 
-    /// Records the edition that begins with the branch `root`, and its header, unless it's already recorded.
+    /// Records an edition (a version of the run's setup and steps) by its first branch `root` and its `header`. Does
+    /// nothing if it's already recorded.
     pub fn add(&mut self, root: BranchId, header: &Rc<Header>) {
         if self.of(root).is_none() {
             self.all.push(Edition { root, header: Rc::clone(header), edit: None });
         }
     }
 
-    /// Notes the edit that made the current branch, and forgets the editions whose branches are gone.
+    /// Records the edit that made the current branch. Also forgets each edition (a version of the run's setup and steps)
+    /// whose branch is gone.
     pub fn describe(&mut self, run: &History, edit: Edit) {
         self.all.retain(|it| run.has_root(it.root));
         if let Some(edition) = self.all.iter_mut().find(|it| it.root == run.root()) {
@@ -139,7 +141,8 @@ impl Editions {
         }
     }
 
-    /// Returns the story that the current branch's edition began with.
+    /// Returns the run's story (its setup and steps) as it was right after the current branch's last edit. Without an edit,
+    /// returns the story as it was opened.
     pub fn first_story(&self, run: &History) -> Option<&KeptStory> {
         match self.of(run.root()).and_then(|it| it.edit.as_ref()) {
             Some(edit) => Some(&edit.story),
@@ -147,8 +150,8 @@ impl Editions {
         }
     }
 
-    /// Returns the latest edit of the story, if the current branch still begins with the commands that replaying the edit
-    /// produced.
+    /// Returns the latest edit of the run's setup or steps. Returns `None` if the current branch no longer begins with the
+    /// commands that this edit produced.
     pub fn latest(&self, run: &History) -> Option<&Rc<Edit>> {
         let edit = self.of(run.root())?.edit.as_ref()?;
         let Some(last) = edit.story.commands.last() else { return Some(edit) };
@@ -164,7 +167,7 @@ impl Editions {
         }
     }
 
-    /// Returns the latest edit, unless the playhead is past a command that was added after that edit.
+    /// Returns the latest edit. Returns `None` if a command was added after that edit and the playhead has passed it.
     pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
         self.latest(run).filter(|it| run.done().len() <= it.story.played.commands)
     }

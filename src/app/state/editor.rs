@@ -31,15 +31,14 @@ pub(in crate::app) struct Editor {
     drafts: Vec<Rc<Draft>>,
     /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
     readings: Vec<Option<PendingRead>>,
-    /// Each client's last request that may fail over to another node. It's cleared when the user chooses the client's
-    /// coordinator.
+    /// Each client's last request, if it may fail over to another node. Choosing a client's coordinator clears its entry.
     connecting: Vec<Option<OpId>>,
     /// The clients whose carts the user has changed since their last request.
     edited: Vec<u16>,
     /// The cart that each client had at its first request.
     first_carts: BTreeMap<u16, Vec<Rc<str>>>,
     proposals: values::Proposals,
-    /// Whether a proposed value must also differ from the values that steps after the playhead write.
+    /// Whether the value that the page suggests for a put must also differ from the values that later steps write.
     pub sees_later_steps: bool,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
@@ -122,8 +121,8 @@ impl Editor {
         selection.key = key;
     }
 
-    /// Adds each client that always writes without a context to the selection's `blind_clients` again, so that the client
-    /// forgets any context it has gained.
+    /// Restores the selection's `blind_clients` for clients that are set to always write without a context. Each then
+    /// forgets any context that it has gained.
     pub fn keep_blind(&self, selection: &mut Selection) {
         for (draft, client) in self.drafts.iter().zip(0..) {
             if draft.is_blind && !selection.blind_clients.contains(&client) {
@@ -201,7 +200,7 @@ impl Editor {
         }
     }
 
-    /// Forgets each pending read whose reply was overtaken by a later reply before it was copied into the client's draft.
+    /// Forgets each pending read whose reply never reached the client's draft, because a later reply replaced it first.
     /// Returns true if there was such a read.
     pub fn drop_overtaken_reads(&mut self, world: &World) -> bool {
         let mut has_dropped = false;
@@ -230,7 +229,7 @@ impl Editor {
         }
     }
 
-    /// Fits the drafts to another edition of the run, which may have other clients and nodes.
+    /// Adapts the clients' drafts to an edited version of the run, which may have other clients and nodes.
     pub fn fit(&mut self, world: &World, selection: &mut Selection) {
         let clients = world.clients().len();
         self.drafts.truncate(clients);
@@ -280,7 +279,7 @@ impl Editor {
         self.fill_in_names(world);
     }
 
-    /// Gives the selected key to the clients that haven't sent anything.
+    /// Switches the clients that haven't sent any request to the selected key.
     pub fn gather_idle_clients(&mut self, world: &World, selection: &mut Selection) {
         for idle in world.clients().iter().filter(|it| it.ended.is_none() && it.pending.is_empty())
         {

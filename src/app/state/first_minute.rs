@@ -7,12 +7,12 @@ use crate::scene::Beat;
 #[derive(Debug)]
 pub(in crate::app) struct FirstMinute {
     pub beat: Beat,
-    /// The cart's replicas.
+    /// The replicas that hold the cart.
     pub replicas: Vec<NodeId>,
     /// The most recently clicked node.
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
-    /// The workbench's run from before the first-minute intro began.
+    /// The user's run from before the first-minute intro began.
     pub before: Box<InactiveRun>,
     pub is_replay: bool,
 }

@@ -35,7 +35,7 @@ pub(in crate::app) struct Header {
     pub setup: Setup,
     /// True if the run was opened with a script.
     pub has_script: bool,
-    /// The run's header from before the user first switched to another system's preset. It's kept only while nothing else
+    /// The run's header from before the user first switched to another database's preset. It's kept only while nothing else
     /// has changed.
     pub first_system: Option<Rc<Self>>,
     pub more_nodes: Option<MoreNodes>,
@@ -45,7 +45,7 @@ pub(in crate::app) struct Header {
     source: OnceCell<Scenario>,
 }
 
-/// Who will open a saved run. That matters because lecture drafts exist only in this browser.
+/// Who will open a saved run. It matters because a run may refer to a lecture draft, which exists only in this browser.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::app) enum Reader {
     ThisBrowser,
@@ -72,7 +72,7 @@ impl Header {
         }
     }
 
-    /// Returns the header of `runs/sandbox.json`.
+    /// Returns the title and setup of the default cluster, as in `runs/sandbox.json`.
     pub(in crate::app) fn of_default_cluster() -> Self {
         let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
@@ -118,7 +118,7 @@ impl Header {
         }
     }
 
-    /// Returns the header for the same story with another setup.
+    /// Returns this header with the setup of `scenario`. It still identifies the same list of steps.
     pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
         let mut header = Self {
             identity: Rc::clone(&self.identity),

@@ -7,7 +7,7 @@ pub(in crate::app) struct Hurry {
     pub goal: Goal,
     /// When the wait began.
     pub since: SimTime,
-    /// When playback gives up on the goal.
+    /// When playback stops waiting, even if the awaited condition still doesn't hold.
     pub limit: SimTime,
 }
 

@@ -8,7 +8,7 @@ use strum::EnumCount;
 /// The maximum number of notices shown at once.
 const NOTICES_MAX: usize = 5;
 
-/// A subject with at most one notice, which can be withdrawn without knowing its text.
+/// The subject of a notice. Each subject has at most one notice, so code can withdraw it without knowing its text.
 #[derive(Clone, Copy, Debug, EnumCount)]
 pub(in crate::app) enum Topic {
     Branches,
@@ -16,8 +16,8 @@ pub(in crate::app) enum Topic {
     AnswerFirst,
     /// The notice that says how much simulated time was skipped, or why none was.
     Time,
-    /// The notice that says Undo will bring back the run that a new run just replaced. It holds only until the user's next
-    /// action.
+    /// The notice that a new run has replaced the old one, and that Undo brings the old one back. It's valid only until the
+    /// user's next action.
     NewRun,
     /// The notice that choosing one of the classic quorum settings has turned sloppy quorums off.
     Sloppy,

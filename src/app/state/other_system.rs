@@ -15,8 +15,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 const SLICE_STEPS: u32 = 500;
-/// The cost of translating one command for the other system, counted in simulation steps. Translating can replay the
-/// original run from a checkpoint.
+/// The cost of translating one command, in simulation steps, when the run is replayed on another system. Translating can
+/// replay the original run from a checkpoint.
 const COMMAND_STEPS: u32 = 20;
 
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub(in crate::app) struct OtherSystem {
     pub run: (BranchId, usize),
     pub command_feed: CommandFeed,
     pub sides: SideBySide,
-    /// The notes about the replay on the other system. `notes` and `skipped` are empty until both runs are complete.
+    /// The notes about the replay on the other system. Like `skipped`, it's empty until both runs are complete.
     pub notes: Rc<[Rc<str>]>,
     pub skipped: Rc<[SkippedStep]>,
 }
@@ -131,15 +131,16 @@ impl OtherSystem {
         self.sides.draw();
     }
 
-    /// Returns the share of simulated time that both runs have played.
+    /// Returns how far both runs have played, as a percentage of the simulated time to play.
     pub fn percent(&self) -> u64 {
         let played = self.sides.runs.iter().map(|run| run.history.edge_world().now().as_us());
         played.min().unwrap_or(0) * 100 / self.sides.end.as_us().max(1)
     }
 }
 
-/// Returns the time by which the clients' pending requests will have ended, not counting traffic. Returns `None` if
-/// none is pending, or if messages are held, since the requests would then only time out.
+/// Returns the time by which the clients' pending requests will have ended, ignoring the shoppers' background traffic.
+/// Returns `None` if none is pending. Also returns `None` if messages are held, since the requests would then only time
+/// out.
 fn answered_at(run: &History) -> Option<SimTime> {
     let is_waiting =
         |world: &World| world.clients().iter().any(|client| !client.pending.is_empty());

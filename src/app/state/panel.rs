@@ -8,7 +8,7 @@ pub enum Panel {
     /// The cards for the request, the versions, and the selected node or message. Empty cards are left out.
     Cards,
     Client(u16),
-    /// The system, N, R and W, and all other rules.
+    /// The Setup panel: the system, N, R and W, and all other protocol settings.
     Rules,
     /// Partitions, delays and losses.
     Network,

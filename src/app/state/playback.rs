@@ -60,8 +60,8 @@ impl PlaybackState {
         self.set_speed(Speed(self.speed.0.saturating_add_signed(gears)));
     }
 
-    /// Ends any fast-forward or hurry, and continues in `mode`. With `ignores_held`, playback doesn't wait for the
-    /// messages that are held now.
+    /// Ends any fast-forward or temporary speed-up, and continues in `mode`. With `ignores_held`, playback doesn't wait for
+    /// messages that are currently held back.
     pub fn continue_in(&mut self, mode: Playback, ignores_held: bool) {
         *self =
             Self { mode, ignores_held, speed: self.speed, carry: self.carry, ..Self::default() };

@@ -8,12 +8,12 @@ use std::rc::Rc;
 pub(in crate::app) struct WaitingPut {
     /// The node that the user chose to coordinate this put. The choice applies to this request only.
     pub via: Option<NodeId>,
-    /// Whether playback was running when the page asked the user how to put.
+    /// Whether playback was running when the page asked the user what the put should write.
     pub was_playing: bool,
     pub choice: Rc<PutChoice>,
 }
 
-/// The ways to put a cart while its client holds siblings.
+/// The choices of what a put should write when its client has read siblings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutChoice {
     pub client: u16,
@@ -22,7 +22,7 @@ pub struct PutChoice {
     pub options: [PutOption; 2],
 }
 
-/// One way to put, and its effect.
+/// One choice of what a put should write, with the items that it keeps and drops.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutOption {
     pub answer: PutAnswer,

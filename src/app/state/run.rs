@@ -85,7 +85,7 @@ pub(in crate::app) struct Opening {
     pub scenario: Scenario,
     pub player: Player,
     pub link: PageLink,
-    /// The run's place in a lecture or among the built-in demos. Set only if the run is a demo.
+    /// The run's position in a lecture or among the built-in scenes. Set only if the run is a lecture scene.
     pub slot: Option<Rc<Slot>>,
     /// The playhead, drafts and view from before a reload, as `Model::place` saved them.
     pub place: Option<String>,

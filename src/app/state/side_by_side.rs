@@ -13,8 +13,8 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The number of simulator steps that each run takes in one frame while the shop has traffic. Such a step costs only about
-/// 3 µs in the page, because it leaves no trace events to index.
+/// The number of simulator steps that each run takes per frame while simulated shoppers send traffic. Such a step costs
+/// only about 3 µs in the page, because it leaves no trace events to index.
 const TRAFFIC_SLICE_STEPS: u32 = 2_500;
 
 #[derive(Debug)]
@@ -24,7 +24,7 @@ pub(in crate::app) struct SideBySide {
     pub end: SimTime,
     /// What the view says about both runs. `None` until both have been played.
     pub summary: Option<Summary>,
-    /// The request that both stages show where the two runs first differ, as its ID in each run.
+    /// The IDs, one per run, of the request at which the two runs first differ. Both pictures show that request.
     pub differing: Counterparts,
     pub selection: Selection,
     pub now: SimTime,
@@ -60,8 +60,8 @@ impl Replay {
         Self::new(history, script.map(|logged| (logged.at, Rc::clone(&logged.command))).collect())
     }
 
-    /// Returns how many simulator steps to take in one frame: `steps`, or at least `TRAFFIC_SLICE_STEPS` if the shop's
-    /// traffic is shown.
+    /// Returns how many simulator steps to take in one frame. That's `steps`, raised to at least `TRAFFIC_SLICE_STEPS`
+    /// while simulated shoppers' traffic is shown.
     pub fn slice(&self, steps: u32) -> u32 {
         if self.has_traffic() { TRAFFIC_SLICE_STEPS.max(steps) } else { steps }
     }
@@ -117,7 +117,7 @@ impl Replay {
         (scene.stage, result.or(scene.headline))
     }
 
-    /// Returns true if the stage shows the whole shop, not one visit.
+    /// Returns true if the picture shows all simulated shoppers' traffic, rather than one shopper's requests.
     fn has_traffic(&self) -> bool {
         self.history.watched().is_none() && self.history.world().shop().is_some_and(Shop::is_busy)
     }
@@ -139,8 +139,8 @@ impl SideBySide {
         }
     }
 
-    /// Starts or stops the shared clock. If the clock has reached the end, it first goes back to the last command before
-    /// the two runs first differ.
+    /// Starts or stops playback of both runs. At the end, it rewinds first. It goes back to the last command before the
+    /// runs diverge.
     pub fn toggle(&mut self) {
         self.is_playing = !self.is_playing;
         if self.now >= self.end {
@@ -150,8 +150,8 @@ impl SideBySide {
         }
     }
 
-    /// Advances the shared playhead by one frame: by `real` if the shop's traffic is shown, and otherwise by `slow`.
-    /// Without traffic, skips ahead while no message is in flight in either run.
+    /// Advances both runs' shared playhead by one frame. It moves by `real` if simulated shoppers' traffic is shown, and
+    /// otherwise by `slow`. Without traffic, it skips ahead while no message is in flight in either run.
     pub fn pass(&mut self, slow: SimDuration, real: SimDuration) {
         let mut flights = self.runs.iter().flat_map(|run| run.history.world().flights());
         self.now = if self.has_traffic() {

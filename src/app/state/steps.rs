@@ -21,8 +21,8 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How many of the latest trace events to search for one that stored a copy. One frame adds fewer events than this, unless
-/// playback is sped up.
+/// The search for a trace event that stored a copy covers this many of the latest events. One frame adds fewer events than
+/// this, unless playback is sped up.
 const RECENT_EVENTS: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ pub(crate) struct SetupPanel {
     pub system: Rc<SystemPanel>,
     pub quorum: Rc<QuorumPanel>,
     pub network: Rc<NetworkPanel>,
-    /// Each on/off rule, whether it's on, and the value that pressing its switch sets.
+    /// Each on/off setting, as (the setting, whether it's on, the value that pressing its switch sets).
     pub switches: Vec<(Knob, bool, KnobValue)>,
     /// The cluster with one node fewer, and with one more.
     pub nodes: [Option<ClusterDraft>; 2],
@@ -172,14 +172,15 @@ pub(in crate::app) struct Steps {
     /// instead, as programs that use the released API expect.
     pub is_on: bool,
     pub open: Option<StepId>,
-    /// Where the inserted step that is now playing ends, if one is playing.
+    /// The point at which a newly inserted step ends. `None` unless such a step is playing.
     pub until: Option<Stop>,
-    /// The run's progress when the carts were last synced with the playhead, and whether the playhead was in the past
-    /// then.
+    /// The state when the clients' carts were last updated to match the playhead, as (the run's progress, whether the
+    /// playhead was in the past).
     pub followed: Option<(Progress, bool)>,
-    /// The run before the last edit, next to the run after it.
+    /// The side-by-side comparison of the run before and after the last edit.
     pub sides: Option<Box<SideBySide>>,
-    /// The cached story, with the root branch of its edition.
+    /// The cached story (the run's setup and steps), with the ID of the root branch that it belongs to. Each edit of the
+    /// story starts a new root branch.
     pub story: RefCell<Option<(BranchId, KeptStory)>>,
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
@@ -190,8 +191,8 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
-    /// Returns an empty list. `is_on` starts as false, except in this crate's tests, and the page turns it on. Other
-    /// programs leave it off, so that their actions in the past start a branch instead of inserting a step.
+    /// Returns an empty step list. `is_on` starts as false, except in this crate's tests, and the page turns it on. Other
+    /// programs leave it off, so that acting at an earlier point of the run starts a branch instead of inserting a step.
     pub fn new() -> Self {
         Self { is_on: cfg!(test), ..Self::default() }
     }

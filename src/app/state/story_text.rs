@@ -9,10 +9,10 @@ use crate::sim::history::{BranchId, History};
 use crate::text::page::story_text as words;
 use std::rc::Rc;
 
-/// How many earlier texts Undo and Redo bring back as they were typed.
+/// How many earlier versions of the typed steps are kept, so that Undo and Redo restore their exact text.
 const EARLIER_MAX: usize = 16;
 
-/// Identifies the state of the run that a text describes, to detect later changes.
+/// A record of the run's state when its steps were turned into text. It's used to detect later changes.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Stamp {
     header: Rc<Header>,
@@ -45,11 +45,11 @@ pub(in crate::app) struct StoryText {
     pub read: Rc<str>,
     pub reading: Reading,
     pub results: Vec<Option<StepResult>>,
-    /// The run's steps that the text leaves out, each as its row in the Steps panel.
+    /// The run's steps that the editable text leaves out. Each is worded as in the Steps panel.
     pub omitted: Vec<String>,
     pub stamp: Stamp,
-    /// The edition that typing has made since the panel opened. The next pause in typing replaces it, so that one Undo
-    /// takes back all the typing.
+    /// The branch of the run that typing has created since the panel opened. The next pause in typing replaces that branch,
+    /// so one Undo takes back all the typing.
     pub edition: Option<BranchId>,
     pub earlier: Vec<(Stamp, Rc<str>)>,
 }

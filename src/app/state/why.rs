@@ -42,7 +42,8 @@ impl Comparison {
         Self { change, trial, sides }
     }
 
-    /// Advances the replays of the run and of its fork by up to `steps` steps each. Draws them once both are complete.
+    /// Advances two replays by up to `steps` steps each: the original run, and the run with one change. Draws them once
+    /// both are complete.
     pub fn build(&mut self, inquiry: &Inquiry, steps: u32) {
         let SideBySide { runs, end, summary, .. } = &mut self.sides;
         if runs.each_mut().map(|run| run.build(*end, steps)) == [true; 2] {

@@ -11,7 +11,7 @@ use crate::sim::world::Health;
 use crate::text::page::{self, actions as words};
 use std::rc::Rc;
 
-/// How many carts the action that fills the cluster stores. The Keys view stores the same number.
+/// How many carts to store when the user fills the cluster with data. The Keys view stores the same number.
 const CARTS: u16 = 300;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -141,7 +141,7 @@ impl Model {
         )
     }
 
-    /// Offers each pair of the shown key's running replicas as a target for anti-entropy.
+    /// Offers pairs of nodes to run anti-entropy between. Each pair is two running replicas of the selected key.
     fn for_pairs(&self) -> Offered {
         let world = self.history.world();
         let (cluster, names) = (world.cluster(), world.names());

@@ -14,8 +14,8 @@ impl Model {
         self.story_of(&self.history)
     }
 
-    /// Returns the story of `run`, which is the current branch or a copy of it. The story ends where the run can't be
-    /// replayed anymore.
+    /// Returns the story (the setup and the user's steps) of `run`, which is the current branch or a copy of it. The story
+    /// ends where the run can't be replayed anymore.
     pub(in crate::app) fn story_of(&self, run: &History) -> Rc<PlayedStory> {
         let (root, first) = (self.history.root(), self.editions.first_story(&self.history));
         let given = first.map_or(0, |it| it.shared_with(run));
@@ -46,8 +46,8 @@ impl Model {
         Rc::new(PlayedStory::empty(self.header.preset, &self.header.setup))
     }
 
-    /// Returns the story to save with `run`, or `None` if the run needs no story. A run with manual delivery needs none,
-    /// because its script already serves as the story.
+    /// Returns the story (the setup and the user's steps) to save with `run`, or `None` if the run needs none. A run with
+    /// manual delivery needs none, because its script already lists the steps.
     pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
@@ -58,8 +58,8 @@ impl Model {
         (has_steps && !is_scripted).then(|| self.story_of(run))
     }
 
-    /// Returns the whole story of a scenario file. `header` is the file's header, and `run` is the result of playing the
-    /// file.
+    /// Returns a scenario file's whole story: its setup and all its steps. `header` is the file's header, and `run` is the
+    /// result of playing the file.
     pub(in crate::app) fn story_of_file(header: &Header, run: &History) -> PlayedStory {
         header.scenario().story_of(run).until_end_of(run, &header.setup)
     }
@@ -71,7 +71,8 @@ impl Model {
             (!commands.is_empty()).then(|| KeptStory::new(self.empty_story(), commands));
     }
 
-    /// Restores the story that is saved in the opened file. Warns if that story no longer matches the file.
+    /// Restores the story (the setup and the user's steps) that is saved in the opened file. Warns if it no longer matches
+    /// the rest of the file.
     pub(in crate::app) fn read_saved_story(&mut self) {
         if self.header.scenario().has_story() && self.restore_story().is_none() {
             self.notify(Tone::Warning, words::STORY_IS_OUTDATED);

@@ -15,12 +15,12 @@ use std::rc::Rc;
 pub(super) enum Place {
     AtPlayhead,
     InsteadOfLast,
-    /// At the playhead, right after a new step that heals the network.
+    /// At the moment on screen, right after a new step that heals the network.
     AfterHeal,
 }
 
-/// Returns true if two policies are equal except for their quorum and quorum mode, the two settings that the page's bar
-/// controls.
+/// Returns true if two policies are equal apart from their quorum and quorum mode. Those are the two settings in the page's
+/// bar.
 fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
     *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
 }
@@ -56,7 +56,8 @@ pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool 
 
 impl Model {
     /// Inserts the command as a step, and returns whether the run changed. Returns `None` if the caller should apply the
-    /// command as usual, because the command goes at the run's end, or begins a part of the run that can't be replayed.
+    /// command as usual. That happens at the run's end, and for commands such as starting traffic, which begin a stretch
+    /// that can't be replayed.
     pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
         if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
             return None;
@@ -80,8 +81,8 @@ impl Model {
         None
     }
 
-    /// Counts the steps before the playhead. If the user has opened a skipped step right at the playhead, the count
-    /// includes that step and the skipped steps before it.
+    /// Counts the steps before the moment on screen. If the user has opened a skipped step at that very moment, the count
+    /// includes it and the skipped steps before it.
     pub(super) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
         let done = played.steps_before(self.history.done().len());
         let open =
@@ -158,8 +159,7 @@ impl Model {
         self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
     }
 
-    /// Stops playback at the end of an inserted step. Also updates each client's cart to the one that the client has at the
-    /// playhead.
+    /// Stops playback at the end of an inserted step. Also updates each client's cart to match the moment on screen.
     pub(in crate::app) fn follow_story(&mut self) {
         if self.playback.is_paused() {
             self.steps.until = None;

@@ -24,8 +24,8 @@ impl Header {
             .unwrap_or(own)
     }
 
-    /// Returns the cluster form for `change` more or fewer nodes, in which the remaining nodes keep their names.
-    /// Returns `None` if the count is out of range, or if racks fix it.
+    /// Returns the cluster form with the node count changed by `change`. The remaining nodes keep their names. Returns
+    /// `None` if the count is out of range, or if the cluster's data centers and racks determine it.
     pub(super) fn resized(&self, change: isize) -> Option<ClusterDraft> {
         let names = &self.setup.names;
         let count = names.nodes.len().checked_add_signed(change);
@@ -37,8 +37,8 @@ impl Header {
         names.data_centers.is_none().then_some(draft)
     }
 
-    /// Works like [`Self::with`], but also remembers the names and the quorum when nodes are removed, and restores the
-    /// quorum when they're added back.
+    /// Returns a header for `scenario`, like [`Self::with`]. If nodes were removed, it also remembers their names and the
+    /// quorum. If they were added back, it restores that quorum.
     pub(super) fn with_nodes_of(&self, scenario: Scenario) -> Self {
         let (old, new) = (&self.setup.names.nodes, scenario.setup().names.nodes.clone());
         if old.len() == new.len() {

@@ -32,21 +32,22 @@ pub(in crate::app) struct Original {
     pub played: PlayedStory,
 }
 
-/// How to name an edit, and where to show its replay.
+/// The name of an edit to the run, and the place to show after the run is replayed.
 pub(in crate::app) struct Description {
     /// The edit's name, used for Undo and for the new branch.
     name: String,
-    /// For an edit of the setup, the words that name the old value of the changed setting.
+    /// The changed setting's old value, as text. Only set for an edit of the setup.
     pub was: Option<String>,
     /// The setup's rules before the edit. `None` if the edit switches to another system.
     pub old_rules: Option<Policy>,
-    /// Whether the edit changes the setup. The line that reports it then begins with `name`.
+    /// True if the edit changes the setup rather than a step. The text that reports the edit then begins with `name`.
     pub is_of_setup: bool,
     pub message: Option<(Rc<Flight>, Fate, Option<OldArrival>)>,
     pub from_now: Option<Command>,
-    /// The step whose start the playhead goes to after the replay. With `None`, it goes to the run's end.
+    /// The step to show after the replay: the playhead moves to its start. With `None`, the playhead moves to the run's
+    /// end.
     pub shown: Option<StepId>,
-    /// Whether the page skips comparing the replay with the old run, as for a step added at the end.
+    /// True if the page doesn't report how the replay differs from the old run, such as when a step is added at the end.
     pub is_unspoken: bool,
 }
 
@@ -79,8 +80,8 @@ impl Description {
 }
 
 impl Model {
-    /// Copies the current branch and its story, as the starting point of an edit. A demo's unplayed cues are left out,
-    /// so that they stay a surprise.
+    /// Copies the current branch and its list of steps, as the starting point of an edit. The unplayed parts of a lecture
+    /// scene are left out, so that they stay a surprise.
     pub(in crate::app) fn original(&self) -> Option<Original> {
         let run = match self.has_unplayed_cue() && self.has_cue_ahead() {
             true => self.history.aside(),
@@ -97,8 +98,8 @@ impl Model {
         Some(Original { run, played })
     }
 
-    /// Plays `story` with the setup of `header`, and shows the new run. Returns `None` if the current run is kept, because
-    /// nothing changed or the replay is too long.
+    /// Replays the steps in `story` with the setup from `header`, and shows the new run. Returns `None` and keeps the
+    /// current run if nothing changed or the replay is too long.
     pub(in crate::app) fn replay_story(
         &mut self,
         original: &Original,
@@ -209,7 +210,7 @@ fn result(ending: &Ending<'_>, op: OpId, lost: &BTreeSet<OpId>) -> String {
     steps::result(words, op, ending.world, lost.contains(&op)).0
 }
 
-/// The run before an edit or the run after it, with its story and its lost writes.
+/// One side of a before-and-after comparison of an edit: a run, with its steps and its lost writes.
 struct Side<'a> {
     played: &'a PlayedStory,
     ending: &'a Ending<'a>,
@@ -217,7 +218,7 @@ struct Side<'a> {
 }
 
 impl Side<'_> {
-    /// Returns the result to show in the row of request step `id`, or `None` if the story has no such step.
+    /// Returns the result to show for the request in step `id`, or `None` if this run has no such step.
     fn result_of(&self, id: StepId) -> Option<String> {
         Some(
             self.played

@@ -24,7 +24,7 @@ use std::rc::Rc;
 /// The number of steps in one page of the list of steps. A long run lists only the two pages around the playhead.
 const PAGE: usize = 20;
 
-/// A run and its story, with the ledger and world that supply the results shown in the list of steps.
+/// The inputs for the list of steps: a run, its steps, and the ledger and world that supply each step's result.
 struct Known<'a> {
     run: &'a History,
     story: &'a PlayedStory,
@@ -34,7 +34,7 @@ struct Known<'a> {
 }
 
 impl Known<'_> {
-    /// Makes a row of the list of steps for each command whose index is in `listed`. The rows have no results yet.
+    /// Builds one row of the Steps list for each command whose index is in `listed`. The rows have no results yet.
     fn rows(&self, listed: Range<usize>) -> Vec<StepRow> {
         let (run, mut names) = (self.run, Names::clone(self.run.beginning().names()));
         let (mut number, mut next_op, mut busy_until, mut rows) = (0, 0, SimTime::ZERO, Vec::new());
@@ -110,8 +110,8 @@ impl Known<'_> {
         }
     }
 
-    /// Puts the rows in the story's order, and adds rows for its skipped steps. Rows for commands that the story
-    /// doesn't cover come last.
+    /// Sorts the rows into the order of the story (the user's editable list of steps). Adds rows for its skipped steps.
+    /// Rows for commands outside the story come last.
     fn in_story_order(&self, mut rows: Vec<StepRow>) -> Vec<StepRow> {
         let mut all: Vec<StepRow> = Vec::new();
         for (step, played) in self.story.iter() {
@@ -229,7 +229,8 @@ impl Model {
         rows
     }
 
-    /// Returns the point in the run at which the step `id` ends. Returns `None` for a demo's step that hasn't begun yet.
+    /// Returns the point in the run at which the step `id` ends. Returns `None` for a step of a lecture scene that hasn't
+    /// begun yet.
     fn end_of_row(&self, id: StepId) -> Option<Stop> {
         let list = self.step_list();
         let at = list.rows.iter().position(|it| it.id == id)?;

@@ -80,7 +80,8 @@ impl Msg {
     }
 }
 
-/// Returns a command that makes the change from the `old` setup to the `new` one at the end of `run`, if a command can.
+/// Returns a command that changes the settings from `old` to `new` at the end of `run`, rather than from its start. Returns
+/// `None` if no command can do that.
 fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
     let only_rules = Setup { policy: new.policy.clone(), ..old.clone() };
     let only_network = Setup { network: new.network.clone(), ..old.clone() };
@@ -98,8 +99,8 @@ fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
     (network != *now).then(|| Command::Network(Box::new(network)))
 }
 
-/// Names the first step of `run` that overrides a rule that was just changed in its setup. `old` has the rules from
-/// before that change.
+/// Names the first step of `run` that overrides a rule change. The user has just made that change in the run's setup, and
+/// `old` has the rules from before it.
 pub(in crate::app) fn overriding_step(old: &Policy, run: &History) -> Option<String> {
     let first = run.beginning().cluster();
     let numbered = run.commands().iter().filter(|it| it.command.is_numbered());
@@ -176,7 +177,7 @@ impl Model {
         self.history.last_done().is_none() && self.adds_steps()
     }
 
-    /// Applies a setting to the setup, and replays the story with it. Returns true if the run changed.
+    /// Applies a setting to the run's setup, and replays the run's steps with it. Returns true if the run changed.
     pub(super) fn change_setup(&mut self, msg: Msg) -> bool {
         let header = match &msg {
             _ if !self.can_edit() => None,
@@ -232,8 +233,9 @@ impl Model {
         scenario.map_err(|it| self.notify(Tone::Error, refusal(&it))).ok()
     }
 
-    /// Returns the run's header for the same ring under another preset, or `None` if that needs a new run. Every switch
-    /// converts from the run's first preset, so that switching back restores any settings that the other presets lack.
+    /// Converts the run's header to another preset, keeping the ring. Returns `None` if that preset needs a new run. It
+    /// always converts from the run's first preset, so that switching back restores any settings that the other presets
+    /// lack.
     fn on_system(&self, preset: &str) -> Option<Rc<Header>> {
         let preset = System::named(preset)?.name();
         let first = self.header.first_system.as_ref().unwrap_or(&self.header);

@@ -10,7 +10,8 @@ use crate::text::page::{setup as words, steps};
 use std::rc::Rc;
 
 impl Model {
-    /// Returns an edit of the partition step `id` that moves the node or client `name` to the next side.
+    /// Returns an edit that moves the node or client `name` to the next side of a network partition. `id` is the step that
+    /// creates the partition.
     pub(super) fn moved_across(
         &mut self,
         original: &Original,
@@ -49,8 +50,8 @@ impl Model {
         .is_some()
     }
 
-    /// Returns the step that made the current network partition, if no other partition is in force and no command has
-    /// followed it.
+    /// Returns the step that created the current network partition. Returns `None` if another partition is also in force,
+    /// or if a command has run since.
     fn unused_split(&self) -> Option<StepId> {
         let last =
             self.history.last_done().filter(|it| matches!(*it.command, Command::Partition(_)))?;

@@ -124,7 +124,7 @@ impl Model {
         self.steps.text = Some(Box::new(own));
     }
 
-    /// Keeps the text that a link or a file has opened, and shows it in the **Text** panel if a line has an error. The
+    /// Keeps the text that came from a link or a file. If a line has an error, it shows the text in the **Text** panel. The
     /// presenter view and an embedded figure have no panels, so they show a notice instead.
     pub(in crate::app) fn keep_opened_text(
         &mut self,
@@ -146,8 +146,8 @@ impl Model {
         }
     }
 
-    /// Updates the text in the open panel after something other than typing has changed the run. Keeps the user's own
-    /// wording where possible.
+    /// Updates the open text panel to match the run, unless the change came from typing there. Keeps the user's own wording
+    /// where possible.
     pub(in crate::app) fn follow_text(&mut self) {
         let (header, run) = (&self.header, &self.history);
         let Some(own) = self.steps.text.as_mut().filter(|it| it.is_open) else { return };
@@ -207,7 +207,7 @@ impl Model {
         is_new
     }
 
-    /// Shows the run of a typed story on the stage, as an edit of the current story.
+    /// Shows `run`, which was played from the setup and steps that the user typed. It counts as an edit of the current run.
     pub(super) fn show_reading(
         &mut self,
         reading: &Reading,

@@ -15,8 +15,8 @@ impl Model {
         &self.steps.typed
     }
 
-    /// Returns true if the typed text can replace the whole story: the text has its own setup, and the run has no steps
-    /// yet.
+    /// Returns true if the typed text can replace both the run's setup and its steps. The text must have its own setup, and
+    /// the run must have no steps yet.
     fn is_whole_story(&self, text: &str) -> bool {
         !self.has_steps() && notation::has_setup(text)
     }
@@ -78,7 +78,7 @@ impl Model {
         Some(())
     }
 
-    /// Applies a typed step as an ordinary command. It's for runs that have no list of steps to add it to.
+    /// Applies a step that the user typed, as an ordinary command. This is the fallback for runs without a list of steps.
     fn act_typed(&mut self, step: &Step) -> Option<()> {
         let mut command = Command::clone(&step.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
@@ -126,7 +126,7 @@ impl Model {
         Some(())
     }
 
-    /// Switches every client to this key, and gives each client the cart that it holds at the playhead.
+    /// Switches every client to this key. Each client gets the cart that it holds at the moment on screen.
     pub(in crate::app) fn use_key(&mut self, values: ValueKind, key: &Rc<str>) {
         self.editor.use_values(values, Rc::clone(key), &mut self.selection);
         self.assign_coordinators();

@@ -12,7 +12,7 @@ pub(crate) enum DraftKind {
     Lesson,
 }
 
-/// A form as the browser stores it.
+/// A draft of a teacher's form, in the format that the browser stores.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredDraft {
     pub id: u32,
@@ -57,8 +57,8 @@ pub(crate) struct Desk {
     pub drafts: Vec<StoredDraft>,
     /// The open draft's number and form.
     pub(in crate::app) open: Option<(u32, Form)>,
-    /// A draft's state from before the last removal, so that it can be restored. Either the draft or one of its parts
-    /// was removed.
+    /// A draft as it was before the last removal, kept for undo. What was removed is either the whole draft or one of its
+    /// parts.
     pub removed: Option<StoredDraft>,
     /// The index of the part that was removed last.
     removed_at: usize,
@@ -114,7 +114,7 @@ impl Desk {
             .is_some_and(|id| self.resume(id))
     }
 
-    /// Opens a form as a new draft, unless an equal one is stored.
+    /// Opens a form as a new draft. If an equal draft is already stored, reuses that one.
     pub(super) fn begin(&mut self, form: Form) {
         let text = form.stored(0).text;
         let unused = self
@@ -131,7 +131,7 @@ impl Desk {
         ));
     }
 
-    /// Copies the open form into its draft. Returns true if the drafts have changed.
+    /// Saves the open form's contents as its draft. Returns true if that changed the drafts.
     pub(super) fn keep(&mut self) -> bool {
         let draft = self.open.as_ref().map(|(id, form)| form.stored(*id));
         let Some(draft) = draft.filter(|it| Some(it) != self.drafts.first()) else { return false };

@@ -45,8 +45,8 @@ pub(in crate::app) struct Recording {
 }
 
 impl Recording {
-    /// Creates a lesson from a saved run, and returns it with the number of steps left out beyond `STEPS_MAX`. Returns
-    /// `None` if the run has no commands.
+    /// Creates a lesson from a saved run. Also returns how many steps were cut to stay within `STEPS_MAX`. Returns `None`
+    /// if the run has no commands.
     pub fn of(mut file: File, history: &History) -> Option<(Box<Self>, usize)> {
         let mut steps = steps::split(file.script.replace(Vec::new())?, history);
         let left_out = steps.split_off(steps.len().min(STEPS_MAX)).len();

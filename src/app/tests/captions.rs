@@ -37,7 +37,7 @@ fn is_pending(model: &Model) -> bool {
     model.history.world().clients().iter().any(|client| !client.pending.is_empty())
 }
 
-/// Returns the headline before each `step`, until the requests have ended.
+/// Sends the message from `step` repeatedly until the requests have ended. Returns the headline shown before each one.
 fn headlines(model: &mut Model, step: fn() -> TimeMsg) -> Vec<String> {
     let mut seen = Vec::new();
     while is_pending(model) {

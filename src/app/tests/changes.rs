@@ -56,8 +56,8 @@ pub(super) fn opened(text: String) -> Model {
     model
 }
 
-/// Returns three clusters with strict quorums: one with a normal network, one with hold-all and one with manual
-/// delivery.
+/// Returns three clusters with strict quorums. One has a normal network, one holds all messages while its timers run, and
+/// one uses manual delivery.
 fn deliveries() -> [Model; 3] {
     let manual = r#"{"version": 1, "cluster": {"nodes": ["A", "B", "C"]}, "network": "manual", "clients": ["Alice", "Bob"]}"#;
     let mut all = [Model::new(), Model::new(), opened(manual.to_owned())];
@@ -280,7 +280,7 @@ fn traffic_offers_no_changes() {
     assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
 }
 
-/// Returns a model with R = 1, in which Bob reads the second of Alice's two carts.
+/// Returns a model with R = 1, in which Alice puts her cart, adds eggs and puts it again. Bob then reads it.
 pub(super) fn bob_reads_two_items() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });

@@ -123,7 +123,7 @@ impl Claims {
         self.check(Claim::MustOverlap, !fork.can_read(&model.selection.key), said);
     }
 
-    /// Checks the shop's headline. It may blame a fault only if the same visits go better in a run without faults.
+    /// Checks the shop's headline. It may blame a fault only if the same shoppers fare better in a run without faults.
     fn headline(&mut self, model: &Model) {
         let scene = model.scene();
         let figures = scene.strip.as_ref().and_then(|strip| strip.figures.as_ref());
@@ -151,8 +151,8 @@ impl Claims {
         self.check(Claim::FaultIsTheCause, is_true, &headline.text);
     }
 
-    /// Checks every string in the scene for words that must not appear. The traffic strip is left out, because it also
-    /// writes "0 lost".
+    /// Checks every text on the page for banned words. Skips the shop's traffic chart, because it shows "0 lost" even when
+    /// nothing is lost.
     fn words(&mut self, model: &Model) {
         let whole = format!("{:?}", Scene { strip: None, ..Scene::clone(&model.scene()) });
         let policy = &model.history.world().cluster().policy;

@@ -5,7 +5,7 @@ use crate::scene::{CardTone, Label, LessonPart, Mark, Onward, Size};
 use crate::text::page::ring::Errand;
 use crate::text::page::{merging, pieces, version_view};
 
-/// Opens a step on a phone's stage.
+/// Opens a lesson at `step`, with the picture sized for a phone.
 pub(super) fn at_step(name: &str, step: u32) -> Model {
     let text =
         std::fs::read_to_string(format!("{}/lessons/{name}.json", env!("CARGO_MANIFEST_DIR")));

@@ -15,7 +15,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The figures' width in tenths of a pixel, the unit of font sizes too. A phone that is 390 px wide shows it unscaled.
+/// The figures' width in tenths of a pixel, which is also the unit of font sizes. A phone that is 390 px wide shows a
+/// figure unscaled.
 const WIDTH: i32 = 3600;
 const LEAST_LETTERS: i32 = 120;
 const TERMS_HEADING: &str = "\n## Terms\n";

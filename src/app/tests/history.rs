@@ -39,7 +39,7 @@ fn actions(model: &Model) -> Vec<(HistoryAction, String, bool)> {
     buttons.collect()
 }
 
-/// Returns each guarantee in the History view's ladder, its verdict, and whether its proof is drawn.
+/// Lists the consistency guarantees in the History view, each as (guarantee, verdict, whether its proof is drawn).
 fn rungs(model: &Model) -> Vec<(Guarantee, RungAnswer, bool)> {
     let rung = |(action, label, is_chosen)| {
         let HistoryAction::Choose(choice) = action else { return None };
@@ -155,8 +155,8 @@ fn the_demo_hides_its_ladder_until_it_has_played() {
     assert_eq!(asks.count(), 3, "every request that has ended");
 }
 
-/// Plays a lesson up to its puzzle. Returns, for the end of each step, the verdict on each guarantee and the index of
-/// the chosen one.
+/// Plays a lesson up to its puzzle. Returns a pair for the end of each step: the verdict on each consistency guarantee, and
+/// the index of the selected guarantee.
 fn ladders(model: &mut Model) -> Vec<(Vec<RungAnswer>, Option<usize>)> {
     let mut found = BTreeMap::new();
     while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {

@@ -16,7 +16,7 @@ pub(super) fn open(model: &mut Model, link: String) {
     }
 }
 
-/// Opens a demo and skips to the end of its first `cues` cues.
+/// Opens the lecture scene `number` and skips to the end of its first `cues` cues. A cue is the part that one press plays.
 pub(super) fn after_cues(number: usize, cues: usize) -> Model {
     let mut model = Model::new();
     open(&mut model, format!("example={}", LECTURE[number].example.name));
@@ -149,7 +149,7 @@ fn a_new_rule_holds_for_every_request_after_the_question() {
     }
 }
 
-/// Plays the partition demo with nodes C and D crashed, so that stand-ins still hold siblings at the end.
+/// Plays the lecture scene about a partition with nodes C and D crashed, so that stand-ins still hold siblings at the end.
 fn with_stand_ins(view: StageView) -> Model {
     let mut model = after_cues(demo_named("partition"), 0);
     update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));

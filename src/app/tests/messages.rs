@@ -23,7 +23,7 @@ fn waiting(model: &Model) -> Vec<u64> {
     held.map(|flight| flight.id).collect()
 }
 
-/// Returns a model in hold-all mode, in which Alice's put is waiting to be delivered.
+/// Returns a model that holds every message for the user to deliver. Alice's put is waiting to be delivered.
 fn in_hand() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::HoldAll(true));

@@ -8,8 +8,8 @@ use crate::scene::{Mark, Size, StageView, Subject};
 use crate::text::log;
 use crate::text::page::{pieces, ring::Errand};
 
-/// Crashes a replica while Alice puts eggs, restarts it, and has Bob get through it. Returns the model and that
-/// replica.
+/// Crashes a replica while Alice puts eggs, and restarts it. Bob then reads with that replica as coordinator. Returns the
+/// model and the replica's index.
 fn read_after_outage(r: u8) -> (Model, usize) {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));

@@ -94,7 +94,8 @@ fn merged_siblings() -> Model {
     model
 }
 
-/// Returns a model with R = 1, in which Bob asks the node that was down for Alice's second put.
+/// Returns a model with a stale read at R = 1. A node is down during Alice's second put, and Bob then reads through that
+/// node.
 fn stale_read() -> Model {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));

@@ -10,7 +10,8 @@ use crate::time::SimTime;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Plays five seconds of traffic at 50 visits a second, on a ring of six equal arcs. `steps` run during the traffic.
+/// Plays five seconds of shop traffic, at 50 shopper visits a second, on a ring of six equal arcs. The script's `steps`
+/// happen during the traffic.
 fn shop(cluster: Value, steps: Value) -> History {
     shop_until("5s", cluster, steps)
 }

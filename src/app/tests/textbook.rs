@@ -13,7 +13,7 @@ use crate::text::log;
 use std::collections::BTreeMap;
 
 const DEMOS: u64 = 2_000;
-/// An ordinary test run plays only one in this many demos.
+/// The sampling interval for the random demos. An ordinary test run plays only one in this many.
 const STRIDE: usize = 25;
 const ACTIONS: usize = 24;
 const CLIENTS: usize = 2;
@@ -22,15 +22,15 @@ const TRIES: usize = 3;
 /// The largest number of nodes at which Dynamo still discovers all dead nodes within one request's time-out.
 const SMALL_RING: usize = 8;
 
-/// The ways in which a request may differ from the textbook.
+/// The known reasons why a request's outcome may differ from what the textbook's quorum rules predict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Exception {
-    /// A node finds a dead peer by waiting for it (Dynamo, section 4.8.3), and those waits add up.
+    /// A node discovers a dead peer only by waiting for it in vain (Dynamo, section 4.8.3), and those waits add up.
     FindsTheDead,
     /// One Riak node can stand in for several replicas, and counts once for each (`riak_core_apl:get_apl_ann`).
     CountsTwice,
-    /// A Cassandra read asks R replicas and at most one more (`AbstractReadExecutor`), and avoids a dead one only
-    /// after its heartbeats have been missing for long enough (`FailureDetector`).
+    /// A Cassandra read asks R replicas and at most one more (`AbstractReadExecutor`). It avoids a dead replica only after
+    /// its heartbeats have been missing for long enough (`FailureDetector`).
     AsksOneMore,
 }
 
@@ -45,7 +45,7 @@ impl Exception {
     }
 }
 
-/// What a class would know about a random demo: the settings, and what the lecturer did.
+/// A randomly generated lecture demo, as a class would see it: the settings, and what the lecturer did.
 struct Demo {
     model: Model,
     system: System,
@@ -54,7 +54,8 @@ struct Demo {
     w: usize,
     replicas: Vec<usize>,
     is_alive: Vec<bool>,
-    /// The side of each node, then of each client. All are equal without a partition.
+    /// The side of the network partition that each node is on, followed by each client's side. All are equal without a
+    /// partition.
     sides: Vec<u64>,
     /// The link and the messages so far, for a failure's report.
     story: Vec<String>,
@@ -141,8 +142,8 @@ impl Demo {
         request(&mut self.model, narrow(client), msg.clone())
     }
 
-    /// Sends a request, and panics unless its outcome follows the textbook or an exception that the headline names. Returns
-    /// that exception, if any.
+    /// Sends a request and compares its outcome with what the textbook's quorum rules predict. Returns the known exception
+    /// that explains a difference, if any. Panics unless the page's headline names that exception.
     fn judge(&mut self, client: usize, msg: &ClientMsg) -> Option<Exception> {
         let is_get = *msg == ClientMsg::Get;
         let reached = self.within_reach(client);

@@ -45,8 +45,8 @@ impl Model {
         self.history.name_of(edit.before.position.branch()).filter(|_| is_newest).map(|_| edit)
     }
 
-    /// Returns the command that Undo would take back. While the user's actions go into the list of steps, that's the run's
-    /// last command, wherever the playhead is. Otherwise it's the last command before the playhead.
+    /// Returns the command that Undo would take back. Normally that's the last command before the moment on screen. While
+    /// the user's actions go into the list of steps, it's the run's very last command.
     fn command_to_undo(&self) -> Option<&Logged> {
         match self.adds_steps() && !self.has_replaced_run() {
             true => self.history.commands().last().filter(|_| !self.ends_with_lost_edit()),
@@ -54,8 +54,8 @@ impl Model {
         }
     }
 
-    /// Returns true if the last action was an edit made before a reload. Undo can't take it back, since the run before
-    /// it is gone.
+    /// Returns true if the user's last action was an edit, and the page has been reloaded since. Undo can't take it back,
+    /// because the earlier run is gone.
     fn ends_with_lost_edit(&self) -> bool {
         self.editions.latest(&self.history).is_none()
             && self.editions.commands_at_edit(&self.history) == Some(self.history.commands().len())

@@ -9,7 +9,7 @@ use crate::limits::KEYS_NAMED_MAX;
 use crate::sim::flight::Flight;
 use crate::sim::world::World;
 
-/// The most real time, in seconds, that a transfer or an exchange should take at the default speed.
+/// The most real seconds that a key transfer or a Merkle tree exchange should take at the default playback speed.
 const SECONDS: u64 = 12;
 
 /// The size of a transfer of keys or a Merkle tree exchange, including the part that is already done.

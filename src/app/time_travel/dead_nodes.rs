@@ -8,11 +8,11 @@ use crate::projection::CROSS;
 use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};
 
-/// The playback speed multiplier while a request that has run into a dead node sends messages to other dead nodes.
+/// The playback speed multiplier while a request sends messages to more dead nodes, after it has already run into one.
 const ASKING: u64 = 4;
-/// The playback speed multiplier while a request that has run into a dead node waits for a time-out.
+/// The playback speed multiplier while a request waits for a dead node to time out.
 const TIMING_OUT: u64 = 3 * WAITING;
-/// The number of connection attempts between speed-ups of playback. A large ring can take dozens of attempts.
+/// Playback speeds up each time a client has made this many connection attempts. A large ring can take dozens of attempts.
 const FASTER_EVERY: u64 = 4;
 
 /// What the newest request is doing to find live nodes, after it has run into a dead one.

@@ -21,8 +21,8 @@ use crate::time::{SimDuration, SimTime};
 pub(super) const PACE: u64 = 2_000;
 
 impl Model {
-    /// Returns true if playback may fast-forward while the cluster recovers from an outage. It may when the playhead is at
-    /// the end of the run, in the workbench and in most puzzles. It may not in a script, which keeps its own timing.
+    /// Returns true if playback may fast-forward while the cluster recovers from an outage. The workbench and most puzzles
+    /// allow this once playback has reached the end of the run. A script doesn't, because it keeps its own timing.
     fn may_hurry(&self) -> bool {
         self.history.is_at_edge()
             && (!self.is_in_lesson() || self.lessons.waits_for_recovery())
@@ -38,7 +38,7 @@ impl Model {
         recent.find(|logged| logged.command.ends_outage()).map(|logged| logged.at)
     }
 
-    /// Makes playback go on if the cluster is recovering from an outage.
+    /// Starts fast-forwarding if the cluster is recovering from an outage.
     pub(in crate::app) fn await_recovery(&mut self) {
         if let Some(since) = self.outage_ended(self.time)
             && self.may_hurry()
@@ -49,8 +49,8 @@ impl Model {
         }
     }
 
-    /// Keeps playback going until the nodes' suspicions have expired, because a story's next step wouldn't start before
-    /// then either.
+    /// Keeps playback going until the nodes' suspicions have expired. A replay of the run's steps would also wait that long
+    /// before its next step.
     fn await_trust(&mut self) {
         let world = self.history.world();
         let Some(since) = self.history.done().last().map(|it| it.at) else { return };
@@ -74,7 +74,7 @@ impl Model {
         self.hurry_on(RECOVERY_MAX, JUMP_MAX);
     }
 
-    /// Makes playback go on to the next repair, or else says why none will come.
+    /// Fast-forwards playback to the next repair. If none will come, pauses and says why.
     pub(super) fn await_repair(&mut self) {
         let world = self.history.world();
         let may_wait = self.may_hurry() && !self.is_in_lesson();

@@ -19,13 +19,13 @@ pub(in crate::app) const WAITING: u64 = 20;
 const UNSEEN: u64 = 3;
 /// The playback speed of the introduction: twice the default, so that the introduction fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
-/// The real time between two ticks under reduced motion.
+/// The real time between two playback ticks when the user prefers reduced motion.
 const BEAT_US: u64 = 1_000_000;
 /// The maximum number of steps per frame.
 const STEPS_MAX: u32 = 2_000;
-/// How many steps to simulate per frame while a run loads. `OPENED_IN_A_BEAT` is the number per tick under reduced
-/// motion.
+/// How many steps to simulate per frame while a run loads.
 const OPENED_IN_A_FRAME: u64 = 10_000;
+/// How many steps to simulate per tick while a run loads, when the user prefers reduced motion.
 const OPENED_IN_A_BEAT: u64 = 100_000;
 /// The maximum number of steps per jump to the end.
 pub(in crate::app) const JUMP_MAX: u32 = 20_000;
@@ -33,7 +33,7 @@ pub(in crate::app) const JUMP_MAX: u32 = 20_000;
 const CROSS: SimDuration = crate::projection::CROSS;
 
 impl Model {
-    /// Advances playback by one frame. Returns true if the scene changed.
+    /// Advances playback by one frame. Returns true if the picture changed.
     pub(in crate::app) fn frame(&mut self, passed_us: u64) -> bool {
         if let Some(opening) = self.opening.take() {
             self.continue_opening(opening, OPENED_IN_A_FRAME);
@@ -91,7 +91,7 @@ impl Model {
         true
     }
 
-    /// Returns the playback speed multiplier to use when the shop's traffic doesn't set the speed.
+    /// Returns the playback speed multiplier. It applies unless the shop (simulated background traffic) sets the speed.
     fn pace(&mut self) -> u64 {
         if let Some(pace) = self.rounds_pace() {
             return pace;
@@ -110,7 +110,7 @@ impl Model {
         }
     }
 
-    /// Jumps to the next event. Replaces `frame` under reduced motion.
+    /// Jumps to the next event. Playback calls this instead of `frame` when the user prefers reduced motion.
     pub(in crate::app) fn tick(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.continue_opening(opening, OPENED_IN_A_BEAT);
@@ -313,8 +313,7 @@ impl Model {
         self.time = stop.at;
     }
 
-    /// Simulates the run up to `time`, and moves the playhead there. A stored run needs this, because it ends at its
-    /// last command.
+    /// Simulates the run up to `time`, and shows that moment. A stored run needs this, because it ends at its last command.
     pub(in crate::app) fn run_on_to(&mut self, time: SimTime) {
         self.history.seek(self.history.edge());
         for _ in 0..JUMP_MAX {

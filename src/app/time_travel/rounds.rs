@@ -8,17 +8,18 @@ use crate::projection::news::{self, Topic};
 use crate::scene::StageView;
 use crate::time::SimDuration;
 
-/// The real time that a gossip round takes at the default playback speed while news spreads, in milliseconds. `WAITING_MS`
-/// is the time for a round in which no news spreads.
+/// The real milliseconds that a gossip round takes at the default playback speed, if news spreads in that round.
 const SPREADING_MS: u64 = 2_500;
+/// The real milliseconds that a gossip round takes at the default playback speed, if no news spreads in that round.
 const WAITING_MS: u64 = 500;
-/// The length of a round in the Gossip view while nodes that use net ticks have yet to notice a lost connection.
+/// The length of a round in the Gossip view while nodes have yet to notice a lost connection. It applies only to Riak's
+/// `net-tick` failure detector.
 const NET_TICK_ROUND: SimDuration = SimDuration::from_ms(2_500);
 
 impl Model {
-    /// Returns the playback speed multiplier for the Gossip view while news is spreading, or while nodes have yet to notice
-    /// that a peer is up or down. Returns `None` otherwise, and while a request or a broadcast is under way, so that those
-    /// play at the usual speed.
+    /// Returns the Gossip view's playback speed multiplier. It applies while news spreads, or while nodes have yet to
+    /// notice that a peer is up or down. Returns `None`, for the usual speed, at other times and during any request or
+    /// broadcast.
     pub(super) fn rounds_pace(&self) -> Option<u64> {
         if self.selection.view != StageView::Gossip {
             return None;
@@ -40,7 +41,7 @@ impl Model {
         Some((round.as_us() / (Speed::COMMON_US_A_SECOND * ms / 1_000)).max(1))
     }
 
-    /// Returns true while the Gossip view shows nodes that have yet to change their view of whether a peer is up.
+    /// Returns true while the Gossip view waits for nodes to change their minds about whether a peer is up.
     pub(super) fn is_deciding(&self) -> bool {
         self.selection.view == StageView::Gossip
             && matches!(Topic::of(&self.history), Topic::Failure(node)

@@ -11,7 +11,7 @@ use crate::sim::story::{Stop, commands_of_step};
 use std::rc::Rc;
 
 pub(in crate::app) enum Destination<'a> {
-    /// A replayed run to go to. It becomes a new branch.
+    /// Goes to a run that was just replayed. That run becomes a new branch.
     Replay {
         run: Box<History>,
         header: Rc<Header>,
@@ -89,8 +89,8 @@ impl Model {
         Some(())
     }
 
-    /// Selects the new edition's first key, if it differs from the previous first key, `before`, and the selected key no
-    /// longer exists. This can happen when a typed story uses a key of its own.
+    /// Selects the run's first key if an edit changed that key and the selected key no longer exists. `before` is the first
+    /// key before the edit. This can happen when typed steps use a key of their own.
     fn follow_first_key(&mut self, before: Option<Rc<str>>) {
         let world = self.history.edge_world();
         let is_gone = world.names().find_key(&self.selection.key).is_none();
@@ -105,8 +105,9 @@ impl Model {
         }
     }
 
-    /// Updates the header, the selection, the drafts and the caches after a switch to another edition of the story. That
-    /// edition may have a different cluster, and has its own numbers for requests and messages.
+    /// Updates the header, the selection, the drafts and the caches after a switch to another edition. Each edit of the
+    /// run's setup or steps makes an edition. It may have a different cluster, and it numbers its requests and messages
+    /// anew.
     fn enter_edition(&mut self) {
         if let Some(header) = self.editions.header(self.history.root()) {
             self.header = Rc::clone(header);

@@ -23,8 +23,8 @@ impl Model {
         true
     }
 
-    /// Plays through the idle part of a wait or an inserted step without animation, for at most `steps_max` simulation
-    /// steps. Returns true if it played any.
+    /// Skips the animation for the idle part of a wait or of an inserted step. Runs at most `steps_max` simulation steps,
+    /// and returns true if it ran any.
     pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
         let before = self.history.cursor();
         for _ in 0..steps_max {

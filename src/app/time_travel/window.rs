@@ -81,8 +81,8 @@ impl Model {
         self.cache.get_mut().times_of(&self.history, request)
     }
 
-    /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback, `moved_from` is the
-    /// playhead's previous time, and the timeline follows the playhead only if that time was in view.
+    /// Makes the timeline follow the playhead, a page at a time, once the playhead leaves the zoomed range. During
+    /// playback, `moved_from` is the playhead's previous time. The timeline then follows only if that time was in view.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
         if matches!(self.selection.window, TimeWindow::Whole | TimeWindow::Page(_)) {
             return;

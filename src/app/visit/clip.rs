@@ -10,22 +10,22 @@ use crate::sim::traffic::{Fate, Phase, Sample, request_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::iter::successors;
 
-/// Playback skips the wait between a put and its reload or loss if it's longer than this.
+/// The longest wait that playback doesn't skip, between a shopper's put and the reload or the put's loss.
 const GAP_MIN: SimDuration = SimDuration::from_ms(100);
-/// The most simulated time that playback shows of the events that lead up to a lost write.
+/// Limits how far before a lost write its playback starts, in simulated time.
 const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
-/// The most real time, in seconds, that playback spends on a wait in a shopper's visit, at the default speed.
+/// The most real time that playback spends on one wait while it follows a shopper. In seconds, at the default speed.
 const WAIT_SECONDS_MAX: u64 = 3;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Clip {
     pub fate: Fate,
     pub sample: Sample,
-    /// The first request that is shown. `first_event` is the trace event of its invocation.
+    /// The first request that the replay of a shopper shows. It was invoked at the trace event `first_event`.
     first: OpId,
     pub first_event: u32,
     pub start: SimTime,
-    /// The trace event at which the request of `sample` was invoked.
+    /// The trace event at which the example request, `sample`, was invoked.
     sample_event: u32,
     /// The start and the end of the wait that playback skips, if any.
     pub gap: Option<(SimTime, SimTime)>,
@@ -60,13 +60,13 @@ impl Clip {
         })
     }
 
-    /// Returns the request that the page should select at the cursor: the request of `sample` once it has been invoked, and
-    /// `first` until then.
+    /// Returns the request that the page should select at the cursor. That's `first` until the example request, `sample`,
+    /// has been invoked, and `sample` after that.
     pub fn request_at(self, history: &History) -> OpId {
         if history.world().trace_length() > self.sample_event { self.sample.op } else { self.first }
     }
 
-    /// Returns the time of the next event that matters to the shopper's visit, so that playback doesn't hurry past it. If
+    /// Returns the time of the next event that matters to the watched shopper, so that playback doesn't hurry past it. If
     /// there is none, returns the time when the request ended.
     pub fn next_at(self, history: &History) -> SimTime {
         let mut future = history.whole_trace()[history.trace().len()..].iter();
@@ -84,7 +84,7 @@ impl Clip {
         WAITING.max(length.as_us() / (WAIT_SECONDS_MAX * Speed::COMMON_US_A_SECOND))
     }
 
-    /// Returns true if no message that matters to the shopper's visit is in flight. If the visit's put failed, only that
+    /// Returns true if no message that matters to the watched shopper is in flight. If the shopper's put failed, only that
     /// put's messages matter.
     pub fn is_waiting(self, history: &History) -> bool {
         !history.world().flights().any(|flight| {
@@ -97,8 +97,8 @@ impl Clip {
     }
 }
 
-/// Returns the start time of the chain of causes behind the last event at or before `end`. It follows the causes back for
-/// at most `LEAD_MAX`.
+/// Returns the time at which the lead-up to `end` begins. Takes the last event at or before `end`, and follows its causes
+/// back for at most `LEAD_MAX`.
 fn lead_up(events: &[TraceEvent], end: SimTime) -> SimTime {
     let last = events.iter().rfind(|event| event.at <= end);
     let chain = successors(last, |event| find(events, event.cause?));

@@ -6,7 +6,7 @@ use crate::sort::Sorted;
 use std::cmp::Reverse;
 
 /// Shrinks `clash` to a few requests that still violate `model`, and returns their indexes. If the budget of `steps` runs
-/// out, more requests remain than needed. Every write that a remaining read may have seen stays too, or else any history
+/// out, more requests remain than needed. A write always stays if a remaining read may have seen it. Otherwise any history
 /// would shrink to one read of an unwritten value.
 pub(super) fn shrink(
     requests: &[Request],

@@ -20,16 +20,16 @@ pub(crate) enum Link {
 pub(crate) enum Conflict {
     /// No write explains what this request found.
     Unwritten(usize),
-    /// A read missed `write` and returned an older value. The `links` lead from the write to the read, each with the
-    /// request that it reaches.
+    /// A read missed `write` and returned an older value. `links` is the chain of ordering constraints from the write to
+    /// the read. Each comes with the request that it leads to.
     Missed {
         write: usize,
         links: Vec<(Link, usize)>,
-        /// Set if the returned value is older than `write` because the client of `write` had read that value. Holds `[the
-        /// write of the older value, the read that saw it]`.
+        /// Set if the client of `write` had read the returned value, which proves that value older than `write`. Holds
+        /// `[the write of the older value, the read that saw it]`.
         cause: Option<[usize; 2]>,
     },
-    /// A read has to come before the only write of its value.
+    /// A read is ordered before the only write that could have supplied its value.
     Early {
         read: usize,
         write: usize,
@@ -94,8 +94,8 @@ impl Clash<'_> {
         }
     }
 
-    /// Returns the shortest chain of links that puts `from` before `to`. Each link comes with the request that it
-    /// reaches.
+    /// Returns the shortest chain of ordering constraints (`Link`s) that puts `from` before `to`. Each comes with the
+    /// request that it leads to.
     fn path(&self, from: usize, to: usize) -> Option<Vec<(Link, usize)>> {
         let (mut open, mut reached) = (VecDeque::from([(from, Vec::new())]), vec![from]);
         while let Some((at, links)) = open.pop_front() {

@@ -40,7 +40,7 @@ pub(crate) struct TypedHistory {
     pub assumptions: Vec<Assumption>,
 }
 
-/// What the parser assumed to assign requests to clients, where the text could be read in another way.
+/// A guess that the parser made about which client a request belongs to, because the text was ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Assumption {
     NamesOverNumbers,
@@ -103,8 +103,8 @@ fn settle(draft: &Draft<'_>) -> Result<TypedHistory, NotationError> {
     Ok(history)
 }
 
-/// Fails if the whole history shows that a part was probably misread: a client's name that resembles a request, or a
-/// read's value that really reports a failure.
+/// Fails if the parser has probably misread part of the history. It looks for a client's name that resembles a request, and
+/// for a read's value that really reports a failure. Both checks need the whole history.
 fn refuse_doubts(draft: &Draft<'_>, history: &TypedHistory) -> Result<(), NotationError> {
     for place in &draft.bare_names {
         if name::resembles_request(place.found, &history.keys) {

@@ -101,8 +101,8 @@ struct Search<'a> {
     /// For each request, the writes that it could see.
     sources: Vec<RequestSet>,
     budget: &'a mut Budget,
-    /// The search states already tried. A state is the required requests that were still unordered, and the value of each
-    /// of the store's keys. It maps to every full set of unordered requests, required or not, that was tried in that state.
+    /// The search states already tried. Each key holds the required requests that were still unordered, and the store's
+    /// values. Each value lists the full sets of unordered requests, required or not, that were tried in that state.
     tried: BTreeMap<(RequestSet, Vec<usize>), Vec<RequestSet>>,
 }
 

@@ -32,11 +32,13 @@ pub(crate) enum Unfit {
 pub(crate) struct RunHistory {
     /// The requests' records, in the order in which they began. If there are too many, only the last ones are kept.
     pub ops: Vec<OpRecord>,
-    /// The checkers' form of each record in `ops`. A request that had no effect or result becomes an unanswered read.
+    /// Each record in `ops`, converted for the consistency checkers. A request that had no effect or result becomes an
+    /// unanswered read.
     pub requests: Vec<Request>,
     pub rungs: Result<[Rung; 4], Unfit>,
-    /// The first violation of read your writes (index 0) and of monotonic reads (index 1), if any. Each is a pair of
-    /// request indexes: the earlier request and the read. `None` if the guarantees don't apply.
+    /// The first violation of each session guarantee, if any: read your writes at index 0, and monotonic reads at index 1.
+    /// A violation holds two request indexes: the earlier request and the read. The whole field is `None` if the guarantees
+    /// don't apply.
     pub sessions: Option<[Option<[usize; 2]>; 2]>,
     /// Whether only one key's requests were judged, because the models don't apply to the whole run.
     pub is_narrowed: bool,
@@ -50,8 +52,8 @@ struct Keys<'a> {
 }
 
 impl RunHistory {
-    /// Judges the requests for all keys that `is_meant` accepts as one history. If the consistency models don't apply to
-    /// that history, judges only the requests for the key `fallback`.
+    /// Builds one history from the requests for every key that `is_meant` accepts, and checks its consistency. If the
+    /// consistency models don't apply to that history, checks only the requests for the key `fallback`.
     pub fn of(
         history: &History,
         is_meant: &dyn Fn(KeyId) -> bool,
@@ -137,8 +139,8 @@ impl<'a> Keys<'a> {
         found.into_iter().find(|it| it.1).map(|it| it.0)
     }
 
-    /// Converts a ledger's record into a request, with its values as numbers. `values` has the values numbered so far,
-    /// with `None` for "no value".
+    /// Converts an operation's record into a request for the checker, replacing each value with a number. `values` lists
+    /// the values that already have numbers, with `None` for "no value".
     fn request(&self, op: &OpRecord, values: &mut Vec<Option<Value>>) -> Request {
         let mut number = |value: Option<&Value>| {
             let value = value.and_then(Value::living);

@@ -17,7 +17,7 @@ use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
-/// How many recent reads, and how many recent writes, an excerpt includes at first.
+/// The initial size of an excerpt: this many recent reads, and as many recent writes.
 const RECENT: usize = 12;
 /// The most writes in an excerpt. A read that needs more writes than this is only checked for staleness.
 const WRITES_MAX: usize = 64;
@@ -103,7 +103,7 @@ impl Excerpt<'_> {
         Some(Finding::BackwardRead { earlier: OpId(found.earlier.0) })
     }
 
-    /// Returns true if a deleted value really came back after it had been gone. Otherwise the read only reached a
+    /// Returns true if a deleted value was gone and then really came back. False means that the read merely reached a
     /// replica that hadn't seen the delete yet.
     fn is_back(&self, found: &ResurrectedDelete) -> bool {
         let (read, delete) = (self.ledger.get(self.read), self.ledger.get(OpId(found.delete.0)));
@@ -143,8 +143,8 @@ impl Excerpt<'_> {
         (ops.len() > 1).then_some(Finding::ImpossibleOrder(ops))
     }
 
-    /// Removes each request for which `is_optional` is true, but only if the read being checked still violates
-    /// linearizability after the removal.
+    /// Removes optional requests one by one, as long as the checked read still violates linearizability. `is_optional` says
+    /// which requests may go.
     fn shrink(&mut self, is_optional: impl Fn(&OpRecord) -> bool) {
         for index in (0..self.ops.len()).rev() {
             let op = self.ops.remove(index);

@@ -25,8 +25,8 @@ pub(crate) struct Verdicts {
     checked: BTreeMap<OpId, Option<Finding>>,
 }
 
-/// Returns true if the checkers can judge the key's requests. They can't for a shop's cart: they need all of its requests,
-/// and the ledger keeps only a few.
+/// Returns true if the consistency checkers can judge the key's requests. They can't for a simulated shopper's cart. They
+/// need all of a key's requests, and the ledger keeps only a few of those.
 fn can_judge(world: &World, key: KeyId) -> bool {
     world.shop().is_none_or(|shop| !shop.has_key(key))
 }

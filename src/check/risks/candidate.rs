@@ -14,17 +14,17 @@ use crate::sim::story::{Pace, Story};
 use crate::sim::trace::TraceKind;
 use crate::time::SimDuration;
 
-/// The delays to try, from the mildest. The first is still below a replica's usual time-out.
+/// The network link delays to try, shortest first. The first is still below a replica's usual time-out.
 const DELAYS_MS: [u64; 7] = [50, 100, 200, 500, 1_000, 2_000, 5_000];
-/// The delay of slow links in a run that tries to cause a risk which the settings should rule out. It's long enough for a
-/// get to overtake a put's copy.
+/// The delay of slow links when a run tries to provoke an anomaly that the settings should rule out. It's long enough for a
+/// get to overtake a put's replication.
 const ATTEMPT_DELAY: SimDuration = SimDuration::from_ms(100);
 
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub fault: Fault,
     pub cause: Cause,
-    /// How many nodes the candidate takes down, or how many disks it loses.
+    /// How many nodes this trial run takes down, or how many disks it loses.
     pub count: Option<usize>,
     steps: Vec<(Command, Pace)>,
     /// The only nodes that should know the first put, until the first `secret_for` requests have ended.
@@ -33,8 +33,8 @@ pub(super) struct Candidate {
     /// Whether only writes are slowed. Answers and repairs then stay fast, so that the requests still succeed.
     slows_only_writes: bool,
     slow_links: Vec<SlowLink>,
-    /// The delay of the slow links. `None` means eight times the request time-out, which is longer than the candidate's
-    /// whole run.
+    /// The delay of the slow network links. `None` means eight times the request time-out, which outlasts the whole trial
+    /// run.
     delay: Option<SimDuration>,
 }
 
@@ -48,7 +48,8 @@ pub(super) struct SlowLink {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Simplification {
     Drop(SlowLink),
-    /// Slows all messages on a link instead of only some kinds, so that the story needs only one step for that link.
+    /// Slows all messages on a network link instead of only some kinds. The link then takes only one step in the Steps
+    /// list.
     Widen([Endpoint; 2]),
     Shorten(SimDuration),
 }
@@ -85,8 +86,8 @@ impl Candidate {
         if nodes.is_empty() { self } else { self.then(Command::Kill(by_number(nodes.to_vec()))) }
     }
 
-    /// Returns the candidate with a constraint: only the nodes in `insiders` may learn of the first put, until all the
-    /// requests added so far have ended.
+    /// Returns these steps with a constraint added: only the nodes in `insiders` may learn of the first put. It holds until
+    /// all the requests added so far have ended.
     pub fn kept_among(self, insiders: &[NodeId]) -> Self {
         let secret_for = self.steps.iter().filter(|it| it.0.request().is_some()).count();
         Self { insiders: insiders.to_vec(), secret_for, ..self }
@@ -100,7 +101,7 @@ impl Candidate {
         Self { slows_only_writes: true, delay: Some(ATTEMPT_DELAY), ..self }
     }
 
-    /// Returns the candidate as a story, in which the links turn slow just before the first request.
+    /// Converts these trial steps to a playable `Story`. The slow network links are set up just before the first request.
     pub fn story(&self, roles: &Roles) -> Story {
         let timeout = roles.policy().request_timeout;
         let delay = self.delay.unwrap_or(SimDuration::from_us(8 * timeout.as_us()));
@@ -114,9 +115,8 @@ impl Candidate {
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
     }
 
-    /// Returns true if `run` played out as the candidate intends. Returns false if a put that should still be waiting has
-    /// ended, or if a slowed message has arrived. A slowed message that arrived during the last request would wrongly seem
-    /// to affect the result.
+    /// Returns true if `run` played out as planned. Returns false if a put has ended that should still be waiting, or if a
+    /// slowed message has arrived. Arriving during the last request, that message would wrongly seem to affect the result.
     pub fn is_faithful(&self, run: &History, ledger: &Ledger) -> bool {
         let (Some(first), Some(last)) = (ledger.iter().next(), ledger.iter().next_back()) else {
             return false;
@@ -132,8 +132,8 @@ impl Candidate {
         !ends_early && !run.trace().iter().any(|it| is_slow_arrival(&it.kind))
     }
 
-    /// Slows each link over which, in `run`, the first put reached a node that isn't in `insiders`. Returns true if any
-    /// such link wasn't slow already.
+    /// Slows the network links that leaked the first put in `run`, by carrying it to a node outside `insiders`. Returns
+    /// true if any of them wasn't slow already.
     pub fn stop_leaks(&mut self, run: &History, ledger: &Ledger) -> bool {
         let known = self.slow_links.len();
         let Some(last) = self.secret_for.checked_sub(1).and_then(|at| ledger.iter().nth(at)) else {
@@ -182,7 +182,7 @@ impl Candidate {
         all
     }
 
-    /// Returns a copy of the candidate with the change made, or `None` if the change doesn't apply anymore.
+    /// Returns a copy of this trial run with the change made, or `None` if the change no longer applies.
     pub fn simplified(&self, change: Simplification) -> Option<Self> {
         let mut candidate = self.clone();
         let links = &mut candidate.slow_links;

@@ -21,7 +21,7 @@ pub(super) fn of(risk: Risk, roles: &Roles) -> Vec<Candidate> {
     }
 }
 
-/// Builds the candidate runs in which a request may fail: first with all nodes up, and then with `count` nodes down.
+/// Builds the runs that may demonstrate a failing request: first with all nodes up, and then with `count` nodes down.
 fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Candidate> {
     let policy = roles.policy();
     let (level, cause) = match risk {
@@ -61,7 +61,7 @@ fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Builds a candidate run in which two clients put the same cart, and the second hasn't seen the first one's put.
+/// Builds a run that may demonstrate a risk: two clients put the same cart, and the second hasn't seen the first one's put.
 fn two_writers(roles: &Roles) -> Option<Candidate> {
     let (policy, replicas) = (roles.policy(), roles.cart_replicas());
     let cause = match policy.versioning {

@@ -14,7 +14,7 @@ pub(crate) struct Margins {
     pub puts: usize,
     /// How many nodes can be down while a get still succeeds.
     pub gets: usize,
-    /// The fewest disks that hold a saved put.
+    /// The minimum number of disks that hold an acknowledged put.
     pub disks: usize,
     /// How many racks and data centers can fail, as `[for puts, for gets]`.
     pub outages: [Outages; 2],

@@ -8,19 +8,18 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::level::Level;
 
-/// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
+/// How many whole racks or data centers can fail, in the worst case, while one kind of request still succeeds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Outages {
     /// How many racks can fail. `None` unless a data center has several racks.
     pub racks: Option<usize>,
-    /// How many data centers can fail, or `None` unless there are several. A failed data center's own clients fail with
-    /// it.
+    /// How many data centers can fail, or `None` if there aren't several. A failed data center's own clients fail with it.
     pub data_centers: Option<usize>,
-    /// Whether the consistency level needs more replicas than the cluster has nodes to hold them.
+    /// Whether the cluster has too few nodes for the number of replicas that the consistency level needs.
     pub lacks_nodes: bool,
 }
 
-/// Returns how many racks or data centers can fail, the largest first, without losing more than `spare` replicas.
+/// Returns how many racks or data centers can fail before more than `spare` replicas are lost. The largest fail first.
 /// `places` has the number of replicas in each.
 fn affordable(mut places: Vec<usize>, mut spare: usize) -> usize {
     let mut count = 0;

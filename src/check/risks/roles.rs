@@ -11,8 +11,7 @@ use crate::sim::setup::Setup;
 use crate::sim::world::World;
 
 pub(crate) const NUMBER_KEY: &str = "x";
-/// The key used by the candidate runs that have two writers. It holds a cart, because only a cart shows what one writer has
-/// lost.
+/// The key for the example runs that have two writers. It holds a cart, because only a cart shows what one writer has lost.
 pub(crate) const CART_KEY: &str = "cart:42";
 
 #[derive(Debug)]
@@ -82,8 +81,8 @@ impl Roles {
         policy.quorum.centers.ids().map(starting_in).collect()
     }
 
-    /// Returns each order from `replica_orders`, paired with how many replicas at the front of that order are enough to
-    /// save a put.
+    /// Returns (order, count) for each order from `replica_orders`. A put succeeds once the first `count` replicas of that
+    /// order store it.
     pub fn write_orders(&self) -> Vec<(Vec<NodeId>, usize)> {
         let quorum = self.policy().quorum;
         let all = self.first.cluster().data_centers.as_ref();

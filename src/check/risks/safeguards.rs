@@ -24,8 +24,8 @@ pub(crate) enum Safeguard {
     NoGetSucceeds,
 }
 
-/// Returns the reason why a get finds every saved put, or `None` if it may miss one. Assumes that all clocks are right and
-/// that nobody promotes a follower.
+/// Returns the reason why a get is sure to find every acknowledged put, or `None` if it may miss one. Assumes that all
+/// clocks are right and that nobody promotes a follower.
 pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safeguard> {
     let quorum = policy.quorum;
     let n = usize::from(quorum.n).min(members);

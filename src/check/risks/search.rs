@@ -13,7 +13,7 @@ use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::story::Story;
 
-/// Setting a run up costs about as much as this many steps of the simulator for each node.
+/// The cost of setting up one node of a run, in simulator steps. It's an estimate.
 const STEPS_PER_NODE: usize = 8;
 
 #[derive(Debug)]
@@ -24,12 +24,13 @@ pub(super) struct Search {
     candidates: Vec<Candidate>,
     convicted: Option<Candidate>,
     simplifications: Vec<Simplification>,
-    /// The last candidate whose run didn't show the risk.
+    /// The last run that the search tried without finding the risk.
     acquitted: Option<Candidate>,
 }
 
 impl Search {
-    /// Prepares the search for one risk. If a safeguard rules the risk out, only the likeliest candidate is played.
+    /// Prepares the search for a run that shows `risk`. If a safeguard rules the risk out, the search plays only the
+    /// likeliest run.
     pub fn new(risk: Risk, roles: &Roles) -> Self {
         let safeguard = Safeguard::against(risk, roles);
         let mut candidates = candidates::of(risk, roles);
@@ -86,8 +87,8 @@ impl Search {
     }
 }
 
-/// Returns a candidate's story for display. If its last step is a request, it stops at the reply, because later repairs
-/// would crowd the picture.
+/// Returns the setup and steps of `candidate`, for display. If the last step is a request, the run stops at its reply,
+/// because later repairs would crowd the picture.
 fn shown(candidate: &Candidate, roles: &Roles) -> Story {
     let story = candidate.story(roles);
     if candidate.ends_with_request() { story.until_last_reply() } else { story }

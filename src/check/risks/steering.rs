@@ -9,8 +9,8 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::story::Pace;
 use crate::time::SimDuration;
 
-/// Returns the replicas whose answers to `get` must be slowed down. `insiders` are the nodes that have the put. If the
-/// get's `via` node is an insider, the get must hear from an insider. Otherwise it must hear from no insider.
+/// Returns the replicas whose answers to `get` must be delayed. `insiders` are the nodes that have the put. If the get's
+/// `via` node is an insider, the delays force an insider into the quorum. Otherwise they keep all insiders out of it.
 fn unheard(get: &Invocation, insiders: &[NodeId], roles: &Roles) -> Vec<NodeId> {
     let (inside, outside): (Vec<NodeId>, _) =
         roles.replicas().iter().partition(|it| insiders.contains(it));

@@ -33,7 +33,8 @@ pub(in crate::check) fn stale_reads(history: &KeyHistory, order: VersionOrder) -
     table.reads.iter().filter_map(judge).collect()
 }
 
-/// Guesses from a reply's values which writes it returned. Every write that is consistent with those values counts.
+/// Guesses which writes a read returned, from the values in its reply. Includes every write that is consistent with those
+/// values.
 fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Returned<usize> {
     let is_undone = |delete: usize| {
         let mut values = read.values.iter();
@@ -46,9 +47,9 @@ fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Retu
     }
 }
 
-/// Returns true if the key keeps siblings, and the read returned or replaced every acknowledged write in
-/// `Ledger::frontier`. Those writes replace all of the key's other writes, so the read isn't stale and [`missed_write`]
-/// would find nothing.
+/// Returns true if a quick check proves that the read isn't stale, so that [`missed_write`] would find nothing. The key
+/// must keep siblings, and the read must have returned or replaced every acknowledged write in `Ledger::frontier`. Those
+/// writes replace all of the key's other writes.
 pub(super) fn shows_frontier(ledger: &Ledger, read: &OpRecord) -> bool {
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
     let is_returned = |write: &OpRecord| versions.iter().any(|it| it.origin == write.op);

@@ -10,30 +10,30 @@ use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The fewest visits in a replay. If the run has fewer, the replay continues until it has this many.
+/// The minimum number of shoppers' visits in a replay. If the run has fewer, the replay continues until it has this many.
 pub(super) const VISITS_LEAST: u32 = 1_000;
-/// How many visits a trial gets while the last data center is down. Few are needed, because they nearly always all end the
-/// same way.
+/// How many shoppers' visits to replay with the last data center down. Few are needed, because they nearly always all end
+/// the same way.
 pub(crate) const OUTAGE_VISITS: u32 = 200;
-/// The most visits that count. A longer run counts only its latest, in whole seconds. This and `SECONDS_MOST` bound the
-/// work.
+/// The maximum number of shoppers' visits that a comparison counts. A longer run counts only its latest visits, in whole
+/// seconds. This and `SECONDS_MOST` bound the work.
 const VISITS_MOST: u32 = 5_000;
 const SECONDS_MOST: u64 = 600;
 
-/// What all the replays of a settings comparison share: the part of the run to replay, and which of the shop's visits
-/// count.
+/// The input shared by all replays in a comparison of settings. It says which part of the run to replay, and which
+/// shoppers' visits count.
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub settings: Vec<Setting>,
-    /// The second of the run at which the replays begin. Visits are counted from then on.
+    /// The second of the run at which the replays begin. Shoppers' visits are counted from then on.
     pub first_second: u64,
-    /// How many of the run's visits count: those from `first_second` on.
+    /// The number of shoppers' visits that count in the comparison: the run's visits from `first_second` on.
     pub own_visits: u32,
-    /// How many of the run's visits came before `first_second`.
+    /// The number of shoppers' visits before `first_second`.
     pub earlier_visits: u32,
     /// The world just before `first_second`, where the replays begin.
     pub(super) start: Rc<World>,
-    /// The world at the run's latest moment, wherever the playhead is. A link to the run also goes that far.
+    /// The world at the run's latest moment, wherever the playhead is. A shared URL of the run also ends at that moment.
     pub end: Rc<World>,
     pub(super) commands: Vec<Logged>,
 }
@@ -83,7 +83,7 @@ impl Plan {
         self.start.names().several_centers()
     }
 
-    /// Returns the number of visits that are replayed under each of the compared settings.
+    /// Returns how many shoppers' visits are replayed under each of the compared settings.
     pub fn visits(&self) -> u32 {
         self.own_visits.max(VISITS_LEAST)
     }
@@ -122,8 +122,8 @@ impl Plan {
             || self.commands.iter().any(|logged| matches!(*logged.command, Command::Link(_)))
     }
 
-    /// Returns true if the network conditions differ from the run's final ones at some time during the visits that are
-    /// counted.
+    /// Returns true if the network conditions change while the counted shoppers' visits run. That is, at some time they
+    /// differ from the run's final conditions.
     pub fn changes_network(&self) -> bool {
         self.changes_under_traffic(|command| matches!(command, Command::Network(_)))
     }

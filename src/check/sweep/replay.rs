@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// How many gossip rounds a trial waits for an outage to be noticed. The accrual detector needs at most 37.
+/// How many gossip rounds a replay waits for the nodes to notice an outage. The accrual detector needs at most 37.
 const DETECTION_ROUNDS: u64 = 40;
 
 /// The most simulation steps that a replay takes before it stops. For scale, 5,000 visits at N = 16 need about 600,000.
@@ -25,9 +25,9 @@ enum Stage {
     Run,
     /// The replay waits until this time, by which the nodes have noticed an outage.
     Detects(SimTime),
-    /// The replay keeps the shop open until it has had enough visits.
+    /// The replay keeps shoppers coming until it has had enough visits.
     MoreVisits,
-    /// The shop is closed, and the replay lets the visits under way finish.
+    /// No new shoppers arrive, and the replay lets the current ones finish.
     Closed,
 }
 
@@ -35,7 +35,7 @@ enum Stage {
 pub(super) struct Replay {
     setting: Setting,
     stage: Stage,
-    /// The shop stays open until this time, and until it has had this many visits.
+    /// When the shoppers' traffic may stop: the earliest time, and the least number of visits. Both must be reached.
     until: (SimTime, u32),
     world: World,
     trace: Trace,
@@ -60,9 +60,9 @@ impl Replay {
         replay
     }
 
-    /// Starts an extra test of the replay's R and W, under the run's final rules and network. If `is_outage` is true, the
-    /// last data center crashes, and the shop waits until the nodes notice. If it's false, shoppers reload their carts
-    /// through the last data center.
+    /// Starts an extra test of the replay's R and W, under the run's final rules and network. With `is_outage`, the last
+    /// data center crashes, and traffic waits until the nodes notice. Without it, shoppers read their carts back through
+    /// the last data center.
     fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
         let now = self.world.now();
         self.stage = Stage::MoreVisits;
@@ -107,7 +107,7 @@ impl Replay {
         true
     }
 
-    /// Returns how many visits have begun, not counting the plan's `earlier_visits`.
+    /// Returns how many shoppers have begun a visit, not counting the plan's `earlier_visits`.
     pub fn visits(&self, plan: &Plan) -> u32 {
         self.world.shop().map_or(0, Shop::begun) - plan.earlier_visits
     }

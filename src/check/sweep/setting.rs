@@ -4,7 +4,7 @@ use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::limits::REPLICAS_MAX;
 
-/// Up to this N, the table compares every value of R and W. A larger table would be slow and hard to read.
+/// Up to this N, the comparison table includes every value of R and W. A larger table would be slow and hard to read.
 const EVERY_NUMBER_UP_TO: u8 = 5;
 /// The largest W to compare under a single leader, which rarely waits for more than two followers.
 const SEMI_SYNC_UP_TO: u8 = 3;
@@ -27,8 +27,8 @@ impl Setting {
         Self { r: plain(quorum.r), w: plain(quorum.w) }
     }
 
-    /// Lists the usual pairs of levels for several data centers, and then the pair that `quorum` has, if it's a
-    /// different one.
+    /// Lists the usual pairs of R and W levels for a cluster with several data centers. The pair in `quorum` comes last,
+    /// unless it's one of them.
     pub(super) fn levels(quorum: Quorum) -> Vec<Self> {
         use Level::{EachQuorum, LocalOne, LocalQuorum};
         let mut all =
@@ -62,8 +62,8 @@ impl Setting {
         all
     }
 
-    /// Sets the policy's R and W, but not above N. If a named level already gives that number, it's kept, so that it
-    /// still scales with N.
+    /// Sets the policy's R and W, capped at N except under a single leader. A named level that already gives the right
+    /// number is kept, so that it still scales with N.
     pub fn apply_to(self, policy: &mut Policy) {
         let (before, quorum) = (Self::of(policy.quorum), &mut policy.quorum);
         // A single leader's N follows its members, and it may wait for more of them than are left.

@@ -51,8 +51,8 @@ fn own_tally(history: &History, first_second: u64) -> Tally {
     Tally::from(&Totals::of(seconds.iter().filter(|second| second.number >= first_second)))
 }
 
-/// Plays 1,000 visits, during which a node crashes and has its disk restored. The policy starts as `first`, and changes to
-/// `later` halfway through.
+/// Plays 1,000 shoppers' visits, during which a node crashes and has its disk restored. The policy starts as `first`, and
+/// changes to `later` halfway through.
 fn bad_day(first: Policy, later: Policy, drops_a_message: bool) -> History {
     let mut history = cluster(first);
     act(&mut history, 1_000, Command::Traffic(Some(SHOP)));

@@ -11,7 +11,7 @@ use crate::sim::setup::Network;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A command, or the value of one setting.
+/// A command, or the value of one setting, that an explanation may name as a cause.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Action {
     /// The action's trace event, or 0 for a setting that the run started with.
@@ -20,8 +20,8 @@ pub(crate) struct Action {
     /// The nodes or clients at which the explanation shows the action. Never empty.
     pub places: Vec<Endpoint>,
     pub kind: ActionKind,
-    /// The nodes that didn't answer this action's request, each as (coordinator, silent node). Empty unless the request
-    /// that is being explained was refused.
+    /// The nodes that didn't answer this action's request, each as (coordinator, silent node). Filled only when explaining
+    /// a refused request.
     pub silences: Vec<(NodeId, NodeId)>,
 }
 
@@ -32,12 +32,13 @@ pub(crate) enum ActionKind {
     Setting(Adjustment),
 }
 
-/// The actions that a fork takes back: it leaves out their commands, and restores the settings that they changed.
+/// The actions to take back in a fork (a replay with one change). The fork leaves out their commands, and restores the
+/// settings that they changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Undo {
     pub actions: Vec<Rc<Action>>,
-    /// Whether the fork repeats the original run's random draws. Repeating them takes extra commands, so it's off for a
-    /// fork that the user watches.
+    /// Whether the fork (a replay with one change) repeats the original run's random draws. Repeating them takes extra
+    /// commands, so it's off if the user watches the fork.
     pub keeps_draws: bool,
 }
 
@@ -58,13 +59,14 @@ impl Undo {
         self.actions.iter().filter_map(|action| action.adjustment())
     }
 
-    /// Returns true if this change only takes back the setting of `knob`.
+    /// Returns true if this undoes only a change to the setting `knob`.
     pub fn is_only(&self, knob: Knob) -> bool {
         self.actions.len() == 1
             && self.adjustments().any(|it| it.parameter == Parameter::Knob(knob))
     }
 
-    /// Returns the fork's version of the command at `event`, or `None` to leave it out.
+    /// Returns the command at `event` as it should be in the replay that undoes these actions. Returns `None` to leave it
+    /// out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let Command::Set(policy) = &mut command {
             let lasting = self.adjustments().filter(|it| it.events.contains(&event));
@@ -87,8 +89,8 @@ impl Action {
         self.scripted().map_or(Role::Setting, |it| Role::of(&it.command))
     }
 
-    /// Returns true if the explanation should offer a what-if that replays the run without this action. Changes to R, W or
-    /// the versioning get none, because other what-ifs cover them.
+    /// Returns true if the explanation should offer to replay the run without this action. Returns false for changes to R,
+    /// W or the versioning, because other suggested replays cover them.
     pub(super) fn needs_what_if(&self) -> bool {
         let parameter = self.adjustment().map(|it| it.parameter);
         self.role() < Role::Work
@@ -101,7 +103,7 @@ impl Action {
             )
     }
 
-    /// Returns true if this action ended the fault that a step is about.
+    /// Returns true if this action ended the fault behind a `step` of an explanation.
     pub(super) fn ends(&self, step: &Step) -> bool {
         let Some(scripted) = self.scripted().filter(|_| self.event > step.event) else {
             return false;
@@ -128,8 +130,8 @@ impl Action {
         }
     }
 
-    /// Returns true if this action began the fault that an explanation's `step` is about. Either it caused the step's
-    /// message to be dropped, late, held or never sent, or it's the crash before the step's restore.
+    /// Returns true if this action began the fault behind a `step` of an explanation. The action may have dropped, delayed,
+    /// held or prevented the step's message. It may also be the crash before a step that restores a node.
     pub(super) fn begins(&self, step: &Step) -> bool {
         let Some(scripted) = self.scripted().filter(|_| self.event < step.event) else {
             return false;
@@ -164,8 +166,8 @@ impl Action {
         self.places.iter().any(|place| step.places.contains(place))
     }
 
-    /// Returns true if the explanation's step for `fact` already names this action. `tests` are the changes that a fork
-    /// could make to prevent that step.
+    /// Returns true if the explanation's step for `fact` already names this action. `tests` are the changes that could
+    /// prevent that step in a replay.
     pub(super) fn is_told_by(&self, fact: &Fact, event: u32, tests: &[Change]) -> bool {
         let scripted = match &self.kind {
             ActionKind::Command(scripted, _) => scripted,
@@ -193,8 +195,8 @@ impl Action {
     }
 }
 
-/// What an action is for. The order of the variants is a priority: when an explanation gives actions steps of their own, it
-/// takes those with an earlier variant first.
+/// What an action is for. The variants are in order of priority: an explanation first gives steps to the actions with an
+/// earlier variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
     Fault,

@@ -9,13 +9,13 @@ use crate::sim::history::History;
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The commands that a fork skips or reroutes, because they depended on something that it changed. Each is named by its
-/// trace event.
+/// The commands to skip or reroute in a fork (a replay with one change), because they depended on what was changed. Each is
+/// identified by its trace event.
 #[derive(Debug, Default)]
 pub(super) struct Aftermath {
     skipped: BTreeSet<u32>,
-    /// Maps the trace event of each request that was meant for the leader to the node that leads in the fork. With `None`,
-    /// the client finds the leader itself.
+    /// Redirects requests to the node that leads in the fork (a replay with one change). Each key is the trace event of a
+    /// request meant for the leader. If the value is `None`, the client finds the leader itself.
     detours: BTreeMap<u32, Option<NodeId>>,
 }
 
@@ -49,8 +49,9 @@ impl Aftermath {
         aftermath
     }
 
-    /// Handles a `script` whose first command promotes a node other than the fork's leader. Requests that name the promoted
-    /// node as their coordinator are rerouted to the fork's leader, until the next promotion.
+    /// Reroutes requests in a fork (a replay with one change) whose leader differs from the original run's. It applies if
+    /// the first command of `script` promotes some other node. Until the next promotion, requests to that node go to the
+    /// fork's leader.
     fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
         let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
             return;
@@ -101,12 +102,14 @@ impl Aftermath {
         }
     }
 
-    /// Returns true if the request at `event` goes to the fork's leader instead of the node that it named.
+    /// Returns true if the fork (a replay with one change) sends the request at `event` to its own leader, not to the
+    /// original node.
     pub fn has_detour(&self, event: u32) -> bool {
         self.detours.contains_key(&event)
     }
 
-    /// Returns the fork's version of the command at `event`, or `None` to leave it out.
+    /// Returns the command at `event` as it should be in the fork (a replay with one change). Returns `None` to leave it
+    /// out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let (Command::Invoke(request), Some(leader)) = (&mut command, self.detours.get(&event)) {
             request.via = *leader;
@@ -118,8 +121,8 @@ impl Aftermath {
     }
 }
 
-/// Clears a read's list of replicas to contact if the fork's N, R or ring makes that list invalid. The read may then ask
-/// any replicas.
+/// Clears a read's list of replicas to contact if that list is invalid in the fork (a replay with one change). A different
+/// N, R or ring can make it invalid. The read may then ask any replicas.
 pub(super) fn fit_contact(read: &mut Invocation, world: &World) {
     let ClientOp::Get { contact, .. } = &mut read.operation else { return };
     let (cluster, key) = (world.cluster(), world.names().key_or_unused(&read.key));

@@ -15,8 +15,8 @@ use crate::time::SimDuration;
 const TRIED_MAX: usize = 8;
 /// The most alternatives that are shown. More wouldn't fit on a projector.
 const LISTED_MAX: usize = 4;
-/// About how many times anti-entropy runs in a fork. It runs more often if faults leave only a short quiet time at the
-/// run's end.
+/// Roughly how many anti-entropy rounds run in a what-if replay. There are more if faults leave only a short quiet time at
+/// the run's end.
 const ROUNDS: u64 = 20;
 const ROUNDS_MAX: u64 = 200;
 /// The anti-entropy intervals to try in a long run, in seconds. They're round lengths of time, so that their labels are
@@ -29,7 +29,8 @@ pub(super) struct Suggestion {
     pub change: Change,
     pub listing: Listing,
     pub needs_luck: bool,
-    /// Whether `change` alters the rule that prevented what the user expected.
+    /// Whether `change` fixes the rule that got in the way, such as by switching on anti-entropy. That rule prevented the
+    /// result that the user expected.
     is_cure: bool,
 }
 
@@ -60,13 +61,15 @@ impl Suggestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listing {
     IfItDiffers,
-    /// Show the change if its fork gives a different answer, or takes more or less time, as a different quorum may.
+    /// Show the change if a replay with it gives a different answer or takes a different time. A different quorum, for
+    /// example, may only change the time.
     IfItDiffersOrDelays,
     /// Always show the change, because a caller asked for it.
     Always,
 }
 
-/// Returns the trials to show. Those that change the answer come first, led by the suggestions marked `is_cure`.
+/// Returns the trials (replays with one change each) to show. Those that change the answer come first, led by the
+/// suggestions marked `is_cure`.
 pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec<&'a Trial> {
     let tried =
         |it: &Suggestion| Some((trials.iter().find(|t| t.change == it.change)?, it.listing));
@@ -116,8 +119,8 @@ fn is_prevention(fact: &Fact) -> bool {
 }
 
 impl Candidates<'_> {
-    /// Returns the anti-entropy rule to try in a fork. If the run had a long outage, the rule's interval is short enough
-    /// for anti-entropy to run between the outage and now.
+    /// Returns the anti-entropy setting to try in a what-if replay. If the run had a long outage, the interval is short
+    /// enough for anti-entropy to run between the outage and now.
     pub fn anti_entropy(&self) -> Rule {
         let ms = |length: SimDuration| length.as_us() / 1_000;
         let whole = self.run.now.as_us() / 1_000;
@@ -164,8 +167,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns true if `change` would merge two puts that must not both succeed, because one is conditional or they book a
-    /// seat. Such a change is bad advice, although its fork still proves that the unseen put mattered.
+    /// Returns true if `change` would merge two rival puts. Puts are rivals if only one may succeed: one is conditional, or
+    /// they book a seat. Such a change is bad advice, although a replay with it still proves that the unseen put mattered.
     fn merges_rivals(&self, change: &Change) -> bool {
         let Change::ReadFirst { write, other, .. } = *change else { return false };
         [write, other].into_iter().filter_map(|op| self.ledger.get(op)).any(|put| {
@@ -173,8 +176,8 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns true if `change` sets R or W, but too low to guarantee that the stale read's quorum overlaps the missed
-    /// write's quorum.
+    /// Returns true if `change` sets R or W too low. At that value, the stale read's quorum still needn't overlap the
+    /// missed write's quorum.
     fn leaves_gap(&self, change: &Change) -> bool {
         let (Change::Quorum(op, count), Some(write), Some(read)) =
             (change, self.missed, self.request())
@@ -186,7 +189,8 @@ impl Candidates<'_> {
             && other.is_some_and(|other| count.saturating_add(other) <= self.policy.quorum.n)
     }
 
-    /// Returns the request whose reply is being explained, or `None` if the question isn't about a reply.
+    /// Returns the request whose reply is being explained. Returns `None` if the user asked "why?" about something other
+    /// than a reply.
     pub fn request(&self) -> Option<&OpRecord> {
         let Question::Reply(op) = self.run.question else { return None };
         self.ledger.get(op)
@@ -256,8 +260,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Returns the changes that would prevent the explanation step in `candidate`. Returns none if a user couldn't make
-    /// such a change.
+    /// Returns the changes that would prevent what `candidate` (a possible step of the explanation) describes. The list is
+    /// empty if a user couldn't make such a change.
     fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
         let is_offered = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {

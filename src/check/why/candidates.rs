@@ -20,13 +20,13 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The most facts that are collected for one explanation, which limits its forks.
+/// The most facts that are collected for one explanation. This limits the number of what-if replays that test them.
 const CANDIDATES_MAX: usize = 10;
 
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub step: Step,
-    /// The changes to try in a fork, the smallest first. Each would prevent this candidate's step of the explanation.
+    /// The changes to try in a what-if replay, smallest first. Each would prevent the event that this candidate describes.
     pub tests: Vec<Change>,
     pub relevance: Relevance,
 }
@@ -35,8 +35,8 @@ pub(super) struct Candidate {
 pub(super) enum Relevance {
     /// The trace shows that the fact is relevant to the answer.
     Shown,
-    /// The trace doesn't show whether the fact is relevant to the answer, so a fork has to test it. An example is a rule
-    /// that was switched off.
+    /// The trace doesn't show whether the fact matters to the answer, so a what-if replay must test it. An example is a
+    /// setting that was switched off.
     Guessed,
 }
 
@@ -221,8 +221,8 @@ impl<'a> Candidates<'a> {
         });
     }
 
-    /// Adds a step to the explanation saying that several faults overlapped. It does so only if one of the faults was a
-    /// randomly lost message: no user action caused that loss, so the explanation can't blame an action instead.
+    /// Adds a step to the explanation saying that several faults overlapped. It does so only if one fault was a randomly
+    /// lost message. No user action caused that loss, so the explanation can't blame an action instead.
     fn add_overlap(&mut self) {
         if !self.has(|fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Lost, .. })) {
             return;
@@ -283,7 +283,7 @@ impl<'a> Candidates<'a> {
         self.run.key.map(|key| ring.primaries(key, n)).unwrap_or_default()
     }
 
-    /// Returns the R or W that a request was last counted against.
+    /// Returns the number of answers (R or W) that a request needed. If that number changed, returns the last one.
     pub fn needed(&self, request: &OpRecord) -> Option<u8> {
         let notes = self.notes(request.invoked_event..self.decided_at(request) + 1).rev();
         notes

@@ -11,7 +11,7 @@ use crate::sim::flight::Flight;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// One change to a run. Commands are named by their trace events.
+/// One what-if change to a run. It identifies a command by the number of its trace event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     Skip(Vec<u32>),
@@ -24,7 +24,7 @@ pub enum Change {
     /// Gives one request this R or W. Commands that originally came after the request's reply still wait for that reply.
     Quorum(OpId, u8),
     Via(OpId, NodeId),
-    /// The client of `write` has first seen the version that `other` wrote, and applies its edit to that version.
+    /// The client reads the version from the write `other` first, and then makes `write` as an edit of that version.
     ReadFirst {
         write: OpId,
         other: OpId,
@@ -34,7 +34,7 @@ pub enum Change {
     CorrectClocks,
     /// No crashes, pauses, partitions, link rules or message loss.
     NoFaults,
-    /// A rule is in force from the start.
+    /// Applies this protocol setting from the start of the run.
     Rule(Rule),
     /// This read goes to this leader instead of any replica.
     AskLeader(OpId, NodeId),
@@ -42,7 +42,7 @@ pub enum Change {
     Blind(OpId, Value),
     /// An operator promotes this node just before this request.
     Promote(OpId, NodeId),
-    /// The promotion at this event picks this node, and fences the old leader.
+    /// Changes the promotion at this trace event, so that it picks this node and fences the old leader.
     PromoteInstead(u32, NodeId),
     /// Gives one request this consistency level. Commands that originally came after the request's reply still wait for
     /// that reply.
@@ -87,8 +87,8 @@ impl Rule {
 }
 
 impl Change {
-    /// Merges `other` into this change if they are of the same kind. This is needed when one step of an explanation covers
-    /// several nodes, each with its own change.
+    /// Merges `other` into this change if both are of the same kind. One step of an explanation may cover several nodes,
+    /// and each node has its own change.
     pub(super) fn merge(&mut self, other: Self) {
         fn add<T: PartialEq>(all: &mut Vec<T>, mut more: Vec<T>) {
             more.retain(|one| !all.contains(one));
@@ -117,7 +117,8 @@ impl Change {
         }
     }
 
-    /// If this change keeps several nodes up, returns a change that keeps only the one with the lowest ID up.
+    /// Narrows a change that keeps several nodes up to just the node with the lowest ID. Returns `None` for any other
+    /// change.
     pub(super) fn for_one_node(&self) -> Option<Self> {
         let Self::KeepUp(spared) = self else { return None };
         let first = spared.iter().map(|(_, node)| *node).min()?;
@@ -139,14 +140,15 @@ impl Change {
         if let Self::Internal(undo) = self { Some(undo) } else { None }
     }
 
-    /// Returns true if the fork rebuilds each put's cart from what the put's client has seen in the fork. A fork that tests
-    /// a cause keeps the original carts. Otherwise every earlier put would count as a cause of the items in a later one.
+    /// Returns true if the replay with this change rebuilds each put's cart from what its client has seen in that replay. A
+    /// replay that tests a cause keeps the original carts. Otherwise every earlier put would count as a cause of the items
+    /// in a later one.
     pub(super) fn adapts_carts(&self) -> bool {
         !matches!(self, Self::Skip(_)) && self.undo().is_none_or(|it| !it.keeps_draws)
     }
 
-    /// Returns the request that this change makes slower, if any. In the fork, the commands that originally came after its
-    /// reply wait for that reply.
+    /// Returns the request that this change makes slower, if any. Commands that came after its reply still wait for that
+    /// reply in the replay.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
         if let Self::Quorum(op, _) | Self::Level(op, _) | Self::AskLeader(op, _) = self {
             Some(*op)
@@ -155,8 +157,8 @@ impl Change {
         }
     }
 
-    /// Returns `command`, issued at trace event `event`, as it is in a fork with this change. Returns `None` if the fork
-    /// leaves the command out.
+    /// Applies this change to `command`, which was issued at trace event `event`. Returns the command to replay, or `None`
+    /// if the change removes it.
     pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
         let mut command = command.clone();
         match (self, &mut command) {

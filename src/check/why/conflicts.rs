@@ -115,8 +115,8 @@ impl Candidates<'_> {
         other.into_iter().for_each(|other| self.add_separation(write, other));
     }
 
-    /// Explains a put that the sibling limit refused: adds a fact about the siblings on `node` that the put wouldn't have
-    /// replaced.
+    /// Explains a put that the sibling limit refused. Adds a fact that names the siblings on `node` that are missing from
+    /// the put's context.
     pub fn add_unmerged(&mut self, put: &OpRecord, node: NodeId, event: u32) -> Option<()> {
         let RequestBody::Put { context, value, .. } = &self.sent(put)?.ask else { return None };
         let world = self.history.world_with_events(event);
@@ -154,8 +154,7 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns the change for a fork in which `write`'s client had read `earlier` first, and made its edit on top of that
-    /// version.
+    /// Returns a what-if change: the client of `write` first reads `earlier`, and makes its edit on top of that version.
     pub fn read_first(&self, write: &OpRecord, earlier: &Version, context: VectorClock) -> Change {
         // A client knows its own earlier write, so only the context changes.
         let is_own = self.ledger.get(earlier.origin).is_some_and(|it| it.client == write.client);
@@ -178,8 +177,8 @@ impl Candidates<'_> {
         Change::ReadFirst { write: write.op, other: earlier.origin, context, value }
     }
 
-    /// Adds the facts that explain why the client of `write` didn't know about `other`: a stale read, or a partition that
-    /// kept the earlier write from reaching the later write's coordinator.
+    /// Adds facts that explain why the client of `write` didn't know about `other`. The cause is a stale read or a
+    /// partition. A partition counts if it kept the earlier write from the later write's coordinator.
     pub fn add_separation(&mut self, write: &OpRecord, other: &OpRecord) {
         if self.add_stale_basis(write, other).is_some() {
             return;

@@ -68,9 +68,9 @@ impl Candidates<'_> {
         Some(changes)
     }
 
-    /// Returns whether the quorums of a stale read and of the write that it missed would have to overlap if `request` used
-    /// `level`. `request` is either that read or that write. A level that doesn't force an overlap could only prevent the
-    /// stale read by luck.
+    /// Returns true if `level` would force the quorums of a stale read and of the missed write to overlap. `request` is the
+    /// one of the two that would use `level`. A level that doesn't force an overlap could only prevent the stale read by
+    /// luck.
     fn overlaps(&self, request: &OpRecord, level: Level) -> Option<bool> {
         let (write, read) =
             (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);
@@ -78,8 +78,8 @@ impl Candidates<'_> {
         Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
     }
 
-    /// Adds a step to the explanation if the message `flight` didn't arrive, and was the only copy sent for several
-    /// replicas in one data center.
+    /// Adds a step to the explanation if a relay message, `flight`, didn't arrive. A relay is the single copy sent for
+    /// several replicas in one data center.
     pub fn add_failed_relay(&mut self, flight: &Rc<Flight>, until: u32) {
         if matches!(&flight.envelope.message, Message::Relay(relayed) if !relayed.others.is_empty())
             && self.undelivered(flight, Cargo::Copy, until).is_some()

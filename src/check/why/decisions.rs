@@ -32,8 +32,8 @@ impl<'a> Candidates<'a> {
             && !self.notes(request.invoked_event..self.end).any(|(.., note)| lacks_commit(note))
     }
 
-    /// Adds the facts behind a conditional put or a serial read. Returns false if the reply also needs to be explained
-    /// as a plain request.
+    /// Adds the facts that explain a conditional put or a serial read. Returns false if the reply also needs the
+    /// explanation that an ordinary request gets.
     pub(super) fn explain_decision(&mut self, request: &OpRecord) -> bool {
         let steps = self.steps_of(request);
         for (event, node, step) in &steps {
@@ -131,7 +131,7 @@ impl<'a> Candidates<'a> {
         self.add_deciding(event, node, step);
     }
 
-    /// Adds the facts that explain why a conditional put that timed out can still take effect, or already has.
+    /// Adds facts about a conditional put that timed out. They explain why it can still take effect, or already has.
     pub(super) fn add_fate_of_proposal(&mut self, put: &OpRecord) {
         if put.condition().is_none() {
             return;

@@ -23,17 +23,18 @@ type Identity = (Endpoint, Endpoint, MessageKind, Result<OpId, SimTime>);
 
 #[derive(Debug, Default)]
 pub(super) struct Draws {
-    /// The run's messages that the fork hasn't sent yet, in order.
+    /// The original run's messages that the replay hasn't sent yet, in order.
     unsent: BTreeMap<Identity, VecDeque<Rc<Flight>>>,
-    /// Maps a request's ID in the fork to its ID in the original run, where the two differ.
+    /// Maps a request's ID in the replay to its ID in the original run, where the two differ.
     requests: BTreeMap<OpId, OpId>,
-    /// The commands that drop or delay the fork's newest messages, so that each is lost or arrives as it did in the
+    /// Commands that drop or delay the replay's newest messages. They make each message get lost or arrive as it did in the
     /// original run.
     pub corrections: VecDeque<Command>,
 }
 
 impl Draws {
-    /// Collects the messages from event `since` on, except on the links that the fork changes.
+    /// Collects the original run's messages from event `since` on, so that a replay can repeat their delays and losses.
+    /// Skips the links that the replay changes.
     pub fn of(history: &History, run: &Evidence, undo: &Undo, since: u32) -> Self {
         let mut draws = Self::default();
         if !has_chance(history, run) {
@@ -59,8 +60,8 @@ impl Draws {
         self.requests.insert(in_fork, in_run);
     }
 
-    /// Compares each message that the fork sent in `events` with the same message in the original run. Queues a correcting
-    /// command for each one that is lost or delayed differently.
+    /// Compares each message that the replay sent in `events` with its counterpart in the original run. If it's lost or
+    /// delayed differently, queues a command to correct that.
     pub fn read(&mut self, events: &[TraceEvent]) {
         for flight in sent(events) {
             let id = identity(flight, |op| self.requests.get(&op).copied().unwrap_or(op));
@@ -70,8 +71,8 @@ impl Draws {
     }
 }
 
-/// Lists the messages sent in `events` whose random delay or loss a fork repeats. Background messages such as gossip are
-/// left out: there are too many, and they rarely decide an answer.
+/// Lists the messages sent in `events`, so that a what-if replay can repeat their random delays and losses. Background
+/// messages such as gossip are left out: there are too many, and they rarely decide an answer.
 fn sent(events: &[TraceEvent]) -> impl Iterator<Item = &Rc<Flight>> {
     events.iter().filter_map(|event| match &event.kind {
         TraceKind::Sent(flight) if !flight.envelope.message.kind().is_background() => Some(flight),
@@ -84,8 +85,8 @@ fn identity(flight: &Flight, in_run: impl Fn(OpId) -> OpId) -> Identity {
     (envelope.from, envelope.to, message.kind(), message.op().map(in_run).ok_or(flight.sent_at))
 }
 
-/// Returns the command that drops or delays the fork's message `flight`, so that it ends as `original` did in the run.
-/// Returns `None` if the two already match, or if a fault rather than chance dropped either one.
+/// Returns a command that drops or delays the replayed message `flight`, so that it ends like `original`, its counterpart
+/// in the original run. Returns `None` if the two already match, or if a fault rather than chance dropped either one.
 fn correction(flight: &Flight, original: &Flight) -> Option<Command> {
     let due = flight.sent_at + original.ends_at?.since(original.sent_at);
     let is_off = flight.ends_at? != due;
@@ -111,8 +112,8 @@ fn has_chance(history: &History, run: &Evidence) -> bool {
         })
 }
 
-/// Makes a fork's request use the coordinator that its client picked at random in the original run. Does nothing unless the
-/// client could reach that node at once in the fork.
+/// Makes a replayed request use the same coordinator as in the original run, where its client picked one at random. Does
+/// nothing if the client can't reach that node at once in the replay.
 pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World, at: SimTime) {
     let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
     let (client, end) = (Endpoint::Client(request.client), Endpoint::from(*node));

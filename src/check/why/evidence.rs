@@ -20,7 +20,8 @@ use std::rc::Rc;
 
 #[derive(Debug)]
 pub(super) struct Evidence {
-    /// What was asked. A [`Question::Delay`] is stored as the question about that request's reply.
+    /// The question to explain. A [`Question::Delay`] is stored as a question about that request's reply, with
+    /// `is_about_delay` set.
     pub question: Question,
     pub is_about_delay: bool,
     pub key: Option<Key>,
@@ -29,14 +30,14 @@ pub(super) struct Evidence {
     pub ledger: Ledger,
     pub script: Vec<Scripted>,
     pub answer: Answer,
-    /// The question's answer once all events due at `now` have run. A fork's answer is compared with this one too, because
-    /// the run's cursor can stop between events of the same time but a fork can't.
+    /// The question's answer once all events due at `now` have run. The run can be paused between events of the same time,
+    /// but a fork (a replay with one change) can't. So a fork's answer is compared with this one too.
     final_answer: Answer,
-    /// The items that the merge in question brought back, or that outlived a remove.
+    /// The items that came back in the merge being explained, or that survived a remove.
     restored: Vec<Rc<str>>,
 }
 
-/// A command of the run.
+/// One of the run's commands, with what a replay needs to know about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Scripted {
     pub event: u32,
@@ -48,7 +49,7 @@ pub(crate) struct Scripted {
     pub flight: Option<Rc<Flight>>,
     /// The request whose reply came right before the command.
     pub after: Option<OpId>,
-    /// The earlier request that the command named as the source of its context.
+    /// The earlier request whose reply supplies this command's context, if the command names one.
     pub context_source: Option<OpId>,
     /// The items that a put added to its client's cart and removed from it. `None` if it puts a whole value.
     pub cart_change: Option<CartChange>,
@@ -103,7 +104,7 @@ impl Evidence {
         })
     }
 
-    /// Returns true if a fork's answer differs from the run's in the way that the question is about.
+    /// Returns true if a replay's `answer` differs from the original run's in a way that matters to the question.
     pub fn differs(&self, answer: &Answer) -> bool {
         match answer {
             Answer::Values(values) if !self.restored.is_empty() => {
@@ -222,7 +223,7 @@ pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool
     writers.any(|op| op == write.op || ledger.get(op).is_some_and(replaces))
 }
 
-/// Returns the copy in the last reply for the key that the client of `write` had received before it wrote.
+/// Returns the copy that `write` was based on. That's the copy in its client's last reply for the key, before the write.
 pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<Record>> {
     last_reply(ledger, write)?.record.as_ref()
 }
@@ -235,8 +236,8 @@ fn last_reply<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a OpRecord> 
     ledger.iter().rfind(is_basis)
 }
 
-/// Returns the versions in the earlier `reply` that the client of `write` knew about. A put's reply also lists other
-/// clients' siblings, but the client reads those siblings only if it merges them.
+/// Returns the versions in `reply` that the client knew about when it later sent `write`. A put's reply also lists other
+/// clients' siblings, but those count only if the client merges them.
 fn known_in<'a>(
     ledger: &'a Ledger,
     reply: &'a OpRecord,
@@ -250,7 +251,7 @@ fn known_in<'a>(
     reply.record.iter().flat_map(|copy| &copy.siblings).filter(is_known)
 }
 
-/// Returns the last successful read of the same key that the client of `request` had finished before sending `request`.
+/// Returns the client's last successful read of the same key, among those that finished before it sent `request`.
 pub(super) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'a OpRecord> {
     ledger.before(request.op).rfind(|op| {
         (op.client, op.key) == (request.client, request.key)
@@ -260,7 +261,7 @@ pub(super) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'
     })
 }
 
-/// Returns true if a reply had shown the write `other` to the client of `write`, before it wrote.
+/// Returns true if the client had seen the write `other` in a reply before it sent `write`.
 pub(crate) fn has_received(ledger: &Ledger, write: &OpRecord, other: OpId) -> bool {
     let own = ledger.before(write.op).filter(|op| (op.client, op.key) == (write.client, write.key));
     let replies =
@@ -269,7 +270,7 @@ pub(crate) fn has_received(ledger: &Ledger, write: &OpRecord, other: OpId) -> bo
     versions.any(|version| version.origin == other)
 }
 
-/// Returns the items that a write took out of the cart that its client had seen.
+/// Returns the items that a write removed: its client had seen them in the cart, but the write leaves them out.
 pub fn removed_items(ledger: &Ledger, write: &OpRecord) -> Vec<Rc<str>> {
     let kept = write.value.as_ref().map_or(&[][..], Value::items);
     let known =

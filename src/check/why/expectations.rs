@@ -13,7 +13,8 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::world::Health;
 
 impl<'a> Candidates<'a> {
-    /// Returns the newest expected write that a read or a condition's check didn't find at `event`.
+    /// Returns the newest write that `request` should have found at `event`, but didn't. `request` is a read, or a
+    /// conditional put that checks its condition.
     pub fn missed_by(
         &self,
         request: &OpRecord,
@@ -58,8 +59,8 @@ impl<'a> Candidates<'a> {
             .rfind(|op| (op.client, op.key) == (request.client, request.key) && op.is_write())
     }
 
-    /// Adds a fact about a write that failed before any node made a version of it. Checks the key's last write before
-    /// `request` first, and then the client's own last write.
+    /// Adds a fact about a write that failed before any node created its version. It checks the key's last write before
+    /// `request`, and then the client's own last write.
     pub fn add_failed_writes(&mut self, request: &OpRecord) {
         let last =
             self.ledger.before(request.op).rfind(|op| op.key == request.key && op.is_write());
@@ -72,8 +73,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds the reading client's own last write, if it was acknowledged and no step mentions it yet, as happens when a
-    /// later write has replaced it. Skips updates of a set or a counter.
+    /// Adds the reading client's own last write to the explanation, if it was acknowledged and isn't mentioned yet. That
+    /// happens when a later write has replaced it. Skips updates of a set or a counter.
     pub fn add_own_write(&mut self, read: &OpRecord) {
         let own = self.own_write(read).filter(|it| it.is_acknowledged() && it.update().is_none());
         if let Some(own) = own.filter(|own| !self.has(|fact| fact.names_request(own.op))) {
@@ -81,8 +82,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Adds the fact that the client of `request` missed the earlier write `unseen` in its last read, and the reasons why.
-    /// Returns `None` if that read didn't miss the write.
+    /// Adds the fact that the last read before `request` missed the earlier write `unseen`, and the reasons why. That read
+    /// is by the same client. Returns `None` if it didn't miss the write.
     pub fn add_stale_basis(&mut self, request: &OpRecord, unseen: &OpRecord) -> Option<()> {
         let read = last_read(self.ledger, request)
             .filter(|read| unseen.made_event() < read.invoked_event && !read.is_partial)?;
@@ -101,7 +102,7 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// For a put whose condition failed, adds the read from which its client got the value that it expected.
+    /// Explains a failed conditional put by adding the read that gave its client the expected value.
     pub fn add_basis_of_condition(&mut self, put: &OpRecord, found: Option<&Record>) -> Option<()> {
         let (read, condition) = (last_read(self.ledger, put)?, put.condition()?);
         let writer = found.and_then(|copy| self.ledger.get(copy.siblings.last()?.origin));
@@ -118,8 +119,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds a fact for each node that will become a replica of the key, but at `event` is still waiting for a change of
-    /// members to finish.
+    /// Adds a fact for each future replica of the key. At `event`, such a node is still waiting for a membership change to
+    /// finish.
     pub fn add_future_replicas(&mut self, event: u32) -> Option<()> {
         let (world, key) = (self.history.world_with_events(event + 1), self.run.key?);
         let view = &world.cluster().view;

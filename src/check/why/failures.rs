@@ -97,8 +97,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns true if `request` is a read that contacts only as many replicas as it needs, and a contacted replica didn't
-    /// answer in time. It's false if the script chose the replicas.
+    /// Returns true if `request` is a read that asked only as many replicas as it needed, and one didn't answer in time.
+    /// Returns false if the script chose the replicas.
     fn ran_out_of_retries(&self, request: &OpRecord) -> bool {
         let is_silent = |note: &Note| matches!(note, Note::Silent { op, .. } if *op == request.op);
         let command = self.run.command_of(request.op).map(|one| &*one.command);
@@ -180,7 +180,8 @@ impl Candidates<'_> {
         Some(leader)
     }
 
-    /// Adds the request's messages that didn't arrive before `until`. Returns everybody it tried to reach.
+    /// Adds to the explanation the request's messages that didn't arrive before `until`. Returns the addressees of all the
+    /// request's messages.
     fn add_undelivered_messages(&mut self, request: &OpRecord, until: u32) -> Vec<Endpoint> {
         let mut contacted = Vec::new();
         for event in self.events(request.invoked_event..until) {

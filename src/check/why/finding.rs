@@ -16,79 +16,76 @@ use std::rc::Rc;
 pub(crate) enum Finding {
     /// The run ends differently without this action.
     Action(Rc<Action>, ForkResult),
-    /// Leaving out any one of these actions makes the run end differently. They share one step of the explanation for lack
-    /// of room, and the most important comes first.
+    /// Leaving out any one of these actions makes the run end differently. The most important comes first. They share one
+    /// step because the explanation has no room for more.
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only if all of these actions are left out together.
     OverlappingFaults(Vec<Rc<Action>>),
     /// The longest wait on the way to the reply.
     Waited { wait: Wait, length: SimDuration },
-    /// The node that this fact is about coordinated a read, and fetched full copies or repaired replicas before it replied.
+    /// The node coordinated a read, and fetched full copies or repaired replicas before it replied.
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
-    /// The node that this fact is about gave this write a vector clock counter that an earlier write already had.
+    /// The node gave this write a vector clock counter that an earlier write already had.
     ReusedCount(OpId),
-    /// The node that this fact is about stamped `write` while its clock had drifted to `offset_us`. `wait` is the longest
-    /// wait during the drift.
+    /// The node gave `write` its timestamp while its clock had drifted to `offset_us`. `wait` is the longest wait during
+    /// the drift.
     Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
-    /// The nodes that this fact is about kept a copy when they gave up its key's range, and served it when they got the
-    /// range back.
+    /// The nodes kept their old copy after giving up the key's range, and served it when they got the range back.
     Leftover,
-    /// This write's TTL had run out by the clock of the node that this fact is about. Used only in a run whose clocks
-    /// differ.
+    /// This write's TTL had run out according to the node's clock. Used only in a run whose clocks differ.
     ExpiredByClock(OpId),
     /// This write's TTL had run out, but the store deletes expired values only later.
     ExpiredButKept(OpId),
-    /// The node that this fact is about answered a read with `older`, which lost to a write that had expired.
+    /// The node answered a read with the write `older`. That write lost to `expired`, a write whose time to live had run
+    /// out.
     HiddenByExpired { older: OpId, expired: OpId },
-    /// `write` had expired on the nodes that this fact is about. The write's grace period was over too, so the write no
-    /// longer hid older values.
+    /// `write` had expired on the nodes. Its grace period was over too, so it no longer hid older values.
     GraceOver { write: OpId, is_purged: bool },
-    /// The context of the refused `put` didn't cover `siblings` of the stored versions. `has_context` is false if the put
-    /// had no context at all.
+    /// `put` was refused because its context didn't cover some stored versions. `siblings` is their number. `has_context`
+    /// is false if the put had no context at all.
     Unmerged { put: OpId, siblings: usize, has_context: bool },
     /// A row shows only the `kept` cells of `write`. In the `lost` cells, the write `winner` has a later timestamp.
     CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
-    /// The nodes that this fact is about answered "not found". Those answers didn't count, so the read ended short of R.
+    /// The nodes answered "not found". Those answers didn't count, so the read got fewer than R answers.
     Uncounted {
         needed: u8,
         /// Whether `basic_quorum` ended the read early, while enough replicas could still have answered.
         is_early: bool,
     },
-    /// The node that this fact is about acknowledged a write at level ANY that no replica had confirmed.
+    /// The node acknowledged a write at level ANY that no replica had confirmed.
     HintCounted,
-    /// The node that this fact is about read the key before a delete, and found no value.
+    /// The node read the key before a delete, and found no value.
     NothingToDelete,
-    /// The nodes that this fact is about could have answered a read, but the read had no speculative retry left to ask
-    /// them.
+    /// The nodes could have answered a read, but weren't asked. The read had no speculative retry left.
     NotAsked,
-    /// A read had its answers, and timed out waiting for a blocking repair.
+    /// A read got enough answers, but timed out while waiting for a blocking read repair.
     Unrepaired { filled: u8, needed: u8 },
     /// A change of members raised the number of confirmations that a write needed. Holds the new number.
     PendingReplica(u8),
-    /// The node that this fact is about answered a read, and isn't the leader. The read missed no write.
+    /// The node answered a read although it isn't the leader. The read missed no write.
     FromFollower,
     /// The client of `write` had seen the write `other`, but clock truncation dropped `other` from the client's context.
     Truncated { write: OpId, other: OpId },
-    /// The node that this fact is about answered a read with a write that the given leader doesn't have.
+    /// The node answered a read with a write that the given leader doesn't have.
     AheadOfLeader(NodeId),
-    /// The node that this fact is about has writes that the given leader lacks, so it follows nobody until it's rebuilt.
+    /// The node has writes that the given leader lacks, so it follows nobody until it's rebuilt.
     Detached(NodeId),
-    /// The node that this fact is about won an election without having this write.
+    /// The node won an election without having this write.
     ElectedWithout(OpId),
-    /// The client's last read before its own write didn't show this earlier write.
+    /// Before writing, the client made this `read`, which didn't show the earlier `write`.
     ReadMissed { read: OpId, write: OpId },
-    /// This read repaired the copy that a stand-in held for `primary`. The fact is about the stand-in.
+    /// This read repaired the copy that the node held as a stand-in for `primary`.
     RepairedStandIn { read: OpId, primary: NodeId },
-    /// The command `recovery` had brought back the nodes that this fact is about, but `by` still suspected them.
+    /// The command `recovery` had brought the nodes back, but the node `by` still suspected them.
     Unnoticed { by: NodeId, recovery: Rc<Command> },
-    /// The nodes that this fact is about were becoming replicas of the key, but a read couldn't use them yet. The change of
-    /// members waited for the `down` nodes.
+    /// The nodes were becoming replicas of the key, but a read couldn't use them yet. The membership change was waiting for
+    /// the `down` nodes.
     NotServing { has_copy: bool, down: Vec<NodeId> },
     #[strum(transparent)]
     Merging(super::MergingFact),
-    /// The node that this fact is about was deciding a conditional put or a serial read.
+    /// The node was deciding a conditional put or a serial read.
     Decided(Deciding),
-    /// A job of this kind found `waiting` other jobs in the queue of the node that this fact is about.
+    /// A job of this kind arrived at the node's queue, which already held `waiting` other jobs.
     Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
 }
 
@@ -120,15 +117,14 @@ pub(crate) enum Deciding {
         phase: Phase,
         needed: u8,
     },
-    /// The nodes that this fact is about accepted this put's proposal.
+    /// The nodes accepted this put's Paxos proposal.
     Accepted(OpId),
-    /// Another request committed a put's proposal.
+    /// Another request committed this put's Paxos proposal.
     FinishedBy {
         put: OpId,
         by: OpId,
     },
-    /// A Paxos phase needed `needed` votes, and waited for the node that this fact is about, which is in another data
-    /// center.
+    /// A Paxos phase had to wait for a node in another data center to reach its `needed` votes.
     FarVote {
         needed: u8,
         one_way: SimDuration,
@@ -145,13 +141,13 @@ pub(crate) enum QueueEffect {
     Took(SimDuration),
 }
 
-/// How a fork ended.
+/// How a fork (a replay with one change) ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ForkResult {
     Answer(Question, Answer),
-    /// The action only supplied the value that was read, so the fork's result needs no mention.
+    /// The action only supplied the value that was read, so there's no need to say what a replay without it gives.
     Obvious,
-    /// This request had the same result in the fork, but took only this long.
+    /// In the fork (a replay with one change), this request had the same result but took only this long.
     Sooner(OpId, SimDuration),
 }
 
@@ -163,7 +159,7 @@ pub(crate) enum Wait {
         kind: MessageKind,
     },
     Connection(NodeId),
-    /// The wait ended with a time-out. Holds the nodes that hadn't answered, which is empty if the timer was for a retry.
+    /// The wait ended with a time-out. Holds the nodes that hadn't answered, or none if the timer was for a retry.
     TimeOut(Vec<NodeId>),
 }
 

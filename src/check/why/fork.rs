@@ -27,46 +27,46 @@ use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A fork gives up after twice as many simulator steps as the original run took, plus this many. The limit is needed
-/// because a change can start retries that never end.
+/// A fork (a replay with one change) may take twice as many simulator steps as the original run, plus this many. Then it
+/// gives up, because a change can start retries that never end.
 const EXTRA_STEPS_MAX: u64 = 50_000;
-/// The most events that a fork replays of a run with traffic. That's about two minutes at 50 visits a second.
+/// The most events to replay for a what-if in a run with shop traffic: about two minutes at 50 shopper visits a second.
 const TRAFFIC_EVENTS_MAX: u32 = 600_000;
-/// How many trace events the ledger can read in about the time of one simulator step. Used to count reading toward a fork's
-/// work.
+/// Reading this many trace events into the ledger takes about as long as one simulator step. A fork (a replay with one
+/// change) uses it to count that reading as work.
 pub(super) const EVENTS_PER_STEP: u32 = 10;
 
-/// A finished fork.
+/// The result of a fork: a replay of the run with one change.
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub change: Change,
-    /// The fork's answer to the question being explained, or `None` if the fork gave up.
+    /// The outcome being explained, as it turned out in the fork (a replay with one change). `None` if the fork gave up.
     pub answer: Option<Answer>,
     pub differs: bool,
-    /// The question, with the IDs that its subject has in the fork. `None` if the subject doesn't exist there.
+    /// The "why?" question, with the replay's IDs. `None` if the replay lacks what it asks about.
     pub question: Option<Question>,
-    /// The fork's whole script. Played from the start until `end`, it gives `answer`.
+    /// All commands of the fork (a replay with one change). Playing them from the start until `end` gives `answer`.
     pub commands: Vec<(SimTime, Rc<Command>)>,
     pub end: SimTime,
-    /// Maps each request's ID in the original run to its ID in the fork.
+    /// Maps each request's ID in the original run to its ID in the fork (the replay with one change).
     pub ops: BTreeMap<OpId, OpId>,
-    /// The requests that had succeeded by `end` in the run, but not in the fork.
+    /// The requests that succeeded by `end` in the original run, but not in the fork (the replay with one change).
     pub failed: Vec<OpId>,
-    /// How much longer the request being explained took in the fork than in the original run. Measured only if the fork
-    /// changes that request's quorum or undoes an action.
+    /// How much longer the request being explained took in the fork (the replay with one change) than in the original run.
+    /// Measured only if the fork changes that request's quorum or undoes an action.
     pub(crate) slower_by: SimDuration,
-    /// How much sooner the request being explained ended in the fork than in the original run.
+    /// How much sooner the request being explained ended in the fork (the replay with one change) than in the original run.
     pub(crate) faster_by: SimDuration,
-    /// The leader that the fork sent the request being explained to, in place of the node that the request named.
+    /// The leader that got the explained request in the replay, if the replay rerouted it from the node that it named.
     pub(crate) rerouted_to: Option<NodeId>,
-    /// The earlier request that the change made slower, if later commands had to wait for it.
+    /// An earlier request that held up later commands, because the change made it slower. `None` if no command had to wait.
     pub(crate) awaited: Option<OpId>,
-    /// How much later the last command was issued in the fork than in the original run, because the fork waited for slower
-    /// requests.
+    /// How much later the fork (the replay with one change) issued its last command than the original run did. The lag
+    /// comes from waiting for slower requests.
     pub(crate) delay: SimDuration,
-    /// Whether the request being explained is a shopper's read that is stale in the fork.
+    /// Whether the request being explained is a shopper's read, and is stale in the fork (the replay with one change).
     pub(crate) is_stale: bool,
-    /// Whether the client of the request being explained reached no node in the fork.
+    /// Whether the explained request's client couldn't reach any node in the replay.
     pub(crate) is_unsent: bool,
 }
 
@@ -77,18 +77,18 @@ enum Progress {
     GaveUp,
 }
 
-/// What a fork does next.
+/// The next action of a fork (a replay with one change).
 enum Move<'a> {
     /// Runs the simulator's next event.
     Step,
-    /// Delivers a held message that a request in the fork still needs. The script doesn't deliver it, because the original
-    /// run didn't need it.
+    /// Delivers a held message that a request needs in this replay. The original run didn't need the message, so its script
+    /// never delivers it.
     Deliver(FlightId),
-    /// Delivers or drops a message of the fork. Holds the index of its original in `Fork::awaited`, and the fork's message.
+    /// Delivers or drops a replayed message. Holds (the original's index in `Fork::awaited`, the replayed message).
     Handle(usize, Rc<Flight>),
     Replay(&'a Scripted),
-    /// Repeats a random draw of the original run: drops or delays a message in the fork, so that the message is lost or
-    /// arrives just as it did there.
+    /// Drops or delays a replayed message, so that it's lost or arrives just as in the original run. This repeats that
+    /// run's random draw.
     RepeatDraw,
 }
 
@@ -97,25 +97,24 @@ pub(super) struct Fork {
     change: Change,
     aftermath: Aftermath,
     absentees: Absentees,
-    /// The original run's random delays and losses, for the fork to repeat. `None` if the fork draws its own.
+    /// The original run's random delays and losses, for this replay to repeat. `None` if it makes its own random draws.
     draws: Option<Draws>,
     world: World,
     ledger: Ledger,
     reading: Reading,
-    /// The fork's own events that the ledger hasn't read yet. The ledger first reads the events shared with the run.
+    /// This replay's own unread events. The ledger reads them after the events shared with the original run.
     trace: Trace,
-    /// Whether the fork gives up before its first step, for example because the run has too much traffic to replay.
+    /// Whether this replay gives up before its first step, for example because the run has too much traffic.
     is_hopeless: bool,
-    /// The events shared with the original run that the fork's ledger hasn't read yet.
+    /// The unread events that this replay shares with the original run. The replay's ledger has yet to read them.
     unread: std::ops::Range<u32>,
     /// The index of the next command to replay in the original run's script.
     next: usize,
     commands: Vec<(SimTime, Rc<Command>)>,
     ops: BTreeMap<OpId, OpId>,
-    /// How much later the fork's commands are issued than in the original run, because the fork has waited for a slower
-    /// request.
+    /// How far this replay's commands lag behind the original run's, because it has waited for a slower request.
     delay: SimDuration,
-    /// The original run's messages that the fork has yet to deliver or drop as part of its change.
+    /// The original run's messages that this replay must still deliver or drop, as part of its change.
     awaited: Vec<Rc<Flight>>,
 }
 
@@ -168,8 +167,8 @@ impl Fork {
         fork
     }
 
-    /// Returns the command that applies the change at the fork's start, for changes that can't be made by editing one
-    /// of the run's commands.
+    /// Returns a command that applies the change at the start of the replay. It's only for changes that can't be made by
+    /// editing one of the run's commands.
     fn opening(&self) -> Option<Command> {
         let mut policy = self.world.cluster().policy.clone();
         match &self.change {
@@ -188,7 +187,7 @@ impl Fork {
         Some(Command::Set(Box::new(policy)))
     }
 
-    /// Takes at most `steps` steps, and returns the result if the fork is over.
+    /// Advances the fork (a replay with one change) by at most `steps` steps. Returns its result if it has finished.
     pub fn advance(&mut self, history: &History, run: &Evidence, steps: u32) -> Option<Trial> {
         if !self.unread.is_empty() {
             let until = self.unread.start.saturating_add(steps.saturating_mul(EVENTS_PER_STEP));
@@ -226,8 +225,8 @@ impl Fork {
         Progress::Running
     }
 
-    /// Returns the fork's next move, or `None` if it's finished. If the move makes a command wait, the second value is the
-    /// time at which that command was due in the original run.
+    /// Returns the next move of the fork (a replay with one change), or `None` if it's finished. If the move makes a
+    /// command wait, the second value says when that command was due in the original run.
     fn next_move<'a>(&self, run: &'a Evidence) -> (Option<Move<'a>>, Option<SimTime>) {
         if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
             return (Some(now), None);
@@ -268,8 +267,8 @@ impl Fork {
         }
     }
 
-    /// Returns the next move that lets the fork run until it's idle, if the original run ended idle too. Returns `None` for
-    /// a question about a suspicion, because the suspicion would expire meanwhile.
+    /// Returns the next move that runs this replay until it's idle, or `None` if the original run didn't end idle. Also
+    /// returns `None` when explaining why a node is suspected, because the suspicion would expire meanwhile.
     fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
         if let Some(visit) = run.visit() {
             return self.move_through_visit(visit);
@@ -331,8 +330,8 @@ impl Fork {
         }
     }
 
-    /// Returns the fork's version of one of the run's commands, with the fork's IDs. Returns `None` if the fork leaves
-    /// it out or lacks its subject.
+    /// Translates a command of the original run to the IDs of this fork (a replay with one change). Returns `None` if the
+    /// fork leaves the command out, or lacks what the command acts on.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
         let command =
             self.change.edit(scripted.event, scripted.op, &self.with_context(scripted))?;
@@ -355,7 +354,7 @@ impl Fork {
         Some(command)
     }
 
-    /// Returns a move that delivers or drops the first `awaited` message that the fork has already sent.
+    /// Finds the first `awaited` message that this replay has already sent, and returns a move that delivers or drops it.
     fn awaited_move(&self) -> Option<Move<'static>> {
         self.awaited.iter().enumerate().find_map(|(place, flight)| {
             let is_sent =
@@ -381,7 +380,7 @@ impl Fork {
         self.awaited.extend(self.world.held().filter(is_answer).cloned());
     }
 
-    /// Finds the fork's message that corresponds to `original` in the run. Message IDs drift apart after the change.
+    /// Finds the replay's version of `original`, a message of the original run. Message IDs drift apart after the change.
     fn counterpart(&self, original: &Flight) -> Option<Rc<Flight>> {
         let route = |flight: &Flight| {
             (flight.envelope.from, flight.envelope.to, flight.envelope.message.kind())

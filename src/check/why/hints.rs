@@ -75,8 +75,8 @@ impl Candidates<'_> {
         self.run.key.is_some_and(|key| hint(&world, holder, target, key).is_some())
     }
 
-    /// Finds the hint that `write` left for `node`, or that was refused. Returns the trace event, the node that kept or
-    /// refused the hint, and the hint's fate.
+    /// Finds what happened to the hint of `write` for `node`. Returns (trace event, node that kept or refused the hint, the
+    /// hint's fate).
     pub fn hint_for(
         &self,
         node: NodeId,
@@ -96,8 +96,8 @@ impl Candidates<'_> {
         notes.find_map(|(event, by, note)| Some((event, by, fate(note)?)))
     }
 
-    /// Adds to the explanation that `holder` stored no hint for `target`. All the hints that a write's coordinator skipped
-    /// share one step.
+    /// Adds an explanation step that says `holder` stored no hint for `target`. If a write's coordinator skipped several
+    /// hints, they share one step.
     fn add_skipped_hint(&mut self, event: u32, holder: NodeId, target: NodeId) {
         let (write, places) = (self.followed, [holder.into()]);
         let steps = self.list.iter_mut().map(|it| &mut it.step);

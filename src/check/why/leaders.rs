@@ -138,8 +138,8 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Returns the trace event at which the coordinator of `write` fell back to asynchronous replication, and that node.
-    /// Returns `None` unless semi-sync was still off when the write was decided.
+    /// Finds when the coordinator of `write` fell back from semi-sync to asynchronous replication. Returns (trace event,
+    /// coordinator). Returns `None` if semi-sync was on when the write was decided.
     pub fn fallback(&self, write: &OpRecord) -> Option<(u32, NodeId)> {
         if !self.policy.has_leaders() {
             return None;
@@ -160,7 +160,7 @@ impl Candidates<'_> {
         .then_some((event, node))
     }
 
-    /// Adds a fact for each leader that withheld a newer write from `read`.
+    /// Adds a fact to the explanation for each leader that withheld a newer write from `read`.
     pub fn add_withholding(&mut self, read: &OpRecord) {
         for (event, node, note) in self.notes(read.invoked_event..self.end) {
             if matches!(note, Note::Withholds { op, .. } if *op == read.op) {
@@ -169,8 +169,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Checks if a follower answered `read` with a write that the leader lacks. If so, adds the reason why the leader lacks
-    /// it, and returns the fact that the follower was ahead. Otherwise returns `None`.
+    /// Explains a `read` that a follower answered with a write that the leader lacks. Adds the reason why the leader lacks
+    /// it to the explanation, and returns a fact saying that the follower was ahead. Returns `None` for any other read.
     pub fn explain_lead(&mut self, read: &OpRecord) -> Option<Fact> {
         let Fact::FromFollower { leader } = self.role_in_read(read)? else { return None };
         let write = self.ledger.get(read.record.as_ref()?.siblings.last()?.origin)?;

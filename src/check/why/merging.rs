@@ -20,7 +20,7 @@ pub(crate) enum MergingFact {
         add: OpId,
         tag: Dot,
     },
-    /// The request `remove` had seen the tags `seen` of its item, but not the tag `unseen`.
+    /// The request `remove` had seen some of its item's tags, listed in `seen`. It missed the tag `unseen`.
     RemoveMissedTag {
         remove: OpId,
         seen: Vec<Dot>,
@@ -30,21 +30,21 @@ pub(crate) enum MergingFact {
         remove: OpId,
         seen: Vec<Dot>,
     },
-    /// The client sent no context with `remove`, so the step's node dropped the item's tags that it knew, which are `seen`.
-    /// It didn't know the tag `unseen`.
+    /// The client sent `remove` without a context, so the node dropped all the tags that it knew for the item. `seen` lists
+    /// those, and `unseen` is a tag that it didn't know.
     BlindRemove {
         remove: OpId,
         seen: Vec<Dot>,
         unseen: Option<Dot>,
     },
-    /// A counter's `total` consists of the increments in `last`, each with its amount, and of older ones that add up to
-    /// `earlier`.
+    /// A breakdown of a counter's `total`. `last` lists the latest increments as (request, amount), and `earlier` is the
+    /// sum of the older ones.
     Amounts {
         earlier: Option<i64>,
         last: Vec<(OpId, i64)>,
         total: i64,
     },
-    /// This remove did nothing: its client sent no context, and the step's node had no tag for the item.
+    /// This remove did nothing: its client sent no context, and the node that applied it had no tag for the item.
     NothingToRemove(OpId),
     /// The request `update` was applied more than once: by each of `nodes`, in that order.
     RanAgain {
@@ -52,7 +52,7 @@ pub(crate) enum MergingFact {
         nodes: Vec<NodeId>,
         is_by_client: bool,
     },
-    /// The total is the sum of this counter's columns.
+    /// The counter's total is the sum of its columns (one subtotal per actor).
     Sum(Rc<Crdt>),
 }
 
@@ -119,8 +119,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds a step that lists a counter's increments. Adds none if they don't sum to its total, as can happen after a
-    /// node is restored.
+    /// Adds an explanation step that lists a counter's increments. Adds none if they don't sum to its total, as can happen
+    /// after a node is restored.
     pub fn add_amounts(&mut self, state: &Crdt) -> Option<()> {
         let (total, end) = (state.counter()?.total(), self.end);
         let mut runs = Vec::new();
@@ -138,7 +138,7 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Adds explanation steps for what an acknowledged update of a set or counter did: the tag it added, the tags it
+    /// Explains what an acknowledged update did to a set or counter. The new steps name the tag it added, the tags it
     /// removed, and whether it was applied more than once.
     pub fn add_effect(&mut self, op: &OpRecord) -> Option<()> {
         let run = op.runs(self.end).next_back()?;
@@ -172,7 +172,7 @@ impl<'a> Candidates<'a> {
         self.add(run.event, run.node, MergingFact::Tagged { add: add.op, tag }.into(), test);
     }
 
-    /// Returns the tags of the removed item that `remove` had seen, at most the last `WRITERS_MAX`.
+    /// Returns the removed item's tags that `remove` had seen. Only the last `WRITERS_MAX` are kept.
     fn seen_by(&self, remove: &OpRecord) -> Option<Vec<Dot>> {
         let (item, run) = (remove.update()?.item()?, remove.runs(self.end).next_back()?);
         let seen = self.updates()?.adds(item).filter(|(_, add)| saw(run, add));
@@ -180,7 +180,8 @@ impl<'a> Candidates<'a> {
         Some(tags.split_off(tags.len().saturating_sub(WRITERS_MAX)))
     }
 
-    /// Adds a step with the tags that a set's remove dropped. `unseen` is a tag of the same item that it missed.
+    /// Adds an explanation step that lists the tags dropped by a remove from a set. `unseen` is a tag of the same item that
+    /// the remove missed.
     fn add_remove(&mut self, request: &OpRecord, unseen: Option<Dot>) -> Option<()> {
         let (remove, seen, run) =
             (request.op, self.seen_by(request)?, request.runs(self.end).next_back()?);
@@ -208,8 +209,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Explains why an item survived `remove`: adds steps for the add with the tag `unseen`, and for why the remove
-    /// didn't see it.
+    /// Explains why an item survived `remove`. One new step shows the add that has the tag `unseen`, and others show why
+    /// the remove didn't see it.
     fn add_survivor(&mut self, remove: &OpRecord, unseen: Dot) -> Option<()> {
         let (add, run) = self.updates()?.add_of(remove.update()?.item()?, unseen)?;
         self.add_tag(add, run);

@@ -228,8 +228,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Explains why `node` didn't store the copy of `write` that the coordinator should have sent it, before event
-    /// `until`.
+    /// Explains why `node` didn't store its first copy of `write` before event `until`. That copy should have come from the
+    /// coordinator.
     pub fn explain_first_copy(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         self.followed = Some(write.op);
         let cargo = if write.is_delete() { Cargo::Tombstone } else { Cargo::Copy };

@@ -184,8 +184,8 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
-    /// Returns the fault that kept `peer` from reaching `place` at `event`, if any. A request needs the link to work in
-    /// both directions, but a copy needs only the direction toward `place`.
+    /// Returns the fault that kept `peer` from reaching `place` at `event`, if any. A request needs a working link in both
+    /// directions, but a copy needs only the direction toward `place`.
     pub fn fault(
         &self,
         peer: Endpoint,
@@ -224,8 +224,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Checks if the node `end` was down or paused at `event`. If so, returns which of the two, and the change that would
-    /// keep the node running in a fork.
+    /// Checks if the node `end` was down or paused at `event`. If so, returns `Down` or `Paused`, and the change that would
+    /// keep the node running in a replay.
     pub fn outage(&self, end: Endpoint, event: u32) -> Option<(Obstacle, Change)> {
         let Endpoint::Node(node) = end else { return None };
         let (mut state, mut causes) = (None, Vec::new());

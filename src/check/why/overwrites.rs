@@ -36,8 +36,8 @@ impl Candidates<'_> {
         self.add_separation(put, write);
     }
 
-    /// Adds, as a possible cause, that `winner` replaced another write. Skips the case in which `winner` is just a later
-    /// put by the same client. `standing` lists the writes that are still in effect in the row.
+    /// Adds a possible cause: `winner` replaced another write. Skips this if `winner` is just a later put by the same
+    /// client. `standing` lists the writes that are still in effect in the row.
     pub fn add_overwrite(&mut self, winner: &OpRecord, standing: Option<&[OpId]>) {
         if let Some(update) =
             lost_updates_of(self.ledger, winner, self.end).find(|it| it.put == winner.op)
@@ -73,8 +73,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Handles a `put` of a row through a leader. If the previous write had set cells that `put` doesn't name, `put`
-    /// dropped them, so this adds the overwrite as a possible cause.
+    /// Adds an overwrite as a possible cause if `put` dropped cells of a row. A put through a leader replaces the whole
+    /// row, so it drops the previous write's cells unless it names them.
     fn add_replaced_cells(&mut self, put: &OpRecord) {
         let cells = |write: &OpRecord| match &write.value {
             Some(Value::Row(cells)) => Some(Rc::clone(cells)),
@@ -105,8 +105,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds, as possible causes, the rule by which `node` preferred the write `winner` to `write`, and the clocks that gave
-    /// the two writes their timestamps.
+    /// Adds possible causes of `node` preferring the write `winner` to `write`. They are the rule that ranked the two
+    /// writes, and the clocks that gave them their timestamps.
     fn add_ranking(&mut self, node: NodeId, write: OpId, winner: OpId, event: u32) {
         let skip = self.run.command_of(winner).map(|one| Change::Skip(vec![one.event]));
         let Some(loser) = self.ledger.get(write).filter(|it| timestamp(it).is_some()) else {
@@ -123,8 +123,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds a reused counter as a possible cause, if a node gave `write` a dot that was already in the clock of the write
-    /// `earlier`.
+    /// Adds a reused counter as a possible cause. That applies if the `earlier` write's clock already contained the dot
+    /// that a node gave to `write`.
     fn add_reused_count(&mut self, write: OpId, earlier: OpId) -> Option<()> {
         let (write, earlier) = (self.ledger.get(write)?, self.ledger.get(earlier)?);
         let dot @ Dot { actor: Actor::Node(node, _), .. } = write.dot? else { return None };
@@ -136,8 +136,8 @@ impl Candidates<'_> {
         Some(())
     }
 
-    /// Adds the last lost update whose items are still missing from `copy`, the result of `read`. Other puts may have
-    /// followed that lost update.
+    /// Adds an earlier lost update as a possible cause of `read`'s result, `copy`. It picks the last one whose items are
+    /// still missing from `copy`, even if other puts followed it.
     pub fn add_earlier_lost_update(&mut self, read: &OpRecord, copy: &Record) {
         let is_gone = |item: &Rc<str>| !copy.values().any(|value| value.items().contains(item));
         let mut updates = recent_lost_updates(self.ledger, read.key, 0..read.invoked_event);
@@ -149,9 +149,9 @@ impl Candidates<'_> {
         }
     }
 
-    /// Adds the source of a write's timestamp as a possible cause, unless that source was a correct clock. `matters` takes
-    /// a clock's offset in microseconds, and returns true if the offset is certainly relevant. If it returns false, a fork
-    /// has to show that the offset is relevant.
+    /// Adds the source of a write's timestamp as a possible cause, unless it was a correct clock. `matters` takes a clock's
+    /// offset in microseconds, and returns true if the offset is certainly relevant. Otherwise a replay has to confirm that
+    /// it is.
     pub fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
         let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
         if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)
@@ -185,8 +185,8 @@ impl Candidates<'_> {
         clock.and_then(|of| self.add_drift(write.op, of, stamped, matters));
     }
 
-    /// Adds clock drift as a possible cause: how far the clock of the node or client `of` had drifted between being set and
-    /// giving `write` its timestamp. `stamped` is the trace event at which `write` got that timestamp.
+    /// Adds the drift of a clock as a possible cause. `of` is the node or client whose clock gave `write` its timestamp, at
+    /// the trace event `stamped`. The drift counts from when that clock was last set.
     fn add_drift(
         &mut self,
         write: OpId,

@@ -45,16 +45,16 @@ pub enum Question {
     CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
     Replica { node: NodeId, key: Key },
-    /// Why did this request take so long? [`Self::Reply`] also explains a wait, but only if that explanation has few other
-    /// causes to list.
+    /// Why did this request take so long? [`Self::Reply`] also explains delays, but only if it has few other causes to
+    /// list.
     Delay(OpId),
 }
 
 /// The fact that a [`Question`] asks about, as it turned out in one run, such as the values that a read returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The values that a read returned or a node holds, sorted. A tombstone is listed only if it has a value as a
-    /// sibling.
+    /// The values that a read returned or a node holds, sorted. A tombstone is listed only if one of its siblings is a
+    /// value.
     Values(Vec<Value>),
     /// How a request ended, or `None` while it's waiting.
     Outcome(Option<Outcome>),
@@ -145,8 +145,8 @@ impl Question {
         }
     }
 
-    /// Translates the question for a fork, which may number requests and keys differently. `op` is the request's id in
-    /// the fork.
+    /// Translates the question for a fork (a what-if replay), which may number requests and keys differently. `op` is the
+    /// request's ID in the fork.
     pub(super) fn in_fork(mut self, world: &World, op: Option<OpId>) -> Option<Self> {
         match &mut self {
             Self::Reply(own)

@@ -9,15 +9,15 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::time::SimDuration;
 
-/// A delay in a node's queue: the number of a trace event, the node, and what its queue did to the job.
+/// A delay in a node's queue, as (trace event number, node, what the queue did to the job).
 pub(super) type Delay = (u32, NodeId, Finding);
 
 fn delay(job: &Job, effect: QueueEffect) -> Delay {
     (job.event, job.node, Finding::Queue { waiting: job.waiting, kind: job.message_kind(), effect })
 }
 
-/// Describes a job that, at its last event, was still queued or was dropped. Returns `None` if it was served or its
-/// node crashed.
+/// Describes the delay of a job whose last event left it queued or dropped. Returns `None` if it was served or its node
+/// crashed.
 fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
     match step {
         JobStep::Queued => Some(delay(job, QueueEffect::Unserved)),
@@ -27,8 +27,8 @@ fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
 }
 
 impl Candidates<'_> {
-    /// Returns the last job between the trace events `since` and `until` for which `fits` is true, and what last happened
-    /// to that job.
+    /// Finds the last job that satisfies `fits` between the trace events `since` and `until`. Returns it with the last
+    /// thing that happened to it.
     fn last_job(
         &self,
         since: u32,
@@ -41,8 +41,8 @@ impl Candidates<'_> {
         })
     }
 
-    /// Returns the delay in a node's queue, if the queue dropped the message `flight` or still held it at the trace event
-    /// `until`.
+    /// Returns the delay that a node's queue caused the message `flight`. Returns `None` unless the queue dropped the
+    /// message, or still held it at the trace event `until`.
     pub fn queue_of(&self, flight: &Flight, until: u32) -> Option<Delay> {
         let is_its = |job: &Job| job.flight().is_some_and(|it| it.id == flight.id);
         let (job, step) = self.last_job(flight.event, until, is_its)?;
@@ -61,8 +61,8 @@ impl Candidates<'_> {
         }
     }
 
-    /// Returns the time that a job spent in a node's queue, if that was at least half of a wait. The wait lasted `length`
-    /// and ended with `event`. A job that found the queue empty counts only if `was_slow` is true.
+    /// Returns the time that a job spent in a node's queue, if that explains at least half of a delay. The delay lasted
+    /// `length` and ended with `event`. A job that found the queue empty counts only if `was_slow` is true.
     pub fn queue_behind(
         &self,
         event: &TraceEvent,

@@ -16,10 +16,10 @@ use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// An action made a request slow if a fork without it saves at least 1 / `SAVING` of the request's time.
+/// An action counts as slowing a request if a replay without it saves at least 1 / `SAVING` of the request's time.
 const SAVING: u64 = 4;
 
-/// Everything that may have caused an answer.
+/// The facts and user actions that may have caused the result being explained.
 #[derive(Debug)]
 pub(super) struct Suspects {
     pub question: Question,
@@ -27,15 +27,16 @@ pub(super) struct Suspects {
     pub actions: Vec<Rc<Action>>,
     /// How long the request in question took, if that is part of the answer.
     pub duration: Option<SimDuration>,
-    /// Whether a fork can refute a fact. False if the fork's result depends on other shoppers' random draws.
+    /// Whether a fork (a replay with one change) can refute a fact. False if the fork's result depends on the random
+    /// choices of other simulated shoppers.
     pub can_refute: bool,
 }
 
 /// A step's priority when an explanation has too many steps. Earlier variants are kept first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
-    /// The explanation's step that says what the request waited for. It has the highest priority, because other steps may
-    /// only explain that wait, and make no sense without it.
+    /// The step that says what the request waited for. It ranks highest in an explanation, because other steps may only
+    /// explain that wait and make no sense without it.
     Wait,
     Cause,
     Fault,
@@ -43,17 +44,17 @@ enum Rank {
     Background,
 }
 
-/// A user's action that a fork has confirmed as a cause.
+/// A user's action that is confirmed as a cause. A fork (a replay without the action) confirmed it.
 struct Culprit {
     action: Rc<Action>,
-    /// The change that gave another answer when it was tried in a fork. `None` if the action only made the request slow.
+    /// The change that led to a different answer in a replay. `None` if the action only made the request slow.
     proof: Option<Change>,
     fork_result: ForkResult,
 }
 
 impl Suspects {
-    /// Returns the explanation's steps in time order. If a needed fork isn't in `trials` yet, returns `Err` with the change
-    /// to try in that fork.
+    /// Returns the explanation's steps in time order. Each suspected cause is judged by a replay with one change. If
+    /// `trials` lacks such a replay, returns `Err` with the change to try.
     pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
         let facts = self.facts.iter().map(|fact| self.test(fact.clone(), trials));
         let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
@@ -97,8 +98,8 @@ impl Suspects {
         Ok(most_telling(facts, culprits, self.question))
     }
 
-    /// Returns `fact`, confirmed or refuted by the forks in `trials`. If a needed fork hasn't been played yet, returns
-    /// `Err` with the change to try in that fork.
+    /// Returns `fact`, confirmed or refuted by the replays in `trials`. If the deciding replay hasn't been played yet,
+    /// returns `Err` with the change to try.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
         let mut is_refuted = self.can_refute
             && fact.step.fact.contribution() != Contribution::Decision
@@ -119,8 +120,9 @@ impl Suspects {
         Ok(fact)
     }
 
-    /// Returns true if a fork confirms `fact` only by making the read return other values, and not by making the read fail.
-    /// Any read fails once R is too large, so a failure is evidence only if the original read missed a write.
+    /// Returns true if `fact` counts as confirmed only when a replay makes the read return other values. A replay that just
+    /// makes the read fail is weak evidence, because any read fails once R is too large. It counts only if the original
+    /// read missed a write.
     fn needs_values(&self, fact: &Candidate) -> bool {
         let is_missed = |it: &Candidate| {
             matches!(it.step.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
@@ -203,8 +205,8 @@ impl Candidate {
     }
 }
 
-/// Picks the best facts that an explanation has room for, and adds steps for the `culprits` that no chosen fact
-/// mentions.
+/// Picks the best facts that fit in an explanation. Then adds a step for each of the `culprits` (confirmed causes) that
+/// those facts don't mention.
 fn most_telling(
     mut facts: Vec<Candidate>,
     mut culprits: Vec<Culprit>,
@@ -296,8 +298,8 @@ fn remove_superseded(culprits: &mut Vec<Culprit>) {
     });
 }
 
-/// Returns one explanation step for each of the `culprits`, up to `room` steps. If there are more culprits than that, the
-/// ones that don't fit share one of the steps.
+/// Returns one explanation step for each of the `culprits` (confirmed causes), up to `room` steps. If there are more
+/// culprits, the extra ones share a step.
 fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.order_by_key(|it| it.action.role());
     let mut steps = Vec::new();

@@ -5,13 +5,14 @@ use super::{Deciding, Fact, Finding, Obstacle};
 /// What a fact contributes to an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Contribution {
-    /// A node's recorded decision that produced the answer. It always counts as a cause, so forks don't test whether it is
-    /// one. They only look for a change that would have helped.
+    /// A node's recorded decision that produced the answer. It always counts as a cause, so no replay has to confirm it.
+    /// Replays only look for a change that would have helped.
     Decision,
     /// A recorded event that made, moved or removed the data in question, or delayed the request. It counts as a cause
-    /// unless the forks that test it show otherwise.
+    /// unless replays that test it show otherwise.
     Link,
-    /// A state or an action. It counts as a cause only if a fork confirms it, and is otherwise shown as background.
+    /// A state or an action. It counts as a cause only if a replay with one change confirms it, and is otherwise shown as
+    /// background.
     Circumstance,
     /// Background information, like `Circumstance`. These steps are dropped first when an explanation is too long.
     Context,

@@ -68,7 +68,7 @@ impl<'a> Candidates<'a> {
         self.add_semi_sync(write);
     }
 
-    /// Adds a write that wasn't acknowledged, and explains why it failed.
+    /// Adds an unacknowledged write to the explanation's possible steps, along with why it failed.
     pub fn add_unacknowledged(&mut self, write: &OpRecord) {
         let (client, end) = (Endpoint::Client(write.client), self.end);
         let Some(reply) =
@@ -301,8 +301,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// If the quorums of `read` and `write` had no node in common, returns the fact that says why, and the changes that
-    /// would make the quorums overlap.
+    /// Explains why the quorums of `read` and `write` had no node in common. Returns the reason, and the changes that would
+    /// make them overlap. Returns `None` if that isn't what happened.
     fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<(Fact, Vec<Change>)> {
         let (w, n) = (self.needed(write)?, self.policy.quorum.n);
         let confirmed = |node| write.told_by.iter().any(|replica| replica.holder == node);

@@ -19,33 +19,33 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// A run with at most this many actions gets the larger budget for forks, `FEW_EVENTS_MAX`. A run made by hand usually has
-/// this few actions but may be long, while a scripted run has more actions.
+/// Runs with at most this many actions get the larger replay budget, `FEW_EVENTS_MAX`. A run made by hand usually has few
+/// actions but may be long. A scripted run has more actions.
 const FEW_ACTIONS: usize = 16;
-/// The most trace events that all forks of one explanation may replay in total, if the run has at most `FEW_ACTIONS`
-/// actions.
+/// The most trace events that one explanation's forks (replays with one change) may play in total. Applies if the run has
+/// at most `FEW_ACTIONS` actions.
 const FEW_EVENTS_MAX: u64 = 80_000;
-/// The most trace events that all forks of one explanation may replay in total, if the run has more than `FEW_ACTIONS`
-/// actions.
+/// The most trace events that one explanation's forks (replays with one change) may play in total. Applies if the run has
+/// more than `FEW_ACTIONS` actions.
 const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
-/// The most faults that are undone together.
+/// The most faults that one replay undoes together.
 const GROUP_MAX: usize = 6;
-/// The factor by which a fork lengthens a time-out, to see whether that time-out decided the answer.
+/// The factor by which a replay lengthens a time-out, to see whether that time-out decided the answer.
 const PATIENCE: u64 = 20;
 
-/// A default setting that decided something: the rule, another value to try, the event to try it from, and the nodes
-/// concerned.
+/// A default setting that may have decided a result, as (the setting, another value to try, the trace event to try it from,
+/// the nodes concerned).
 type DecidingDefault = (Knob, KnobValue, u32, Vec<NodeId>);
 
-/// Returns the fork in `trials` that made `change`. If there is none yet, returns `change` as the error, so that it's
+/// Returns the replay in `trials` that tried `change`. If there is none yet, returns `change` as the error, so that it's
 /// tried next.
 pub(super) fn tried(trials: &[Trial], change: Change) -> Result<&Trial, Change> {
     trials.iter().find(|trial| trial.change == change).ok_or(change)
 }
 
-/// Finds the fewest of these faults that change the answer only when undone together. The list is empty if undoing all
-/// of them changes nothing. `Err` holds a change that a fork must try first.
+/// Finds the smallest group of `faults` that changes the answer only when undone as a whole. The group is empty if undoing
+/// all of them changes nothing. If `trials` lacks a replay that the search needs, returns `Err` with the change to try.
 pub(super) fn overlapping(
     mut faults: Vec<Rc<Action>>,
     trials: &[Trial],
@@ -72,8 +72,8 @@ impl Action {
 }
 
 impl Candidates<'_> {
-    /// Lists the actions that forks should undo, the most promising first. Returns none for a shopper's request,
-    /// because any change would also affect the other shoppers.
+    /// Lists the user's actions to try undoing in replays, the most promising first. The list is empty for a simulated
+    /// shopper's request, because any change would also affect the other shoppers.
     pub fn actions(&self) -> Vec<Rc<Action>> {
         if self.run.visit().is_some() {
             return Vec::new();
@@ -146,8 +146,8 @@ impl Candidates<'_> {
         is_join.then(|| super::joins::added_by(self.history, one)).into_iter().flatten()
     }
 
-    /// Creates an action. `places` is empty for an action that affects the whole cluster. Such an action is shown at the
-    /// node or client of the explanation's latest step.
+    /// Creates an `Action`, which happened at the nodes or clients in `places`. Empty `places` mean the whole cluster. The
+    /// action is then shown at the same place as the explanation's latest step.
     fn action(
         &self,
         event: u32,
@@ -209,8 +209,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Lists the settings that still have their default value but may have decided the request's result, such as a
-    /// time-out. Each comes with another value for a fork to try.
+    /// Lists the unchanged default settings that may have decided the request's result, such as a time-out. Each comes with
+    /// another value to try in a replay.
     fn deciding_defaults(&self, system: System) -> Option<Vec<DecidingDefault>> {
         let request = self.request()?;
         let (event, mut all) = (self.run.command_of(request.op)?.event, Vec::new());

@@ -5,7 +5,7 @@ use super::{Fact, Obstacle, Question, Step};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, by_number};
 use crate::sim::world::Health;
 
-/// The state of a key's replicas when the answer was decided.
+/// The state of a key's replicas at the moment that decided the outcome being explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
     pub key: KeyId,

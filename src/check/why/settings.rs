@@ -19,15 +19,15 @@ pub(crate) enum Parameter {
 /// Where a setting's value came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// The setting was changed from the preset's value before the first request.
+    /// Someone changed this setting before the first request, so it differs from the preset.
     Setup,
     Command,
-    /// The setting still has the preset's value, and that value decided something in the request being explained.
+    /// The setting still has the preset's value. It's listed because that value affected the request being explained.
     Preset,
 }
 
-/// A setting that an explanation tests as a cause: its value in the run (`after`), and the value that a fork restores
-/// (`before`).
+/// A setting that an explanation tests as a cause, by replaying the run with another value. `after` has the run's value,
+/// and `before` has the replay's.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Adjustment {
     pub parameter: Parameter,
@@ -59,7 +59,8 @@ impl Parameter {
         }
     }
 
-    /// Returns true if the parameter can only be set when a cluster is created. A fork can't change such a parameter.
+    /// Returns true if the parameter can only be set when a cluster is created. A what-if replay can't change such a
+    /// parameter.
     pub(super) fn is_fixed(self) -> bool {
         matches!(self, Self::Knob(knob) if knob.is_fixed())
     }
@@ -86,8 +87,8 @@ impl Adjustment {
         }
     }
 
-    /// Returns true if the explanation's sentence for `fact` already states this setting's value, so that the explanation
-    /// needs no separate step for the setting. An N, R or W that was changed during the run still gets its own step.
+    /// Returns true if the sentence for `fact` already states this setting's value. The explanation then needs no separate
+    /// step for the setting. An N, R or W that was changed during the run still gets its own step.
     pub(super) fn is_told_by(&self, fact: &Fact) -> bool {
         use QuorumCount::{R, W};
         match (self.parameter, fact) {

@@ -18,7 +18,7 @@ use crate::sim::traffic::{Phase, visit_of};
 use crate::time::SimTime;
 
 impl Change {
-    /// Returns false if the change would have to edit a shopper's request.
+    /// Returns true if a replay can make this change. It can't edit a request of the background traffic.
     pub(super) fn is_possible(&self, policy: &Policy) -> bool {
         match *self {
             Self::Via(op, _) | Self::Blind(op, _) | Self::ReadFirst { write: op, .. } => {
@@ -34,13 +34,13 @@ impl Change {
 }
 
 impl Evidence {
-    /// Returns the visit that the question is about, if any.
+    /// Returns the number of the visit (one shopper's get, put and reload) that the question is about, if any.
     pub fn visit(&self) -> Option<u32> {
         Some(visit_of(self.question.op()?)?.0)
     }
 
-    /// Returns the time at which a fork must apply `change`: just before the shopper's request that it affects. Returns
-    /// `None` if it affects no shopper's request.
+    /// Returns when a replay must apply `change`: just before the background traffic request that it affects. Returns
+    /// `None` if it affects no such request.
     pub fn prelude_time(&self, change: &Change) -> Option<SimTime> {
         let op = match *change {
             Change::Quorum(op, _)
@@ -54,7 +54,7 @@ impl Evidence {
         Some(SimTime(request.invoked_at.as_us().saturating_sub(1)))
     }
 
-    /// Returns the command that applies `change` in a fork. It's meant to run at [`Self::prelude_time`].
+    /// Returns the command that applies `change` in a replay of the run. It's meant to run at [`Self::prelude_time`].
     pub fn prelude(&self, change: &Change, policy: &Policy) -> Command {
         let mut policy = policy.clone();
         match *change {
@@ -73,9 +73,9 @@ impl Evidence {
         Command::Set(Box::new(policy))
     }
 
-    /// Returns true if a shopper's request ended better or worse in a fork. Other items in the cart don't count as a
-    /// difference, and neither does a request that the fork's visit never sent. Returns `None` if this check doesn't apply
-    /// to the question.
+    /// Returns true if a background traffic request ended better or worse in the replay `fork`. Other items in the cart
+    /// don't count as a difference, and neither does a request that the replay never sent. Returns `None` if this check
+    /// doesn't apply to the question.
     pub fn differs_for_shopper(&self, answer: &Answer, fork: &Ledger) -> Option<bool> {
         let op = self.visit().and(self.question.op())?;
         match (self.question, answer) {
@@ -93,8 +93,7 @@ fn ending(ledger: &Ledger, op: OpId) -> (bool, bool) {
 }
 
 impl Candidates<'_> {
-    /// Returns true if a fork's answer could differ by chance, because the other shoppers' traffic draws random numbers
-    /// too.
+    /// Returns true if a replay's answer could differ by chance, because background traffic draws random numbers too.
     pub fn depends_on_luck(&self) -> bool {
         self.run.visit().is_some()
             || self.run.world.shop().is_some()
@@ -105,7 +104,7 @@ impl Candidates<'_> {
         self.has(|fact| matches!(*fact, Fact::Unreached { obstacle, .. } if fits(obstacle)))
     }
 
-    /// Drops the facts that only a fork could confirm. If the run had a fault, the fact "no sloppy quorum" stays, because
+    /// Drops the facts that only a replay could confirm. If the run had a fault, the fact "no sloppy quorum" stays, because
     /// stand-ins are known to help against faults.
     pub fn remove_guesses(&mut self) {
         let has_fault = self.has_obstacle(|obstacle| !is_chance(obstacle));
@@ -115,9 +114,9 @@ impl Candidates<'_> {
         });
     }
 
-    /// Returns a change that raises `request`'s R or W just enough for the quorums of a shopper's put and reload to
-    /// overlap. Returns `None` if the new R or W wouldn't exceed `needed`. Also returns `None` if stand-ins answered, since
-    /// no quorum then guarantees an overlap.
+    /// Returns a change that raises `request`'s R or W just enough that R + W > N. A shopper's put and the read after it
+    /// then overlap. Returns `None` if the new R or W wouldn't exceed `needed`, or if stand-ins answered, since no quorum
+    /// then guarantees an overlap.
     pub fn overlapping(&self, request: &OpRecord, needed: u8) -> Option<Change> {
         let quorum = self.policy.quorum;
         let other = quorum.count(if request.is_write() { quorum.r } else { quorum.w });

@@ -21,26 +21,27 @@ pub struct Step {
     /// The nodes or the client that the step's fact happened to. Never empty.
     pub places: Vec<Endpoint>,
     pub fact: Fact,
-    /// A change that prevents this step and gives another answer.
+    /// A change that proves this step is a cause: replaying with it prevents the step and gives another answer.
     pub proof: Option<Change>,
     pub(super) standing: Standing,
     /// Which setting decided how many confirmations the fact's write needed.
     pub(crate) counted: Counted,
-    /// The actions that the step mentions in passing, such as the restart after its crash.
+    /// The actions that this step of the explanation mentions in passing, such as the restart after a crash.
     pub(crate) asides: Vec<Rc<Action>>,
     /// The consistency level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
     /// The trace's entry for `event`, unless it was dropped to save memory.
     pub(crate) source: Option<TraceEvent>,
-    /// Each of the step's nodes or clients, with the event at which the fact held for it.
+    /// Each node or client in this step of the explanation, with the trace event at which the fact was true of it.
     pub(crate) moments: Vec<(Endpoint, u32)>,
     /// The time of the last event in `moments`.
     pub(crate) until: SimTime,
-    /// The two ends of each message that an `Unreached` fact is about: the fact's peer, and one of `places`.
+    /// The two ends of each undelivered message, if the step's fact is `Unreached`. One end is the fact's peer, and the
+    /// other is one of `places`.
     pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
     pub(crate) write: Option<OpId>,
-    /// The length of the hint window, and every replica that got no hint because it was down for longer.
+    /// The hint window's length, and the replicas that got no hint because they were down for longer than that.
     pub(crate) unhinted: Option<(SimDuration, Vec<NodeId>)>,
 }
 
@@ -58,14 +59,14 @@ pub(crate) enum Counted {
     Pending(u8),
 }
 
-/// Whether the forks confirm a step of an explanation as a cause, refute it, or leave that open.
+/// Whether what-if replays confirm a step of an explanation as a cause, refute it, or leave that open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
-    /// A fork without the step's cause gives another answer, or a much faster one.
+    /// The suspected cause mattered: a replay without it gives another answer, or a much faster one.
     Confirmed,
-    /// No fork can prevent the step, so it's neither confirmed nor refuted.
+    /// No what-if replay can prevent this step, so it's neither confirmed nor refuted as a cause.
     Open,
-    /// A fork without the step's cause gives the same answer.
+    /// The suspected cause didn't matter: a replay without it gives the same answer.
     Refuted,
 }
 
@@ -101,8 +102,8 @@ impl Step {
         self.source.as_ref()?.reason.as_deref()
     }
 
-    /// Returns true if the step only gives context and isn't a cause of the answer. That is so if forks refuted the step,
-    /// or if it's unconfirmed and isn't the rule or decision behind the answer.
+    /// Returns true if the step only gives context and isn't a cause of the answer. That's so if what-if replays refuted
+    /// it. An unconfirmed step is also background, unless it's the rule or decision behind the answer.
     pub fn is_background(&self) -> bool {
         match self.standing {
             _ if self.proof.is_some() => false,
@@ -118,7 +119,8 @@ impl Step {
         (self.standing, self.proof) = (Standing::Confirmed, self.proof.take().or(proof));
     }
 
-    /// Turns a `NoOverlap` fact into a plain `Answered` if a fork with overlapping quorums gave the same answer.
+    /// Stops blaming R + W ≤ N if a replay with overlapping quorums gave the same answer. The `NoOverlap` fact becomes a
+    /// plain `Answered`.
     pub(super) fn withdraw_unproven_blame(&mut self) {
         if let (Fact::NoOverlap { r, .. }, Standing::Refuted) = (&self.fact, self.standing) {
             self.fact = Fact::Answered { needed: *r, behind: Vec::new() };
@@ -155,8 +157,8 @@ impl Fact {
         }
     }
 
-    /// Returns true if the fact describes a whole request, not one moment. Its step carries the time when the request
-    /// began.
+    /// Returns true if the fact describes a whole request, not one moment. The explanation then shows the time when the
+    /// request began.
     pub(crate) const fn is_lasting(&self) -> bool {
         matches!(self, Self::Acknowledged { .. } | Self::Unacknowledged(_))
     }
@@ -216,8 +218,8 @@ impl Fact {
         }
     }
 
-    /// Returns true if both facts would be worded the same. Two facts about a node that is down or paused can match even if
-    /// their peers differ, because no peer can reach that node.
+    /// Returns true if both facts would be worded the same. Facts about a down or paused node can match even if their peers
+    /// differ, because no peer can reach that node.
     pub(super) fn says_same_as(&self, other: &Self) -> bool {
         let outage = |fact: &Self| match *fact {
             Self::Unreached {
@@ -231,7 +233,7 @@ impl Fact {
     }
 }
 
-/// What happened, or didn't happen, at a step's nodes or client.
+/// What happened, or didn't happen, in one step of an explanation. The step names the nodes or the client involved.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantNames))]
@@ -242,11 +244,11 @@ pub enum Fact {
         write: OpId,
         needed: u8,
     },
-    /// The step's nodes stored the write that the question is about.
+    /// The nodes in this step of the explanation stored the write in question.
     Stored {
         needed: u8,
     },
-    /// The step's nodes answered a read. The nodes in `behind` lacked the data that the read returned.
+    /// The nodes in this step of the explanation answered a read. Those in `behind` lacked the data that the read returned.
     Answered {
         needed: u8,
         behind: Vec<NodeId>,
@@ -259,7 +261,7 @@ pub enum Fact {
     },
     NotLeader,
     NoReply(OpId),
-    /// A message between `peer` and the step's nodes or client didn't arrive.
+    /// A message didn't arrive. It was between `peer` and the nodes or client in this step of the explanation.
     Unreached {
         peer: Endpoint,
         cargo: Cargo,
@@ -270,13 +272,13 @@ pub enum Fact {
         kind: MessageKind,
     },
     NotReplica,
-    /// The step's nodes are the first N nodes clockwise from the key.
+    /// The nodes in this step of the explanation are the first N nodes clockwise from the key.
     Placement,
     /// The coordinator gave a write its clock.
     Clocked(OpId),
-    /// The step's nodes stood in for a read, without having seen the write.
+    /// The nodes in this step of the explanation answered a read as stand-ins, without having seen the write.
     EmptyStandIn,
-    /// Nobody had sent the write to the step's nodes.
+    /// Nobody had sent the write to the nodes in this step of the explanation.
     NotSent,
     Hinted {
         targets: Vec<NodeId>,
@@ -302,11 +304,11 @@ pub enum Fact {
         write: OpId,
         winner: OpId,
     },
-    /// The step's nodes received the write, but didn't keep it.
+    /// The nodes in this step of the explanation received the write, but didn't keep it.
     Ignored,
-    /// The step's nodes purged a tombstone.
+    /// The nodes in this step of the explanation purged a tombstone.
     Purged,
-    /// The step's nodes answered a read with a deleted value.
+    /// The nodes in this step of the explanation answered a read with a value that had been deleted.
     Survived,
     /// The value's TTL ran out. No longer produced, but kept because it's part of a released API.
     Expired,
@@ -315,19 +317,19 @@ pub enum Fact {
     Commanded(Rc<Command>),
     /// This rule was switched off, as in "anti-entropy was off".
     Without(Rule),
-    /// Several faults overlapped. This is the last resort, if no fork confirms a single step.
+    /// Several faults overlapped. An explanation falls back on this if no what-if replay confirms a single cause.
     OverlappingFaults,
-    /// The step's nodes acknowledged a write, but some didn't keep it.
+    /// The nodes in this step of the explanation acknowledged a write, but some didn't keep it.
     Confirmed {
         needed: u8,
     },
-    /// The step's nodes answered a read, and none of them had confirmed the write.
+    /// The nodes in this step of the explanation answered a read, but none of them had confirmed the write.
     NoOverlap {
         r: u8,
         w: u8,
         n: u8,
     },
-    /// The step's nodes answered a read without the leader.
+    /// The nodes in this step of the explanation answered a read without the leader.
     FromFollower {
         leader: NodeId,
     },
@@ -336,11 +338,11 @@ pub enum Fact {
         /// Whether the client had asked for a read from the leader.
         is_strong: bool,
     },
-    /// The step's node couldn't confirm its term for a strongly consistent read.
+    /// A leader couldn't confirm that its term was still current, which a strongly consistent read requires.
     Unconfirmed,
     /// The leader had a newer write but didn't return it, because too few replicas had confirmed it.
     Withheld,
-    /// The step's node was promoted, and `old` kept taking writes.
+    /// A node was promoted to leader, but the old leader `old` kept taking writes.
     Unfenced {
         old: NodeId,
     },
@@ -348,44 +350,46 @@ pub enum Fact {
     Unacknowledged(OpId),
     /// This earlier read had returned the write that is now missing.
     ReadBefore(OpId),
-    /// The step's node stored hints for a write at level ANY, but only after it had waited for the replicas.
+    /// A node stored hints for a write at level ANY, but only after it had waited for the replicas.
     LateHints,
     /// A request with a sloppy quorum was refused, because too few nodes seemed up even with stand-ins.
     TooFewStandIns {
         op: OpId,
         needed: u8,
     },
-    /// The step's nodes stored a write that timed out.
+    /// The write timed out, but the nodes in this step of the explanation stored it anyway.
     KeptAnyway,
     /// The single leader was down or paused.
     LeaderOut(Obstacle),
     Elected {
         old: NodeId,
     },
-    /// The step's node became the leader without having this write.
+    /// A node became the leader without having this write.
     PromotedWithout(OpId),
     /// The leader had given up on semi-synchronous replication.
     StoppedWaiting,
-    /// The step's nodes received a write that is older than a purge. `from` had kept that write for them.
+    /// The nodes in this step of the explanation received a write that predates a tombstone's purge. `from` had kept it for
+    /// them as a hint.
     OldHint {
         from: Endpoint,
         write: OpId,
     },
     /// Semi-synchronous replication timed out on this write, and the leader acknowledged it alone.
     WaitedInVain(OpId),
-    /// The step's nodes had been wiped, and got their data back from `leader`, the cluster's single leader.
+    /// The nodes in this step of the explanation had been wiped. They got their data back from `leader`, the cluster's
+    /// single leader.
     Refilled {
         leader: NodeId,
     },
-    /// The step's nodes both accepted writes as leader.
+    /// The two nodes in this step of the explanation both accepted writes as leader.
     TwoLeaders,
-    /// The step's nodes hold a write back until an earlier one in the log arrives.
+    /// The nodes in this step of the explanation delay a write until an earlier write in the log arrives.
     Deferred,
-    /// This read repaired the step's nodes.
+    /// This read repaired the nodes in this step of the explanation.
     Repaired(OpId),
-    /// The step's nodes dropped their copy after handing it over.
+    /// The nodes in this step of the explanation dropped their copy after handing it over.
     PassedOn,
-    /// The step's nodes weren't replicas yet when the write was made.
+    /// The nodes in this step of the explanation weren't replicas yet when the write was made.
     NewReplica,
     /// This put removed items from the cart, and a merge of siblings later brought them back.
     Removed(OpId),
@@ -408,42 +412,43 @@ pub enum Fact {
     },
     /// A row has cells from several writes.
     CellsCombined,
-    /// The step's nodes come first in a preference list that the scenario pinned.
+    /// The scenario fixed the key's preference list, and the nodes in this step of the explanation come first in it.
     FixedList,
     /// Under a single leader, every node is a replica.
     FullCopies,
-    /// The key's replicas are still the step's nodes: a membership change didn't move the key.
+    /// A membership change didn't move the key. The nodes in this step of the explanation are still its replicas.
     Unmoved,
-    /// The step's nodes stay the replicas until a change of members has moved the data.
+    /// A membership change is still moving the data. Until it ends, the nodes in this step of the explanation stay the
+    /// replicas.
     ChangeUnderWay,
-    /// A change of members waits for the step's nodes, which are down.
+    /// A membership change is waiting for nodes that are down. This step of the explanation lists them.
     ChangeWaits,
-    /// This request waited for the step's node, which is in another data center.
+    /// This request waited for a node in another data center.
     Distant {
         op: OpId,
         one_way: SimDuration,
     },
-    /// The single copy of a write that was sent to the data center of the step's node didn't arrive there.
+    /// A write didn't reach the data center of this explanation step's node. Only one copy had been sent there.
     Relayed {
         relay: Endpoint,
         /// The copy's travel time between the data centers, or `None` if it's lost or held.
         one_way: Option<SimDuration>,
     },
-    /// The step's nodes are all of the key's replicas, because there are too few nodes for this N.
+    /// The cluster has too few nodes for this N. The nodes in this step of the explanation are all of the key's replicas.
     FewerThanN(u8),
     #[expect(private_interfaces, reason = "new facts are no promise")]
     #[strum(transparent)]
     Internal(Finding),
 }
 
-/// What a message that didn't arrive was carrying.
+/// The payload of a message that didn't arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cargo {
     Copy,
     Tombstone,
     Hint,
     Request,
-    /// An answer from the step's nodes. Every other kind of cargo travels to them instead.
+    /// An answer sent by the nodes in this step of the explanation. All other variants travel to those nodes.
     Answer,
 }
 
@@ -459,6 +464,6 @@ pub enum Obstacle {
     Lost,
     Late,
     Held,
-    /// The peer believed that the step's nodes were down, so it sent them nothing.
+    /// The peer sent nothing to the nodes in this step of the explanation, because it believed that they were down.
     Suspected,
 }

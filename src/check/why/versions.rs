@@ -114,8 +114,8 @@ impl<'a> Candidates<'a> {
         seen.filter(|it| version.has_seen(it)).for_each(|it| self.add_write(it.origin));
     }
 
-    /// Adds to the explanation the message that last changed the node's copy of the key. A client's write is added
-    /// only if the question is about that copy.
+    /// Adds to the explanation the message that last changed the node's copy of the key. If that was a client's write, adds
+    /// it only if the question is about that copy.
     pub fn add_arrival(&mut self, node: NodeId, span: Range<u32>) {
         let of = self.run.key.map(|key| key.id);
         let stored = self.notes(span).rev().find_map(|(event, by, note)| match note {
@@ -161,7 +161,7 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Adds steps that name the writes in `copy`, and explain why those writes are the ones that survived.
+    /// Adds explanation steps that name the writes in `copy` and say why they survived.
     pub fn add_origins(&mut self, copy: &Record) {
         if let Some(state) = &copy.crdt {
             self.add_updates(state);

@@ -13,13 +13,13 @@ use crate::time::SimDuration;
 
 /// A message is slow if it takes more than this many times its link's mean latency.
 const SLOW: u64 = 3;
-/// An explanation says why a request had to wait only if it shows at most this many other causes, or if the question is
-/// about the delay.
+/// An explanation also covers a request's delay only if it has at most this many other causes. The limit doesn't apply to a
+/// question about the delay.
 const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
-    /// Adds a successful request's longest wait to the explanation, unless it was a wait for a message of ordinary speed.
-    /// Also adds each of the request's failed connection attempts that took just as long.
+    /// Adds a successful request's longest wait to the explanation. A wait for a message of ordinary speed doesn't count.
+    /// Failed connection attempts that took just as long are added too.
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
@@ -109,8 +109,8 @@ impl<'a> Candidates<'a> {
         path.take_while(|event| event.number > request.invoked_event).filter_map(wait).collect()
     }
 
-    /// Returns true if a message took over `SLOW` times its link's mean latency. The mean comes from the run's first
-    /// network, so that a later slowdown shows.
+    /// Returns true if a message took over `SLOW` times its link's mean latency. The mean comes from the run's initial
+    /// network settings, so a link that was slowed later counts as slow.
     fn is_slow(&self, flight: &Flight, took: SimDuration) -> bool {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         self.history.beginning().network().is_some_and(|network| {
@@ -121,8 +121,8 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    /// Adds a step to the explanation for the last answer that the coordinator got from another data center. Searches
-    /// `path`, the chain of events that led to `request`'s reply.
+    /// Adds an explanation step for the coordinator's last answer from another data center. It searches `path`, the chain
+    /// of events that led to `request`'s reply.
     fn add_distance(
         &mut self,
         request: &OpRecord,

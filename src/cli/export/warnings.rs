@@ -28,8 +28,8 @@ pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<Stri
     warnings
 }
 
-/// Returns warnings about chosen requests that a sequence diagram leaves out, because it has no room or they're for
-/// other keys.
+/// Returns warnings about requests that were chosen for export, but are missing from the sequence diagram. Either there's
+/// no room for them, or they're for other keys.
 pub(super) fn left_out(
     options: &Options,
     format: &Format,

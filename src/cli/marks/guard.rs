@@ -8,8 +8,8 @@ use crate::text::program::output as words;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Fails unless `sheet` may replace the output file. `inputs` are the files that were marked. Returns a warning if the
-/// output file is one of them and is itself a sheet.
+/// Fails unless it's safe to overwrite the output file with `sheet`. `inputs` are the files that were graded. Returns a
+/// warning if the output file is one of them and is itself a sheet.
 pub(super) fn check(
     output: &OutputFile<'_>,
     sheet: &[u8],
@@ -57,8 +57,8 @@ fn titles(sheet: &[u8]) -> &[u8] {
 }
 
 /// Returns true if one shell pattern could have matched both `path` and one of the `given` inputs. This guards against `-o
-/// *.txt`, where the shell's first match becomes the output file. That would overwrite a student's hand-in, which may not
-/// look like one if the student forgot to include the link.
+/// *.txt`, where the shell's first match becomes the output file. That would overwrite a student's submission. Checking the
+/// contents isn't enough, because the student may have forgotten to include the link.
 fn is_sibling(path: &Path, given: &[PathBuf]) -> bool {
     let is_alike = |it: &PathBuf| {
         it.is_file() && folder_of(it) == folder_of(path) && it.extension() == path.extension()

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Row {
-    /// Merges `cell` into the row. An expired cell is compared by the content that it had before it expired, which is
-    /// `lapsed` for `cell`. That way, the winner doesn't depend on any node's clock.
+    /// Merges `cell` into the row. Expired cells are compared by their content from before they expired, so the winner
+    /// doesn't depend on any node's clock. For `cell`, that content is `lapsed`.
     pub(super) fn write_as_on_disk(
         &mut self,
         name: &Rc<str>,

@@ -14,15 +14,16 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How a system keeps a counter.
+/// How a database stores and merges a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CounterRule {
-    /// A column has a total up and a total down, each merged by maximum (`riak_dt_pncounter`).
+    /// A column (one actor's subtotal) counts increments and decrements separately. A merge takes the maximum of each
+    /// (`riak_dt_pncounter`).
     Maximum,
     /// A column is a subtotal with a version, and the higher version wins (Cassandra's `CounterContext`).
     HigherVersion,
-    /// A leader adds to one number, and its copy replaces all older ones (DynamoDB). The columns only
-    /// record which leader added what.
+    /// A leader adds to one number, and its copy replaces all older ones (DynamoDB). The per-actor subtotals only record
+    /// which leader added what.
     Leader,
 }
 
@@ -32,8 +33,8 @@ pub(crate) struct Column {
     /// The column's version in Cassandra: the node's clock at its last increment, or the previous version plus one if
     /// that's higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
     pub clock_us: i64,
-    /// The number of increments in this column, which the page shows. It orders the column's copies as `clock_us` does,
-    /// unless a node was restored from a backup.
+    /// The number of increments in this column (one actor's subtotal), which the page shows. It orders the column's copies
+    /// as `clock_us` does, unless a node was restored from a backup.
     pub version: u64,
     pub up: u64,
     pub down: u64,
@@ -45,12 +46,12 @@ impl Column {
     }
 }
 
-/// One of a column's last increments.
+/// One of the most recent increments in a column (one actor's subtotal).
 #[derive(Clone, Copy, Debug)]
 struct Increment {
     write: OpId,
-    /// The number of increments in all columns before this increment. With a leader, that's this increment's position in
-    /// the log.
+    /// How many increments the whole counter had before this one. With a leader, that's this increment's position in the
+    /// log.
     position: u64,
     before: Column,
 }
@@ -59,8 +60,9 @@ struct Increment {
 pub(crate) struct Counter {
     rule: CounterRule,
     columns: BTreeMap<Actor, Column>,
-    /// Each column's last increments, oldest first. They serve as a leader's log, and let the checkers tell apart two
-    /// increments with the same version. Empty under Riak's rule, because its merge can mix two histories of a column.
+    /// The latest increments of each column (one actor's subtotal), oldest first. They serve as a leader's log, and let the
+    /// checkers tell apart two increments with the same version. Empty under Riak's rule, because its merge can mix two
+    /// histories of a column.
     recent: BTreeMap<Actor, Rc<[Increment]>>,
 }
 
@@ -78,7 +80,7 @@ impl Counter {
         Self { rule, columns: BTreeMap::new(), recent: BTreeMap::new() }
     }
 
-    /// Adds to the writer's own column, and returns that column's new version.
+    /// Adds `by` to the writer's own column (its subtotal), and returns that column's new version.
     pub fn increment(&mut self, Writer { actor, write, clock_us }: Writer, by: i64) -> Dot {
         if self.rule != CounterRule::Maximum {
             let position = self.columns.values().map(|column| column.version).sum();
@@ -102,7 +104,7 @@ impl Counter {
         self.recent.get(&actor).map_or(&[], |recent| recent)
     }
 
-    /// Returns true if the total includes the increment `write`, which made the version `dot`.
+    /// Returns true if the total includes the increment made by the request `write`. `dot` is the version that it created.
     pub fn includes(&self, dot: Dot, write: OpId) -> bool {
         let Some(later) = self.column(dot.actor).version.checked_sub(dot.counter) else {
             return false;
@@ -110,8 +112,8 @@ impl Counter {
         self.recent(dot.actor).iter().nth_back(saturate(later)).is_none_or(|it| it.write == write)
     }
 
-    /// Returns the counter without the increments that a leader applied after `write`. Returns `None` if this copy records
-    /// no such increments.
+    /// Returns the counter as it was just after `write`, without the leader's later increments. Returns `None` if this copy
+    /// records no such increments.
     pub fn rewound_to(&self, write: OpId) -> Option<Self> {
         let own = self.recent.values().flat_map(|all| all.iter()).find(|it| it.write == write)?;
         let mut earlier = self.clone();
@@ -125,14 +127,14 @@ impl Counter {
         (earlier != *self).then_some(earlier)
     }
 
-    /// Estimates the counter's memory use, in entries: one per column, plus the longest list of recent increments. Only one
-    /// list counts, because a copy shares the other lists with the copy that it was made from.
+    /// Estimates the counter's memory use, in entries. It counts one per column (an actor's subtotal), plus the longest
+    /// list of recent increments. The other lists don't count, because a copy shares them with its original.
     pub fn size(&self) -> usize {
         self.columns.len() + self.recent.values().map(|it| it.len()).max().unwrap_or(0)
     }
 
-    /// Merges two copies of a counter, keeping the newer version of each column. Every `CounterRule` gives the same result,
-    /// unless an actor has forgotten its column, as after a restore from a backup.
+    /// Merges two copies of a counter, keeping the newer version of each column (one actor's subtotal). Every `CounterRule`
+    /// gives the same result, unless an actor has forgotten its column, as after a restore from a backup.
     #[must_use]
     pub fn merged(&self, other: &Self) -> Self {
         let mut merged = Self { rule: self.rule.max(other.rule), ..self.clone() };
@@ -162,7 +164,7 @@ impl Counter {
         self.rule
     }
 
-    /// Returns the actor's column, which is all zeros if this copy has nothing from the actor.
+    /// Returns the actor's column (its subtotal). The column is all zeros if this copy has nothing from the actor.
     pub fn column(&self, actor: Actor) -> Column {
         self.columns.get(&actor).copied().unwrap_or_default()
     }

@@ -93,8 +93,8 @@ struct Counters {
     theirs: PNCounter<usize>,
 }
 
-/// Returns the writer for request number `step` of a run, at the copy with index `place`. Its clock advances by one second
-/// for each request.
+/// Returns the writer that makes request number `step` on the copy at index `place`. Its clock advances by one second per
+/// request.
 fn writer(place: usize, step: u32) -> super::Writer {
     super::Writer { actor: actor(place), write: OpId(step), clock_us: i64::from(step) * 1_000_000 }
 }

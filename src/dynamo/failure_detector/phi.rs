@@ -29,7 +29,8 @@ pub const WINDOW: u16 = 1000;
 pub const LONGEST_INTERVAL: SimDuration = SimDuration::from_ms(2000);
 /// The suspicion level above which a peer counts as down. It matches `phi_convict_threshold` in `cassandra.yaml`.
 pub const THRESHOLD: u16 = 8;
-/// If a node itself pauses for longer than this, it convicts no peers until it has run this long again.
+/// The longest that a node may pause and still trust its failure detector. After a longer pause, it marks no peers as down
+/// until it has run this long again.
 pub const LONGEST_LOCAL_PAUSE: SimDuration = SimDuration::from_s(5);
 
 /// The number of heartbeat intervals in each chunk that clones of an `ArrivalWindow` share.
@@ -183,8 +184,8 @@ impl LocalPause {
         self.last_asked += length;
     }
 
-    /// Returns true if the node may convict peers now. Call it once per round. `every` is the normal time
-    /// between rounds.
+    /// Returns true if the node may mark peers as down now. Call it once per round. `every` is the normal time between
+    /// rounds.
     pub fn allows_verdict(&mut self, now: SimTime, every: SimDuration) -> bool {
         let longest = LONGEST_LOCAL_PAUSE.max(every + every);
         let silence = now.since(self.last_asked);

@@ -133,7 +133,7 @@ impl Exchange {
         &self.differences
     }
 
-    /// Returns this replica's keys that don't differ, but share a leaf with one that does.
+    /// Returns this replica's keys that are in sync, but share a Merkle leaf with a key that differs.
     pub(crate) fn bystanders(&self) -> Vec<Key> {
         let differing: BTreeSet<Key> = self.differences.iter().map(|it| it.key()).collect();
         let leaves = self.compared.iter().filter(|Compared { level, index, remote }| {

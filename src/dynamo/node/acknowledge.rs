@@ -13,7 +13,7 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// Records a write that the leader is about to store as an open write, which stays hidden from reads until it's
+    /// Records a write as "open" just before the leader stores it. An open write stays hidden from reads until it's
     /// acknowledged. The write is visible at once if the leader's own copy is enough and no earlier write is open.
     pub(super) fn open_write(
         &mut self,
@@ -51,8 +51,8 @@ impl Node {
         }
     }
 
-    /// Records that `node` holds `copy`. If a write that still lacks its quorum produced that copy, this counts as an
-    /// acknowledgement of it.
+    /// Records that `node` holds `copy`. If the write behind that copy is still waiting for its quorum, this counts as an
+    /// acknowledgement.
     pub(super) fn record_copy_ack(
         &mut self,
         key: KeyId,

@@ -23,8 +23,8 @@ pub(super) struct ActorCounter {
 pub(super) const FORGOTTEN: u64 = u64::MAX;
 
 impl Node {
-    /// Remembers this node's counter from `clock`, a clock in a scenario's initial data, if the node has no copy of the
-    /// key. The node's next write of the key then detects that its earlier writes are missing.
+    /// Remembers this node's counter in `clock`, which comes from a scenario's initial data. Does nothing if the node has a
+    /// copy of the key. The node's next write of the key then detects that its earlier writes are missing.
     pub fn has_counted(&mut self, key: KeyId, clock: &VectorClock) {
         let role = Replica::own(self.id);
         let own = clock.entries().iter().filter_map(|entry| {
@@ -62,8 +62,8 @@ impl Node {
         actor
     }
 
-    /// Returns the local copy with this node's counter restored. Truncation may have dropped the entry, which
-    /// would make the node reuse a dot.
+    /// Returns the local copy with this node's counter restored in its vector clock. Clock truncation may have dropped that
+    /// entry, which would make the node reuse a dot.
     pub(super) fn with_own_count(
         &self,
         key: KeyId,

@@ -46,7 +46,7 @@ pub struct Comparison {
     pub begun_at: SimTime,
     pub exchange: Exchange,
     pub progress: Progress,
-    /// How many keys the initiator has sent a copy of, or has received because it had none.
+    /// How many keys the initiator has transferred: it sent its copy, or it received one because it had none.
     pub(crate) keys_sent: u32,
     /// The keys that still need repair, and whether the initiator sent a copy of each.
     open: Vec<(KeyId, bool)>,

@@ -11,7 +11,7 @@ impl Node {
         self.view.ring.primaries(key, n).contains(&self.id)
     }
 
-    /// Returns the keys that the node has handed over to other nodes, and of which it's no longer a replica.
+    /// Returns the keys that this node has handed over to other nodes and no longer replicates.
     pub(crate) fn leftovers(&self, n: u8) -> impl Iterator<Item = Key> {
         self.store.handed_over().filter(move |key| !self.is_replica(*key, n))
     }

@@ -16,8 +16,8 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// Returns true if this node may store a put now. Otherwise the put waits for its row's lock, or its
-    /// client hears that the condition failed.
+    /// Returns true if this node may store a put now. Otherwise the put waits for its row's lock, or its client is told
+    /// that the condition failed.
     pub(super) fn admit_put(
         &mut self,
         env: Env<'_>,

@@ -72,9 +72,9 @@ impl Node {
         plan
     }
 
-    /// Returns this node's record of failed peers, so that a request can skip them. Returns `None` until one of the
-    /// request's stand-ins has failed. A node remembers a failed peer until it hears from that peer (section 4.8.3). If
-    /// requests retried all such peers, a long row of dead nodes would use up every request's time-out.
+    /// Returns the peers that this node believes are down, so that a request can skip them. Returns `None` until one of the
+    /// request's stand-ins (substitute replicas) has failed. A node remembers a failed peer until it hears from that peer
+    /// (section 4.8.3). If requests retried all such peers, a long row of dead nodes would use up every request's time-out.
     fn avoided(&self, has_lost_stand_in: bool) -> Option<&Beliefs> {
         has_lost_stand_in.then_some(&self.volatile.failure_detector)
     }

@@ -31,7 +31,8 @@ pub(super) struct Volatile {
     pub(super) semi_sync: SemiSync,
     /// Forwarded requests that haven't been acknowledged yet.
     pub(super) forwarded: BTreeMap<OpId, Forwarded>,
-    /// Requests that this node received from a peer and forwarded again, with the ring version it last used.
+    /// The requests that this node received from a peer and forwarded again. Each has the ring version under which the node
+    /// last forwarded it.
     pub(super) passed_on_under: BTreeMap<OpId, RingVersion>,
     /// The writes that this node has accepted as leader.
     pub(super) applied_requests: OpSet,

@@ -20,8 +20,8 @@ pub(super) fn center_quorum(env: Env<'_>, request: &ClientRequest) -> Option<Box
     CenterQuorum::of(centers, request.counts_by(policy), request.level(policy))
 }
 
-/// Returns a write's quorum by data center, and how many extra answers the write needs because the nodes in `besides` are
-/// gaining or losing the key.
+/// Returns a write's quorum by data center, and how many extra answers the write needs. The extra answers are for the nodes
+/// in `besides`, which are gaining or losing the key.
 pub(super) fn with_pending(
     env: Env<'_>,
     request: &ClientRequest,
@@ -127,7 +127,8 @@ impl Node {
         effects.send(self.id, Endpoint::Node(relay), message);
     }
 
-    /// Passes a write on, and handles this node's own copy as if the coordinator had sent it.
+    /// Forwards a relayed write to the other replicas. Also handles this node's own copy, as if the coordinator had sent
+    /// it.
     #[cold]
     pub(super) fn receive_relayed(
         &mut self,

@@ -22,8 +22,8 @@ struct LeaderAnnouncement<'a> {
     asked: Option<u32>,
     /// The sender's copies, sorted by key.
     copies: &'a [(Key, Rc<Record>)],
-    /// For each key whose copy lists only its latest writes, the first copy of that key that the receiver missed. Sorted by
-    /// key.
+    /// The first copy of each key that the receiver missed, sorted by key. Only includes keys whose current copy lists just
+    /// its latest writes.
     first_missed: &'a [(Key, Rc<Record>)],
 }
 
@@ -32,7 +32,7 @@ impl LeaderAnnouncement<'_> {
         find(self.copies, key)
     }
 
-    /// Returns the copy of `key` that the receiver should search for its own writes: the first copy that the receiver
+    /// Returns the copy of `key` in which the receiver should look for its own writes. That's the first copy that it
     /// missed, or else the sender's current copy.
     fn oldest_copy_of(&self, key: KeyId) -> Option<&Rc<Record>> {
         find(self.first_missed, key).or_else(|| self.copy_of(key))
@@ -131,8 +131,8 @@ impl Node {
         );
     }
 
-    /// Handles a leader announcement. A node that still acts as leader ignores it. A node that already follows that
-    /// leader ignores its copies, which may be older than its own by now.
+    /// Handles a leader announcement. A node that still acts as leader ignores it. A node that already follows the
+    /// announced leader ignores the enclosed copies, which may be older than its own by now.
     fn on_leader_announce(
         &mut self,
         env: Env<'_>,

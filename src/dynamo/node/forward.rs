@@ -24,7 +24,7 @@ pub struct Forwarded {
     to: NodeId,
     /// The nodes that the request was forwarded to earlier, and that failed.
     tried: Vec<NodeId>,
-    /// When the node that the request was last forwarded to times out, assuming the connection to it succeeded.
+    /// When the wait for the latest forwarding target times out, assuming the connection to it succeeded.
     until: SimTime,
 }
 
@@ -39,7 +39,7 @@ impl Forwarded {
         self.tried.iter().copied().chain([self.to])
     }
 
-    /// Returns when the node that the request was last forwarded to times out, assuming the connection to it succeeded.
+    /// Returns when the wait for the latest forwarding target times out, assuming the connection to it succeeded.
     pub fn until(&self) -> SimTime {
         self.until
     }
@@ -72,9 +72,9 @@ impl Node {
         }
     }
 
-    /// Forwards a request to the node `to`. If another node forwarded it here, the two nodes disagree about the ring, so
-    /// this node sends that node its own view of the ring. Each request is forwarded only once per ring version, to prevent
-    /// loops.
+    /// Forwards a request to the node `to`. If the request was already forwarded here, its sender disagrees with this node
+    /// about the ring. This node then sends back its own view of the ring. Each request is forwarded only once per ring
+    /// version, to prevent loops.
     pub(super) fn forward(
         &mut self,
         env: Env<'_>,
@@ -139,8 +139,8 @@ impl Node {
         }
     }
 
-    /// Passes on to the client the refusal of a request that this node forwarded. Doesn't do so if the refusal comes from a
-    /// node that was tried earlier, or if another node may have started the request.
+    /// Relays a refusal of a forwarded request to the client. Skips this if the refusal comes from a node that was tried
+    /// earlier, or if another node may have started the request.
     pub(super) fn on_forward_refused(
         &mut self,
         from: Endpoint,
@@ -212,7 +212,7 @@ impl Node {
     }
 
     /// Refuses a request without executing it. A forwarded request's refusal goes to the forwarder. If another node may
-    /// have started the request, the outcome is unknown, and answering the client is left to that other node.
+    /// have started the request, the outcome is unknown, so that other node has to answer the client.
     pub(super) fn refuse(
         &self,
         env: Env<'_>,

@@ -35,8 +35,8 @@ pub struct Gossip {
     own: Heartbeat,
     heard: BTreeMap<NodeId, Heard>,
     pause: LocalPause,
-    /// Each list of members that this node has seen, and when it first saw it. A peer that never sent a heartbeat
-    /// counts as silent since the first list that has it.
+    /// Each list of members that this node has seen, with the time when it first saw it. If a peer never sent a heartbeat,
+    /// its silence counts from the first list that names it.
     awaited: Vec<(SimTime, Rc<[NodeId]>)>,
     /// The interval to assume between a peer's heartbeats, until a real interval has been measured.
     longest: SimDuration,
@@ -81,7 +81,7 @@ impl Gossip {
         }
     }
 
-    /// Returns the size of the arrival windows not shared with `other`, in 8-byte words.
+    /// Returns the memory used by this node's heartbeat histories, in 8-byte words. Parts shared with `other` don't count.
     pub fn words_beside(&self, other: Option<&Self>) -> usize {
         let own = |(peer, heard): (&NodeId, &Heard)| match other
             .and_then(|other| other.heard.get(peer))
@@ -138,8 +138,8 @@ impl Node {
         }));
     }
 
-    /// Skips the gossip rounds in the period that starts at `from` and lasts `length`, as if they had run. A peer that
-    /// wasn't convicted at `from` counts as having sent heartbeats throughout.
+    /// Skips the gossip rounds from `from` for `length`, as if they had run. A peer that wasn't marked as down at `from`
+    /// counts as having sent heartbeats throughout.
     pub(crate) fn skip_gossip(&mut self, from: SimTime, length: SimDuration, now: SimTime) {
         let Some(gossip) = &mut self.volatile.gossip else { return };
         let gossip = Rc::make_mut(gossip);
@@ -149,8 +149,8 @@ impl Node {
         }
     }
 
-    /// Switches to lazy failure detection. Each convicted peer gets a time at which to try it again. Otherwise it would
-    /// stay suspected until it sent a message.
+    /// Switches to lazy failure detection, which uses unanswered requests instead of heartbeats. Each peer already marked
+    /// as down gets a retry time. Otherwise it would stay suspected until it sent a message.
     pub fn judge_by_silence(&mut self, now: SimTime, policy: &Policy) {
         self.volatile.failure_detector.reconsider(now + policy.suspicion);
     }
@@ -222,7 +222,7 @@ impl Node {
         change.joins.iter().copied().filter(is_silent).collect()
     }
 
-    /// Convicts peers that have been silent for too long.
+    /// Marks peers as down if they have been silent for too long.
     fn convict_silent_peers(&mut self, env: Env<'_>, effects: &mut Effects) {
         if !uses_phi(env) {
             return;
@@ -364,7 +364,7 @@ impl Node {
     }
 }
 
-/// Returns true if the accrual detector is active. It's off with manual delivery.
+/// Returns true if the phi accrual failure detector is active. It's off if a script delivers each message.
 pub(super) fn uses_phi(env: Env<'_>) -> bool {
     env.cluster.policy.judges_by_heartbeats() && !env.cluster.manual
 }

@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Node {
-    /// Sends the hints of a node that has left the cluster to the first member that it doesn't suspect. If the previous
-    /// receiver didn't answer in time, suspects that receiver first.
+    /// Hands over this node's hints after it has left the cluster. They go to the first member that it doesn't suspect. If
+    /// the previous receiver didn't answer in time, the node suspects that receiver first.
     pub(super) fn transfer_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         // Followers fetch missed writes from their leader.
         if !self.has_left() || env.cluster.policy.has_leaders() || !self.store.has_hints() {

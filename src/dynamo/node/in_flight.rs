@@ -19,8 +19,8 @@ pub struct RequestInFlight {
     /// Whether the reply has been sent to the client.
     pub replied: bool,
     pub deadline: SimTime,
-    /// The view that the coordinator used to choose replicas. All replies must be counted against the same
-    /// ring, or one copy could count twice: on the key's old owner and on its new one.
+    /// The membership view that the coordinator used to choose replicas. All replies must be counted against the same ring,
+    /// or one copy could count twice: on the key's old owner and on its new one.
     pub view: Rc<MembershipView>,
 }
 

@@ -26,7 +26,7 @@ pub enum Timer {
     /// The next retry of range transfers.
     Transfer,
     Gossip,
-    /// The next check on requests that are waiting for this node to lead the key.
+    /// The next check on the requests that are waiting until this node becomes the key's leader.
     Term(KeyId),
     /// The end of the grace period before a tombstone is reaped.
     Reap(KeyId),
@@ -35,8 +35,8 @@ pub enum Timer {
     /// The end of a single leader's wait for followers to acknowledge a write. If the write is still unacknowledged, the
     /// leader turns semi-sync off.
     SemiSync,
-    /// The time-out after which unreachable peers count as down. Peers that became unreachable together share the
-    /// timer's number.
+    /// The time-out after which unreachable peers count as down. Holds the timer's number, which is the same for peers that
+    /// became unreachable together.
     NetTick(u32),
     /// The end of a transaction's wait after a rejection.
     BackOff(OpId),
@@ -82,9 +82,9 @@ pub enum Input<'a> {
     NoConnection(OpId, NodeId),
     /// Lists all peers that the node now has no working connection to, sorted by id.
     Unreachable(&'a [NodeId]),
-    /// Runs read repair or a delete's read-back (manual delivery).
+    /// Runs read repair, or the read that follows a delete. Used when a script delivers the messages by hand.
     Finish(OpId),
-    /// Hands off the hints for this peer (manual delivery).
+    /// Hands off the hints for this peer. Used when a script delivers the messages by hand.
     HandOff(NodeId),
     /// Starts an anti-entropy exchange with this peer.
     Compare(NodeId),
@@ -96,9 +96,9 @@ pub enum Input<'a> {
     Compact,
     /// Deletes the copies that the node no longer owns.
     CleanUp,
-    /// Marks a peer as down (manual delivery).
+    /// Marks a peer as down. Used when a script delivers the messages by hand.
     Suspect(NodeId),
-    /// Marks a peer as up (manual delivery).
+    /// Marks a peer as up. Used when a script delivers the messages by hand.
     Trust(NodeId),
     /// Makes the node the leader for this term.
     Promote(u32),

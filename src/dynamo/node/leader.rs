@@ -30,7 +30,7 @@ pub struct Leadership {
     pub(super) unconfirmed: Vec<NodeId>,
     /// Nodes that know this leader but don't follow it. They get no writes.
     pub(super) detached: Vec<NodeId>,
-    /// For each node, the sequence number of its last follow request that this node served.
+    /// Maps each node to the sequence number of its last follow request, counting only requests that this node served.
     pub(super) served: BTreeMap<NodeId, u32>,
     /// The leader's writes that arrived out of order. A crash loses them, and the leader sends them again.
     pub(super) early: EarlyWrites,

@@ -39,8 +39,8 @@ pub(super) struct EarlyWrite {
 pub(super) type EarlyWrites = BTreeMap<(u64, Purpose), EarlyWrite>;
 
 impl Node {
-    /// Returns the write that `follower` must apply before this copy of `key`: the last earlier write to another key
-    /// that is in flight to it or kept as a hint. Always `None` unless there is a single leader.
+    /// Returns the write that `follower` must apply before this copy of `key`. Among the earlier writes to other keys,
+    /// that's the last one still in flight to `follower` or kept as a hint. Always `None` unless there is a single leader.
     pub(super) fn write_before(
         &self,
         env: Env<'_>,
@@ -62,8 +62,9 @@ impl Node {
         in_flight.max().max(kept).map(|(_, write)| write)
     }
 
-    /// Returns true if `follower` has a capacity and is still being sent earlier writes. A new write then waits in the
-    /// log too. If it were sent at once, it would cost the follower a job, time out, and cost another when resent.
+    /// Returns true if `follower` has limited capacity and is still being sent earlier writes. A new write then waits in
+    /// the leader's log too. Sent at once, it would take up a job in the follower's queue, time out, and take up another
+    /// when resent.
     pub(super) fn is_catching_up(&self, env: Env<'_>, follower: NodeId) -> bool {
         env.cluster.policy.topology == Topology::SingleLeader
             && env.cluster.capacity_of(follower).is_some()
@@ -97,8 +98,8 @@ impl Node {
         }
     }
 
-    /// Removes and returns the first of the writes that arrived out of order, with its log position and purpose, if the
-    /// follower can now apply it. `applied` is the log position that the follower has reached.
+    /// Removes the first of the writes that arrived out of order, if the follower can now apply it. Returns it with its log
+    /// position and purpose. `applied` is the log position that the follower has reached.
     fn take_next_write(
         &mut self,
         leader: NodeId,

@@ -26,7 +26,7 @@ impl Node {
         self.view = view;
     }
 
-    /// Merges a peer's view and acts on it if the version is newer.
+    /// Merges a peer's membership view into this node's. If that raises the view's version, the node acts on the new view.
     pub(super) fn learn(&mut self, env: Env<'_>, view: &Rc<MembershipView>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let Some(merged) = self.view.merged(view, n) else { return };

@@ -35,7 +35,7 @@ pub(super) struct Outages {
 }
 
 impl Outages {
-    /// Returns the peers that this timer still runs for.
+    /// Returns the unreachable peers that are still waiting on this timer.
     pub(super) fn peers_of(&self, timer: u32) -> impl Iterator<Item = NodeId> + '_ {
         let timed = self.by_peer.iter().filter(move |(_, outage)| **outage == Outage::Timed(timer));
         timed.map(|(peer, _)| *peer)
@@ -106,7 +106,7 @@ impl Node {
         }
     }
 
-    /// Marks the peers that `timer` was running for as down, because they stayed unreachable for the whole time-out.
+    /// Marks peers as down when `timer` fires. They're the ones that stayed unreachable for its whole time-out.
     pub(super) fn net_tick_overdue(&mut self, env: Env<'_>, timer: u32, effects: &mut Effects) {
         for peer in self.volatile.outages.peers_of(timer).collect::<Vec<_>>() {
             self.volatile.outages.by_peer.insert(peer, Outage::Noticed);

@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnWrite {
     pub(crate) request: Rc<ClientRequest>,
-    /// The nodes that the request was forwarded to earlier, without success.
+    /// The nodes that have already failed to take this request when it was forwarded to them.
     pub(super) tried: Vec<NodeId>,
 }
 

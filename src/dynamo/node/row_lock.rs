@@ -38,8 +38,8 @@ impl LockQueue {
 }
 
 impl Node {
-    /// Returns true if a put must wait: its key has an unacknowledged write, or it has a condition and its earlier
-    /// attempt is still in progress.
+    /// Returns true if a put must wait. It waits while its key has an unacknowledged write. A conditional put also waits
+    /// while its own earlier attempt is in progress.
     pub(super) fn is_locked(&self, request: &ClientRequest) -> bool {
         self.store.unacknowledged().withholds(request.key.id)
             || request.condition().is_some() && self.volatile.work.contains_key(&request.op)

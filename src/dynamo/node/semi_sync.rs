@@ -35,8 +35,9 @@ impl SemiSync {
     }
 }
 
-/// Returns how many replicas a write can wait for. That is N, but at least W for a single leader with a semi-sync time-out:
-/// if fewer than W nodes are left, the leader treats the missing ones as down and continues after the time-out.
+/// Returns how many replicas a write can wait for, which is usually N. With a single leader and a semi-sync time-out, it's
+/// at least W. If fewer than W nodes are left, that leader treats the missing ones as down and continues after the
+/// time-out.
 pub(super) fn replicas_of_write(request: &ClientRequest, policy: &Policy) -> u8 {
     let quorum = request.counts_by(policy);
     match (policy.topology, policy.semi_sync_timeout) {

@@ -202,7 +202,7 @@ impl Node {
         self.read_is_confirmed(env, op, key, effects);
     }
 
-    /// Handles the messages of the term protocol.
+    /// Handles the messages about leaders' terms, the numbered periods of leadership.
     pub(super) fn on_term_message(
         &mut self,
         env: Env<'_>,
@@ -312,8 +312,8 @@ impl Node {
     }
 
     /// Stops leading a key, and requeues the key's requests for the next term. Writes that are already in this node's copy
-    /// aren't applied twice. Under manual delivery, the node gives up on writes instead, because their held messages belong
-    /// to the old term.
+    /// aren't applied twice. If a script delivers each message, writes are abandoned rather than requeued, because their
+    /// held messages belong to the old term.
     pub(super) fn end_tenure(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
         tenure.stage = TermPhase::Idle;

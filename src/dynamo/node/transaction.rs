@@ -43,11 +43,11 @@ pub(crate) struct Transaction {
     agreed: Vec<NodeId>,
     rejected: Vec<(NodeId, OpId)>,
     pasts: Vec<Past>,
-    /// The answers of the read phase, up to a majority.
+    /// The replicas' answers in the read phase, up to a majority.
     copies: Vec<(NodeId, Option<Rc<Record>>)>,
     /// The replicas that were sent a blocking repair in this phase. They count once they acknowledge it.
     repairing: Vec<NodeId>,
-    /// The merged copies of the read phase.
+    /// The merge of the copies that replicas returned in the read phase.
     found: Option<Rc<Record>>,
     update: Option<Rc<Record>>,
     is_inherited: bool,
@@ -91,13 +91,13 @@ impl Node {
         self.volatile.transactions.get(&op)
     }
 
-    /// Returns the answers needed and the answers counted so far, for the current phase of each transaction that this
-    /// node runs. A transaction appears in [`Self::work`] only once it commits.
+    /// Returns (answers needed, answers counted so far) for the current Paxos phase of each of this node's transactions. A
+    /// transaction appears in [`Self::work`] only once it commits.
     pub fn paxos_progress(&self) -> impl Iterator<Item = (u8, u8)> {
         self.volatile.transactions.values().map(|it| (it.needed, it.filled()))
     }
 
-    /// Returns the requests that this node has queued or runs Paxos for.
+    /// Returns this node's requests that are queued for Paxos or are running it.
     pub(crate) fn undecided(&self) -> impl Iterator<Item = OpId> {
         self.volatile.transactions.keys().copied().chain(self.volatile.lock_queue.unanswered())
     }

@@ -122,10 +122,10 @@ impl Node {
         effects.note(Note::Forgot { key, replica: Replica::own(self.id) });
     }
 
-    /// Returns true if the node can tell which of its copies belong on other nodes (are stray). It can if no peer is known
-    /// to use a newer ring, or if it has left the cluster, which makes every copy stray. Otherwise it must wait for the
-    /// newer ring, even during an older change. Without that wait, it would send back the keys that were streamed to it,
-    /// and both nodes would delete them.
+    /// Returns true if the node can tell which of its copies are stray (belong on other nodes). It can tell if it knows of
+    /// no newer ring than its own. It can also tell if it has left the cluster, because then every copy is stray. Otherwise
+    /// it must wait for the newer ring, even during an older membership change. If it didn't, it would send back keys that
+    /// were just streamed to it, and both nodes would delete them.
     fn knows_what_is_stray(&self) -> bool {
         self.view.version >= self.heard_of || self.has_left()
     }

@@ -14,7 +14,7 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 /// Returns a leader's counter as it was right after `increment`. After a change of leader, `copy` may include later
-/// increments, and two clients must not get the same total.
+/// increments. They're left out, because two clients must not get the same total.
 pub(super) fn total_after(increment: &ClientRequest, copy: Rc<Record>) -> Rc<Record> {
     let earlier = copy.crdt.as_ref().and_then(|state| state.rewound_to(increment.write_id()));
     let Some((state, newest)) = earlier.zip(copy.siblings.first()) else { return copy };

@@ -17,8 +17,8 @@ pub(crate) enum DecisionStep {
     Queues {
         behind: Option<OpId>,
     },
-    /// The put's deadline passed while it waited for the key's lock. A plain put keeps waiting, although its client has
-    /// timed out.
+    /// A conditional put gave up waiting for the key's lock, because its deadline passed. A plain put would keep waiting,
+    /// even after its client timed out.
     LeavesQueue,
     /// The node has read the key's current value from these replicas. `holds` says whether the put's condition is true,
     /// and is false for a serial read.
@@ -63,7 +63,7 @@ pub(crate) enum DecisionStep {
 pub(crate) enum Restart {
     /// A rival transaction had a higher ballot. The ID is that of the rival's request.
     Overtaken(OpId),
-    /// The transaction has committed an earlier put's unfinished proposal. The ID is that of the earlier put.
+    /// The transaction first committed the unfinished Paxos proposal of an earlier put. Holds that earlier put's ID.
     Finished(OpId),
     /// These replicas lacked the last commit, and were sent it.
     Lagging(Rc<[NodeId]>),

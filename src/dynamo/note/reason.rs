@@ -8,13 +8,13 @@ use crate::dynamo::paxos::Phase;
 pub(crate) enum Reason {
     /// A node planned or refused a request. It believed that the nodes in `absent` were down.
     Believed(RollCall),
-    /// A node stopped waiting. It had also asked the nodes in `absent`, but had no answer from them.
+    /// A node stopped waiting for answers. The nodes in `absent` were asked but hadn't answered.
     Heard(RollCall),
     /// A message was lost because this node crashed.
     Down(NodeId),
 }
 
-/// The nodes that a request could count on for a `goal` (`present`), and those that it couldn't (`absent`). Both lists
+/// The nodes that were available to a request for some `goal` (`present`), and those that weren't (`absent`). Both lists
 /// are sorted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RollCall {

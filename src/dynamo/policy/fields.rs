@@ -305,7 +305,8 @@ words! {
     pub enum ActorRule {
         /// The coordinating node increments its own counter in the vector clock.
         Node,
-        /// The coordinating node increments the clock, under a new epoch whenever it has lost its history.
+        /// The coordinating node increments its own counter in the vector clock. It starts a new counter (an epoch)
+        /// whenever it has lost its history.
         NodeEpoch,
         /// The client increments its own counter in the vector clock.
         Client,

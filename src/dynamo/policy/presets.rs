@@ -169,8 +169,8 @@ impl Policy {
         policy.watchable()
     }
 
-    /// Returns the value that would switch `knob` on. Returns `None` unless the real system uses that rule, while both the
-    /// system's preset and this policy have it off.
+    /// Returns the value that would switch on the setting `knob`. Returns `None` unless the real system has it on, while
+    /// both the system's preset and this policy have it off.
     pub(crate) fn switched_off(&self, preset: &str, knob: Knob) -> Option<KnobValue> {
         let off = KnobValue::Duration(None);
         let on = knob.value(&Self::of_new_cluster(preset));

@@ -6,7 +6,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::policy::{Policy, Quorum};
 
-/// A consistency level, as a coordinator in the data center `local` resolves it.
+/// A consistency level with what's needed to count answers for it: the quorum, and the coordinator's data center `local`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Counting {
     pub level: Level,
@@ -15,7 +15,7 @@ pub(crate) struct Counting {
 }
 
 impl Counting {
-    /// The levels that people choose from for several data centers, the weakest first.
+    /// The consistency levels on offer in a cluster with several data centers, weakest first.
     pub const LEVELS: [Level; 5] =
         [Level::LocalOne, Level::LocalQuorum, Level::Quorum, Level::EachQuorum, Level::All];
 

@@ -33,7 +33,7 @@ pub enum Decision {
     Mismatch,
     /// Enough replicas lack the key to answer "not found".
     NotFound,
-    /// R can't be reached, but "not found" would be wrong too (`r_val_unsatisfied`).
+    /// The read fails: R can't be reached, and the answers don't justify "not found" either (`r_val_unsatisfied`).
     Hopeless,
 }
 

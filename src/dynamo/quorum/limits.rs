@@ -9,7 +9,7 @@ impl Quorum {
         smallest_overlapping(|r| Self { r, ..self })
     }
 
-    /// Returns the smallest W that every read overlaps.
+    /// Returns the smallest W for which every read quorum overlaps every write quorum.
     pub(crate) fn smallest_w(self) -> u8 {
         smallest_overlapping(|w| Self { w, ..self })
     }

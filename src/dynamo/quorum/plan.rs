@@ -42,7 +42,8 @@ pub fn plan(
     plan_avoiding(ring, key, n, stand_ins, trusts, None)
 }
 
-/// Works like [`plan`], but picks a peer that `avoided` records as silent only as a last-choice stand-in.
+/// Returns the replicas to contact, like [`plan`]. Peers that `avoided` records as silent are the last choice for
+/// stand-ins.
 pub(crate) fn plan_avoiding(
     ring: &Ring,
     key: Key,
@@ -81,7 +82,8 @@ pub fn next_stand_in(
     next_stand_in_avoiding(ring, key, n, (primary, repeats), asked, trusts, None)
 }
 
-/// Works like [`next_stand_in`], but picks a peer that is marked as silent in `avoided` only if no other is left.
+/// Picks a stand-in like [`next_stand_in`], but avoids the peers that `avoided` marks as silent. It picks one of those only
+/// if no other is left.
 pub(crate) fn next_stand_in_avoiding(
     ring: &Ring,
     key: Key,
@@ -102,8 +104,8 @@ pub(crate) fn next_stand_in_avoiding(
     failed_last(free, avoided).next().map(|holder| Replica { holder, primary })
 }
 
-/// Reorders `nodes` so that those that `avoided` records as silent come last, the longest silent first. That way
-/// successive requests try each silent node in turn.
+/// Moves the nodes that `avoided` records as silent to the end of `nodes`. Among them, the longest silent comes first. That
+/// way, successive requests try each silent node in turn.
 fn failed_last(
     mut nodes: impl Iterator<Item = NodeId>,
     avoided: Option<&Beliefs>,

@@ -41,9 +41,9 @@ fn siblings(
     kept
 }
 
-/// Returns true if `version`, a sibling in `copy`, survives a merge of `copy` with `other`. It's dropped if `other`'s clock
-/// includes its dot but none of `other`'s siblings has that dot. It survives anyway if the two copies' clocks are equal,
-/// which indicates a reused dot.
+/// Returns true if `version`, a sibling in `copy`, survives a merge with `other`. It's dropped if `other` has seen it and
+/// replaced it: `other`'s clock includes its dot, but no sibling in `other` has that dot. The exception is two copies with
+/// equal clocks, which indicates a reused dot.
 fn is_open((copy, version): (&Record, &Version), other: &Record) -> bool {
     let Some(dot) = version.dot else { return true };
     !other.clock.contains(dot)

@@ -66,7 +66,8 @@ fn group_of(policy: &Policy, centers: Option<&DataCenters>, node: NodeId) -> (Gr
     }
 }
 
-/// A length of the ring for each node: how much it stores, or how much it would lose to a new token.
+/// Maps each node to an amount of the ring's length. It's either how much the node stores, or how much it would lose to a
+/// new token.
 type Loads = BTreeMap<NodeId, i128>;
 
 /// Nodes whose loads are balanced against each other: a cluster, a data center or a rack.
@@ -74,7 +75,7 @@ type Loads = BTreeMap<NodeId, i128>;
 struct Group {
     tokens: BTreeMap<u64, NodeId>,
     nodes: BTreeSet<NodeId>,
-    /// How many copies of each key the loads in `all` count.
+    /// The number of copies per key that the loads in `all` are based on.
     copies: usize,
     all: Loads,
     first: Loads,

@@ -122,8 +122,8 @@ fn counts(tokens: &[Token], members: &[NodeId]) -> Vec<(NodeId, u32)> {
     members.iter().map(|node| (*node, count(*node))).collect()
 }
 
-/// Counts the tokens of `node` that are fewer than `apart` places before or after the token at index `at`, not counting
-/// that token.
+/// Counts how many tokens of `node` are near the token at index `at`: fewer than `apart` places before or after it. That
+/// token itself doesn't count.
 fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
     let count = tokens.len();
     let reach = apart.saturating_sub(1).min(count.saturating_sub(1) / 2);
@@ -274,8 +274,8 @@ mod tests {
             }
         }
 
-        /// Regression test from the swarm tests: a node that joined without getting a partition was skipped
-        /// when others left.
+        /// Guards against a bug that the randomized tests found. A node could join without getting a partition, and was
+        /// then skipped when others left.
         #[test]
         fn every_member_owns_a_partition_if_there_are_enough(
             policy in any_policy(),

@@ -15,7 +15,8 @@ use crate::dynamo::ids::NodeId;
 /// The largest ring Riak accepts.
 pub const LARGEST_RING: u16 = crate::limits::PARTITIONS_MAX;
 
-/// The spacing that Riak's claim aims for, regardless of a bucket's N (`target_n_val`).
+/// The distance, in partitions, that Riak's claim algorithm aims for between a node's partitions (`target_n_val`). It
+/// doesn't depend on a bucket's N.
 pub(super) const COPIES_APART: u16 = 4;
 
 /// Returns the owner of each partition, or an empty list if there are no nodes. The partition count is raised

@@ -41,7 +41,7 @@ impl GivenRing {
         (high * self.size() + ((low * self.size()) >> 64)) >> 64
     }
 
-    /// Converts a token's or key's `Position` to the number that it has on the given ring.
+    /// Converts a token's or key's `Position` to its number in this ring's own range, such as 0 to 359.
     pub(crate) fn number_at(&self, position: Position) -> i64 {
         // A ring has at most 2^64 numbers.
         self.from.wrapping_add_unsigned(narrow(self.steps_to(position)))
@@ -116,9 +116,9 @@ impl GivenRing {
         }
     }
 
-    /// Returns a position for a new token: the middle of the largest arc, rounded down. If several arcs are equally large,
-    /// the one after the lowest token wins. The position avoids numbers that are reserved for nodes that haven't joined
-    /// yet, meaning nodes not in `earlier`.
+    /// Returns a position for a new token: the middle of the largest arc, rounded down. Among equally large arcs, the one
+    /// after the lowest token wins. It avoids numbers that are reserved for nodes that join later. `earlier` names the
+    /// nodes that have already joined.
     fn split(&self, tokens: &[Token], earlier: &[Rc<str>]) -> Position {
         let size = self.size();
         let later = || self.tokens.iter().filter(|(name, _)| !earlier.contains(name));

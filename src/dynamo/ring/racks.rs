@@ -8,7 +8,8 @@ use crate::dynamo::ids::{NodeId, by_number};
 use crate::limits::DATA_CENTERS_MAX;
 use std::rc::Rc;
 
-/// How many more replicas a walk around the ring may take from one data center, and how many of them may repeat a rack.
+/// One data center's allowance during a walk around the ring. It says how many more replicas the data center may supply,
+/// and how many of those may share a rack with an earlier one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Quota {
     replicas: usize,

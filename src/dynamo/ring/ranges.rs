@@ -85,8 +85,8 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-        /// Checks ranges and handovers against a lookup of every number. The joining third node may have no given
-        /// tokens, and may then find all numbers taken.
+        /// Checks ranges and handovers by looking up every position on the ring. The third node, which joins, may have no
+        /// tokens specified. It may then find that all positions are taken.
         #[test]
         fn ranges_and_handovers_agree_with_a_lookup_of_every_number(
             owners in prop::collection::vec(0_usize..4, 2..12),

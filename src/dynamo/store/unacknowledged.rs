@@ -50,7 +50,8 @@ impl Unacknowledged {
         self.0.contains_key(&key)
     }
 
-    /// Returns the visible copy if the key has open writes. `Some(None)` means that readers see no copy.
+    /// Returns the copy that readers see, or `None` if the key has no unacknowledged writes. `Some(None)` means that
+    /// readers see no copy.
     pub fn shown(&self, key: KeyId) -> Option<Option<&Rc<Record>>> {
         self.0.get(&key).map(|open| open.shown.as_ref())
     }
@@ -117,7 +118,7 @@ impl Unacknowledged {
         self.show_if_met(key, op)
     }
 
-    /// Works like [`Self::holds`], but finds the write by its copy.
+    /// Records that `node` holds a write, like [`Self::holds`]. The write is identified by its `copy` instead of its ID.
     pub fn holds_copy(&mut self, key: KeyId, copy: &Record, node: NodeId) -> Option<OpId> {
         let made = self.writes(key).iter().rfind(|write| write.record.same_as(copy));
         let op = made.map(|write| write.op)?;
@@ -143,13 +144,13 @@ impl Unacknowledged {
         Some(met)
     }
 
-    /// Restores the open writes of the selected keys from a backup.
+    /// Restores unacknowledged writes from the backup `from`, for the keys that `is_meant` accepts.
     pub fn restore(&mut self, from: &Self, is_meant: impl Fn(KeyId) -> bool) {
         let open = from.0.iter().filter(|(key, _)| is_meant(**key));
         self.0.extend(open.map(|(key, open)| (*key, open.clone())));
     }
 
-    /// Clears the open writes for one key or all keys, which makes the stored copies visible.
+    /// Stops tracking the unacknowledged writes of `key`, or of all keys for `None`. That makes the stored copies visible.
     pub fn forget(&mut self, key: Option<KeyId>) {
         self.0.retain(|held, _| key.is_some_and(|key| *held != key));
     }

@@ -59,9 +59,9 @@ fn rounds_of_requests(trace: &[TraceEvent], ledger: &Ledger) -> BTreeMap<OpId, V
     all
 }
 
-/// Returns a pair for each of the request's rounds of messages: the trace event at which the round's picture ends, and the
-/// messages of later rounds, which the picture hides. A picture ends before any hidden message arrives, so it may show a
-/// slow message of the pictured round still in flight.
+/// Returns (end, hidden) for each of the request's rounds of messages. `end` is the trace event at which the round's
+/// picture ends. `hidden` lists the messages of later rounds. A picture ends before any hidden message arrives, so a slow
+/// message of its own round may still be in flight.
 fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
     let cut = |at: usize| {
         let later = rounds.iter().skip(at + 1).flatten();

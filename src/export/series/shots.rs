@@ -13,9 +13,9 @@ const FRAME: u16 = 6;
 /// How long to show an event that takes no simulated time, such as a crash or a delivery by hand, in hundredths of a
 /// second.
 const INSTANT: u16 = 50;
-/// How long to pause on a step's result, in hundredths of a second. `LAST_REST` is the pause on the last result, before the
-/// animation repeats.
+/// How long the animation pauses on a step's result, in hundredths of a second.
 const REST: u16 = 100;
+/// How long the animation pauses on the last result before it repeats, in hundredths of a second.
 const LAST_REST: u16 = 300;
 const LENGTH_MAX: u16 = 6_000;
 /// The simulated microseconds per frame. A long wait is sped up, so that it takes only `GAP_FRAMES_MAX` frames.
@@ -36,7 +36,7 @@ pub(crate) struct Step {
 }
 
 impl Step {
-    /// Lists the steps up to the cursor.
+    /// Lists the user's steps, up to the run's current position.
     pub fn all(history: &History, playhead: SimTime) -> Vec<Self> {
         let (mut end, mut ends_at) = (history.cursor(), playhead);
         let (mut steps, names) = (Vec::new(), history.edge_world().names());
@@ -67,7 +67,7 @@ impl Step {
     }
 }
 
-/// Returns the last request's step, and the steps after it that came while a client was still waiting.
+/// Returns the steps from the last request until no client is waiting any more.
 pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a [Step]> {
     let (history, steps) = (view.history, &steps[Step::last_request(view, steps)?..]);
     let is_answered =
@@ -75,7 +75,7 @@ pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a
     Some(steps.iter().position(is_answered).map_or(steps, |last| &steps[..=last]))
 }
 
-/// A shot's place in the run, which tells apart moments that share a time.
+/// The point in the run that an exported picture shows. A time isn't enough, because several events can share one.
 #[derive(Clone, Copy, Debug)]
 enum Position {
     Cursor(Cursor),
@@ -105,7 +105,8 @@ impl Shot {
         Self { key: Some(key), ..Self::new(Position::Event(event.number), event.at, REST) }
     }
 
-    /// Moves `run` to this shot's moment, selects the shot's key if it has one, and returns the view to draw.
+    /// Returns the view to draw for this picture. It first moves `run` to the picture's moment, and selects the picture's
+    /// key if it has one.
     pub fn view<'a>(&self, run: &'a mut History, selection: &'a mut Selection) -> View<'a> {
         if let Some(key) = self.key {
             selection.key = Rc::clone(run.edge_world().names().key(key));

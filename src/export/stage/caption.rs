@@ -9,8 +9,8 @@ use crate::scene::{Anchor, CardTone, Point, Scene};
 use crate::text::page;
 use crate::text::width::{shortened, width, without_middle, wrap};
 
-/// The headline's font sizes, each with the number of lines that fit the caption band. Sizes are in hundredths of a unit,
-/// which is a ninth of the picture's height.
+/// The headline's font sizes, as (size, number of lines that fit in the caption). A size of 100 is a ninth of the picture's
+/// height.
 const SIZES: [(i32, usize); 4] = [(33, 2), (28, 2), (24, 3), (19, 4)];
 
 /// Returns the caption band's height. `unit` is a ninth of the picture's height.

@@ -128,7 +128,7 @@ impl Card {
     }
 }
 
-/// Returns the paint of a role that has its own color (`www/pieces.css`).
+/// Returns the paint for a role with a fixed color, such as a node's disc. The colors match `www/pieces.css`.
 fn piece_paint(role: Role, colors: &Palette) -> Option<Paint> {
     let outline = |color, width| Paint::line(color, width).filled(colors.ground);
     let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);

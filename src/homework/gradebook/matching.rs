@@ -39,7 +39,8 @@ enum Clue {
 }
 
 impl Clue {
-    /// Normalizes a name or an id for comparison, as this kind of clue requires.
+    /// Normalizes a name or an id for comparison. The rules depend on the variant: `UnpaddedId` drops leading zeros, for
+    /// example.
     fn key(self, text: &str) -> String {
         match self {
             Self::Issued(_) | Self::Id => {
@@ -124,13 +125,14 @@ impl<'a> Index<'a> {
         self.group_column.map_or("", |column| self.row(at).cell(column))
     }
 
-    /// Returns the rows that match what someone gave as their name, which may really be an id.
+    /// Returns the gradebook rows that match `name`. It also tries `name` as an id, since a student may have given that
+    /// instead.
     fn called(&self, name: &str) -> &[usize] {
         let clues = [Clue::Id, Clue::Name, Clue::UnaccentedName].into_iter();
         clues.map(|clue| self.get(clue, name)).find(|rows| !rows.is_empty()).unwrap_or_default()
     }
 
-    /// Returns the sheet's rows that have the student id which a learning system put in the hand-in's `path`.
+    /// Finds a hand-in's rows in the grade sheet by student id. A learning system such as Blackboard put that id in `path`.
     fn issued(&self, sender: &Sender, path: &str) -> &[usize] {
         let clue = Clue::Issued(sender.issuer);
         if sender.issuer != Issuer::Blackboard || !sender.name.is_empty() {
@@ -189,9 +191,9 @@ impl<'a> Index<'a> {
         }
     }
 
-    /// Returns true if a match with row `at` by a Canvas id is a coincidence, as with a file `cs_101_2026_hw` or a
-    /// teacher's own column "ID". Real Canvas file names begin with the student's name, and real Canvas sheets have a row
-    /// of maximum marks.
+    /// Returns true if the sender's Canvas id matches row `at` only by coincidence. That happens with a file such as
+    /// `cs_101_2026_hw`, or a teacher's own "ID" column. Real Canvas file names begin with the student's name, and real
+    /// Canvas sheets have a row of maximum marks.
     fn only_looks_like_canvas(&self, sender: &Sender, at: usize) -> bool {
         let has_maxima = self.book.students.first() != Some(&self.book.roster.body());
         let own = self.book.roster.issued(self.row(at), Issuer::Canvas).unwrap_or_default();
@@ -227,9 +229,8 @@ impl<'a> Index<'a> {
     }
 }
 
-/// Returns the index of the gradebook's column of group names. Of the columns that could hold groups, it picks the one with
-/// the most cells that match a Moodle folder's name. In Moodle's worksheet, any column before the index `marks` could hold
-/// groups.
+/// Finds the gradebook's column of group names, and returns its index. It picks the eligible column with the most cells
+/// that match a Moodle folder's name. In Moodle's worksheet, every column before index `marks` is eligible.
 fn group_column(book: &Gradebook, marks: usize, handed_in: &[MarkedRow]) -> Option<usize> {
     let senders = handed_in.iter().map(|it| &it.sender).filter(|it| it.issuer == Issuer::Moodle);
     let mut folders: BTreeSet<String> = senders.map(|it| Clue::Group.key(&it.name)).gather();

@@ -26,8 +26,8 @@ const UNICODE_NAME_AT: usize = 5;
 /// How much XML is unpacked at a time.
 const CHUNK_BYTES: usize = 32_768;
 
-/// How much of each unpacking limit, such as bytes or number of files, a hand-in file and its contents have used so far.
-/// Parts that were refused don't count.
+/// How much of each unpacking limit has been used by one hand-in file and its contents. The limits include bytes and number
+/// of files. Parts that were refused don't count.
 #[derive(Default)]
 pub(super) struct Budget {
     bytes: u64,

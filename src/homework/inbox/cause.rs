@@ -36,8 +36,7 @@ pub(in crate::homework) enum Cause {
 }
 
 impl Cause {
-    /// Returns the reason to report for a text that has no link to a student's work: the text has the wrong kind of link,
-    /// is empty, or has no link at all.
+    /// Returns why `text` has no link to a student's work: it has the wrong kind of link, is empty, or has no link at all.
     pub(super) fn without_link(text: &str) -> Self {
         match WRONG_LINKS.iter().find(|(sign, _)| text.contains(sign)) {
             Some((_, cause)) => *cause,

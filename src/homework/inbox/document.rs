@@ -17,7 +17,7 @@ const HTML_SIGNS: [&str; 7] = ["<html", "</a>", "</p>", "</div>", "</td>", "</li
 /// The URL of each hyperlink in one XML file of a document, by the link's id. Office stores them in a separate file.
 pub(super) type Targets = BTreeMap<String, String>;
 
-/// Returns true if a zip is one document, not a folder.
+/// Returns true if a zip is a single document, such as a .docx file, rather than an archive of files.
 pub(super) fn is_document(file: &str, entries: &[Entry<'_>]) -> bool {
     let is_office = entries.iter().any(|it| it.name == "[Content_Types].xml");
     is_office || DOCUMENTS.contains(&&*extension(file))
@@ -35,13 +35,13 @@ pub(super) fn html_text(html: &str) -> Result<String, Cause> {
     Ok(prose.text)
 }
 
-/// Returns true if `target` is a Quorumscope link, even the wrong kind for a hand-in.
+/// Returns true if `target` is a Quorumscope link of any kind, even one that isn't a homework submission.
 pub(super) fn is_ours(target: &str) -> bool {
     links::has_link(target) || Cause::without_link(target).is_wrong_link()
 }
 
-/// Returns the links to Quorumscope in a tag, each in parentheses. It searches every attribute, because Office moves a
-/// link's fragment to a separate one.
+/// Returns the Quorumscope URLs in an XML tag, each in parentheses. It searches every attribute, because Office moves a
+/// URL's fragment to a separate attribute.
 pub(super) fn hyperlinks(tag: Tag<'_>, targets: &Targets) -> String {
     let related = tag.get("id").and_then(|id| targets.get(&*id));
     let mut all = Vec::from_iter(related.map(String::as_str));

@@ -33,9 +33,9 @@ const ESCAPES: [(&str, &str); 13] = [
     ("&shy;", ""),
 ];
 
-/// A link to a hand-in or a receipt, which may be damaged.
+/// A link that holds a student's homework answers or a receipt. The link may be damaged.
 pub(super) struct Link {
-    /// The offset in the text of the link's name, such as `handin`.
+    /// The offset in the text at which the link's name, such as `handin`, begins.
     pub at: usize,
     pub content: Content,
 }
@@ -44,7 +44,7 @@ pub(super) struct Link {
 struct Mention<'a> {
     at: usize,
     name: &'a str,
-    /// The text from the equals sign up to the next mention.
+    /// The text from this link's equals sign up to the next link's name.
     rest: &'a str,
 }
 
@@ -58,8 +58,9 @@ impl Mention<'_> {
             .unwrap_or(code)
     }
 
-    /// Returns true if this mention and `next` are one hyperlink's target and its visible text, which is often shortened.
-    /// Only a bracket may separate them: a matching start isn't enough, because two classmates' codes can begin alike too.
+    /// Returns true if this mention and `next` belong to one hyperlink, as its target and its visible text. The visible
+    /// text is often shortened. Only a bracket may separate the two. A matching start isn't enough, because two classmates'
+    /// codes can begin alike too.
     fn is_paired_with(&self, next: &Self) -> bool {
         let gap = self.rest;
         let is_bracketed = gap.matches(['(', ')', '<', '>', '"']).count() == 1;
@@ -124,7 +125,7 @@ pub(in crate::homework) fn unpacked(text: &str, name: &str) -> Vec<Option<String
     mentions(text, &[name]).map(|it| reader.unpack(&it).ok()).collect()
 }
 
-/// Counts links, and the bytes that they have unpacked to.
+/// A reader of links. It counts how many it has read, and their total unpacked size in bytes.
 #[derive(Default)]
 pub(super) struct LinkReader {
     links: usize,
@@ -132,8 +133,8 @@ pub(super) struct LinkReader {
 }
 
 impl LinkReader {
-    /// Returns every link to work in the text. If there are too many, it ends with one `TooManyLinks` entry for the
-    /// rest.
+    /// Returns every link in `text` that holds a student's work. If there are too many, the list ends with one
+    /// `TooManyLinks` entry for the rest.
     pub fn read(&mut self, text: &str) -> Vec<Link> {
         let mut links: Vec<Link> = Vec::new();
         let mut unpaired: Option<Mention<'_>> = None;
@@ -178,7 +179,8 @@ impl LinkReader {
         texts.find(|it| it.starts_with('{')).ok_or(Cause::DamagedLink)
     }
 
-    /// Works like `link::unpack`, but also counts what a damaged code inflates to before it fails.
+    /// Decompresses a link's code like `link::unpack`, and counts the output bytes. If the code is damaged, the bytes
+    /// produced before the error count too.
     fn inflate(&mut self, code: &str) -> Option<String> {
         let packed = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
         let inflated = decompress_to_vec_with_limit(&packed, saturate(SCENARIO_BYTES_MAX));

@@ -6,7 +6,7 @@ use crate::homework::roster::{Issuer, Sender, is_address};
 use crate::homework::work::same_name;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A line of text on which one or more links begin.
+/// A line of text that contains the start of at least one link.
 struct Line {
     number: usize,
     sender: Sender,

@@ -13,7 +13,7 @@ use mail_parser::{MessageParser, MimeHeaders};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// Signatures and contact cards, which mail programs attach by themselves.
+/// The file extensions of signatures and contact cards, which mail programs attach by themselves.
 const SIGNATURES: [&str; 3] = ["p7s", "asc", "vcf"];
 /// The size limit for a message's headers, in bytes. Mail servers already refuse headers that are far shorter.
 const HEAD_BYTES_MAX: usize = 1_000_000;

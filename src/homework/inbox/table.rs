@@ -5,9 +5,9 @@ use crate::homework::roster::{Roster, Sender};
 use crate::homework::sheet::Row;
 
 impl Inbox {
-    /// Reads a table of students, accounting for every row below the header. Returns `None`, before reading any link,
-    /// if the rows aren't such a table. Unless `is_sheet`, the header needs a known title, because prose with commas
-    /// looks like CSV.
+    /// Reads a table of students, accounting for every row below the header. If the rows aren't such a table, returns
+    /// `None` before reading any link. Outside a spreadsheet (`is_sheet`), the header needs a known title, because prose
+    /// with commas looks like CSV.
     pub(super) fn read_table(&mut self, file: &str, rows: &[Row], is_sheet: bool) -> Option<Found> {
         // A learning system's file is one student's, whatever it holds.
         if Sender::of_path(file).is_some() {

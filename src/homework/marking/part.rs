@@ -19,7 +19,7 @@ pub(crate) struct MarkedPart {
     pub questions: Vec<ReviewRow>,
     /// Whether the student solved the puzzle. `None` if no puzzle counts toward the marks.
     pub is_solved: Option<bool>,
-    /// The student's receipt for the lesson. `None` for practice questions.
+    /// The student's saved answers for the lesson. `None` for practice questions.
     receipt: Option<Receipt>,
 }
 

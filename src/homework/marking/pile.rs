@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MOODLE_TEXT: &str = "onlinetext";
 const BRIGHTSPACE_INDEX: &str = "index.html";
 
-/// All submissions, divided into those that get a row in the marks and those that are skipped.
+/// All homework submissions, divided into those that get a row in the table of marks and those that are skipped.
 #[derive(Debug, Default)]
 pub(super) struct Pile {
     /// The submissions that get a row in the marks. Sorted by path, so it doesn't matter in which order the files were
@@ -101,7 +101,7 @@ fn account(Submission { sender, .. }: &Submission) -> Option<String> {
     sender.issuer.is_learning_system().then(|| format!("{} {}", sender.id(), sender.name))
 }
 
-/// Sets the sender of each file in a Blackboard submission attempt to the student named in that attempt's record file.
+/// Names the sender of each file in a Blackboard attempt. The student's name comes from that attempt's record file.
 fn name_attempts(all: &mut [Submission]) {
     for group in groups(all, &|it| Sender::attempt(&it.file).map(str::to_owned)).into_values() {
         if let Some(record) = group.iter().find(|at| Sender::is_record(&all[**at].file)) {
@@ -111,8 +111,9 @@ fn name_attempts(all: &mut [Submission]) {
     }
 }
 
-/// Clears a sender that was guessed from Canvas-style file names, if the files turn out to belong to several other
-/// students. For example, `cs_101_2026_ada.txt` and `cs_101_2026_bo.txt` only look like the files of Canvas's student 101.
+/// Clears senders that were wrongly guessed from Canvas-style file names. A guess is wrong if the files belong to several
+/// other students. For example, `cs_101_2026_ada.txt` and `cs_101_2026_bo.txt` only look like the files of Canvas's student
+/// 101.
 fn forget_false_ids(all: &mut [Submission]) {
     for group in groups(all, &account).into_values() {
         let sender = &all[group[0]].sender;
@@ -126,8 +127,8 @@ fn forget_false_ids(all: &mut [Submission]) {
     }
 }
 
-/// Returns, for each submission, whether it only accompanies a student's work and so gets no row. A student who sent
-/// nothing else keeps a row.
+/// Flags each submission that only accompanies a student's work, such as a picture next to a text file. Those get no row in
+/// the results. A student who sent nothing else keeps a row.
 fn side_files(all: &[Submission]) -> Vec<bool> {
     let is_record = |it: &Submission| it.content.is_blank() && Sender::is_record(&it.file);
     let is_picture = |it: &Submission| it.content == Content::Unread(Cause::Picture);

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// `AFTER`.
 const BEFORE: [&str; 2] = ["student", "file"];
 const AFTER: [&str; 3] = ["total", "out_of", "note"];
-/// Extra columns that the CSV has if a learning system, a form or an email named a student.
+/// Extra CSV columns, added if a student's name came from a learning system, a form or an email.
 const SENDER: [&str; 2] = ["id", "listed_name"];
 const MOST_MISSED: usize = 5;
 

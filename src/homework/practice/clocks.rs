@@ -5,7 +5,7 @@ use crate::scene::Withheld;
 use crate::text::page::practice::clocks as words;
 use serde_json::{Map, Value, json};
 
-/// The ids of Alice's and Bob's put, which the question's text refers to.
+/// The IDs of Alice's put and Bob's put. The question's text refers to them.
 const PUTS: [&str; 2] = ["alice", "bob"];
 const VALUES: [&str; 2] = ["milk", "eggs"];
 

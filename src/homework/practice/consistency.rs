@@ -40,8 +40,8 @@ const fn misses(client: usize, write: usize) -> Turn {
     Turn { write: None, ..sees(client, write) }
 }
 
-/// One starting history for each possible answer. Each entry has the answer's consistency model, its name in a lesson file,
-/// and a history for which that answer is correct.
+/// One starting history for each possible answer. Each entry has the answer's consistency model, the model's name in a
+/// lesson file, and a history with that answer.
 const STARTS: [(Option<Consistency>, &str, [Turn; 6]); 5] = [
     (
         Some(Consistency::Linearizable),
@@ -123,8 +123,8 @@ fn changed(draw: &mut Draw, mut turns: [Turn; 6]) -> [Turn; 6] {
     turns
 }
 
-/// Turns `turns` into timed requests. Returns `None` if a client has no request, or if a read would begin before its
-/// write.
+/// Assigns times to `turns`, and returns them as requests. Returns `None` if a client has no request, or if a read would
+/// begin before its write.
 fn requests(turns: &[Turn]) -> Option<Vec<Request>> {
     let request = |(at, turn): (usize, &Turn)| {
         let is_source = |it: &&Turn| it.is_write && it.write == turn.write;

@@ -18,7 +18,7 @@ const LIMITS: [Limit; 7] = [
     Limit::SpareForBoth,
 ];
 
-/// The texts, script and wrong answers of a question. They depend on which `Limit` it asks for.
+/// The texts, script and wrong answers of a quorum practice question. Each `Limit` that a question can ask for has its own.
 struct Asked {
     withheld: Withheld,
     say: String,

@@ -5,9 +5,9 @@ use crate::scene::Withheld;
 use crate::text::page::practice::ring::{self as words, Mistake, Start};
 use serde_json::{Map, Value, json};
 
-/// Rings as exams write them: the lowest position and the number of positions.
+/// The ring sizes that exams typically use, as (lowest position, number of positions).
 const RINGS: [(i64, usize); 5] = [(0, 100), (0, 100), (0, 64), (0, 360), (-16, 32)];
-/// The rings to pick from, each as the number of tokens of every node. More than eight tokens in all would crowd a
+/// The rings that a question can use. Each lists how many tokens each node has. More than eight tokens in all would crowd a
 /// phone.
 const SHARES: [&[usize]; 6] = [&[1; 4], &[1; 5], &[1; 6], &[2; 3], &[2; 4], &[1, 2, 2, 3]];
 
@@ -72,8 +72,8 @@ fn tokens(draw: &mut Draw, size: usize, shares: &[usize]) -> Vec<Token> {
     owners.iter().enumerate().map(place).collect()
 }
 
-/// Picks the key's position, and says where it falls among the tokens. Exams like a key exactly on a token or past the
-/// last one, so each case gets a fifth of the questions.
+/// Picks the key's position, and says where it falls among the tokens. Exams often put the key exactly on a token, or past
+/// the last one. Each of those cases gets a fifth of the questions.
 fn key(draw: &mut Draw, size: usize, tokens: &[Token]) -> (usize, Start) {
     let last = tokens[tokens.len() - 1].0;
     let key = match draw.between(1, 5) {
@@ -97,7 +97,7 @@ fn walk(tokens: &[Token], key: usize, n: usize) -> Vec<Token> {
     walk
 }
 
-/// Returns the nodes that each common mistake leads to, likeliest mistake first.
+/// Returns each common mistake with the wrong list of nodes that it produces. The likeliest mistake comes first.
 fn mistakes(
     tokens: &[Token],
     key: usize,

@@ -8,14 +8,14 @@ use std::ops::RangeInclusive;
 
 /// How many rows are sampled to detect what a column holds.
 const SAMPLE: usize = 200;
-/// The fewest digits in a cell that looks like an id. A student's mark has fewer digits.
+/// The minimum number of digits for a cell to look like an ID. A student's mark has fewer digits.
 const ID_DIGITS_MIN: usize = 4;
 /// The fewest bytes of text around the number in a cell such as Moodle's "Participant 501". A cell with less text may be a
 /// student number that contains letters.
 const PARTICIPANT_BYTES_MIN: usize = 6;
 const YEARS: RangeInclusive<u32> = 1950..=2099;
 const NAME_WORDS_MAX: usize = 6;
-/// The length of a Chinese, Japanese or Korean name.
+/// The number of characters in a Chinese, Japanese or Korean name.
 const UNSPACED_NAME_LETTERS: RangeInclusive<usize> = 2..=5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub(in crate::homework) enum Heading {
     Email,
     /// A column with an unknown title, whose cells look like student numbers or usernames.
     OtherId,
-    /// An id assigned by the system that wrote the sheet. In most forms, it's only the response's number.
+    /// An ID assigned by the system that wrote the sheet. In most online forms, it's only the response's serial number.
     RecordId,
     FullName,
     FirstName,
@@ -57,7 +57,7 @@ impl Heading {
     }
 }
 
-/// Guesses from their cells what the columns without a heading hold, and fills in `headings`.
+/// Guesses what each column without a heading holds, from its cells. Stores the guesses in `headings`.
 pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     let rows = &rows[..rows.len().min(SAMPLE)];
     // Most cells must fit, and differ. A column of tutors or sections repeats itself.
@@ -116,8 +116,8 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     }
 }
 
-/// If the sheet's only name column is next to `column` and holds just first names or just last names, returns that name
-/// column's index and the heading for the missing half of the name.
+/// Treats `column` as the missing half of a name, if the sheet's only name column is beside it and holds just first or just
+/// last names. Returns that name column's index, and the heading for the missing half.
 fn missing_half(headings: &[Option<Heading>], column: usize) -> Option<(usize, Heading)> {
     let (beside, half) = [column.saturating_sub(1), column + 1].into_iter().find_map(|at| {
         match headings.get(at)? {

@@ -40,8 +40,8 @@ pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
         || one.is_ascii() && agree(one, &only_ascii(other))
 }
 
-/// Returns true if `name` can be put together from `words`, using each at most once. It must use at least two, unless
-/// there is only one.
+/// Returns true if `name` can be put together from `words`, using each word at most once. At least two words must be used,
+/// unless `words` has only one.
 fn spells(name: &[String], words: &[String]) -> bool {
     let mut unused = Vec::from_iter(words);
     for mut rest in name.iter().map(String::as_str) {

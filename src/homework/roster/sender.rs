@@ -65,8 +65,8 @@ impl Sender {
         !self.name.is_empty() || !self.ids.is_empty()
     }
 
-    /// Reads the sender from the first path component that has a learning system's format. Later components aren't trusted,
-    /// because students choose their names.
+    /// Reads the sender from the first path component that is named in a learning system's format, such as Moodle's. Later
+    /// components aren't trusted, because students can name them freely.
     pub fn of_path(path: &str) -> Option<Self> {
         path.split('/').find_map(|name| {
             Self::in_moodle(name)
@@ -108,7 +108,7 @@ impl Sender {
         path.strip_suffix(rest.get(BLACKBOARD_DATE.len()..)?)
     }
 
-    /// Returns true for the file that Blackboard adds to each attempt.
+    /// Returns true for the `.txt` file that Blackboard adds to each submission attempt.
     pub fn is_record(path: &str) -> bool {
         Self::attempt(path).is_some_and(|attempt| &path[attempt.len()..] == ".txt")
     }

@@ -58,8 +58,8 @@ struct Read {
     asked: Option<LevelAt>,
 }
 
-/// The state of the swarm's check on acknowledged writes: the requests in progress, and the writes that later reads must
-/// see.
+/// The state of the randomized tests' check on acknowledged writes. It has the requests in progress, and the writes that
+/// later reads must see.
 #[derive(Default)]
 pub struct Acknowledgements {
     written: BTreeMap<(OpId, NodeId), Written>,
@@ -172,7 +172,7 @@ impl Acknowledgements {
         Ok(())
     }
 
-    /// Records `replica` as a holder of each write in progress that its `copy` contains or supersedes.
+    /// Checks which writes in progress `copy` contains or supersedes, and records `replica` as holding those writes.
     fn hold(&mut self, key: KeyId, replica: Replica, copy: &Rc<Record>, policy: &Policy) {
         let versioning = policy.versioning_of_copies();
         for written in self.written.values_mut().filter(|written| written.request.key.id == key) {

@@ -58,7 +58,7 @@ const KINDS: u64 = 16;
 /// The maximum number of nodes in a run, including those that left.
 pub const NODES_MAX: usize = 12;
 
-/// Generates the commands for the swarm's next random action. Returns none if the chosen fault doesn't apply.
+/// Generates the commands for a randomized test's next action. The list is empty if the chosen fault doesn't apply.
 pub fn act(
     workload: &Workload,
     world: &World,
@@ -115,9 +115,9 @@ fn draw(
     }
 }
 
-/// Returns true if the swarm may change this cluster's membership. A cluster with a leader per partition qualifies only
-/// with anti-entropy on. In such a cluster, a copy that reaches a former owner late is forwarded to just one new owner, and
-/// no read repair spreads it to the others.
+/// Returns true if a randomized test may change this cluster's membership. A cluster with a leader per partition needs
+/// anti-entropy on. There, a copy that reaches a former owner late is forwarded to just one new owner, and no read repair
+/// spreads it to the others.
 pub fn may_change_members(world: &World) -> bool {
     let policy = &world.cluster().policy;
     match policy.topology {

@@ -71,7 +71,7 @@ pub(super) enum Family {
 }
 
 impl Family {
-    /// The families to pick from, repeated by weight.
+    /// The families (kinds of store) to pick from at random. Repeating one makes it likelier.
     const DRAWN: [Self; 8] = [
         Self::Clocks,
         Self::Clocks,
@@ -82,8 +82,8 @@ impl Family {
         Self::OneLeader,
         Self::LeaderPerPartition,
     ];
-    /// The families to pick from in runs that mix features. A family is listed several times to make it likelier. `Clocks`
-    /// is listed twice, because Riak shares it with Dynamo, which has few features.
+    /// The families (kinds of store) for runs that mix features. Repeating one makes it likelier. `Clocks` appears twice
+    /// because it covers both Riak and Dynamo, and Dynamo has few features.
     const MIXED: [Self; 5] =
         [Self::Clocks, Self::Clocks, Self::Timestamps, Self::OneLeader, Self::LeaderPerPartition];
 }

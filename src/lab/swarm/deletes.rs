@@ -18,7 +18,7 @@ use crate::time::SimDuration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Long enough for every suspicion to expire.
+/// A wait long enough for every node to stop suspecting the others.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
 /// The maximum number of attempts to get a delete through without time-outs or duplicate messages. Some generated networks
 /// cause time-outs and duplicates even after they're healed.

@@ -36,7 +36,7 @@ pub struct Further {
     /// Whether to configure stand-in hints on a cluster with leaders. Such a cluster has no stand-ins, so the
     /// leader must still keep its log.
     says_stand_in: bool,
-    /// Whether the cluster gives up on a silent joining node quickly enough for that to happen within a run.
+    /// Whether the time-out for a silent joining node is short enough to expire within a run.
     drops_joiners: bool,
 }
 
@@ -133,7 +133,7 @@ impl Further {
     }
 }
 
-/// Picks a node to clean up, once some node has leftover copies.
+/// Sometimes picks a random node to clean up. Returns `None` unless some node still holds copies that it has handed over.
 fn cleanup(world: &World, dice: &mut Dice) -> Option<Command> {
     let has_any = world.hosts().iter().any(|host| host.node.store().handed_over().next().is_some());
     (has_any && dice.percent(30))
@@ -226,8 +226,8 @@ fn handling(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Handle(flight, handling))
 }
 
-/// Returns commands that crash a random node and restore its disk from an earlier snapshot. If reads from the leader are
-/// being checked, it picks only followers, and only in a cluster with a single leader.
+/// Returns commands that crash a random node and restore its disk from an earlier snapshot. A workload that reads from the
+/// leader limits this to followers, in a cluster with a single leader.
 fn disk(
     workload: &Workload,
     world: &World,

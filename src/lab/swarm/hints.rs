@@ -23,8 +23,8 @@ use std::collections::BTreeSet;
 const PROPAGATION_PERIODS: u64 = 20;
 
 /// Returns true if a node that is down needn't restart: it has left, it holds no data, and no remaining node counts it as a
-/// member. Some nodes may simply never have heard of it. One remaining node must therefore also have a ring at least as new
-/// as this node's, or that ring would be lost.
+/// member. A remaining node must also have a ring at least as new as this node's. Otherwise the others may just never have
+/// heard of this node, and its ring would be lost.
 pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     let (node, store) = (&host.node, host.node.store());
     let is_empty = store.own().count() == 0 && !store.has_hints();

@@ -16,8 +16,8 @@ use std::collections::BTreeSet;
 pub struct ToldToFollow(BTreeSet<NodeId>);
 
 impl ToldToFollow {
-    /// Records each node that a follow command in `events` tells to follow a leader. Returns true if a command in `events`
-    /// wiped or restored a disk.
+    /// Records each node that gets a `Follow` command in `events`. Returns true if a command in `events` wiped or restored
+    /// a disk.
     fn look_at(&mut self, events: &[TraceEvent]) -> bool {
         let mut is_disk_lost = false;
         for event in events {

@@ -14,8 +14,7 @@ use std::collections::BTreeSet;
 const SEEDS: u64 = 60;
 const SEEDS_PER_THEME: usize = 1_000_000_000;
 
-/// Counts the messages that arrived from a dead node. Panics if a message was lost to a kill although its receiver was
-/// alive.
+/// Counts the messages that arrived from a dead node. Panics if a kill lost a message whose receiver was alive.
 fn arrivals_from_the_dead(seed: u64, events: &[TraceEvent]) -> u64 {
     let (mut dead, mut count) = (BTreeSet::new(), 0);
     for event in events {

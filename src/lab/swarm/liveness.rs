@@ -111,8 +111,8 @@ impl Harness {
         self.world.hosts().iter().filter(move |host| !is_off(host))
     }
 
-    /// Runs until all nodes agree on the ring and no change is in progress. A departed node needs the ring
-    /// only if it holds hints.
+    /// Runs until all nodes agree on the ring and no membership change is in progress. A node that has left must agree only
+    /// if it still holds hints.
     pub(super) fn settle(&mut self) -> CheckResult {
         let period = self.world.cluster().policy.gossip.unwrap_or_default();
         let until = self.world.now() + REST + SimDuration::from_us(period.as_us() * ROUNDS_MAX);

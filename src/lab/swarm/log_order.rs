@@ -14,7 +14,7 @@ use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A leader's copy of a key just after a write, and the leader's last write to every key at that time.
+/// The leader's state just after a write, as (its copy of the written key, its last write to each key).
 type Written = (Rc<Record>, Vec<(KeyId, OpId)>);
 
 #[derive(Default)]
@@ -23,7 +23,7 @@ pub(super) struct LogOrder {
     written: BTreeMap<OpId, Vec<Written>>,
     /// The nodes that lost data and haven't fetched a leader's copies since.
     damaged: BTreeSet<NodeId>,
-    /// Whether a node that lost data could pass the gaps in its data on to other nodes. Once this is true, the checks stop.
+    /// Whether a node that lost data could spread its gaps to other nodes. Once this is true, the checks stop.
     has_gaps: bool,
 }
 
@@ -91,8 +91,9 @@ impl LogOrder {
     }
 }
 
-/// Returns the copy that a node held of a key before `events`, or `now` if they didn't change it. It uses the first change
-/// in `events`, because one simulator step can release several row locks and so make several writes.
+/// Returns a node's copy of a key as it was before `events`. That's the current copy, `now`, if they didn't change it. It
+/// looks at the first change in `events`, because one simulator step can release several row locks and so make several
+/// writes.
 fn copy_before<'a>(
     events: &'a [TraceEvent],
     place: (NodeId, KeyId),

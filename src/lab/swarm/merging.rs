@@ -253,7 +253,8 @@ fn check_total(ops: &[&OpRecord], total: i64) -> Result<(), String> {
     is_within.then_some(()).ok_or_else(|| format!("{total} is not in {least}..={most}"))
 }
 
-/// Returns true if the client of `remove` saw `item` in a reply that arrived after `add` began and before `remove` did.
+/// Returns true if the client that sent `remove` had seen `item` in a reply. The reply must have arrived between the starts
+/// of `add` and `remove`.
 fn was_told(ops: &[&OpRecord], remove: &OpRecord, add: &OpRecord, item: &Rc<str>) -> bool {
     let meanwhile = add.invoked_event..remove.invoked_event;
     let replies = ops.iter().filter(|op| {

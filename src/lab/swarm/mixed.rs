@@ -45,7 +45,8 @@ impl Mix {
         KEYS.iter().position(|name| *name == key).map(|at| self.uses[at])
     }
 
-    /// Turns plain requests into the kind that their key's `Use` calls for, and sometimes changes a setting.
+    /// Turns plain requests into updates or conditional writes, depending on each key's `Use`. Sometimes it also changes a
+    /// setting.
     pub fn adapt(
         &self,
         commands: &mut Vec<Command>,
@@ -151,7 +152,7 @@ mod tests {
     use crate::sim::trace::TraceKind;
     use std::collections::BTreeSet;
 
-    /// Lists the features that a seed really uses.
+    /// Lists the features that actually occur in the random run for `seed`.
     fn features(seed: u64) -> BTreeSet<&'static str> {
         let (_, harness, _) = play(seed, Further::draw(seed).as_ref());
         let used = harness.trace.events().iter().filter_map(|event| match &event.kind {

@@ -69,7 +69,7 @@ struct Acknowledged {
     completed: u32,
 }
 
-/// Identifies a copy by the node that holds it, the primary that it's held for, and its key.
+/// Identifies a copy, as (the node that holds it, the primary that it's held for, its key).
 type Place = (NodeId, NodeId, KeyId);
 
 /// Checks safety invariants incrementally as a run advances.
@@ -253,9 +253,9 @@ impl Observer {
         Ok(())
     }
 
-    /// Lowers the quorum sizes recorded for the key's operations to at most `n`, after copies were dropped: a write made
-    /// under a larger N may have only `n` copies left. Also raises each operation's recorded N to at least `n`, because a
-    /// copy may have moved to a replica that a smaller N leaves out.
+    /// Updates the key's recorded operations after copies were dropped. It caps their quorum sizes at `n`, because a write
+    /// made under a larger N may have only `n` copies left. It also raises their N to at least `n`, because a copy may have
+    /// moved to a replica that a smaller N leaves out.
     fn leave_copies(&mut self, key: KeyId, n: u8) {
         for operation in self.operations.values_mut().filter(|operation| operation.key == key) {
             operation.needed = operation.needed.min(n);

@@ -156,8 +156,8 @@ impl Reached {
         Ok(())
     }
 
-    /// Records a problem for a job's request if a node's queue dropped the job or made it late. Time in the queue
-    /// counts toward a message's latency.
+    /// Records a problem with the job's request if a node's queue dropped the job or made it late. Time in the queue counts
+    /// toward a message's latency.
     fn read_job(&mut self, job: &Job, is_dropped: bool, world: &World) {
         let sent_at = job.flight().map_or(job.arrived, |flight| flight.sent_at);
         if is_dropped || world.now().since(sent_at) > quick(&world.cluster().policy) {
@@ -168,8 +168,8 @@ impl Reached {
         }
     }
 
-    /// Records a lost or late message against its request. Leadership messages count against all requests for
-    /// the key.
+    /// Records that a request had a lost or late message. A lost or late leadership message counts for every open request
+    /// on that key.
     fn trouble(&mut self, envelope: &Envelope) {
         let message = &envelope.message;
         let is_of_lead = matches!(

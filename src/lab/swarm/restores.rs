@@ -33,8 +33,8 @@ pub fn restore(world: &World, past: &[TraceEvent], dice: &mut Dice) -> Option<Co
     is_told.then_some(Command::Seed(Seed { key, value, on, clock, dot, timestamp_us }))
 }
 
-/// Returns true if a scenario file can express this version. In files, a seed's dot belongs to the
-/// alphabetically last actor, and actors have no epochs.
+/// Returns true if a scenario file can express this version as an initial value. In files, such a version's dot belongs to
+/// the alphabetically last actor, and actors have no epochs.
 fn is_expressible(world: &World, version: &Version) -> bool {
     let clock = version.clock();
     let is_plain = |actor: Actor| matches!(actor, Actor::Node(_, 0));

@@ -10,9 +10,9 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks the stale reads that are flagged as each read completes against the final verdict. Every flagged read must be in
-/// the verdict, and rechecking all reads at the end must match the verdict exactly. Returns the number of stale reads, or
-/// describes a mismatch.
+/// Checks that two ways of finding stale reads agree: flagging each read as it completes, and judging the finished run. The
+/// final judgment must include every flagged read, and must exactly match a recheck of all reads at the end. Returns the
+/// number of stale reads, or describes a mismatch.
 pub fn compare(
     events: &[TraceEvent],
     world: &World,

@@ -23,15 +23,15 @@ use witness::Run;
 /// overrides it.
 const SEEDS: u64 = 5_000;
 const SAMPLE: u64 = 120;
-/// Extra seeds, with kinds of fact that the sampled seeds and the scenario files lack. In the first, a node that joined
-/// is replaced.
+/// Extra seeds that produce rare kinds of fact, which the sampled seeds and the scenario files lack. In the first seed's
+/// run, a node joins and is then replaced.
 const RARE_SEEDS: &[u64] = &[4_000_000_123, 5_000_000_022, 5_000_000_044, 5_000_000_142];
-/// The test runs an explanation's forks for only one question in this many, because forks are slow.
+/// Only one question in this many has its explanation tested by replays, because replays are slow.
 const FORKED: usize = 61;
 
 #[derive(Default)]
 struct Tally {
-    /// For each kind of fact, how often it was checked and in which run first.
+    /// Maps each kind of fact to the number of times it was checked, and the first run that checked it.
     met: BTreeMap<String, (u64, String)>,
     wrong: Vec<String>,
 }

@@ -127,7 +127,7 @@ fn never_offered(left_out: &LeftOut, prediction: &Prediction) -> String {
     }
 }
 
-/// Suggests `[["a", "b"]]` (one cart) for `["a", "b"]` (two siblings) if the right answer consists of carts.
+/// Suggests `[["a", "b"]]` (one cart) in place of `["a", "b"]` (two siblings), if the right answer consists of carts.
 fn suggest_cart(answer: &Answer, right: &Answer) -> Option<Answer> {
     let (Answer::Values(given), Answer::Values(right)) = (answer, right) else { return None };
     let is_cart = |value: &Value| matches!(value, Value::Cart(_));

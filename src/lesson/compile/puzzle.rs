@@ -131,7 +131,8 @@ fn tests(
         .collect()
 }
 
-/// Compiles a puzzle's `not_yet` feedback. There must be one sentence per entry in `against`, or else in `expect`.
+/// Compiles `not_yet`, the feedback for an unsolved puzzle. It needs one sentence per entry in `against`, or per entry in
+/// `expect` if there's no `against`.
 fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Text> {
     let Some(sentences) = &given.not_yet else { return Vec::new() };
     let (list, findings) = match &given.against {

@@ -7,7 +7,7 @@ use crate::notation::known::Role;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Noun {
     Kind(MessageKind),
-    /// Either a write or a read, or the answer to one, depending on what the request sends.
+    /// Any kind of message. It means a write or a read, or the answer to one, depending on what the request sends.
     Any,
 }
 

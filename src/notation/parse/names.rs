@@ -14,7 +14,7 @@ const NODE: &str = "node/nodes/server/servers/replica/replicas";
 const NO_CLIENTS: &str = "he/she/they/it/we/i/you/who/nobody/everyone/everybody/someone/both/each/no/not/never/\
     also/node/nodes/server/replica/cluster/leader/coordinator";
 
-/// A reference to a node or a client, by name or by role. Who the leader is only becomes known by playing the story.
+/// A reference to a node or a client, by name or by role. A role such as "the leader" is only resolved when the steps run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Who {
     Named(String),

@@ -8,7 +8,7 @@ use crate::text::forms::{self, quoted, settings};
 use crate::text::notation as words;
 use crate::text::page::{self, setup};
 
-/// How much detail the setup's lines need so that reading them back gives the same cluster.
+/// How much detail the cluster's setup needs when it's printed as text. Parsing that text must give the same cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Detail {
     Words,

@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 /// A parsed line, with the context needed to write it as a scenario's step.
 pub(super) struct Writer<'a> {
     pub parsed: &'a Parsed,
-    /// The node and client names in the line. There is one list for each slot of the line's form, or for each side of a
-    /// partition.
+    /// The node and client names in the line. There is one list for each placeholder in the line's pattern, or for each
+    /// side of a partition.
     pub slots: Vec<Vec<String>>,
     pub via: Option<String>,
     pub names: &'a Names,

@@ -12,7 +12,8 @@ use crate::text::forms::Form;
 use crate::text::notation as words;
 use crate::time::SimTime;
 
-/// The placeholder ID of a typed step's message, which has no number until the story is played.
+/// The placeholder ID for a message that a typed step refers to. The message gets its real ID only when the steps are
+/// played.
 const UNNUMBERED: FlightId = FlightId(0);
 
 impl Composer<'_> {
@@ -102,7 +103,7 @@ impl Composer<'_> {
         })
     }
 
-    /// Adds a step for each of the line's messages.
+    /// Adds a step for each network message that the typed line refers to.
     pub(super) fn add_messages(
         &mut self,
         parsed: &Parsed,

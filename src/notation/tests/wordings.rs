@@ -2,7 +2,7 @@
 
 use super::{fingerprint, good, read};
 
-/// Stories, each with other wordings that must mean the same.
+/// Each pair has a typed story (a setup and its steps), and other wordings of it that must mean the same.
 const SAME: &[(&str, &[&str])] = &[
     (
         "Alice puts 1 via A",
@@ -175,7 +175,7 @@ fn other_wordings_play_the_same() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Lines that must be refused after a put by Alice, each with a part of the expected error message.
+/// Pairs of a bad line and a part of its expected error message. Each line is tried after a put by Alice.
 const BAD: &[(&str, &str)] = &[
     ("Kill Z", "Z"),
     ("Kill Alice", "client"),

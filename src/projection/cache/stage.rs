@@ -7,7 +7,7 @@ use crate::projection::picture::Picture;
 use crate::scene::{Band, Stage};
 use std::rc::Rc;
 
-/// Builds the stage from a picture, leaving out the messages and the marks on links.
+/// Builds the stage (the cluster's drawing) from `picture`, without the messages or the markers of faulty links.
 #[expect(deprecated, reason = "fills in released fields")]
 pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
     let layout = picture.layout();

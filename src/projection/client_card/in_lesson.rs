@@ -34,8 +34,9 @@ impl ClientCards<'_> {
         }
     }
 
-    /// Returns the text of a client's card before a lesson step plays: the client's upcoming request, or else "idle".
-    /// Returns `None` if the card should stay as it is, as after a write of the shown key that may have been stored.
+    /// Returns the text for a client's card before a lesson step plays: its upcoming request, or else "idle". Returns
+    /// `None` if the card should stay unchanged. For example, it stays after a write to the shown key, if that write may
+    /// have been stored.
     fn before_its_turn(&self, client: &Client) -> Option<CardText> {
         let Some(next) = self.focus.upcoming_requests().find(|it| it.client == client.id) else {
             let matters = |it: &Ended| {
@@ -62,8 +63,8 @@ impl ClientCards<'_> {
         })
     }
 
-    /// Returns the text for a client's card after a surprising read: one that returned an older value than the client's
-    /// previous read, or a stale one among reads that ran at the same time.
+    /// Returns the text for a client's card after a surprising read. Such a read returned an older value than the client's
+    /// previous read, or was the stale one among concurrent reads.
     fn odd_read(&self, client: &Client, ended: Ended) -> Option<CardText> {
         let is_read = |it: &&OpRecord| {
             (it.client, it.key, it.kind, it.outcome)

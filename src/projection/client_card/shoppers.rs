@@ -8,7 +8,7 @@ use crate::sim::client::{Client, Ended};
 use crate::sim::traffic::{FIRST_SHOPPER, is_shopper};
 use crate::text::page::shop as words;
 
-/// Returns the shopper who sent the inspected request, as a `Client` that has made only that request.
+/// Returns the shopper who sent the request that the user is inspecting. The returned `Client` has made only that request.
 fn watched_shopper(cards: &ClientCards<'_>) -> Option<Client> {
     let request = cards
         .index

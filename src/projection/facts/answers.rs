@@ -50,9 +50,8 @@ impl Facts {
         self.tell_answers_apart();
     }
 
-    /// Adds the values that the nodes answered with to each displayed value's `peers`, the list of values that it must look
-    /// different from. `peers` can otherwise miss an answered value, since it's possible that no node stores that value any
-    /// more.
+    /// Keeps shortened values distinct from the nodes' answers. It adds the answers to each displayed value's `peers`, the
+    /// values that it must not look like. `peers` could otherwise miss an answer that no node stores any more.
     fn tell_answers_apart(&mut self) {
         let answers = self.nodes.iter().flat_map(|row| &row.answered);
         let answers = Vec::from_iter(answers.map(|it| (Rc::clone(&it.text), it.items.len())));
@@ -67,8 +66,7 @@ impl Facts {
         }
     }
 
-    /// Returns a text for screen readers that says what each node answered, for the nodes whose copy has changed since they
-    /// answered.
+    /// Tells screen readers what each node answered. Only covers nodes whose copy has changed since they answered.
     pub fn spoken_answers(&self) -> String {
         let answers =
             self.nodes.iter().filter_map(|row| Some((&row.glyph.name, row.answered.as_ref()?)));
@@ -102,8 +100,7 @@ fn has_same_writes(one: &Record, other: &Record) -> bool {
     one.eq(other)
 }
 
-/// Formats a replica's earlier answer to a get, so that it can be told apart from the versions that the node holds
-/// `now`.
+/// Formats a replica's earlier answer to a get. The text differs from that of the node's current versions, `now`.
 fn value_of(
     moment: Moment<'_>,
     source: Source<'_>,

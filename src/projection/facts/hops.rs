@@ -13,7 +13,8 @@ use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
 use crate::text::page::ring::Errand;
 
-/// The most trace events that are scanned for one picture, outside a lesson. Gossip can add any number after a request.
+/// The most trace events to scan for one picture, except in a lesson. The limit is needed because gossip can add any number
+/// of events after a request.
 const EVENTS_MAX: usize = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +27,7 @@ pub(crate) struct Hop {
     /// Whether it's a reply that tells the client of a failure.
     pub is_error: bool,
     pub loss: Option<Loss>,
-    /// How far the message got, in thousandths of its way.
+    /// How far the message got, in thousandths of the distance to its receiver.
     pub gone: u16,
 }
 
@@ -215,7 +216,8 @@ impl KeptHops {
     }
 }
 
-/// Returns false if a lesson has yet to introduce this kind of activity, such as a handoff or a repair.
+/// Returns true if this kind of activity, such as a handoff or a repair, may be shown. It's false if the open lesson hasn't
+/// introduced it yet.
 fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
     !moment.omitted.has(match errand {
         Errand::Forward => Omit::Forwarding,

@@ -36,12 +36,13 @@ pub(crate) struct KeyTrace {
     pub entrances: Vec<(End, usize)>,
     /// The first column in which a copy or a reply has siblings.
     pub first_siblings: Option<usize>,
-    /// The first column in which clocks are needed to explain something other than siblings: a read repair, or a new
-    /// rule for conflicts.
+    /// The first column that needs vector clocks to explain a read repair or a new conflict rule. Columns that need them
+    /// only to explain siblings don't count.
     pub first_comparison: Option<usize>,
     /// The diagram's remarks on what the user did to the whole cluster, or to nodes without a lane.
     pub remarks: Vec<String>,
-    /// The columns whose remark includes and replaces the previous column's remark.
+    /// The diagram's columns that restate a remark. Each one's remark includes the previous column's remark and replaces
+    /// it.
     pub restating: BTreeSet<usize>,
     /// For each node that joined or left, the columns in which it was a member.
     pub memberships: BTreeMap<NodeId, Span>,
@@ -90,7 +91,7 @@ pub(crate) struct Holding {
     pub node: NodeId,
     pub span: Span,
     pub state: NodeState,
-    /// How the policy ordered conflicting versions when this holding began.
+    /// How the policy ordered conflicting versions when the node began to hold these versions.
     pub order: Order,
     /// The index of the node's previous entry in `holdings`.
     previous: Option<usize>,
@@ -126,7 +127,7 @@ pub(crate) struct Call {
     pub row: usize,
     /// The state of the request's quorum when the client stopped waiting.
     pub quorum: Option<QuorumProgress>,
-    /// The version that the request's coordinator made, and the column in which it did.
+    /// The version that the request wrote, and the diagram column in which its coordinator created that version.
     pub written: Option<(Rc<Version>, usize)>,
     is_decided: bool,
 }
@@ -153,12 +154,14 @@ pub(crate) struct Partition {
     pub sides: Vec<Vec<Endpoint>>,
     /// The partition's label. It names the direction if only one direction is cut.
     pub label: String,
-    /// Whether the partition cuts off only nodes without a lane, so that a remark is shown instead.
+    /// Whether the partition cuts off only nodes that have no lane in the diagram. If so, the diagram shows a remark
+    /// instead of drawing the partition.
     is_elsewhere: bool,
 }
 
 impl KeyTrace {
-    /// Returns true if the version `held` would get the same label in `holding` as in the same node's previous holding.
+    /// Returns true if the label of the version `held` hasn't changed. It compares `holding` (what a node stores for the
+    /// key) with what that node stored just before.
     pub fn repeats(&self, holding: &Holding, held: &Held) -> bool {
         let is_alike = |old: &Held| {
             old == held

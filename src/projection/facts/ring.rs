@@ -35,8 +35,8 @@ pub(crate) enum Tokens {
 pub(crate) struct RingFacts {
     pub ring: Rc<Ring>,
     pub tokens: Tokens,
-    /// The position of the token that each node's disc is drawn at, indexed by node ID. Empty with `Tokens::OnBand` if
-    /// there are too many tokens to put each disc at one.
+    /// Where each node's disc is drawn: the position of one of its tokens, indexed by node ID. With `Tokens::OnBand`, it's
+    /// empty if there are too many tokens to put each disc at one.
     pub homes: Vec<Option<Position>>,
     /// How many nodes the run began with. Those that joined have the higher IDs.
     pub founders: usize,
@@ -206,7 +206,7 @@ fn active_clients(facts: &Facts) -> Vec<usize> {
 pub(crate) struct ShopFacts {
     sides: Vec<Outage>,
     pub carts: Vec<Key>,
-    /// The latest second whose visits have all ended.
+    /// The latest second in which every visit (one shopper's get, put and reload) has ended.
     pub settled: Option<SettledSecond>,
 }
 

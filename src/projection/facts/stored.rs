@@ -17,9 +17,9 @@ pub(crate) fn replicas(world: &World, key: Key) -> Vec<NodeId> {
     cluster.view.ring.primaries(key, cluster.policy.quorum.n)
 }
 
-/// Returns the key's replicas, and every other node that stores the key or answers for it at any time on the branch. Nodes
-/// that do so only later are included, so that the discs don't move between steps. The nodes are in ring order, grouped by
-/// data center.
+/// Returns the key's replicas, and every other node that ever stores the key or answers for it on this branch. That
+/// includes the future, so that the nodes don't move in the picture between steps. They're in ring order, grouped by data
+/// center.
 pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<NodeId> {
     let Moment { index, history, selection, .. } = moment;
     let edge = history.edge_world();
@@ -61,7 +61,7 @@ pub(crate) fn own_copy(world: &World, node: NodeId, key: KeyId) -> Option<&Rc<Re
     world.node(node)?.store().get(key, Replica::own(node))
 }
 
-/// Returns the copy that a node answers with, and those that it keeps for others.
+/// Returns a node's copies of a key: the one that it answers with, and the hinted ones that it keeps for other nodes.
 pub(crate) fn copies(world: &World, node: NodeId, key: KeyId) -> Vec<&Rc<Record>> {
     let Some(node) = world.node(node) else { return Vec::new() };
     let hinted = node.store().hinted().filter(|(_, of, _)| *of == key).map(|(.., copy)| copy);

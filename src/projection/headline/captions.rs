@@ -9,7 +9,7 @@ use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::export as words;
 
-/// How many of the latest requests are searched for the one that a log line is about.
+/// The search for a log line's request covers only this many of the latest requests.
 const REQUESTS_MAX: usize = 64;
 /// The most dropped messages that a caption names.
 const DROPS_MAX: usize = 2;
@@ -21,8 +21,8 @@ impl Headlines<'_> {
         Some(self.marked(self.current()?, self.current_key(), name))
     }
 
-    /// Returns the caption for a still picture of the key. If the current headline is about another key, it uses this
-    /// key's last result instead.
+    /// Returns the caption for a still picture of the key. That's normally the current headline. If the headline is about
+    /// another key, it's this key's last result.
     pub(crate) fn of_key(self, name: &str) -> Option<Headline> {
         let world = self.history.world();
         let last_result = || {
@@ -63,8 +63,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Returns the caption of the step whose command is trace event `event`. `name` is the key's name, if the picture
-    /// shows only one key.
+    /// Returns the caption for one step. `event` is the trace event of the step's command. `name` is the key's name, if the
+    /// picture shows only one key.
     pub(crate) fn of_step(self, event: u32, name: Option<&str>) -> Option<Headline> {
         let TraceKind::Commanded(command) = &find(self.history.trace(), event)?.kind else {
             return None;

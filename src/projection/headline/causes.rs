@@ -51,8 +51,9 @@ impl<'a> Headlines<'a> {
         Some(cause.map_or_else(|| text.to_owned(), |cause| format!("{first} {cause}{rest}")))
     }
 
-    /// Adds a sentence to `text` if one node gave several of the last request's answers. Without it, the quorum would
-    /// seem to have more nodes than are up. It's added even if the headline is now about a conflict or a repair.
+    /// Adds a sentence to the headline `text` if one node gave several of the last request's answers. Without that
+    /// sentence, the quorum would seem to have more nodes than are up. It's added even if the headline is now about a
+    /// conflict or a repair.
     pub(super) fn with_repeated_node(self, text: &str) -> Option<String> {
         let world = self.history.world();
         self.history.last_command()?.request()?;
@@ -153,7 +154,7 @@ impl<'a> Headlines<'a> {
         cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n)
     }
 
-    /// Returns the replicas that could count toward the quorum that a request missed, and how many answers it needed.
+    /// Describes the quorum that a request missed, as (the replicas that could count toward it, the answers needed).
     fn short_among(self, operation: &RequestRecord) -> (Vec<NodeId>, u8) {
         let mut replicas = self.replicas(operation);
         match (operation.shortfall, self.history.world().names().several_centers()) {

@@ -32,9 +32,9 @@ impl Headlines<'_> {
         headline.tone == CardTone::Warning && replied > Some(event)
     }
 
-    /// Returns a write that was lost since the last command, and that command's event number. Returns `None` if the command
-    /// was a request. Waits, restarts, resumes and heals don't count as commands here, so the headline still reports the
-    /// loss after them.
+    /// Returns a write that was lost since the user's last command, and that command's event number. Returns `None` if the
+    /// command was a request. Waits, restarts, resumes and heals are ignored, so the page still reports the loss after
+    /// them.
     fn just_lost(self) -> Option<(OpId, u32)> {
         let newest = OpId(self.lost.last().filter(|_| !self.index.withholds_verdicts)?.op);
         let (event, command) = self.history.trace().iter().rev().find_map(|event| {

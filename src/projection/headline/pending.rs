@@ -44,8 +44,8 @@ impl<'a> Headlines<'a> {
         }
     }
 
-    /// Sums up the connections that a client or node failed to make for a request. Returns `None` unless `event` is the
-    /// attempt that follows such a failure.
+    /// Summarizes the connections that a client or node failed to make for a request. Returns `None` unless `event` is the
+    /// next attempt after such a failure.
     pub(super) fn failed_connections(self, event: u32) -> Option<String> {
         let trace = self.history.trace();
         let attempt = find(trace, event)?;

@@ -7,12 +7,12 @@ use crate::dynamo::ids::{KeyId, NodeId};
 use crate::projection::trace_index::Subject;
 use crate::sim::ledger::OpRecord;
 
-/// How many of the latest writes are searched for the one that a node lost or caught up on.
+/// How many recent writes to search when **Why?** looks for the write that a node lost or caught up on.
 const WRITES_MAX: usize = 64;
 
 impl<'a> Headlines<'a> {
-    /// Returns the question that **Why?** asks about a headline's subject, or `None` if there's nothing to explain at
-    /// the cursor.
+    /// Returns the question that the **Why?** button asks about `subject`, the event that the page is announcing. Returns
+    /// `None` if there's nothing to explain at this point of the run.
     pub(super) fn question(self, subject: Subject) -> Option<Question> {
         let world = self.history.world();
         match subject {

@@ -8,8 +8,8 @@ use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
 
 impl Headlines<'_> {
-    /// Returns the headline `text`, extended to say how the request's key was last repaired, and which nodes that kind of
-    /// repair changed.
+    /// Extends the headline `text` with the latest repair of the request's key. It names the kind of repair and the nodes
+    /// that it changed.
     pub(super) fn with_repairs(self, pin: &Pin, text: &str) -> Option<String> {
         let (Subject::Request(op) | Subject::Merge(op)) = pin.subject else { return None };
         let world = self.history.world();

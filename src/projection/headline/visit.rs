@@ -11,8 +11,8 @@ use crate::text::page::visit as words;
 use crate::text::why::Wording;
 
 impl Headlines<'_> {
-    /// Returns the headline about how the watched visit ended. Returns `None` before it has ended, and after the next
-    /// command.
+    /// Returns the headline that says how the watched shopper's read, put and reload ended. Returns `None` before that end,
+    /// and after the next command.
     pub(super) fn of_visit(self, fate: Fate, sample: Sample) -> Option<Headline> {
         let mut since = self.history.trace().iter().rev().take_while(|it| it.at > sample.ended);
         if !self.history.has_passed(sample.ended)

@@ -56,8 +56,8 @@ pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> 
     Some(lapses(history, &history.world_with_events(end.number + 1), &events[..length], end))
 }
 
-/// Returns a headline with the progress of a wait that is still being simulated. Returns `None` until one request time-out
-/// has passed, so that earlier requests have time to end.
+/// Returns a headline with the progress of a wait that is still being simulated. Returns `None` early in the wait, for the
+/// length of a request time-out, so that earlier requests can end.
 pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
     let world = history.world();
     let (passed, length) = world.wait_progress().filter(|_| history.is_at_edge())?;
@@ -68,8 +68,8 @@ pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
 }
 
 impl Headlines<'_> {
-    /// Returns a headline that sums up the last command, if that command is a wait. Once the wait has ended, returns `None`
-    /// if there is a headline about a problem or about a later event.
+    /// Returns a headline that sums up the last command, if that command is a wait. After the wait, returns `None` if
+    /// another headline takes priority: one about a problem, or about a later event.
     pub(super) fn of_wait(self) -> Option<Headline> {
         let Command::Wait(_) = self.history.last_command()? else { return None };
         let (trace, world) = (self.history.trace(), self.history.world());
@@ -122,8 +122,8 @@ impl Headlines<'_> {
         })
     }
 
-    /// Explains why the read `op` returned a deleted value. Returns `None` unless the tombstone had expired on every
-    /// answering node that had stored the delete.
+    /// Explains why the read `op` returned a deleted value. Only one cause is covered: the tombstone had expired on every
+    /// answering node that had stored the delete. Otherwise returns `None`.
     pub(super) fn deleted_but_back(self, op: OpId) -> Option<String> {
         let (ledger, world) = (&self.index.ledger, self.history.world());
         let (read, delete) =

@@ -18,8 +18,8 @@ pub(crate) enum ClientStyle {
 }
 
 const CARD: PointF = PointF { x: 156.0, y: 90.0 };
-/// The maximum width of a client's card in a row. `WIDTH_MIN` is the least width that shows more than a name, and `NAME` is
-/// the width for only a name.
+/// The maximum width of a client's card in a row. A card narrower than `WIDTH_MIN` shows only a name, which needs the width
+/// `NAME`.
 pub(crate) const WIDTH_MAX: f64 = 220.0;
 const WIDTH_MIN: f64 = 108.0;
 const NAME: f64 = 64.0;
@@ -28,14 +28,15 @@ const DOT: f64 = 11.0;
 pub(crate) const GUTTER: f64 = 14.0;
 /// The minimum width that must remain for the picture beside a column of clients' cards, in unscaled CSS pixels.
 const BESIDE_CARDS: f64 = 460.0;
-/// The position in the column, counted from the top, of each of the first four clients. A large stage reserves these
-/// positions, called seats, so that a new client doesn't move the others.
+/// Where the first four clients go in their column, counted from the top. A large picture reserves these places, so that a
+/// new client doesn't move the others.
 const SEATS: [i32; 4] = [0, 3, 1, 2];
-/// The minimum size of a client's reserved seat: `x` is its width in a row, and `y` is its height in a column.
+/// The minimum space reserved for a client's card. `x` is its width if the clients form a row, and `y` is its height if
+/// they form a column.
 const SEAT: PointF = PointF { x: 180.0, y: 72.0 };
 
 impl Layout {
-    /// Counts the clients without the shoppers.
+    /// Counts the clients, leaving out the shoppers of the background traffic.
     pub(crate) fn named_clients(&self) -> usize {
         self.clients.len().saturating_sub(self.has_shoppers.into())
     }

@@ -10,9 +10,9 @@ const LETTERS: f64 = 12.0;
 type Placer<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
 
 impl Layout {
-    /// Lays out the view with the first level in `details` that `place` finds room for, and returns the layout and
-    /// `place`'s result. Only the first `roomy` levels are tried with larger text. If no level fits, the stage grows taller
-    /// by as little as it can. Returns `None` if the stage is too narrow.
+    /// Lays out the view at the first level of detail that fits. `place` tries one level from `details`, and its result is
+    /// returned with the layout. Only the first `roomy` levels are tried with larger text. If no level fits, the stage
+    /// grows taller by as little as it can. Returns `None` if the stage is too narrow.
     pub(crate) fn fit<D: Copy, T>(
         &self,
         details: &[D],

@@ -32,8 +32,8 @@ impl Lineup {
         self.0.iter().map(|(_, place)| place.width + gap).sum::<i32>() - gap
     }
 
-    /// Returns a block of rows that are at most `room` wide and `down` apart. A single row spreads out as far as `gaps`
-    /// allows.
+    /// Lays out the items in rows. Each row is at most `room` wide, and `down` is the gap between rows. A single row
+    /// spreads out as far as `gaps` allows.
     pub(crate) fn block(&mut self, room: i32, gaps: RangeInclusive<i32>, down: i32) -> Block<'_> {
         let spread = (room - self.width(0)) / (narrow::<i32>(self.0.len()) - 1).max(1);
         let gap = spread.clamp(*gaps.start(), *gaps.end());

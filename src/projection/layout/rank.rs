@@ -8,15 +8,16 @@ use crate::projection::pieces::cart_stack::Flank;
 use crate::projection::pieces::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point};
 
-/// The minimum width of the column of a node that holds the key; `COLUMN_MAX` is the maximum. If the column would get much
-/// narrower, the nodes that hold nothing leave the row.
+/// The minimum column width for a node that holds the key. If the column would get much narrower, the nodes without a copy
+/// leave the row.
 const COLUMN_MIN: f64 = 75.0;
+/// The maximum column width for a node that holds the key.
 const COLUMN_MAX: f64 = 190.0;
-/// The column width of a node that doesn't hold the key. `BUTTON` is the extra width for a power button.
+/// The column width of a node that doesn't hold the key.
 const NARROW: f64 = 33.0;
+/// The extra column width for a power button.
 const BUTTON: f64 = 24.0;
-/// The minimum width at which a stall, the room around a node's disc, gets a power button. A narrower stall keeps all its
-/// room for carts.
+/// The least width around a node's disc that has room for a power button. A narrower space is kept entirely for carts.
 pub(crate) const STALL_WITH_BUTTON: f64 = 146.0;
 
 /// The room reserved around one node's disc, for its carts and its note.
@@ -32,10 +33,11 @@ pub(crate) struct Stall {
 pub(crate) struct Rank {
     holders: Vec<NodeId>,
     others: Vec<NodeId>,
-    /// The nodes that don't hold the key, if the row has no room for them and they're drawn above it.
+    /// The nodes that are drawn above the row because it has no room for them. None of them holds the key.
     pub above: Lineup,
-    /// The column width of a node that holds the key. `narrow` is the column width of a node that doesn't.
+    /// The column width of a node that holds the key.
     pub pitch: i32,
+    /// The column width of a node that doesn't hold the key.
     narrow: i32,
 }
 
@@ -126,7 +128,7 @@ impl Layout {
         self.grow(by);
     }
 
-    /// Returns the area around a node that is tinted in its side's color during a partition.
+    /// Returns the background area around a node. During a partition, it's tinted in the color of the node's side.
     pub(crate) fn ground(&self, node: usize) -> Area {
         let disc = self.nodes[node];
         self.stalls[node].map_or(disc.grown(disc.width / 6), |it| it.ground)

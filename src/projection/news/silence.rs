@@ -11,11 +11,11 @@ use crate::sim::history::{History, Logged};
 use crate::sim::world::{Ahead, Health, Host, World};
 use crate::time::{SimDuration, SimTime};
 
-/// How many gossip periods to wait for the nodes to decide whether a peer is down. The accrual detector convicts after at
-/// most 37 periods, and the remaining periods give the last heartbeat time to spread.
+/// How many gossip periods to wait for the nodes to decide whether a peer is down. The accrual detector suspects a silent
+/// peer after at most 37 periods. The remaining periods give the last heartbeat time to spread.
 const VERDICT_ROUNDS: u64 = 50;
 
-/// One node's opinion of the subject, the peer that may be down.
+/// One node's opinion on whether a given peer is down.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::projection) struct Watcher {
     pub node: NodeId,

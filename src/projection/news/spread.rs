@@ -23,8 +23,8 @@ pub(in crate::projection) enum Way {
 pub(in crate::projection) struct Listener {
     pub node: NodeId,
     pub knows: bool,
-    /// The round in which the node learned of the change. The trace doesn't record it if a shopper's request brought
-    /// the news.
+    /// The round in which the node learned of the change. The trace doesn't record the round if the node learned from a
+    /// shopper's request.
     pub round: Option<u64>,
     pub told_by: Option<NodeId>,
 }

@@ -11,7 +11,8 @@ use crate::text::page::labels;
 const DASH: (f64, f64) = (8.0, 14.0);
 /// Half the length of the longest arrow, in CSS pixels.
 const REACH: f64 = 26.0;
-/// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
+/// The width and height of a partition line's label when it has no text, in tenths of a CSS pixel. It's the smallest target
+/// that WCAG 2.5.8 allows.
 const SMALL_TAG: i32 = 240;
 /// Returns the SVG path of dashed lines, without the dashes that would cross `taken`.
 pub(crate) fn dashes(lines: &[Route], taken: &[Area]) -> String {

@@ -11,12 +11,12 @@ use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point, point_attr};
 
 /// The width that a label such as "Group 1" needs, in tenths of a CSS pixel.
 const LABEL_WIDTH: i32 = 600;
-/// How far inside its panel a line between two panels begins, in CSS pixels.
+/// How far a line between two panels reaches into each panel, in CSS pixels.
 const INSET: f64 = 10.0;
 /// The radius of a panel's corners, in unscaled CSS pixels.
 const CORNER: f64 = 9.0;
 
-/// A partition on the stage.
+/// The drawing of a network partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Split {
     pub grounds: Vec<GroupArea>,
@@ -95,7 +95,7 @@ impl Split {
     }
 }
 
-/// Returns the largest partition tag that fits at one of `places` without covering `taken`.
+/// Returns the largest tag (the label on a partition line) that fits at one of `places` without covering `taken`.
 fn free_tag(layout: &Layout, places: &[Point], taken: &[Area]) -> Option<PartitionTag> {
     let mut areas = tag_sizes(layout)
         .into_iter()

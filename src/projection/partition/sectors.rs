@@ -35,7 +35,7 @@ impl<'a> Sectors<'a> {
         self.facts.nodes.get(node % self.layout.nodes.len())?.glyph.group
     }
 
-    /// Returns the direction halfway from a node to the next, in turns.
+    /// Returns the angle halfway between a node and the next one on the ring, as a fraction of a full turn.
     fn end(&self, node: usize) -> f64 {
         let discs = &self.layout.nodes;
         let [own, next] =
@@ -59,8 +59,8 @@ impl<'a> Sectors<'a> {
         (0..discs.len()).filter_map(sector).collect()
     }
 
-    /// Returns a line from the ring's center to its rim wherever a node on partition side `one` is next to a node on side
-    /// `other`.
+    /// Returns the borders between the partition sides `one` and `other`. Each is a line from the ring's center to its rim,
+    /// between two neighboring nodes.
     pub fn borders(&self, [one, other]: [u16; 2]) -> Vec<Route> {
         let is_border = |node: &usize| {
             let sides = self.side(*node).zip(self.side(node + 1));

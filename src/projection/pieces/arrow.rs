@@ -58,8 +58,8 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     )
 }
 
-/// Returns the curve for a delivered message. It takes the other lane if that keeps it clearer of lost messages'
-/// crosses, which would make it look lost too.
+/// Returns the curve for a delivered message. A message that passes a lost message's cross would look lost too. So it
+/// switches between the request lane and the reply lane if that keeps it further from the crosses.
 fn clear_way(ways: &dyn Ways, hop: &Hop, crosses: &[Piece]) -> Curve {
     let clearance = |way: &Curve| {
         let mut least = CROSS * ways.layout().scale;

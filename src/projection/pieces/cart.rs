@@ -12,7 +12,7 @@ use crate::text::page::pieces as words;
 
 pub(crate) const CART_LINES_MAX: usize = 3;
 
-/// The style roles for each version color, as (the chip's role, its clock's role).
+/// The styles for each version color, as (the style of the version's label, the style of its clock).
 const COLORS: [(Role, Role); 4] = [
     (Role::Chip0, Role::Letter0),
     (Role::Chip1, Role::Letter1),
@@ -20,7 +20,7 @@ const COLORS: [(Role, Role); 4] = [
     (Role::Chip3, Role::Letter3),
 ];
 
-/// How much of a value a chip lists.
+/// How much of a value a chip (the small label that shows a cart) lists.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Listing {
     /// Up to three lines of items. A sibling that needs more lines lists only how it differs from the other siblings. The
@@ -43,7 +43,7 @@ pub(crate) struct ChipStyle {
 }
 
 impl ChipStyle {
-    /// Returns a style that lists a whole cart in a chip at most `width` wide. `letters` is the font size.
+    /// Returns a style that lists all of a cart's items in a label at most `width` wide. `letters` is the font size.
     pub fn within(width: f64, letters: f64) -> Self {
         Self {
             letters,
@@ -58,7 +58,8 @@ fn side_padding(letters: f64) -> f64 {
     letters - 6.5
 }
 
-/// A measured chip. Its parts are relative to its top left corner.
+/// A chip (a small label that shows a cart) whose size has been measured. Its parts are positioned relative to its top left
+/// corner.
 #[derive(Clone)]
 pub(crate) struct Chip {
     pub size: Size,
@@ -75,8 +76,8 @@ struct Line {
     start: Point,
 }
 
-/// Returns the lines of small print that follow a chip's items: the version's clock, the context that its writer had seen,
-/// and the copy's status labels in `states`.
+/// Returns the lines of small print below a cart's items. They show the version's clock, its writer's context, and the
+/// status labels in `states`.
 fn small_print(
     layout: &Layout,
     value: &HeldValue,
@@ -105,7 +106,7 @@ impl Chip {
         Self::with_states(layout, value, is_old, &[], style)
     }
 
-    /// Returns the chip for a node's copy: its value, followed by the remarks in `states`.
+    /// Returns the chip (a small label) for a node's copy. It shows the value, followed by the remarks in `states`.
     pub fn with_states(
         layout: &Layout,
         value: &HeldValue,
@@ -170,7 +171,7 @@ impl Chip {
         chip
     }
 
-    /// Returns a small square in the chip's color, for a node with no room for words.
+    /// Returns a small square in this label's color. It stands in for the label at a node with no room for words.
     pub fn swatch(self, layout: &Layout) -> Self {
         let side = layout.units(9.0);
         Self {

@@ -15,10 +15,10 @@ use crate::projection::typeset::{Font, anchored};
 use crate::scene::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
 use crate::text::page;
 
-/// A disc may abbreviate its node's name. In a cluster with more nodes than this, the note beside the disc gives the full
-/// name only if the node holds the key, coordinates, or has an essential remark.
+/// The largest cluster in which every abbreviated node name is spelled out beside its disc. In a larger one, that happens
+/// only if the node holds the key, coordinates, or has an essential remark.
 const NAMED_MAX: usize = 12;
-/// If a cart stack's `Style::carts` equals this number, its carts are arranged two to a row instead of all in one row.
+/// The value of `Style::carts` that arranges a node's carts two to a row, instead of all in one row.
 pub(crate) const GRID: usize = 4;
 
 /// One way to draw a node's stack of carts: how to style them, how many to show, and how long the note is.
@@ -56,7 +56,7 @@ impl Style {
 #[derive(Clone, Copy)]
 pub(crate) struct Block {
     pub size: Size,
-    /// The distance from the block's top to the point that should be level with the disc's center.
+    /// The distance from the top of the stack of carts to the point that should line up with the center of its node's disc.
     pub level: i32,
     /// Whether the stack's carts and note stand side by side, which suits the top and the bottom of the ring.
     pub is_row: bool,
@@ -75,7 +75,7 @@ pub(crate) struct Spot {
     pub area: Area,
     pub flank: Flank,
     pub is_row: bool,
-    /// Whether the cart stack needs a line to its disc, because a reader could doubt which disc it belongs to.
+    /// Whether a line must join the stack of carts to its node's disc, because its owner would otherwise be unclear.
     pub needs_tether: bool,
 }
 
@@ -202,7 +202,7 @@ impl CartStack {
         tenths(self.font.size * 1.2)
     }
 
-    /// Returns each line of chips, and its size.
+    /// Returns each line of chips (the small boxes that show carts), and its size.
     fn lines(&self, is_row: bool) -> impl Iterator<Item = (&[(Subject, Chip)], Size)> {
         let per_line = match is_row {
             true if self.is_grid => 2,

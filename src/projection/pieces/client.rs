@@ -9,8 +9,8 @@ use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark
 use crate::text::page::{self, pieces as words};
 
 const LINE: f64 = 15.0;
-/// The height of a client's wide card, on which the request's result stands beside the client's name. `TWO_LINES` adds a
-/// line for the carts.
+/// The height of a client's wide card, which shows the request's result beside the client's name. The card's carts need a
+/// second line (see `TWO_LINES`).
 pub(crate) const ONE_LINE: f64 = 24.0;
 pub(crate) const TWO_LINES: f64 = 45.0;
 
@@ -21,7 +21,8 @@ struct Card<'a> {
     marks: Vec<Mark>,
 }
 
-/// Draws a card from the top of `room`, and only as far down as its contents go. Returns its area and marks.
+/// Draws a client's card at the top of `room`, only as tall as its contents. Returns the card's area, and its shapes and
+/// texts.
 pub(in crate::projection) fn draw(
     layout: &Layout,
     facts: &Facts,
@@ -213,8 +214,8 @@ impl Card<'_> {
         }
     }
 
-    /// Lays out the carts' chips, and returns their marks and total height if they fit. Only in presentation mode may
-    /// they wrap onto several rows.
+    /// Lays out a label for each cart. Returns the shapes and texts and their total height, or `None` if they don't fit.
+    /// The labels may wrap onto several rows only in presentation mode.
     fn chips(&self, carts: &[HeldValue], style: ChipStyle) -> Option<(Vec<Mark>, i32)> {
         let Self { layout, rest, .. } = *self;
         let gap = layout.units(GAP_SMALL);

@@ -8,7 +8,7 @@ use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page::{self, carts};
 use std::rc::Rc;
 
-/// The width up to which a chip grows to show one item in full, instead of truncating it.
+/// The greatest width to which a value's box grows to show one item in full. A longer item is truncated.
 const ITEM_MAX: f64 = 110.0;
 
 pub(super) fn item_lines(
@@ -90,8 +90,8 @@ fn broken(font: Font, items: &[Rc<str>], room: i32, most: usize) -> Option<Vec<S
     Some(lines)
 }
 
-/// Returns an excerpt of `value` that tells it apart from the key's other values. Returns `None` unless its shortened text,
-/// `lines`, could be mistaken for one of those values.
+/// Returns a more distinctive excerpt of `value`, if its shortened text `lines` could be mistaken for another of the key's
+/// values. Otherwise returns `None`.
 pub(in crate::projection) fn clarified(
     value: &HeldValue,
     lines: &[String],

@@ -13,9 +13,9 @@ use crate::scene::{
 use crate::text::page::pieces as words;
 use crate::text::short_names::ShortNames;
 
-/// The most slots in a row. A quorum that needs more is shown as a count.
+/// The most slots in a row, where each slot stands for one answer that a quorum needs. A larger quorum is shown as a count.
 const SLOTS_MAX: u8 = 5;
-/// The smallest slot that can hold a letter.
+/// The smallest diameter at which a quorum slot can hold a letter.
 pub(crate) const DIAMETER_MIN: f64 = 15.0;
 
 #[derive(Clone, Debug, Default)]
@@ -37,8 +37,8 @@ pub(crate) const fn tone(result: QuorumResult) -> CardTone {
     }
 }
 
-/// Draws a quorum's slots, centered in `room`, with one row for each condition that the quorum must meet. If the rows don't
-/// fit, draws a single count of answers instead.
+/// Draws a quorum's slots (one per required answer), centered in `room`. Each of the quorum's conditions gets a row. If the
+/// rows don't fit, draws a single count of answers instead.
 pub(in crate::projection) fn draw(
     layout: &Layout,
     facts: &Facts,
@@ -78,13 +78,13 @@ pub(in crate::projection) fn draw(
     slots
 }
 
-/// What is needed to draw one row of quorum slots: the row's index, whether the request failed, and the coordinator.
+/// The inputs for drawing one row of slots, where each slot is an answer that a quorum needs.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Tally {
     pub row: u8,
     pub has_failed: bool,
-    /// The request's coordinator. An answer is drawn moving from this node to its slot, because it counts once it reaches
-    /// the coordinator.
+    /// The request's coordinator. An answer counts once it reaches the coordinator, so its animation runs from this node to
+    /// its slot.
     pub coordinator: Option<NodeId>,
 }
 

@@ -14,8 +14,9 @@ const BOX_MIN: i32 = 640;
 const GAP: i32 = 260;
 const GAP_BELOW: i32 = 120;
 const BORDER: i32 = 20;
-/// The width of one character, in tenths of a pixel. `INSIDE` is a box's total horizontal padding.
+/// The width of one character, in tenths of a pixel.
 const LETTER: i32 = 66;
+/// A box's total horizontal padding, in tenths of a pixel.
 const INSIDE: i32 = 120;
 /// The height of a version's box with one line of text, in tenths of a pixel. Each extra line adds `LINE_HEIGHT`.
 const TITLE_HEIGHT: i32 = 240;
@@ -68,7 +69,7 @@ impl Lineage<'_> {
         }
     }
 
-    /// Returns, for each version, the indexes in `shown` of those it directly supersedes.
+    /// Returns each version's parents, as indexes into `shown`. A parent is a version that it directly supersedes.
     fn parents(&self, shown: &[NumberedVersion<'_>]) -> Vec<Vec<usize>> {
         let shares_clock = self.shares_clock();
         let supersedes = |one: &NumberedVersion<'_>, other: &NumberedVersion<'_>| {

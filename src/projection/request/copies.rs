@@ -7,7 +7,8 @@ use crate::dynamo::version::Record;
 use crate::sim::trace::TraceEvent;
 use crate::text::page::controls::not_asked;
 
-/// Returns true if a merge left the versions as they were. A write that loses can still raise the copy's clock.
+/// Returns true if a merge left the versions unchanged. The copy's clock may still differ, because a losing write can raise
+/// it.
 pub(super) fn only_clock_differs(before: &Record, after: &Record) -> bool {
     let [old, new] = [before, after].map(|it| it.siblings.iter().map(|it| (it.origin, &it.value)));
     after.crdt.is_none() && old.eq(new)

@@ -57,8 +57,8 @@ pub(crate) struct Condition {
 }
 
 impl Coordinated {
-    /// Updates the list of replicas that the coordinator has counted toward the quorum, after the coordinator emits `note`.
-    /// Call this before `filled` changes.
+    /// Updates the list of replicas counted toward the quorum, based on the coordinator's `note`. Call this before `filled`
+    /// changes.
     pub(super) fn follow_count(&mut self, note: &Note) {
         if self.met != RequestOutcome::Pending {
             return;

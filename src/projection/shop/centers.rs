@@ -32,8 +32,8 @@ impl<'a> Centers<'a> {
         self.home().any(|one| self.home().any(|other| self.is_cut(one, other)))
     }
 
-    /// Returns the reason that a fault doesn't affect shoppers, if their requests wait only for their own data center and
-    /// nothing is wrong there.
+    /// Returns why a fault doesn't affect shoppers. Returns `None` unless their requests wait only for their own data
+    /// center and nothing is wrong there.
     pub fn why_unaffected(self) -> Option<Reason<'a>> {
         let quorum = self.world.cluster().policy.quorum;
         let is_whole = self.home().all(|node| self.is_up(node)) && !self.is_home_split();

@@ -24,11 +24,11 @@ use crate::text::page::shop::{self as words, Effect, Reason, State};
 pub(super) struct HeadlineFacts<'a> {
     pub history: &'a History,
     pub shop: &'a Shop,
-    /// The last command that has a mark on the traffic strip.
+    /// The last command that has a marker on the traffic chart.
     pub change: Option<&'a Command>,
     /// The nodes that were told to leave by the latest consecutive leave commands.
     pub leavers: Vec<NodeId>,
-    /// The totals of the visits since the last change. `None` if it's too early to tell, or a lesson is asking a
+    /// The shoppers' results since the command in `change`. `None` if it's too early to tell, or a lesson is asking a
     /// question.
     pub totals: Option<&'a Totals>,
     /// The range of seconds that `totals` covers, as (start, end). The end is exclusive.
@@ -62,8 +62,8 @@ impl HeadlineFacts<'_> {
         Headline { text: text.into(), tone, question: None, cure }
     }
 
-    /// Returns a headline that names the bottleneck and then its effect on the visits. Outside the Load view, it
-    /// returns one only if the bottleneck harms visits.
+    /// Returns a headline that names the bottleneck, and then its effect on the shoppers. Outside the Load view, returns
+    /// `None` unless the bottleneck harms shoppers.
     fn bottleneck(&self, effect: Effect, tone: CardTone) -> Option<(String, CardTone)> {
         self.totals.filter(|_| self.world().cluster().has_capacity())?;
         let load = load(self.history);
@@ -103,7 +103,8 @@ impl HeadlineFacts<'_> {
         }
     }
 
-    /// Returns true if a partition separates nodes. Cutting off a client doesn't concern the shoppers.
+    /// Returns true if a partition separates nodes. A partition that only cuts off a client doesn't count, because it
+    /// doesn't affect the simulated shoppers.
     fn is_split(&self) -> bool {
         let has_node = |ends: &[Endpoint]| ends.iter().any(|end| matches!(end, Endpoint::Node(_)));
         self.world().faults().cuts.iter().any(|cut| has_node(&cut.from) && has_node(&cut.to))
@@ -281,8 +282,8 @@ impl HeadlineFacts<'_> {
         (!self.has_other_losses()).then_some(reason)
     }
 
-    /// Returns true if a write could have been lost other than by a later put: through a change of members, a wipe, a
-    /// restore, a promotion or a wrong clock.
+    /// Returns true if something besides a later put could have lost a write: a membership change, a wipe, a restore, a
+    /// promotion or a wrong clock.
     fn has_other_losses(&self) -> bool {
         self.history.done().iter().any(|logged| {
             logged.command.changes_members()
@@ -298,7 +299,7 @@ impl HeadlineFacts<'_> {
     }
 }
 
-/// Picks the problem that affects the most visits: failures, lost writes or stale reads. Failures win a tie.
+/// Picks the problem that affects the most shoppers: failures, lost writes or stale reads. Failures win a tie.
 fn effect(totals: &Totals, seconds: (u64, u64)) -> Effect {
     let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
     let ended = saved + not_saved;

@@ -14,20 +14,20 @@ use crate::time::SimTime;
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// The font size of a mark's label in CSS pixels, as in `www/shop.css`.
+/// The font size of the labels that mark changes on the traffic chart, in CSS pixels. It matches `www/shop.css`.
 const MARK_LETTERS: f64 = 12.5;
 
 pub(super) struct Change<'a> {
     pub at: SimTime,
     pub command: Cow<'a, Command>,
-    /// Whether it's a change of rules that leaves the quorum settings as they were.
+    /// Whether this changes protocol settings without touching the quorum settings.
     pub keeps_quorum: bool,
     text: String,
 }
 
-/// Lists the faults and changes of settings among the first `count` commands, starting when the shop first opened. Also
-/// returns the time when the shop last opened. Opening the shop isn't listed as a change, because the gap in the chart's
-/// bars already shows it.
+/// Lists the faults and changes of settings since background traffic first started, among the first `count` commands. Also
+/// returns when the traffic last started. A start isn't listed as a change, because the gap in the chart's bars already
+/// shows it.
 pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
     let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
     let (mut changes, mut opened_at, mut is_open) = (Vec::<Change<'_>>::new(), None, false);
@@ -77,8 +77,8 @@ pub(super) fn last_leavers(changes: &[Change<'_>]) -> Vec<NodeId> {
     by_number(leaves.flatten().copied().collect())
 }
 
-/// Returns a mark for each change within `seconds`. A label must end before the next mark, and wraps to two lines if
-/// needed.
+/// Returns a marker on the traffic chart for each change within `seconds`. A label must end before the next marker, and
+/// wraps to two lines if needed.
 pub(super) fn marks(
     changes: &[Change<'_>],
     seconds: Range<u64>,

@@ -11,7 +11,8 @@ use crate::sim::world::{Health, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The nodes that don't answer, together with the cluster's rules, which decide whether requests fail without those nodes.
+/// A set of nodes that don't answer. It includes the cluster's settings, which decide whether requests fail without those
+/// nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outage {
     policy: Policy,
@@ -21,8 +22,8 @@ pub(crate) struct Outage {
     led: BTreeSet<(KeyId, NodeId)>,
 }
 
-/// Returns each key that has a running leader, with that leader. Returns an empty set if the shop's visits need a majority
-/// of replicas anyway, because it then doesn't matter whether an election is needed.
+/// Returns each key that has a running leader, with that leader. The set is empty if shoppers' requests need a majority of
+/// replicas anyway. It then doesn't matter whether an election is needed.
 fn sitting_leaders(world: &World) -> BTreeSet<(KeyId, NodeId)> {
     let quorum = world.cluster().policy.quorum;
     let needs_majority = quorum.r == Level::Leader || quorum.writes() > quorum.n / 2;
@@ -67,15 +68,14 @@ impl Outage {
         sides
     }
 
-    /// Returns this outage for visits that read and write at `level`. Reads can't use `any`, so they use `one` instead.
+    /// Returns this outage for shoppers that read and write at `level`. Reads can't use `any`, so they use `one` instead.
     pub(super) fn at(mut self, level: Level) -> Self {
         let quorum = &mut self.policy.quorum;
         (quorum.r, quorum.w) = (if level == Level::Any { Level::One } else { level }, level);
         self
     }
 
-    /// Returns the largest number of replica answers that a shopper's visit needs: R, W or the majority for electing a
-    /// leader.
+    /// Returns the most replica answers that any of a shopper's requests needs: R, W, or the majority that elects a leader.
     pub fn needed(&self) -> u8 {
         let quorum = self.policy.quorum;
         quorum.reads().max(quorum.writes()).max(self.voters())

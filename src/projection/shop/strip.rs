@@ -15,18 +15,18 @@ use crate::time::SimDuration;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The minimum stage width for a strip of a whole minute, in tenths of a CSS pixel. A narrower stage shows half a
-/// minute.
+/// The minimum stage width at which the shop's traffic chart shows a whole minute, in tenths of a CSS pixel. A narrower
+/// stage shows half a minute.
 const WIDE: i32 = 6_000;
-/// The strip's figures cover at most this many recent seconds, so that they reflect slow changes too.
+/// The figures in the shop's traffic chart cover at most this many recent seconds, so that they reflect slow changes too.
 const COUNTED_SECONDS: u64 = 30;
-/// The most seconds by which the figures in the shop's strip chart may lag behind the playhead while they wait for
-/// unfinished visits.
+/// The most seconds by which the figures in the shop's traffic chart may lag behind the playhead. They lag because they
+/// wait for shoppers who haven't finished.
 const LAG_SECONDS: u64 = 6;
-/// The minimum height of a bar's segment that isn't empty, in thousandths of the lane's height.
+/// The minimum height of a non-empty segment of a bar, in thousandths of the lane's height.
 const VISIBLE: u32 = 45;
 
-/// The values at the top of the strip's two lanes: a number of visits, and a latency.
+/// The maximum values on the two axes of the shop's traffic chart: a number of shoppers' visits, and a latency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Scale {
     visits: u32,
@@ -40,7 +40,7 @@ struct Measured {
     bar: Option<(Scale, Rc<SecondBar>)>,
 }
 
-/// The cache key for the figures and the headline of the shop's strip chart: everything that they depend on.
+/// The cache key for the figures and the headline of the shop's traffic chart. It holds everything that they depend on.
 #[derive(Debug, PartialEq)]
 struct SummaryKey {
     seconds: Vec<Rc<Second>>,
@@ -55,14 +55,14 @@ pub(in crate::projection) struct StripCache {
     summary: Option<(SummaryKey, Rc<Figures>, Option<Headline>)>,
 }
 
-/// Returns the worst fate of any visit in `bars`, with the latest second in which it occurred.
+/// Finds the worst outcome that any shopper had in `bars`. Returns the latest second in which it occurred, and the outcome.
 fn worst_second(bars: &[Rc<SecondBar>]) -> Option<(u64, Fate)> {
     let worst = bars.iter().filter_map(|bar| Some((bar.worst?, bar.second))).max();
     worst.map(|(fate, second)| (second, fate))
 }
 
 impl StripCache {
-    /// Returns the strip, and the traffic's headline once the shop has opened.
+    /// Returns the shop's traffic chart. Once the shop has opened, also returns the headline about its traffic.
     pub fn draw(&mut self, history: &History, selection: &Selection) -> (Strip, Option<Headline>) {
         // While one visit is watched, the strip stays whole, so that the user can pick another.
         let is_watching = history.watched().is_some();
@@ -163,7 +163,8 @@ impl StripCache {
     }
 }
 
-/// Returns how many seconds to show. A short run gets wide bars, so that a demo or a lesson fills the strip.
+/// Returns how many seconds the traffic chart shows. A short run gets wide bars, so that a lecture scene or a lesson fills
+/// the chart.
 fn slots(history: &History, selection: &Selection) -> u64 {
     let all = history.edge_world().shop().map_or(&[][..], Shop::seconds);
     let span = all.first().zip(all.last()).map_or(0, |(first, last)| last.number - first.number);
@@ -174,14 +175,14 @@ fn slots(history: &History, selection: &Selection) -> u64 {
     }
 }
 
-/// Returns how many seconds the figures on the shop's strip cover. If nodes have a capacity, that's the same period as for
-/// the load bars, so that the load shown can explain the figures.
+/// Returns how many seconds the figures on the shop's traffic chart cover. If nodes have limited capacity, the load bars
+/// cover the same period, so that the load can explain the figures.
 fn counted_seconds(world: &World) -> u64 {
     if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
 }
 
-/// Returns the end of the latest second before `last` in which every visit has ended. The figures for later seconds would
-/// look too good, because their failing visits, which take the longest, aren't counted yet.
+/// Finds the latest second before `last` whose shoppers have all finished, and returns its end. Figures for later seconds
+/// would look too good, because failing requests take the longest and aren't counted yet.
 fn settled_until(all: &[Rc<Second>], last: u64) -> Option<u64> {
     let recent = within(all, &(last.saturating_sub(LAG_SECONDS)..last));
     let is_settled = |it: &&Rc<Second>| it.totals.saved + it.totals.not_saved == it.totals.visits;

@@ -12,10 +12,11 @@ use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The fraction of a shopper's trip that its dot spends getting to the node, if the stage has a ring.
+/// The fraction of its animation that a shopper's request (a moving dot) spends getting to the node, if the stage has a
+/// ring.
 const FIRST_LEG: f64 = 0.62;
-/// The length that decides how many dots a stage shows, in tenths of a CSS pixel. If the stage's shorter side is more than
-/// half of this length, it shows every dot. A smaller stage shows only a sample.
+/// The stage size that decides how many of the shoppers' requests are drawn as dots, in tenths of a CSS pixel. A stage
+/// draws all of them if its shorter side is more than half this size. A smaller stage draws only a sample.
 const FULL_STAGE: i32 = 8_000;
 /// A dot's radius, in unscaled CSS pixels.
 const RADIUS: f64 = 3.0;

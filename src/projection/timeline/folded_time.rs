@@ -8,7 +8,7 @@ use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
 pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
-/// The length in folded time, in microseconds, that a delivery gets if it takes no simulated time. A fast network is
+/// The room on the timeline's axis for a delivery that takes no simulated time, in microseconds. A fast network is
 /// magnified until its slowest message is roughly this long too.
 const STEP: u64 = 8_000;
 const MAGNIFICATION_MAX: u64 = 1_024;
@@ -19,15 +19,16 @@ const MAGNIFICATION_MAX: u64 = 1_024;
 pub struct Fold {
     pub from: SimTime,
     pub to: SimTime,
-    /// Start in folded time, in microseconds.
+    /// Where the fold starts on the timeline's axis, in microseconds.
     pub place: u64,
-    /// The trace event that ends the fold, if it's a step for an instant delivery. `None` for an idle period.
+    /// The trace event that ends the fold, if the fold makes room for a delivery that takes no time. `None` if it
+    /// compresses an idle period.
     pub(super) step: Option<u32>,
 }
 
 impl Fold {
-    /// Returns this fold with its position in folded time, given the earlier `folds`. Returns `None` for an idle period
-    /// that needs no compression.
+    /// Returns this fold with its position on the timeline's axis, given the earlier `folds`. Returns `None` for an idle
+    /// period that needs no compression.
     fn after(self, folds: &[Self], magnification: u64) -> Option<Self> {
         let place = place_after(folds.last().copied(), self.from, magnification);
         let is_long = self.length().as_us().saturating_mul(magnification) > self.width();
@@ -46,7 +47,7 @@ impl Fold {
         if self.step.is_some() { STEP } else { IDLE_SHOWN_MAX.as_us() }
     }
 
-    /// Returns the end in folded time.
+    /// Returns the position on the timeline's axis at which this fold ends.
     pub fn end(&self) -> u64 {
         self.place + self.width()
     }
@@ -61,7 +62,8 @@ impl Fold {
     }
 }
 
-/// Converts `time` to a position on the timeline's folded axis. `fold` is the last fold that has begun by `time`.
+/// Converts `time` to a position on the timeline's axis, where idle periods are compressed. `fold` is the last fold that
+/// has begun by `time`.
 fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
     let (place, since) = match fold {
         Some(fold) if time < fold.to => {
@@ -118,21 +120,23 @@ impl Folds {
         (STEP / self.slowest).next_power_of_two().min(MAGNIFICATION_MAX)
     }
 
-    /// Returns the mapping to folded time for these folds. The arguments are those of [`FoldedTime::new`].
+    /// Returns the mapping between simulated time and timeline positions that these folds define. The arguments are those
+    /// of [`FoldedTime::new`].
     pub fn time(&self, idle_since: Option<SimTime>, edge: SimTime) -> FoldedTime<'_> {
         FoldedTime::magnified(&self.placed, self.magnification(), idle_since, edge)
     }
 }
 
-/// A two-way mapping between simulated time and folded time.
+/// A two-way mapping between simulated time and folded time (positions on the timeline, where idle periods are compressed).
 #[derive(Clone, Copy, Debug)]
 pub struct FoldedTime<'a> {
     folds: &'a [Fold],
-    /// The fold for the idle period that's still going on at the run's end, if the run is idle.
+    /// The compressed idle period at the end of the run. `None` unless the run is still idle there.
     last: Option<Fold>,
-    /// Where folded time stops advancing while the run is idle.
+    /// The position at which the timeline stops growing while the run is idle.
     stop: Option<u64>,
-    /// The axis with one column per instant. It's set, and used instead of the folds, when events are spaced evenly.
+    /// An alternative axis with one column per instant. It's `Some` when the timeline spaces events evenly, and is then
+    /// used instead of `folds`.
     pub(super) order: Option<EventOrder<'a>>,
     pub(super) magnification: u64,
     /// The number of events before the playhead. If several instant deliveries share a time, it says which of them the
@@ -165,14 +169,14 @@ impl<'a> FoldedTime<'a> {
         Self { happened, ..self }
     }
 
-    /// Converts `time` to a position on the timeline's folded axis. Deliveries that take no time get room on that axis, and
-    /// the position is before any such delivery at `time`.
+    /// Returns the timeline position at which the instant `time` starts. An instant can have a width, because deliveries
+    /// that take no time get room on the timeline. The position is before all such deliveries at `time`.
     pub(crate) fn start_of(&self, time: SimTime) -> u64 {
         self.after_events(0).place_of(time)
     }
 
-    /// Converts `time` to a position on the timeline's folded axis. Deliveries that take no time get room on that axis, and
-    /// the position is after all such deliveries at `time`.
+    /// Returns the timeline position at which the instant `time` ends. An instant can have a width, because deliveries that
+    /// take no time get room on the timeline. The position is after all such deliveries at `time`.
     pub(crate) fn end_of(&self, time: SimTime) -> u64 {
         self.after_events(u32::MAX).place_of(time)
     }
@@ -183,13 +187,14 @@ impl<'a> FoldedTime<'a> {
         Self { stop: Some(order.end()), order: Some(order), ..Self::new(&[], None, edge) }
     }
 
-    /// Returns the position on the folded axis at which the timeline stops growing while the run is idle, or `None` if it
-    /// isn't idle.
+    /// Returns the position at which the timeline stops growing while the run is idle. Returns `None` if the run isn't
+    /// idle.
     pub fn stop(&self) -> Option<u64> {
         self.stop
     }
 
-    /// Converts `time` to a position on the timeline's folded axis, in microseconds.
+    /// Converts `time` to a position on the timeline, in microseconds. The two differ because the timeline compresses idle
+    /// periods.
     pub fn place_of(&self, time: SimTime) -> u64 {
         if let Some(order) = &self.order {
             return order.place_of(time);
@@ -210,8 +215,8 @@ impl<'a> FoldedTime<'a> {
         fold.map_or(unfolded, |fold| fold.time_at(place, self.magnification))
     }
 
-    /// Returns the finished folds that overlap the range `from..to` of folded time. The second value is the fold for an
-    /// idle period that is still going on at the run's end, if it overlaps the range too.
+    /// Returns the finished folds that overlap the positions `from..to` on the timeline's axis. The second value is the
+    /// unfinished fold at the end of an idle run, if it overlaps the range too.
     pub fn folds_between(&self, from: u64, to: u64) -> (&'a [Fold], Option<Fold>) {
         let first = self.folds.partition_point(|fold| fold.end() <= from);
         let next = self.folds.partition_point(|fold| fold.place < to).max(first);

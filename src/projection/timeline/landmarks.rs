@@ -5,12 +5,12 @@ use crate::projection::trace_index::LandmarkEvent;
 use crate::scene::Landmark;
 use std::rc::Rc;
 
-/// Button width, in tenths of a pixel.
+/// The width of a landmark's button on the timeline, in tenths of a pixel.
 pub const BUTTON_ROOM: i32 = 300;
-/// Maximum number of log lines shown for a merged landmark.
+/// The most log lines shown for a timeline marker that merges several events.
 const LINES_MAX: usize = 4;
 
-/// Returns the visible landmarks, merging those that are less than `room` apart.
+/// Returns the visible landmarks (the timeline's markers for notable events). Merges those that are less than `room` apart.
 pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
     let moments = &viewport.index.moments;
     let x_of = |moment: &LandmarkEvent| viewport.x_of_event(moment.at, moment.event);
@@ -27,7 +27,8 @@ pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
     landmarks
 }
 
-/// Merges the landmarks in `first..after`. The most severe one sets the icon and the jump target.
+/// Merges the landmarks (timeline markers) at the indexes `first..after` into one. The most severe one sets the icon and
+/// the jump target.
 fn joined(viewport: &Viewport<'_>, x: i32, first: usize, after: usize) -> Landmark {
     let moments = &viewport.index.moments;
     let last_of = |places: &Vec<usize>| {

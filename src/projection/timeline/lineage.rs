@@ -12,8 +12,9 @@ fn between(trace: &[TraceEvent], first: u32, last: u32) -> &[TraceEvent] {
     &trace[trace.partition_point(|event| event.number < first)..]
 }
 
-/// Returns the numbers of the events that directly caused `event`. For a sent message, they include the decisions that the
-/// sender has just made, such as "quorum met". The trace gives those decisions the same trigger as the message.
+/// Returns the numbers of the events that directly caused `event`. For a sent message, they include the sender's latest
+/// decisions, such as "quorum met". The trace itself records those as having the same cause as the message, not as causing
+/// it.
 fn direct_causes(trace: &[TraceEvent], event: &TraceEvent) -> Vec<u32> {
     let mut causes = event.further_causes(trace);
     causes.extend(event.cause);
@@ -70,8 +71,8 @@ fn ending(trace: &[TraceEvent], start: &TraceEvent) -> Option<u32> {
     Some(end?.number)
 }
 
-/// Returns the events of an explanation's steps and the replies to their requests, along with the events that triggered
-/// them.
+/// Returns the trace events that belong to an explanation's `steps`. They include the replies to the steps' requests, and
+/// the events that triggered any of these.
 pub fn of_steps<'a>(trace: &'a [TraceEvent], steps: &[Cause]) -> Vec<&'a TraceEvent> {
     let events = || steps.iter().flat_map(|step| triggers(trace, step.event));
     let endings = events().filter_map(|event| ending(trace, event));

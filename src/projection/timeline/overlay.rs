@@ -21,8 +21,8 @@ const LABELED_MAX: usize = 120;
 const LABEL_WIDTH_MAX: f32 = 150.0;
 /// Label positions to try, as percentages of the way from sender to receiver.
 const LABEL_STOPS: [i32; 9] = [50, 60, 40, 70, 30, 80, 20, 88, 12];
-/// The height of a label. `DISC` is the diameter of a step's numbered disc, and `GAP` is the space kept around a label. All
-/// are in tenths of a pixel.
+/// The height of a label, in tenths of a pixel. `DISC` (a step's disc diameter) and `GAP` (the space around a label) use
+/// the same unit.
 const LABEL_HEIGHT: i32 = 200;
 const DISC: i32 = 200;
 const GAP: i32 = 40;
@@ -117,8 +117,8 @@ impl OverlayDrawing<'_> {
         self.picture.strokes.iter().filter(|stroke| ids.contains(&stroke.id)).cloned().collect()
     }
 
-    /// Returns the point on the timeline that an explanation step's number refers to. The point is on the step's message if
-    /// there is one in view, and otherwise on the lane of `place`.
+    /// Returns the point on the timeline that is marked with an explanation step's number. It's on the step's message if
+    /// one is in view, and otherwise on the lane of `place`.
     fn anchor(&self, step: &Cause, place: End) -> Option<Point> {
         let Timeline { lanes, size, .. } = self.picture;
         let on_message = self.subject(step, place).map(|stroke| {
@@ -207,8 +207,8 @@ impl OverlayDrawing<'_> {
         strokes.iter().enumerate().filter_map(label).collect()
     }
 
-    /// Counts the requests and messages that start in a time range, leaving out the kinds of message that the lanes
-    /// hide.
+    /// Counts the requests and messages that start in a time range. Leaves out the kinds of message that the timeline
+    /// hides.
     fn counts(&self, (from, to): (SimTime, SimTime)) -> TrafficCounts {
         let (range, selection) = (from..=to, self.view.selection);
         let requests =

@@ -14,8 +14,9 @@ const FOLDS_SEEN_MAX: usize = 40;
 /// The distance between samples of the time scale, in tenths of a pixel. The scale is sampled only if there are too many
 /// folds (parts of the axis that aren't to scale) to draw.
 const MEASURED_EVERY: usize = 40;
-/// The width reserved for a tick's label, in tenths of a pixel. `GAP_ROOM` is the width reserved for an idle gap's label.
+/// The width reserved for a tick's label, in tenths of a pixel.
 const TICK_ROOM: i32 = 720;
+/// The width reserved for an idle gap's label, in tenths of a pixel.
 const GAP_ROOM: i32 = 860;
 /// The width of a histogram bar, in tenths of a pixel.
 pub const BAR_WIDTH: i32 = 30;
@@ -76,8 +77,8 @@ impl Viewport<'_> {
         (folds.len() <= FOLDS_SEEN_MAX).then(|| folds.iter().copied().chain(last).collect())
     }
 
-    /// Returns the positions in folded time of the visible event columns, at least `room` apart on screen. Empty unless
-    /// events are spaced evenly.
+    /// Returns the positions of the visible event columns on the folded (not to scale) time axis. They're at least `room`
+    /// apart on screen. Empty unless events are spaced evenly.
     fn columns(&self, room: i32) -> Vec<u64> {
         let Some(order) = self.time.order else { return Vec::new() };
         let least = scaled(
@@ -90,8 +91,8 @@ impl Viewport<'_> {
         counts.map(|count| count * step).collect()
     }
 
-    /// Returns the mapping between times and x coordinates. `playhead` is the playhead's position on the axis with idle
-    /// periods compressed. It's given only if the playhead is among several steps that happen at the same instant.
+    /// Returns the mapping between times and x coordinates. `playhead` is the current moment's position on the axis, with
+    /// idle periods compressed. It's given only while that moment is among several steps at the same instant.
     pub fn scale(&self, playhead: Option<u64>) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {
@@ -170,7 +171,7 @@ impl Viewport<'_> {
         ticks
     }
 
-    /// Counts events in buckets `width` wide along the axis, and returns (x of the middle, count) for each non-empty
+    /// Counts the events in each `width`-wide bucket along the axis. Returns (x of the middle, count) for each non-empty
     /// bucket. `before` returns how many events happened before a given time.
     pub fn counts(&self, width: i32, before: impl Fn(SimTime) -> usize) -> Vec<(i32, usize)> {
         let width = width.max(BAR_WIDTH);

@@ -6,12 +6,12 @@ use crate::time::SimTime;
 
 /// Minimum length of the whole-run view, in microseconds.
 const WHOLE_MIN: u64 = 100_000;
-/// The minimum length of a range that is fitted around two times, in microseconds. `AROUND_MARGIN` is its margin, in
-/// percent.
+/// The minimum length of a range that is fitted around two times, in microseconds.
 const AROUND_MIN: u64 = 10_000;
+/// The margin of a range that is fitted around two times, in percent.
 const AROUND_MARGIN: u64 = 10;
 
-/// Nanoseconds of folded time per pixel.
+/// The timeline's scale, in nanoseconds per pixel. Idle periods count with their compressed length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Zoom(pub u64);
 
@@ -31,7 +31,8 @@ impl Zoom {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeWindow {
     Whole,
-    /// The fixed-length section of the run (a "page") that contains the playhead. A given time is always on the same page.
+    /// The fixed-length section of the run (a "page") that contains the playhead. The page depends only on the playhead's
+    /// time, not on how the playhead got there.
     Page(Zoom),
     /// A range with a fixed start.
     From(SimTime, Zoom),
@@ -47,7 +48,7 @@ pub(crate) enum StepWindow {
     From { instant: SimTime, offset: u64, zoom: Zoom },
 }
 
-/// A range of folded time, in microseconds.
+/// A range on the timeline's axis, in microseconds. Idle periods are compressed on that axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub from: u64,
@@ -115,8 +116,8 @@ impl Stretch {
         Self { from: 0, length }
     }
 
-    /// Returns the timeline's page that contains the folded time `place`. A page is a range of the given `length`. Pages
-    /// overlap by half, so recent events stay visible when the page turns.
+    /// Returns the page that contains `place`, a position on the timeline's axis. A page is a range of the given `length`.
+    /// Pages overlap by half, so recent events stay visible when the page turns.
     fn page(length: u64, place: u64) -> Self {
         let half = (length / 2).max(1);
         let page = place.saturating_sub(length / 10 * 4) / half;
@@ -130,8 +131,8 @@ impl Stretch {
         Self { from: left, length: (to.saturating_add(margin) - left).max(1) }
     }
 
-    /// Returns the x coordinate of the folded time `place` on a timeline that is `width` wide, or `None` if `place` is out
-    /// of view.
+    /// Converts `place`, a position on the timeline's axis, to an x coordinate on a timeline that is `width` wide. Returns
+    /// `None` if `place` is out of view.
     pub fn place_in(self, place: u64, width: i32) -> Option<i32> {
         let offset = place.checked_sub(self.from).filter(|offset| *offset <= self.length)?;
         i32::try_from(scaled(u64::from(width.max(1).unsigned_abs()), offset, self.length)).ok()

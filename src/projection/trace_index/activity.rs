@@ -20,7 +20,7 @@ pub struct Activity {
     sent: Vec<(SimTime, u64)>,
     /// Snapshots of the in-flight set, one per [`SNAPSHOT_INTERVAL`] messages.
     noted: Vec<Vec<u64>>,
-    /// In-flight messages: true if moving, false if held.
+    /// Maps the ID of each in-flight message to true if it's moving, or false if it's held.
     under_way: BTreeMap<u64, bool>,
     moving: usize,
     /// The time of the latest activity.
@@ -124,9 +124,9 @@ impl Activity {
         self.touched.get(&end).map_or(0, |times| times.partition_point(|at| *at < time))
     }
 
-    /// Returns the messages in flight between `from` and `to`, oldest first, in two lists: the IDs in the last snapshot
-    /// before `from`, and the (send time, ID) of each message sent from then until `to`. Both may include a few messages
-    /// that ended before `from`.
+    /// Returns the messages in flight between `from` and `to`, as two lists, oldest first. The first has the IDs in the
+    /// last snapshot before `from`. The second has the (send time, ID) of each message sent from that snapshot until `to`.
+    /// Both may include a few messages that ended before `from`.
     pub fn in_flight_between(&self, from: SimTime, to: SimTime) -> (&[u64], &[(SimTime, u64)]) {
         let Some(last) = self.noted.len().checked_sub(1) else { return (&[], &[]) };
         // A later snapshot would miss messages that ended inside the range.

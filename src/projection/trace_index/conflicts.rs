@@ -172,8 +172,8 @@ impl TraceIndex {
         log::conflict(node, name, siblings.len(), cause)
     }
 
-    /// Returns why a client's `later` write lacked the context of its own `earlier` one. `ask` describes the earlier
-    /// write for the log.
+    /// Returns why a client's `later` write lacked the context of its own `earlier` one. `ask` is the log's name for the
+    /// earlier write.
     fn own_conflict<'a>(
         &self,
         earlier: &OpRecord,

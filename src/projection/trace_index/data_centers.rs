@@ -26,7 +26,8 @@ impl<'a> EventContext<'a> {
         Counting::of(self.names.several_centers(), request, policy, node.into())
     }
 
-    /// Returns N, or the N of the coordinator's data center if the request's level counts only that data center.
+    /// Returns how many replicas can count toward the request's quorum. That's N, or only the coordinator's data center's N
+    /// if the consistency level is local.
     pub(super) fn replicas_that_count(
         &self,
         request: &ClientRequest,

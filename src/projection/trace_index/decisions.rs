@@ -13,7 +13,7 @@ use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log::conditions::{self as words, Earlier};
 
 impl RequestRecord {
-    /// Returns the steps that nodes reported in `trace` while they decided this conditional or Paxos request.
+    /// Returns the decision steps of this conditional or Paxos request, as nodes reported them in `trace`.
     pub(crate) fn decisions<'a>(
         &self,
         trace: &'a [TraceEvent],
@@ -115,8 +115,8 @@ impl TraceIndex {
         );
     }
 
-    /// Returns true if a request's last check of its condition failed, so it only reports what it found and writes
-    /// nothing of its own.
+    /// Returns true if the request's condition failed when last checked. Such a request only reports the value it found,
+    /// and writes nothing of its own.
     pub(super) fn only_reports(&self, context: &EventContext<'_>, op: OpId) -> bool {
         let Some(operation) = self.operations.get(&op) else { return false };
         let mut steps = operation.decisions(context.read).rev();

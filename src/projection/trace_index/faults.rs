@@ -148,8 +148,8 @@ impl TraceIndex {
         })
     }
 
-    /// Returns the log line and landmark kind for a manual command, such as delivering a message by hand. Returns `None` if
-    /// another event logs the command.
+    /// Returns the log line and the kind of timeline marker for a manual command, such as delivering a message by hand.
+    /// Returns `None` if another event logs the command.
     fn manual_action(
         &mut self,
         context: &EventContext<'_>,
@@ -317,7 +317,7 @@ impl TraceIndex {
     }
 }
 
-/// Returns the subject that **Why?** asks about after a command. Most commands need no explanation, and have none.
+/// Returns what the **Why?** button explains after a command. Returns `None` for most commands, which need no explanation.
 fn subject(command: &Command) -> Option<Subject> {
     match command {
         Command::Restart(nodes) | Command::Resume(nodes) => {

@@ -12,12 +12,14 @@ use std::rc::Rc;
 pub(super) struct Handovers {
     /// How many changes of members have been logged.
     logged: usize,
-    /// The line about the latest change of members. The headline prefers it to lines about that change's progress.
+    /// The log line that announces the latest membership change. The page's headline shows it rather than lines about that
+    /// change's progress.
     pub headline: Option<Rc<str>>,
 }
 
 impl TraceIndex {
-    /// Logs the ranges handed over by each change of members that has begun by this event and isn't logged yet.
+    /// Logs the ranges that each membership change hands over. Covers the changes that have begun by this event and aren't
+    /// logged yet.
     pub(super) fn log_handovers(&mut self, context: &EventContext<'_>, all: &[BegunChange]) {
         while let Some(change) = all.get(self.handovers.logged)
             && change.event <= context.event

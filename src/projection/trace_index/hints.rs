@@ -19,8 +19,8 @@ impl TraceIndex {
         self.skipped_hints.entry((key, target)).or_default().extend(skipped);
     }
 
-    /// Returns the length of the hint window, if a node got no hint for a write because it was away longer than that.
-    /// Returns `None` once the node has the write.
+    /// Returns the length of the hint window if `node` was away for longer, and so got no hint for a write. Returns `None`
+    /// once the node has the write.
     pub(crate) fn missed_window(
         &self,
         world: &World,

@@ -11,14 +11,14 @@ use std::rc::Rc;
 /// The number of version colors in `www/tokens.css`. Larger indexes repeat them.
 const COLORS: u8 = 4;
 
-/// The versions of a key that no later version has replaced, each with the letter that labels it.
+/// A key's current versions, each with the letter that labels it. A version is current until a later one replaces it.
 #[derive(Debug, Default)]
 pub(super) struct Letters(Vec<(Rc<Version>, VersionLetter)>);
 
 impl Letters {
-    /// Registers a new version and returns its letter. `beside` lists the other versions in the first copy that holds the
-    /// new one. They keep their letters even if the new version's writer had seen them, because without dots a copy can
-    /// keep an already seen version as a sibling.
+    /// Registers a new version and returns the letter that labels it. `beside` lists its siblings in the first copy that
+    /// holds it. Those keep their letters even if the new version's writer had seen them. Without dots, a copy can keep an
+    /// already seen version as a sibling.
     pub(super) fn assign(
         &mut self,
         versioning: Versioning,

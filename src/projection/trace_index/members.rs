@@ -34,8 +34,8 @@ pub struct MemberChanges {
 }
 
 impl MemberChanges {
-    /// Returns the node that the last membership change before trace event `happened` moved `key` to. If the key hasn't
-    /// moved, returns the node that joined or left.
+    /// Returns the node that received `key` in the last membership change before the trace event `happened`. If the key
+    /// didn't move, returns the node that joined or left.
     pub fn subject(&self, key: KeyId, happened: u32) -> Option<NodeId> {
         let (since, node) = *self.commands.iter().rfind(|(event, _)| *event < happened)?;
         let recent = self.moves.iter().rev().take_while(|(event, ..)| *event > since);

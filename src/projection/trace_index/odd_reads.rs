@@ -14,7 +14,8 @@ fn values(read: &OpRecord) -> impl Iterator<Item = &Value> {
 }
 
 impl TraceIndex {
-    /// Returns the anomaly found in a read that isn't stale, if any. Returns `None` while verdicts are withheld.
+    /// Returns the anomaly in `read`, for anomalies other than a stale read. Returns `None` if the read has no such
+    /// anomaly, or while the checkers' results are hidden.
     pub(crate) fn odd_read(&self, read: OpId) -> Option<&Finding> {
         self.odd_reads.get(&read).filter(|_| !self.withholds_verdicts)
     }

@@ -48,7 +48,7 @@ pub struct RequestRecord {
     pub met_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,
-    /// The consistency level that its last coordinator applied, if there are several data centers.
+    /// The consistency level that the request's last coordinator applied, if there are several data centers.
     pub(crate) counting: Option<Counting>,
 }
 

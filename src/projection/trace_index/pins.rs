@@ -35,8 +35,8 @@ pub enum Subject {
     },
 }
 
-/// A line that stays in the headline while routine steps go by: a request's result, a conflict, a repair, a
-/// change of members or leader, or lost data.
+/// A log line that stays in the page's headline while routine steps go by. It reports a request's result, a conflict, a
+/// repair, a change of members or leader, or lost data.
 #[derive(Clone, Debug)]
 pub struct Pin {
     pub event: u32,
@@ -53,8 +53,8 @@ pub struct Pins {
     all: Vec<Pin>,
     /// The result line of every request, including those that never became the headline.
     results: Vec<Pin>,
-    /// What each log line is about, with the line's event number. Pinned lines are included, because the headline returns
-    /// to a pinned line when background work interrupts a request.
+    /// The event number and subject of each log line. This includes the lines pinned to the headline, because the headline
+    /// returns to one when background work interrupts a request.
     subjects: Vec<(u32, Subject)>,
     repairs: Vec<Repair>,
 }
@@ -101,9 +101,9 @@ impl Pins {
         self.repairs.push(repair);
     }
 
-    /// Pins a line to the headline, unless the line that is already pinned takes priority. A line about a problem is only
-    /// replaced by another problem, and a line about a merge isn't replaced by that merge's acknowledgment. As an
-    /// exception, any request's result replaces a line about siblings that a repair brought together.
+    /// Pins a log line to the headline, unless the current line takes priority. Only a problem replaces a line about a
+    /// problem. A merge's acknowledgment doesn't replace the line about that merge. As an exception, any request's result
+    /// replaces a line about siblings that a repair brought together.
     fn add(&mut self, pin: Pin) {
         if matches!(pin.subject, Subject::Request(_)) {
             self.results.push(pin.clone());
@@ -139,7 +139,7 @@ impl TraceIndex {
         self.pins.add(Pin { event, until: None, subject, text, tone });
     }
 
-    /// Pins the text of an earlier line again, starting at `event`.
+    /// Pins an earlier log line's text to the headline again, starting at `event`.
     pub(super) fn pin_again(&mut self, event: u32, subject: Subject, text: Rc<str>) {
         self.pins.add(Pin { event, until: None, subject, text, tone: CardTone::Idle });
     }
@@ -153,7 +153,8 @@ impl TraceIndex {
         self.pin(Subject::Request(op), tone);
     }
 
-    /// Pins a log line about a repair to the headline, unless the headline already shows a request's result.
+    /// Pins a log line about a repair to the headline (the page's line on what just happened). Does nothing if the headline
+    /// already shows a request's result.
     pub(super) fn pin_repair(&mut self, subject: Subject, tone: CardTone) {
         match self.pins.standing(u32::MAX).map(|pin| pin.subject) {
             Some(Subject::Request(_) | Subject::Merge(_)) => self.set_subject(subject),
@@ -161,7 +162,7 @@ impl TraceIndex {
         }
     }
 
-    /// Gives the last line a subject without pinning it.
+    /// Records what the last log line is about, without pinning that line to the headline.
     pub(super) fn set_subject(&mut self, subject: Subject) {
         self.pins.subjects.extend(self.lines.last().map(|line| (line.event, subject)));
     }

@@ -18,7 +18,7 @@ pub struct Stale {
 }
 
 impl TraceIndex {
-    /// Logs a read's result and adds a landmark if it was stale.
+    /// Logs a read's result. If the read was stale, it also marks the read on the timeline.
     pub(super) fn on_read(&mut self, context: &EventContext<'_>, op: OpId, found: String) {
         let key = self.ledger.get(op).map(|read| read.key);
         let initial = key.and_then(|key| self.seeds.get(&key)).map(|seed| &seed.value);

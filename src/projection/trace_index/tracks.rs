@@ -55,7 +55,7 @@ impl TraceIndex {
         });
     }
 
-    /// Returns a message's track, unless it was pruned.
+    /// Returns the record of a message's journey, or `None` if it was dropped to save memory.
     pub fn track_of(&self, id: u64) -> Option<&Track> {
         self.place_of_track(id).map(|place| &self.tracks[place])
     }
@@ -64,7 +64,7 @@ impl TraceIndex {
         self.tracks.binary_search_by_key(&id, |track| track.id).ok()
     }
 
-    /// Updates a track after its message is rescheduled or held.
+    /// Updates the record of a message's journey after the message is rescheduled or held.
     pub(super) fn reschedule_track(&mut self, flight: &Flight) {
         let Some(place) = self.place_of_track(flight.id.0) else { return };
         let track = &mut self.tracks[place];

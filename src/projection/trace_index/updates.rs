@@ -23,7 +23,7 @@ pub(in crate::projection) struct Meeting {
 
 #[derive(Debug, Default)]
 pub(in crate::projection) struct Merges {
-    /// The concurrent copies of one set or counter that updates have created and that no node has merged yet.
+    /// The concurrent copies of one set or counter. Updates created them, and no node has merged them yet.
     apart: Vec<Side>,
     pub meetings: Vec<Meeting>,
 }

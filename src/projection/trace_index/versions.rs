@@ -26,7 +26,8 @@ pub struct WrittenVersion {
     pub event: u32,
     pub author: Rc<str>,
     pub coordinator: Option<NodeId>,
-    /// Indexes of the versions it directly supersedes or, for a mixed row, of the contributing writes.
+    /// The indexes of the versions that this one directly supersedes. For a row merged from several writes, the indexes of
+    /// those writes.
     pub parents: Vec<usize>,
     /// A short description of what the write changed.
     pub short: Rc<str>,
@@ -118,7 +119,7 @@ impl TraceIndex {
         }
     }
 
-    /// Indexes the writes that contributed to a row, and the row itself if it's mixed.
+    /// Indexes the writes that contributed to a row. If the row merges several writes, also indexes the row itself.
     fn on_row(
         &mut self,
         context: &EventContext<'_>,
@@ -181,7 +182,7 @@ impl TraceIndex {
         }
     }
 
-    /// Returns a version's author, or the contributors to a mixed row.
+    /// Returns a version's author. For a row merged from several writes, returns all their authors.
     pub fn author(&self, names: &Names, key: KeyId, version: &Version) -> Rc<str> {
         if let Some(written) = self.written(key, version) {
             return Rc::clone(&written.author);
@@ -216,7 +217,7 @@ impl TraceIndex {
         self.add_version(context, key, before, version, &[]);
     }
 
-    /// Indexes a new version. `beside` lists the versions in the copy where it first appears.
+    /// Indexes a new version. It first appears in some node's copy, and `beside` lists that copy's versions.
     fn add_version(
         &mut self,
         context: &EventContext<'_>,

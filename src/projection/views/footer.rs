@@ -12,7 +12,7 @@ use crate::scene::Area;
 /// fits three lines from the start.
 const PROJECTED_CART_STACK: f64 = 48.0;
 const DISC: f64 = 28.0;
-/// The minimum width of a column that has its carts beside the disc. In a narrower one, they go below it.
+/// The least column width at which a node's carts go beside its disc. In a narrower column, they go below it.
 const BESIDE_MIN: f64 = 114.0;
 const PROJECTED_BESIDE_MIN: f64 = 122.0;
 

@@ -38,10 +38,9 @@ struct Subject {
     bars: Bars,
     ending: Option<Ending>,
     rows: Vec<Row>,
-    /// The index of the guarantee that is selected in the ladder, and which of that guarantee's proofs is drawn.
+    /// The selection, as (index in the view's list of guarantees, index of that guarantee's proof to draw).
     chosen: Option<(usize, usize)>,
-    /// The guarantees whose rows in the ladder are hidden until they have a verdict. The ladder still reserves room for
-    /// those rows.
+    /// The guarantees to hide from the view's list until they have a verdict. The list still reserves room for their rows.
     fresh: Vec<Guarantee>,
     /// What each replica held over time. It's drawn only in a lesson that shows none of the four consistency models.
     replicas: Option<Replicas>,

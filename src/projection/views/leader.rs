@@ -59,7 +59,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     Some(Arranged::new(layout, drawing))
 }
 
-/// Draws the arrow from the leader to a follower. An arrow to a lower row passes between the stalls above it.
+/// Draws the arrow from the leader to a follower. An arrow to a lower row passes between the followers above it.
 fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Shape {
     let gap = layout.units(5.0);
     let [leader, disc] = [order[0], follower].map(|it| layout.area(it.into()));

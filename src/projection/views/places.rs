@@ -22,8 +22,9 @@ use crate::text::short_names::ShortNames;
 use arrangement::{Arrangement, Band};
 use std::rc::Rc;
 
-/// A button's height. `SPACE` is the gap beside a text. Both are in unscaled CSS pixels.
+/// A button's height, in unscaled CSS pixels.
 const BUTTON: f64 = 24.0;
+/// The gap beside a text, in unscaled CSS pixels.
 const SPACE: f64 = 8.0;
 
 /// Returns the cluster's members in a rack or a data center.

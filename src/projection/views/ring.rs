@@ -34,7 +34,7 @@ use magnified::TokenRemark;
 use std::rc::Rc;
 use track::{Form, Track};
 
-/// The parts of the Ring view that few steps change. They're cached, because a ring can have thousands of arcs.
+/// The parts of the Ring view that rarely change between steps. They're cached, because a ring can have thousands of arcs.
 #[derive(Debug)]
 pub(in crate::projection) struct Backdrop {
     pub geometry: Geometry,

@@ -43,8 +43,8 @@ use window::Window;
 /// The factors by which the presenter view may scale its usual font size. There are only three, so that the scale rarely
 /// changes and the picture stays still.
 const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
-/// In the presenter view, a story of up to this many requests shrinks further to stay fully visible, because a
-/// presenter's remote can't scroll.
+/// In the presenter view, a diagram of up to this many requests shrinks further to stay fully visible. A presenter's remote
+/// can't scroll.
 const SHORT_STORY: usize = 4;
 
 #[derive(Debug)]
@@ -69,7 +69,7 @@ struct Spacings {
     thin: Spacing,
 }
 
-/// How the diagram is made to fit the stage.
+/// How the diagram adapts to the available space.
 #[derive(Clone, Copy)]
 enum Fit {
     /// The diagram keeps its scale and scrolls, as on a phone.
@@ -100,8 +100,8 @@ impl Fit {
 }
 
 impl Spacings {
-    /// Returns the context to draw the diagram in, and the spacing of its columns. That's the full spacing if the diagram
-    /// fits the stage with it, and otherwise the thin spacing. `left` is the width of the lanes' heads.
+    /// Picks the spacing of the diagram's columns, and returns it with the context to draw in. It picks `full` if the
+    /// diagram then fits, and otherwise `thin`. `left` is the width of the lanes' labels.
     fn choose<'a>(
         &mut self,
         context: DiagramContext<'a>,

@@ -123,7 +123,7 @@ impl<'a> Sheet<'a> {
         add(&mut self.drawing.above, hue, mark);
     }
 
-    /// Adds the marks of a piece, such as a chip or a cross. They bring their own colors, so they get no hue.
+    /// Adds the marks of a small drawing, such as a chip or a cross. They have their own colors, so no hue is applied.
     pub fn add_piece(&mut self, marks: Vec<Mark>) {
         self.drawing.above.push(Shape { hue: Hue::Neutral, marks });
     }
@@ -174,7 +174,7 @@ impl<'a> Sheet<'a> {
         self.push(hue, Role::Solid.path(path));
     }
 
-    /// Makes a press on `slot` act like a press on the disc of `node`.
+    /// Makes the rectangle `slot` clickable. Pressing it acts like pressing the disc of `node`.
     pub fn node_spot(&mut self, slot: Slot, node: u16) {
         self.drawing.spots.push(Spot { area: self.area(slot), target: SpotTarget::Node(node) });
     }
@@ -192,7 +192,7 @@ impl<'a> Sheet<'a> {
         self.push(hue, arrowhead(&scaled, from, tip));
     }
 
-    /// Adds a button. What `paint` draws belongs to the button and not to the picture, so exports leave it out.
+    /// Adds a button, which `paint` draws. That drawing isn't part of the picture, so exports leave it out.
     pub fn action(
         &mut self,
         slot: Slot,
@@ -229,8 +229,8 @@ pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
     }
 }
 
-/// Returns a plain disc that covers the ring and `rim` CSS pixels around it. It hides the tints of a partition's sides
-/// there, because the ring's hashes belong to no side.
+/// Returns a plain disc that covers the ring and `rim` CSS pixels around it. During a network partition it hides the sides'
+/// tints, because the ring's hashes belong to no side.
 pub(super) fn island(layout: &Layout, rim: f64) -> Shape {
     let radius = tenths(layout.radius + rim);
     let area = Area::around(layout.center.point(), 2 * radius, 2 * radius);

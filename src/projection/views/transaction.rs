@@ -32,8 +32,8 @@ pub(super) fn draw(
     Some(Arranged::new(layout, drawing))
 }
 
-/// Picks the transaction to show and its rival, in the order they began. Returns `None` unless the inspected
-/// request, or else the key's last write or serial read, uses Paxos.
+/// Picks the transaction to show and the one that competes with it, in the order they began. It starts from the inspected
+/// request, or else the key's last write or serial read. Returns `None` if that request doesn't use Paxos.
 pub(super) fn shown(moment: Moment<'_>) -> Option<Vec<Transaction<'_>>> {
     let Moment { index, history, selection, .. } = moment;
     if !history.beginning().cluster().policy.offers.paxos {

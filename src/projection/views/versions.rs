@@ -24,7 +24,7 @@ use graph::Graph;
 use lineage::Lineage;
 use verdict::Comparison;
 
-/// The least height at which a picture is drawn above the verdict on two versions, in unscaled CSS pixels.
+/// The minimum height of the picture above the comparison of two versions, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 110.0;
 /// The preferred width and height of the Versions view's picture, in unscaled CSS pixels. If there's more room, the picture
 /// is zoomed, so its text grows.

@@ -85,8 +85,8 @@ fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {
     vec![words::NONE_YET.to_owned()]
 }
 
-/// Returns the last `most` periods in which the shop was open, oldest first. A period that the lesson's step is about to
-/// play is included.
+/// Returns the last `most` periods with simulated shoppers' traffic, oldest first. Includes a period that the lesson's step
+/// is about to play.
 fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     let (history, focus) = (moment.history, &moment.extras.focus);
     let (done, is_open) = (history.done().len(), history.world().shop().is_some_and(Shop::is_open));
@@ -109,7 +109,7 @@ fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
 }
 
 /// Returns a chart's title in a long and a short form. The title describes the cluster after the run's first `commands`
-/// commands, which may include those that a lesson is about to play.
+/// commands. The count may include a lesson's upcoming commands.
 fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
     let history = moment.history;
     let (mut policy, mut pause) = (&history.beginning().cluster().policy, SimDuration::ZERO);

@@ -195,8 +195,9 @@ pub(super) fn warn_of_few_nodes(n: u8, nodes: usize, place: &Place<'_>, problems
     }
 }
 
-/// Lengthens the default time-outs for the latency between data centers. A replica gets one more round trip. A request
-/// gets four: a read may ask for digests, for full copies and for a repair, and one replica may time out.
+/// Lengthens the default time-outs to allow for the latency between data centers. The replica time-out grows by one round
+/// trip. The request time-out grows by four: a read may ask for digests, for full copies and for a repair, and one replica
+/// may time out.
 pub(crate) fn allow_for_distance(policy: &mut Policy, remote: &Latency) {
     let slow = match remote {
         Latency::Fixed(delay) | Latency::Uniform(_, delay) => delay.as_us(),

@@ -70,7 +70,7 @@ impl Scope<'_> {
         Some(Claims(if all.meant.is_empty() { all.forms } else { vec![Expected::All(all)] }))
     }
 
-    /// Compiles one trial per list of steps, each with the same expectations.
+    /// Compiles one trial (extra steps played on a copy of the run) for each list of steps. All have the same expectations.
     pub fn claims_against(
         &mut self,
         (lists, against): (&[Vec<Step>], &Place<'_>),

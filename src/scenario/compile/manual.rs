@@ -129,7 +129,8 @@ fn needs_a_leader(scope: &mut Scope<'_>, place: &Place<'_>) {
     }
 }
 
-/// Reports an error and returns `None` unless the network is manual.
+/// Checks that the scenario delivers its messages by hand (`"network": "manual"`). If not, reports an error and returns
+/// `None`.
 fn manual(scope: &mut Scope<'_>, place: &Place<'_>) -> Option<()> {
     if scope.is_manual || scope.unread.network {
         return Some(());
@@ -146,7 +147,7 @@ fn op(scope: &mut Scope<'_>, name: Option<&str>, place: &Place<'_>) -> Option<Op
     name.map(|name| scope.op(name, place))
 }
 
-/// Reports that a step's `message` field can't be combined with other fields, unless `is_alone`.
+/// Reports an error unless `is_alone`, because a step's `message` field can't be combined with other fields.
 fn either_message(scope: &mut Scope<'_>, is_alone: bool, place: &Place<'_>) {
     if !is_alone {
         scope.error(

@@ -115,7 +115,7 @@ impl Scope<'_> {
         leaves
     }
 
-    /// Returns true if the node has left and isn't down. A node that crashed while leaving may need to leave
+    /// Returns true if the node has left the cluster and isn't down. A node that crashed while leaving may need to leave
     /// again.
     fn has_left(&self, node: NodeId) -> bool {
         self.left.contains(&node) && !self.down.contains(&node)

@@ -50,7 +50,8 @@ pub(super) fn delay(scope: &mut Scope<'_>, delay: Delay, place: &Place<'_>) -> O
     Some(Command::Handle(FlightId(delay.message), handling))
 }
 
-/// Reports an error and returns `None` on a manual network.
+/// Checks that the network delivers messages automatically. If a script delivers them by hand, reports an error and returns
+/// `None`.
 fn require_automatic_network(
     scope: &mut Scope<'_>,
     place: &Place<'_>,

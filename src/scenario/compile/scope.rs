@@ -43,7 +43,7 @@ pub struct Scope<'a> {
     pub(super) fills: bool,
     /// Whether the shop is open as of the current step.
     pub(super) is_shop_open: bool,
-    /// The keys that each client has requested, and so may have versions to merge.
+    /// The keys that each client has requested. The client may have versions of these keys to merge.
     pub(super) asked_for: BTreeSet<(ClientId, Rc<str>)>,
     /// Named operations by id.
     pub(super) ops: BTreeMap<String, OpIndex>,
@@ -56,7 +56,7 @@ pub struct Scope<'a> {
     /// Each operation's name. Unnamed operations have an empty string.
     pub(super) op_names: Vec<String>,
     pub(super) is_manual: bool,
-    /// The network as of the current step, or `None` if it's manual.
+    /// The network as of the current step, or `None` if the script delivers each message itself.
     pub(super) network: Option<Network>,
     /// The nodes that have left for good.
     pub(super) left: Vec<NodeId>,
@@ -192,7 +192,7 @@ impl<'a> Scope<'a> {
         self.problems.error(place, sentence);
     }
 
-    /// Reports a conflict with the cluster settings, unless they failed to parse.
+    /// Reports an error that depends on the cluster's settings. Stays silent if those settings failed to parse.
     pub(super) fn cluster_error(&mut self, place: &Place<'_>, sentence: impl Into<String>) {
         if !self.unread.cluster {
             self.problems.error(place, sentence);

@@ -25,8 +25,8 @@ use std::rc::Rc;
 
 const PLACE: &Place<'static> = &Place::Root;
 
-/// Finds the script's `story` step. Returns its story, and true if the file is unchanged since the story was saved. Removes
-/// the step from `steps` if it's the last one.
+/// Finds the script's `story` step, which stores the editable list of steps. Returns that list and a flag, which is true if
+/// the file is unchanged since the list was saved. Removes the step from `steps` if it's the last one.
 pub(super) fn take<E>(
     head: &File,
     steps: &mut Vec<Result<format::Step, E>>,
@@ -50,7 +50,7 @@ pub(super) fn take<E>(
     Some((story, is_current))
 }
 
-/// The cluster in which some steps were recorded, in compiled form.
+/// The compiled setup of a cluster, as it was when some of the steps were recorded.
 struct Cluster {
     preset: &'static str,
     setup: Setup,
@@ -70,8 +70,8 @@ impl Scenario {
         self.story.is_some()
     }
 
-    /// Compiles the story saved in the file. Returns `None` if there is none, or if it no longer matches the setup and
-    /// the script.
+    /// Compiles the file's story (its editable list of steps). Returns `None` if there is none, or if it no longer matches
+    /// the setup and the script.
     pub(crate) fn read_story(&self) -> Option<ReadStory> {
         let (story, _) = self.story.as_ref().filter(|it| it.1)?;
         let origins = story.origins.iter().map(|it| self.origin(it));
@@ -141,13 +141,13 @@ impl Scenario {
 }
 
 struct Reader {
-    /// The file's setup. Clock actors that appear only in struck-out steps are added to it.
+    /// The file's setup. It also gets the vector clock actors that appear only in steps that the user has struck out.
     setup: Setup,
     problems: Problems,
 }
 
 impl Reader {
-    /// Runs `compile` in the scope of `cluster`, the cluster in which `steps` were recorded.
+    /// Calls `compile` with a scope for `cluster`. That's the cluster as it was when `steps` were recorded.
     fn within<T>(
         &mut self,
         cluster: &Cluster,

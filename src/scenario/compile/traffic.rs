@@ -32,7 +32,8 @@ pub(super) fn traffic(scope: &mut Scope<'_>, shop: &Shop, place: &Place<'_>) -> 
     Command::Traffic(traffic)
 }
 
-/// Rejects a wait for an idle cluster while the shop is open, because only a limit would end that wait.
+/// Rejects a step that waits for an idle cluster while shoppers are sending traffic. Only a resource limit would end that
+/// wait.
 pub(super) fn check_idle_wait(scope: &mut Scope<'_>, place: &Place<'_>) {
     if scope.is_shop_open && scope.knows_steps {
         let sentence = "the cluster is never idle while the shop is open; use \"advance\", or \
@@ -41,8 +42,8 @@ pub(super) fn check_idle_wait(scope: &mut Scope<'_>, place: &Place<'_>) {
     }
 }
 
-/// Warns if the shoppers' pause is so long that the pausing shoppers alone would reach `SHOPPERS_MAX`, which closes the
-/// shop. That isn't an error, since the script may close the shop earlier.
+/// Warns if shoppers pause so long between requests that `SHOPPERS_MAX` of them would be waiting at once. That limit stops
+/// their traffic. It isn't an error, since the script may stop the traffic earlier.
 fn check_pause(scope: &mut Scope<'_>, traffic: Traffic, place: &Place<'_>) {
     let full_after_ms = u64::from(SHOPPERS_MAX) * 1_000 / u64::from(traffic.visits_per_second);
     if traffic.pause.as_us() >= full_after_ms * 1_000 {

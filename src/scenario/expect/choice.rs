@@ -43,7 +43,7 @@ impl AllOf {
 struct Search<'a> {
     all: &'a AllOf,
     run: Observed<'a>,
-    /// The most `as` names that any attempt has bound to operations, and that attempt's failure message.
+    /// The search's best attempt so far: how many `as` names it bound to operations, and its failure message.
     furthest: (usize, Option<String>),
 }
 
@@ -77,8 +77,8 @@ impl Search<'_> {
         None
     }
 
-    /// Checks the expectations that become checkable once `depth` of the `as` names are bound to operations. Returns a
-    /// message for each expectation that fails.
+    /// Returns a message for each expectation that fails. Checks only those that become checkable once `depth` of the `as`
+    /// names are bound to operations.
     fn failed(&self, depth: usize, chosen: &[OpId]) -> Vec<String> {
         let run = Observed { chosen, ..self.run };
         let due = self.all.forms.iter().zip(&self.all.due).enumerate();

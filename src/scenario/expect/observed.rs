@@ -26,22 +26,23 @@ pub struct Observed<'a> {
     pub(in crate::scenario) ops: &'a [OpId],
     /// The time that the script has reached.
     pub(in crate::scenario) at: SimTime,
-    /// The operations currently bound to `as` names.
+    /// The operations that the expectation's `as` names currently refer to.
     pub(in crate::scenario) chosen: &'a [OpId],
     /// The expectations that are tracked over the whole run.
     pub(in crate::scenario) watches: &'a Watches,
     /// Whether the check runs after an event, for a `once`, `always` or `most_siblings` expectation, rather than as a step
     /// of the script.
     pub(in crate::scenario) is_moment: bool,
-    /// The budget for the trials and `as` bindings of the expectation being checked, if any.
+    /// The work budget of the expectation being checked, if any. It limits the extra steps played in copies of the run, and
+    /// the operations tried for `as` names.
     pub(in crate::scenario) work: Option<&'a Work>,
 }
 
-/// The budget for trials and `as` bindings, and the trials' warnings. An expectation shares one with everything nested in
-/// it.
+/// The work budget for checking one expectation, and the warnings raised along the way. It limits trials (extra steps in a
+/// copy of the run) and the search for `as` bindings. Nested expectations share their parent's.
 #[derive(Debug)]
 pub(in crate::scenario) struct Work {
-    /// The number of candidates tried for `as` bindings.
+    /// How many operations have been tried as the meaning of an `as` name.
     pub tried: Cell<u32>,
     /// How many simulation steps are left for trials, which play extra steps in a copy of the run.
     pub steps: Cell<u64>,
@@ -50,8 +51,8 @@ pub(in crate::scenario) struct Work {
 }
 
 impl Work {
-    /// Adds warnings, and skips those already recorded. Duplicates arise because a trial may run once for each candidate of
-    /// an `as` binding.
+    /// Records the warnings, and skips duplicates. Duplicates arise because an expectation may be checked once for each
+    /// operation that an `as` name could refer to.
     pub fn remark(&self, warnings: Vec<Problem>) {
         let mut known = self.warnings.borrow_mut();
         for warning in warnings {
@@ -83,8 +84,8 @@ impl<'a> Observed<'a> {
         relation(self, Subject::Scripted(a), Subject::Scripted(b))
     }
 
-    /// Counts one more candidate operation tried for an `as` binding. Returns false once more than `CHOICES_MAX` have been
-    /// tried.
+    /// Counts one more attempt to match an `as` name to an operation. Returns false once there have been more than
+    /// `CHOICES_MAX`.
     pub(in crate::scenario) fn may_try(self) -> bool {
         self.work.is_none_or(|Work { tried, .. }| {
             tried.set(tried.get().saturating_add(1));
@@ -186,7 +187,7 @@ impl<'a> Observed<'a> {
         keys.any(|(_, key)| self.ledger.is_merging(key.id))
     }
 
-    /// Returns true if shoppers use the key. The run doesn't keep their requests.
+    /// Returns true if simulated shoppers use the key. The run keeps no record of their requests.
     pub(super) fn is_of_shop(self, key: Key) -> bool {
         self.world().shop().is_some_and(|shop| shop.has_key(key.id))
     }

@@ -56,7 +56,7 @@ pub(super) fn counts(run: Observed<'_>, expected: &VisitCounts, comparison: &mut
 }
 
 impl Observed<'_> {
-    /// Replays the run on a cluster with one leader, and totals its visits since the shop last opened.
+    /// Replays the run on a cluster with one leader. Returns the totals of the shoppers' visits since the shop last opened.
     pub(crate) fn visits_with_one_leader(self) -> Totals {
         LeaderReplay::new(self.history).follow(self.history, self.at).visits_of_opening(0)
     }

@@ -20,7 +20,7 @@ pub(in crate::scenario) enum Watched {
     MostSiblings(Rc<str>),
 }
 
-/// The state of one watched expectation.
+/// The state of one expectation that is checked while the run plays.
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
     watched: Rc<Watched>,
@@ -32,14 +32,14 @@ pub(super) struct Watch {
     is_over_limit: bool,
 }
 
-/// All the watches of a run.
+/// The state of every expectation that is checked while the run plays.
 #[derive(Clone, Debug, Default)]
 pub(in crate::scenario) struct Watches {
     list: Vec<Watch>,
     /// The number of trace events that the watches have processed.
     read: u32,
-    /// The work done by all watched expectations together: how many operations they have checked, or tried as the value of
-    /// an `as` name. Watches give up when it passes a limit.
+    /// The total work spent on expectations that are checked while the run plays. It counts each operation that was
+    /// checked, or tried as the value of an `as` name. Checking gives up when this passes a limit.
     operations: u64,
 }
 
@@ -168,7 +168,8 @@ impl Watch {
 }
 
 impl Expected {
-    /// Returns true if checking this expectation gets slow with many operations, because it runs checkers or binds names.
+    /// Returns true if this expectation is slow to check on a run with many operations. That's the case if it runs checkers
+    /// or binds names.
     fn is_judged(&self) -> bool {
         match self {
             Self::Verdict { .. } | Self::Session { .. } | Self::Resurrected { .. } => true,

@@ -19,15 +19,15 @@ pub trait CountWords {
     const EXPECTED: &'static str;
 }
 
-/// R: replies to a get.
+/// Marks a count as R, the number of replies that a get waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replies;
 
-/// W: acknowledgments of a put.
+/// Marks a count as W, the number of acknowledgments that a put waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acknowledgements;
 
-/// PR, PW or DW: how many of the answers must be from primaries, or durable.
+/// Marks a count as PR, PW or DW: how many of the answers must come from primaries, or be durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Among;
 

@@ -128,8 +128,8 @@ pub struct Expect {
 pub struct Form {
     /// The name of the field that identifies this kind of expectation, such as `op` or `node`.
     pub head: &'static str,
-    /// The names of the optional fields that narrow down what the expectation is about, such as `key` in an expectation
-    /// about a node.
+    /// The names of the optional fields that narrow down the expectation's subject. For example, `key` narrows an
+    /// expectation about a node.
     pub about: &'static [&'static str],
     /// The names of the fields that say what is expected, such as `outcome` or `values`.
     pub claims: &'static [&'static str],
@@ -144,7 +144,7 @@ impl Expect {
         json!(self)
     }
 
-    /// Every kind of expectation. In a kind without `claims`, the value of the `head` field itself says what is expected.
+    /// Every kind of expectation. If a kind has no `claims`, its `head` field holds the expected value.
     pub const FORMS: &[Form] = &[
         Form { head: "op", about: &[], claims: &["outcome", "values", "clock", "acks"] },
         Form {

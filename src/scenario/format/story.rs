@@ -9,26 +9,24 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// A saved story: what the page needs, besides the file's script, to restore the rows of the Steps list.
+/// The user's setup and steps, as saved next to a file's script. The page needs them to restore the rows of the Steps list.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a story as the page saved it")]
 pub struct Story {
-    /// The digest of the setup and the script that the story was saved with.
+    /// A hash of the file's setup and script at the time these steps were saved.
     pub(crate) digest: String,
     pub(crate) origins: Vec<Origin>,
     pub(crate) steps: Vec<StoryStep>,
-    /// The cluster before the user chose another system.
+    /// The cluster's setup before the user switched to another database.
     pub(crate) first_system: Option<Box<Cluster>>,
-    /// An index into `origins`. That origin has the nodes and the quorum that the cluster had before the user removed
-    /// nodes.
+    /// The cluster before the user removed nodes, as an index into `origins`. That entry has the earlier nodes and quorum.
     pub(crate) more_nodes: Option<u32>,
     /// The part of a lecture that the run was opened from. It's saved only in the run that the browser stores.
     pub(crate) part: Option<LecturePart>,
 }
 
-/// Identifies the part of a lecture that a run was opened from. The part can still be found after the lecture's parts have
-/// been reordered.
+/// Identifies the part of a lecture that a run was opened from. It stays valid if the lecture's parts are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct LecturePart {
@@ -41,7 +39,7 @@ pub(crate) struct LecturePart {
     pub title: String,
 }
 
-/// The cluster as it was when some of a story's steps were recorded. An omitted field has the same value as in the file's
+/// The cluster as it was when some of the saved steps were recorded. An omitted field has the same value as in the file's
 /// setup.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,20 +50,20 @@ pub(crate) struct Origin {
     pub clients: Option<Vec<String>>,
     /// How many nodes the ring had. If omitted, all the nodes were members.
     pub members: Option<u32>,
-    /// The rules in which this cluster differs from the file's setup. If the cluster has another preset, they're the rules
-    /// in which it differs from that preset.
+    /// The protocol settings that differ from the file's setup. If this cluster has another preset, they're the settings
+    /// that differ from that preset.
     pub rules: Option<Box<Cluster>>,
 }
 
-/// One saved step of a story, which is one row of the Steps list. A step refers to another step by its index. A reference
-/// to a removed step is saved as the total number of steps.
+/// One saved row of the Steps list. A step refers to another step by its index. A reference to a removed step is saved as
+/// the total number of steps.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct StoryStep {
     /// The step's action. It uses the node and client names of the cluster that `origin` refers to.
     pub step: Step,
-    /// An index into the story's origins. Default: 0.
+    /// An index into `Story::origins`, which describes the cluster as it was when this step was recorded. Default: 0.
     pub origin: Option<u32>,
     /// The index of this step's command in the file's script. `None` if the step was skipped, which the page shows by
     /// striking it out.
@@ -94,8 +92,8 @@ pub(crate) struct CartChange {
     pub removes: Vec<String>,
 }
 
-/// When a saved step starts. Besides `overlaps`, only one field is set, and it stands for a variant of `sim::story::Start`.
-/// `overlaps` lists the steps that this step doesn't wait for.
+/// When a saved step starts. `overlaps` lists the steps that it doesn't wait for. Only one other field is set, and it
+/// stands for a variant of `sim::story::Start`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
@@ -118,7 +116,7 @@ pub(crate) struct Message {
     pub to: String,
     pub kind: String,
     pub op: Option<u32>,
-    /// The index of the story step that made the request which this message belongs to.
+    /// The request that this message belongs to, as the index of the step that made it.
     pub request: Option<u32>,
     pub can_catch_early: bool,
     pub typed: Option<NamedEnds>,
@@ -140,7 +138,7 @@ pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a Step>) ->
     format!("{:016x}", hash_of(&json::or_panic(json::compact(&file))))
 }
 
-/// People don't write a story, so the schema leaves its fields out.
+/// Leaves the fields of `Story` out of the schema, because only the page writes them.
 impl JsonSchema for Story {
     fn inline_schema() -> bool {
         true

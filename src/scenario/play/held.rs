@@ -48,7 +48,8 @@ impl Runner<'_> {
         None
     }
 
-    /// Reports that the message a step names isn't held. If a related message is held, explains how to name that one.
+    /// Reports that a step names a message that isn't waiting for manual delivery. If a related message is waiting,
+    /// explains how to name that one.
     fn not_held(&self, op: OpId, node: NodeId, traffic: Traffic, is_answer: bool) -> Finding {
         let what = |traffic, is_answer| match (traffic, is_answer) {
             (Traffic::Request, false) => "request to",
@@ -88,8 +89,8 @@ impl Runner<'_> {
         self.history.world().held().find(|flight| flight.id == id)
     }
 
-    /// For each of `nodes`, applies `command` to the held request that operation `op` sent to that node, or to the node's
-    /// held answer if `answers` is set. Returns a failure at the first node whose message isn't held.
+    /// Applies `command` to one held message of `op` for each of `nodes`. That's the request to the node, or the node's
+    /// answer if `answers` is set. Returns a failure at the first node whose message isn't held.
     pub(super) fn each_held(
         &mut self,
         op: OpIndex,
@@ -138,8 +139,8 @@ impl Runner<'_> {
         wanted.into_iter().find_map(|kind| self.held_of_kind(op, node, kind, answers))
     }
 
-    /// Returns the newest held Paxos or commit message of `op` to `node`, or from it if `is_answer`. Messages left over
-    /// from earlier phases are obsolete.
+    /// Returns the newest Paxos or commit message of `op` that awaits manual delivery. It looks for a request to `node`, or
+    /// for a reply from `node` if `is_answer`. Messages left over from earlier phases are obsolete.
     fn held_of_transaction(&self, op: OpId, node: NodeId, is_answer: bool) -> Option<FlightId> {
         let role = if is_answer { MessageRole::Reply } else { MessageRole::Request };
         let held = self.history.world().held().filter(|flight| {

@@ -8,8 +8,8 @@ use crate::scenario::compiled::{Scenario, Script};
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-/// A script being played at a run's live edge, its latest simulated step. If the history moves elsewhere, create a new
-/// performance.
+/// A script that is being played. It extends a run from the latest simulated step. If the history moves elsewhere, create a
+/// new `Performance`.
 #[derive(Clone, Debug)]
 pub struct Performance {
     script: Script,
@@ -18,8 +18,8 @@ pub struct Performance {
 }
 
 impl Performance {
-    /// Starts `script` at time `at`. `ops` lists the file's operations so far. If the cursor is in the past, the run
-    /// forks, and its later events stay on the old branch.
+    /// Starts `script` at time `at`. `ops` lists the requests that the file has started so far. If `history` is rewound,
+    /// this starts a new branch, and the later events stay on the old one.
     pub fn new(
         script: &Script,
         scenario: &Scenario,

@@ -5,7 +5,7 @@ use crate::sim::world::World;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Up to this second of a run, the report's list has an entry for every second, so that readers can index it by second.
+/// The report lists every second of a run up to this limit, without gaps. Programs can then index the list by second.
 const LISTED_SECONDS_MAX: u64 = 86_400;
 
 #[derive(Debug, Serialize)]
@@ -33,10 +33,11 @@ struct SecondReport {
     busy: Option<Busy>,
 }
 
-/// Each node's share of the time that it spent serving jobs, by name.
+/// Maps each node's name to the fraction of time that it was busy serving jobs.
 type Busy = BTreeMap<String, f64>;
 
-/// Returns each node's share of `seconds` that it spent serving jobs, or `None` if no node ever had a capacity.
+/// Returns the fraction of `seconds` that each node spent serving jobs. Returns `None` if no node ever had a capacity
+/// limit.
 fn busy(world: &World, seconds: impl Iterator<Item = u64>) -> Option<Busy> {
     if world.usage().is_empty() && !world.cluster().has_capacity() {
         return None;
@@ -94,7 +95,7 @@ impl TotalsReport {
 }
 
 impl TrafficReport {
-    /// Sums up the shop's visits. Returns `None` if the shop never opened.
+    /// Summarizes the simulated shoppers' results. Returns `None` if their traffic never started.
     pub(super) fn of(world: &World) -> Option<Self> {
         let (shop, mut seconds): (&Shop, Vec<SecondReport>) = (world.shop()?, Vec::new());
         let report = |second: u64, totals: &Totals| SecondReport {

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The operations that later commands refer to, and the number that the next operation gets.
 pub(super) struct Operations {
     meant: BTreeSet<OpId>,
-    /// Maps a write to the earlier request that it takes its context from.
+    /// For each write, the earlier request that supplied its context.
     sources: BTreeMap<OpId, OpId>,
     next: u32,
 }
@@ -31,8 +31,8 @@ impl Operations {
         all
     }
 
-    /// Counts the operation that `command` starts, if any, and gives `action` an id if a later command refers to that
-    /// operation. If a put or delete takes its context from another operation, sets its context to that operation's id.
+    /// Counts the operation that `command` starts, if any. Gives `action` an ID if a later command refers to that
+    /// operation. If a put or delete takes its context from another operation, sets its context to that operation's ID.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
         if !command.takes_op() {
             return;

@@ -20,8 +20,8 @@ use crate::sim::traffic::Traffic;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// Converts a command to a script action. If the cluster has vector clocks at that time (`has_clocks`), a seed always
-/// spells out its clock, even an empty one.
+/// Converts a command to a script action. `has_clocks` says whether the cluster uses vector clocks at that time. If so, a
+/// `seed` action (initial data) always spells out its clock, even an empty one.
 pub(crate) fn action_under(names: &Names, command: &Command, has_clocks: bool) -> Action {
     let mut action = action(names, command);
     if let (Action::Seed(seed), true) = (&mut action, has_clocks) {

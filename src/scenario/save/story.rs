@@ -18,8 +18,8 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
 }
 
-/// Converts a story to its saved form. Returns `None` if the story needn't be saved, because it can be guessed from the
-/// scenario's script.
+/// Converts a story (the setup and the user's steps) to its saved form. Returns `None` if there's no need, because the
+/// scenario's script implies the story.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
     let StoryToSave { played, first_system, more_nodes, part } = given;
     let has_earlier_setup = first_system.is_some() || more_nodes.is_some();
@@ -54,7 +54,7 @@ impl Writer<'_> {
         narrow(self.story.index_of(id).unwrap_or(self.story.steps().len()))
     }
 
-    /// Returns the index of an origin, the cluster that a step was written for, and adds the origin if it's new.
+    /// Returns the index of a step's origin (the cluster that the step was written for). Adds the origin if it's new.
     fn origin(&mut self, preset: &str, names: &Names, (policy, members): (&Policy, usize)) -> u32 {
         let own = &self.scenario.setup.names;
         let mut rules = Cluster::default();

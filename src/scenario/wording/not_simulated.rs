@@ -23,10 +23,12 @@ type Features = &'static [(&'static [&'static str], &'static str)];
 /// The consistency levels and other keywords that aren't simulated.
 const WORDS: Features = &[(&["serial", "localserial"], SERIAL), (&["counter", "crdt"], COUNTERS)];
 
-/// The unsimulated features that may appear as a field of any object.
+/// The features that the simulator lacks, by the field names that ask for them. These names are recognized in any JSON
+/// object.
 const FIELDS: Features = &[(&["counter", "counters", "crdt", "datatype"], COUNTERS)];
 
-/// The unsimulated features that may appear as an action, or as a field of a request.
+/// The features that the simulator lacks, by the names that ask for them. These names are recognized as an action, or as a
+/// field of a request.
 const REQUEST_FIELDS: Features = &[
     (&["ifexists", "ifnotexists", "ifmatch", "ifnonematch", "ifnotmodified"], CONDITIONS),
     (&["condition", "conditionexpression", "conditionalput", "putifabsent"], CONDITIONS),
@@ -42,8 +44,8 @@ pub(super) fn of_word(word: &str) -> Option<String> {
     find(WORDS, word)
 }
 
-/// Returns the message for an unknown field, if it or its value isn't simulated. `known` lists the fields
-/// that its object accepts.
+/// Returns the error message for an unknown field whose name or value asks for a feature that isn't simulated. `known`
+/// lists the valid fields of the enclosing object.
 pub(super) fn of_field(name: &str, value: &Value, known: &[&str]) -> Option<String> {
     if name == "cells" && known.contains(&"ttl") {
         let sentence =

@@ -2,7 +2,7 @@
 
 use crate::dynamo::quorum::level::Level;
 
-/// Other systems' field names, our field name, and an example value.
+/// A triple of (other systems' names for a field, our name for it, an example value).
 type OtherFields = (&'static [&'static str], &'static str, &'static str);
 
 /// Other systems' field names, each with the field of ours to suggest instead. We suggest a field only in a JSON object
@@ -111,8 +111,8 @@ const WORDS: &[(&[&str], &str)] = &[
     (&["read"], "get"),
 ];
 
-/// Suggests one of the `known` fields, with an example value, for another system's field name. A consistency
-/// level that was `given` is kept, because another level would give another result.
+/// Suggests one of the `known` fields in place of another system's field `name`, with an example value. If `given` is a
+/// consistency level, the example keeps it, because another level would change the result.
 pub(super) fn suggest_field(name: &str, given: Option<&str>, known: &[&str]) -> Option<String> {
     let name = plain(name);
     let row =

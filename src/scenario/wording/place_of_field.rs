@@ -8,9 +8,10 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 /// The place in a scenario file where a group of fields belongs. It's used to advise an author who put one of them
 /// elsewhere.
 struct Home {
-    /// A valid field of the object that the misplaced fields were found in. It identifies that object.
+    /// Identifies the JSON object in which the fields were misplaced, by naming one of its valid fields. For example,
+    /// "cluster" identifies the top level.
     stray_in: &'static str,
-    /// Lists the fields that belong in `place`, but may be put in the wrong object.
+    /// Lists the fields that belong in `place`, but that an author might put in the wrong object.
     fields: fn() -> Vec<&'static str>,
     place: &'static str,
     /// A JSON template that shows where the field belongs. An underscore marks the spot.

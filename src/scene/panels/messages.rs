@@ -14,7 +14,7 @@ pub enum MessageEnd {
     Held,
     /// Queued at a paused node.
     Waits,
-    /// Will be lost unless conditions change.
+    /// The message will be lost unless network conditions change.
     Doomed(Loss),
     Lost(Loss),
 }

@@ -14,7 +14,7 @@ pub struct ClockEntry {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VersionClock {
-    /// The version's dot. `None` if its counter directly follows the context's, and is part of `entries`.
+    /// The version's dot. `None` if the dot's counter is one above the context's, in which case `entries` includes it.
     pub event: Option<ClockEntry>,
     /// The writer's context. If `event` is `None`, these entries also include the version's own dot.
     pub entries: Vec<ClockEntry>,
@@ -24,7 +24,7 @@ pub struct VersionClock {
 }
 
 impl VersionClock {
-    /// Returns the plain vector clock: the context, with the dot's counter for the dot's actor.
+    /// Returns the version's plain vector clock, which is its context merged with its dot.
     pub(crate) fn counters(&self) -> Vec<ClockEntry> {
         let mut counters = self.entries.clone();
         let Some(dot) = &self.event else { return counters };
@@ -42,7 +42,7 @@ impl VersionClock {
 /// The rule for ordering versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// Dotted version vectors.
+    /// Versions are ordered by dotted version vectors.
     Events,
     /// Plain vector clocks. Siblings share one clock.
     Clocks,
@@ -50,7 +50,7 @@ pub enum Order {
     Time,
     /// The order in which the leader accepted the writes.
     Leader,
-    /// The last to arrive wins.
+    /// The version that arrives last wins.
     Arrival,
     /// Plain vector clocks. Each version has its own.
     VersionClocks,
@@ -67,8 +67,8 @@ impl Order {
 pub struct Sibling {
     /// Stable identity within the run.
     pub id: u32,
-    /// The items of the cart, or the plain value as the only item; empty for an empty cart. A tombstone has
-    /// none, or a word that says that it has expired.
+    /// The cart's items, or a plain value as the only item. Empty for an empty cart or a tombstone, though an expired
+    /// value's tombstone has one word that says so.
     pub items: Vec<Rc<str>>,
     pub tombstone: bool,
     /// The version's own clock. Empty if the siblings share a clock.
@@ -122,7 +122,8 @@ pub struct LostTo {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionGlyph {
     pub id: u32,
-    /// The request that wrote it, or the newest contributor to a mixed row. `None` for seeded data.
+    /// The request that wrote this version. For a row merged from several writes, it's the newest of them. `None` for
+    /// initial data.
     pub op: Option<u32>,
     /// True for a row merged from several writes.
     pub mixed: bool,

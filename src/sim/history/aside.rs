@@ -7,7 +7,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl History {
-    /// Returns the first world of the current branch that has at least `count` trace events.
+    /// Returns the earliest world state on the current branch with at least `count` trace events.
     pub fn world_with_events(&self, count: u32) -> Rc<World> {
         let Some(last) = count.checked_sub(1) else { return Rc::clone(self.beginning()) };
         let world = self.branch().world_after(last, &self.here);

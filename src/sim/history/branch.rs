@@ -12,8 +12,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(super) struct Branch {
     pub id: BranchId,
-    /// This branch's ancestor that was played from the start of the run instead of forked. Branches with the same root
-    /// share their setup.
+    /// The branch at the root of this one's ancestry. A root was played from the start of the run, not forked from another
+    /// branch. Branches with the same root share their setup.
     pub root: BranchId,
     pub name: Rc<str>,
     /// Whether to keep the branch even if it adds nothing to its parent.
@@ -107,8 +107,8 @@ impl Branch {
         self.bytes_of_trace() + self.checkpoints.unshared_bytes()
     }
 
-    /// Returns the trace up to `here`. If that part was thinned, replays from the last checkpoint before `here`,
-    /// because the fingerprint needs every event.
+    /// Returns the trace up to `here`. If old events were dropped from that part, it replays from the last checkpoint
+    /// before `here`. The trace's fingerprint needs every event.
     fn trace_up_to(&self, here: &World) -> Trace {
         let up_to = |number: u32| {
             let events = self.trace.events();
@@ -205,8 +205,8 @@ impl Branch {
         self.replay(world, &mut Trace::muted(), |world, _| world.steps() == steps);
     }
 
-    /// Replays the branch up to `until`, starting before the first shop visit that `watch` follows. Returns the updated
-    /// watch, and the traffic events that the watch selected.
+    /// Replays the branch up to `until`, to collect the events of the shoppers' visits that `watch` follows. The replay
+    /// starts before the first of those visits. Returns the updated `watch` and the events.
     pub fn replay_watching(&self, watch: Watch, until: SimTime) -> (Watch, Vec<TraceEvent>) {
         let is_before =
             |world: &World| world.shop().is_none_or(|it| it.begun() <= watch.first_visit);

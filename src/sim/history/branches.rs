@@ -54,7 +54,7 @@ impl History {
         true
     }
 
-    /// Moves the cursor to a branch's live edge. Returns false if the branch doesn't exist.
+    /// Moves the cursor to the end of a branch. Returns false if the branch doesn't exist.
     pub fn switch(&mut self, branch: BranchId) -> bool {
         let Some(place) = self.index_of(branch) else { return false };
         if place == self.place {

@@ -10,8 +10,8 @@ use std::rc::Rc;
 /// Up to this many keys, checkpoints are [`CHECKPOINT_STEPS`] apart. With more keys, they're further apart.
 const DENSE_KEYS_MAX: u64 = 256;
 
-/// The fewest steps between checkpoints while the shop is busy, because each checkpoint then copies all stores. This is
-/// about two seconds at 50 visits a second.
+/// The fewest steps between checkpoints while shoppers send traffic, because each checkpoint then copies all stores. This
+/// is about two seconds at 50 shopper visits a second.
 const TRAFFIC_STEPS: u64 = 2_048;
 
 /// Returns the steps between recent checkpoints, a power of two. Each checkpoint copies the stores of busy nodes, so
@@ -25,7 +25,8 @@ pub(super) fn steps_between(world: &World) -> u64 {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub world: Rc<World>,
-    /// The summary of all events before this checkpoint. It's set once those events may be thinned.
+    /// The summary of all events before this checkpoint. It's set once the trace may drop some of those events to save
+    /// memory.
     pub before: Option<Rc<Summary>>,
     /// Estimated bytes not shared with the previous checkpoint.
     bytes: u64,
@@ -109,8 +110,8 @@ impl Checkpoints {
         &mut self.list[self.old..]
     }
 
-    /// Marks the next `more` checkpoints as old, then thins the old ones to fit `max_bytes`. Returns the
-    /// bytes freed and the bytes added.
+    /// Marks the next `more` checkpoints as old, then drops some old ones until the rest fit `max_bytes`. Returns the bytes
+    /// freed and the bytes added.
     pub fn age(&mut self, more: usize, max_bytes: u64) -> (u64, u64) {
         let first = self.old.max(1);
         self.old += more;

@@ -12,7 +12,7 @@ pub(crate) struct NamedContexts(Vec<Rc<NamedContext>>);
 #[derive(Debug)]
 struct NamedContext {
     op: OpId,
-    /// The write itself. `op` alone doesn't identify it, because another branch can give that number to another
+    /// The write itself. `op` alone doesn't identify it, because another branch of the run can reuse that ID for another
     /// request.
     write: Invocation,
     source: OpId,
@@ -31,7 +31,7 @@ impl History {
 }
 
 impl NamedContexts {
-    /// Returns the earlier request from whose reply `write` took its context, if the write named one.
+    /// Returns the earlier request whose reply supplied the context of `write`, if the write named one.
     pub(crate) fn source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
         let named = self.0.iter().rfind(|it| it.op == op && it.write == *write)?;
         Some(named.source)

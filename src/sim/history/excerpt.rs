@@ -7,10 +7,11 @@ use crate::sim::traffic::{Fate, Sample, Watch};
 use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
-/// How long an excerpt continues after its visit's outcome is decided, so that it includes late messages.
+/// An excerpt replays one visit (a shopper's get, put and reload). It continues this long after the outcome is decided, to
+/// include late messages.
 const AFTERMATH: SimDuration = SimDuration::from_s(1);
 
-/// A branch's trace together with the traffic's events about one cart.
+/// A branch's trace, extended with the background traffic's events for one cart.
 #[derive(Debug)]
 pub(super) struct Excerpt {
     /// The branch that the excerpt was made from, and the furthest point simulated on that branch at the time. The excerpt
@@ -18,14 +19,14 @@ pub(super) struct Excerpt {
     of: (BranchId, Cursor),
     watch: Watch,
     visit: (Fate, Sample),
-    /// The time up to which the excerpt has the cart's events.
+    /// The excerpt has the watched cart's events up to this time.
     until: SimTime,
     pub events: Vec<TraceEvent>,
 }
 
 impl History {
-    /// Adds the events of a sampled visit's cart to the trace, until [`Self::unwatch`] or until the branch grows or
-    /// changes. The fingerprint stays the same.
+    /// Adds the events of one cart to the trace: the cart used by `sample`, a shopper's get, put and reload. They stay
+    /// until [`Self::unwatch`], or until the branch grows or changes. The run's fingerprint stays the same.
     pub(crate) fn watch(&mut self, sample: Sample) {
         let until = sample.ended + AFTERMATH;
         let watch = Watch::new(sample.key, sample.first_visit);
@@ -42,8 +43,8 @@ impl History {
         });
     }
 
-    /// Returns a sampled visit's fate. Each second of traffic keeps example visits by fate, so this returns the worst fate
-    /// for which the visit is an example, or else `Saved`.
+    /// Returns the outcome of a sampled visit (one shopper's get, put and reload). Each second of traffic keeps example
+    /// visits per outcome. This returns the worst outcome that has `sample` as an example, or else `Saved`.
     fn fate_of(&self, sample: Sample) -> Fate {
         let seconds = self.edge_world().shop().map_or(&[][..], |shop| shop.seconds());
         let is_it = |fate: &Fate| seconds.iter().any(|second| second.sample(*fate) == Some(sample));
@@ -63,8 +64,7 @@ impl History {
         self.excerpt = None;
     }
 
-    /// Returns the filter that picks which of the shop traffic's events the trace contains, or `None` if the trace contains
-    /// none of them.
+    /// Returns the filter that selects which background traffic events go into the trace. Returns `None` if none do.
     pub(crate) fn watched(&self) -> Option<&Watch> {
         match self.excerpt() {
             Some(excerpt) => Some(&excerpt.watch),
@@ -72,19 +72,20 @@ impl History {
         }
     }
 
-    /// Returns true if a shopper's visit is being watched, and the trace has the events of that visit's cart up to `time`.
+    /// Returns true if the user is watching a visit (one shopper's get, put and reload), and the trace has its cart's
+    /// events up to `time`.
     pub(crate) fn is_in_excerpt(&self, time: SimTime) -> bool {
         self.excerpt().is_some_and(|excerpt| time <= excerpt.until)
     }
 
-    /// Returns true if the trace records this message's events. The trace omits the shop's messages, except those of the
-    /// cart being watched.
+    /// Returns true if the trace records this message's events. The trace omits background traffic, except for the cart
+    /// being watched.
     pub(crate) fn shows(&self, message: &Message) -> bool {
         self.here.shop().is_none_or(|shop| !shop.owns(message))
             || self.watched().is_some_and(|watch| watch.covers(message))
     }
 
-    /// Returns an empty trace that records the same kinds of events as this run's, for a fork.
+    /// Returns an empty trace for a replay of this run. It records the same kinds of events as this run's trace.
     pub(crate) fn new_trace(&self) -> Trace {
         Trace::new().watching(self.watched().cloned())
     }

@@ -4,7 +4,7 @@ use super::{BranchId, History, TakenBack};
 use crate::limits::BRANCHES_MAX;
 
 impl History {
-    /// Returns the current branch's root: the ancestor that was played from the start of the run instead of forked.
+    /// Returns the root of the current branch. That's the ancestor that starts at the beginning of the run, not at a fork.
     pub(crate) fn root(&self) -> BranchId {
         self.branch().root
     }

@@ -8,8 +8,8 @@ use super::{BranchId, Cursor, History, Logged};
 pub struct TakenBack {
     branch: BranchId,
     cursor: Cursor,
-    /// The furthest point simulated on the unused fork that the cursor was on. Set only if this undo directly followed
-    /// another undo.
+    /// How far the branch left behind had been simulated. Set only if this undo directly followed another undo, which had
+    /// put the cursor on a new, still unused branch.
     end: Option<Cursor>,
 }
 
@@ -36,8 +36,8 @@ impl History {
         self.done().last()
     }
 
-    /// Returns the current position, for [`Self::do_again`] to come back to. It stays valid even if the cursor is on an
-    /// unused fork, which is discarded when the cursor leaves it.
+    /// Returns the current position, so that [`Self::do_again`] can come back to it. It stays valid even on a new branch
+    /// without commands, which is discarded when the cursor leaves it.
     pub(crate) fn position(&self) -> TakenBack {
         let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
         let end = parent.map(|_| self.edge());

@@ -18,7 +18,7 @@ impl OpRecord {
         self.outcome == Some(Outcome::Refused)
     }
 
-    /// Returns true if the request only read: its condition failed, and no earlier attempt can have written anything.
+    /// Returns true if the request wrote nothing: its condition failed, and no earlier attempt can have written anything.
     pub(super) fn only_read(&self) -> bool {
         self.has_failed_condition() && !self.is_repeated && self.made.is_none()
     }

@@ -15,16 +15,16 @@ pub(super) struct InitialData {
     filled: Filled,
     /// The numbers of the carts that the last fill command stored, in order.
     last_filled: Vec<u16>,
-    /// The number of the cart that the latest request is for, unless a fill has already stored that cart.
+    /// The number of the cart that the latest request is for. `None` if a fill command has already stored that cart.
     asked: Option<u16>,
-    /// The requests for carts that no fill command had stored yet when the request was made, as (cart number, request).
+    /// Requests that came before a fill command had stored their cart, as (cart number, request).
     early: Vec<(u16, OpId)>,
     /// The most carts that the shop has had.
     shop_carts: u16,
     /// The number of the shop's cart that the latest request is for, if any.
     asked_of_shop: Option<u16>,
-    /// The requests that named clients, such as Alice, made for a shop cart before the shop had that cart, as (cart number,
-    /// request).
+    /// Early requests for shop carts, as (cart number, request). A named client, such as Alice, made each one before the
+    /// shop had that cart.
     before_shop: Vec<(u16, OpId)>,
 }
 

@@ -8,7 +8,7 @@ use crate::dynamo::version::Record;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Skip {
     pub by: OpId,
-    /// The trace event at which the coordinator dropped the skipped write.
+    /// The trace event at which the coordinator dropped the write in favor of `by`.
     pub event: u32,
 }
 
@@ -22,7 +22,7 @@ impl OpRecord {
 }
 
 impl Ledger {
-    /// Marks the writes that a node dropped when it stored the write `op`, although the client of `op` hadn't seen them. A
+    /// Marks the writes that a node dropped when it stored the write `op`, if the client of `op` had never seen them. A
     /// dropped write isn't marked if a later write builds on it.
     pub(super) fn read_skips(&mut self, (op, event): (OpId, u32), before: &Record, after: &Record) {
         let Some(written) = after.siblings.iter().find(|it| it.origin == op) else { return };

@@ -30,13 +30,13 @@ impl OpRecord {
         self.updating.as_ref().map(|it| &it.update)
     }
 
-    /// Lists the times that a coordinator applied this update, before trace event `until`.
+    /// Lists each application of this update by a coordinator before trace event `until`.
     pub(crate) fn runs(&self, until: u32) -> impl DoubleEndedIterator<Item = &Run> {
         self.updating.iter().flat_map(|it| &it.runs).filter(move |run| run.event < until)
     }
 
-    /// Lists the times that a coordinator applied this update before trace event `until`, if `state` includes their
-    /// effect.
+    /// Lists each application of this update by a coordinator before trace event `until`. Keeps only those whose effect is
+    /// in `state`.
     pub(crate) fn runs_in<'a>(
         &'a self,
         state: &'a Crdt,

@@ -2,16 +2,17 @@
 //! the words that follow it.
 
 const END_EMBEDDING: char = '\u{202c}';
-/// Opens an isolate that takes the direction of its first letter.
+/// The Unicode character that opens a bidirectional isolate. The isolated text takes the direction of its first letter.
 const ISOLATE: char = '\u{2068}';
 const END_ISOLATE: char = '\u{2069}';
 
-/// Returns true for a character that opens or closes a direction override, embedding or isolate.
+/// Returns true for a Unicode character that opens or closes a text direction override, embedding or isolate.
 pub(crate) fn is_direction_control(letter: char) -> bool {
     matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// Drops direction controls. They're invisible, so they mustn't tell keys, names, items or answers apart.
+/// Removes Unicode direction controls from `text`. They're invisible, so keys, names, items or answers that differ only in
+/// them must count as equal.
 pub(crate) fn without_overrides(text: &str) -> String {
     text.replace(is_direction_control, "")
 }
@@ -52,8 +53,8 @@ pub(crate) fn isolated(prose: &str) -> String {
     }
 }
 
-/// Keeps direction controls in quoted text from affecting the rest of `output`. It isolates each pair of controls
-/// within a line, and drops unpaired ones, because it's no longer known where their text ends.
+/// Keeps Unicode direction controls (such as right-to-left overrides) in quoted text from affecting the rest of `output`.
+/// Isolates each pair of controls within a line. Drops unpaired ones, because it's no longer known where their text ends.
 pub(crate) fn contained(output: &str) -> String {
     if !output.contains(is_direction_control) {
         return output.to_owned();

@@ -32,8 +32,8 @@ pub(crate) fn cart_of(
     earlier.filter(|it| (it.client, it.key) == (client, key)).find_map(cart)
 }
 
-/// Returns the items that a put starts from: the items in its client's cart, and those of the siblings that the put
-/// replaces. Returns `None` unless the put writes a cart. A seat doesn't count as a cart, because it holds one name.
+/// Returns the items that a put starts from: those in its client's cart, and in the siblings that it replaces. Returns
+/// `None` unless the put writes a cart. A key for booking a seat isn't a cart, because it holds one name.
 fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str>>> {
     let is_blind = match &put.operation {
         _ if seat_number(&put.key).is_some() => return None,
@@ -71,14 +71,14 @@ impl CartChange {
         Some(Self { added: without(written, &cart), removed: without(&cart, written) })
     }
 
-    /// Works like [`Self::of`] for a put from a file. Returns `None` if the put replaces every item, because such a put is
-    /// meant as a whole new value rather than a change.
+    /// Infers which items a put from a file adds and removes, like [`Self::of`]. Returns `None` if the put replaces every
+    /// item, because it's then meant as a whole new value.
     pub fn guess(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
         let count = put.operation.written()?.items().len();
         Self::of(put, ledger, world).filter(|it| it.removed.is_empty() || it.added.len() < count)
     }
 
-    /// Sets `put`'s value to its client's cart with these items added and removed, unless the result is too large.
+    /// Sets `put`'s value to the client's cart with this change applied. Leaves `put` alone if the result is too large.
     pub fn apply(&self, put: &mut Invocation, ledger: &Ledger, world: &World) {
         let Some(cart) = before(put, ledger, world) else { return };
         let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) = &mut put.operation

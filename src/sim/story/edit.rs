@@ -37,7 +37,7 @@ pub(crate) enum Revision {
     Offset(i64),
     /// A clock's drift, in microseconds a day.
     Rate(i64),
-    /// A partition's sides, numbered as in the run that the user sees.
+    /// A partition's sides. Their node and client IDs are those of the run on screen.
     Sides(Vec<Vec<Endpoint>>),
 }
 
@@ -45,13 +45,14 @@ pub(crate) enum Revision {
 #[derive(Clone, Debug)]
 pub(crate) enum Fate {
     Dropped,
-    /// The message arrives after the trace event with this number. The milestone lets a replay recognize that event.
+    /// The message arrives after the trace event with this number. The `Milestone` describes that event, so that a replay
+    /// can recognize it.
     After(u32, Milestone),
 }
 
 impl Step {
-    /// Returns the ID that the node `name` has in the list of names that the step was recorded with. Adds the name to that
-    /// list if it's missing.
+    /// Returns the ID of the node `name` in the step's own list of names, which dates from when the step was recorded. Adds
+    /// the name if it's missing.
     fn number_of(&mut self, name: &Rc<str>) -> NodeId {
         let nodes = &mut Rc::make_mut(&mut self.origin.names).nodes;
         let known = nodes.iter().position(|it| it == name);
@@ -61,8 +62,8 @@ impl Step {
         })))
     }
 
-    /// Applies a revision to the step, or returns `None` if it doesn't fit. `now` holds the names of the run in which
-    /// the user made it.
+    /// Applies a revision to the step, or returns `None` if it doesn't fit. `now` holds the node and client names at the
+    /// time of the user's edit.
     fn revise(&mut self, revision: Revision, now: &Rc<Names>) -> Option<()> {
         let mut command = Command::clone(&self.command);
         match (&mut command, revision) {
@@ -93,7 +94,8 @@ impl Step {
 }
 
 impl Story {
-    /// Removes a step. If it acts on a message, all steps on that message go too, or the message would stay held.
+    /// Removes a step. If it acts on a message, all other steps on that message are removed too. Otherwise the message
+    /// would stay held.
     pub fn remove(&mut self, id: StepId) -> Option<()> {
         let removed = self.steps.remove(self.index_of(id)?);
         if let Some(target) = removed.target() {
@@ -150,8 +152,8 @@ impl Story {
         self.steps.insert(at, Step { id, command: Rc::new(command), origin, start });
     }
 
-    /// Makes a client's clock off by `offset_us` from the story's start, in place of its other skew steps. `first` is
-    /// the run's first world.
+    /// Skews a client's clock by `offset_us` from the start of the run. This replaces the client's other skew steps.
+    /// `first` is the run's initial state.
     pub fn set_clock(&mut self, first: &World, client: ClientId, offset_us: i64) {
         let name = first.names().client(client);
         self.steps.retain(|step| {
@@ -177,7 +179,8 @@ impl Target {
     }
 }
 
-/// These edits depend on how the story played in `run`. They leave `self` as it is, and return the new story.
+/// Edits of the user's steps that depend on how those steps played out in `run`. Each returns a new `Story` and leaves
+/// `self` unchanged.
 impl PlayedStory {
     /// Returns how many of the story's steps have been played once the run's first `commands` commands are done.
     pub fn steps_before(&self, commands: usize) -> usize {
@@ -203,8 +206,8 @@ impl PlayedStory {
         Some(story)
     }
 
-    /// Inserts the last step of `past` into the story at index `at`. `past` is a copy of the run that continued
-    /// differently. Returns the new story and the inserted step's ID.
+    /// Returns a copy of these steps with the last step of `past` inserted at index `at`, and that step's ID. `past` is a
+    /// copy of the run that continued differently.
     pub fn with_last_of(&self, past: &History, at: usize) -> Option<(Story, StepId)> {
         let (mut story, index) = (self.story.clone(), past.commands().len().checked_sub(1)?);
         let first = *commands_of_step(past.commands(), index).start();
@@ -232,8 +235,8 @@ impl PlayedStory {
         }
     }
 
-    /// Returns the story with the message `finished` dropped or delayed, as `fate` says. This replaces any earlier edit of
-    /// that message.
+    /// Returns a copy of the user's steps in which the message `finished` is dropped or delayed, as `fate` says. This
+    /// replaces any earlier edit of that message.
     pub fn with_message(
         &self,
         run: &History,

@@ -47,9 +47,8 @@ impl<'a> FinishedFlight<'a> {
         matches!(self.end.kind, TraceKind::Lost(..))
     }
 
-    /// Returns a position in the run at which a command can act on the message. The position is halfway through the flight
-    /// if possible, so that the ring shows the message on its way. Returns `None` if the message arrived as soon as it was
-    /// sent.
+    /// Returns a position in the run at which the message is still in flight, so that a command can act on it. It prefers
+    /// halfway, where the ring shows the message on its way. Returns `None` if the message arrived as soon as it was sent.
     pub fn catch(&self, run: &History) -> Option<Stop> {
         let Flight { id, sent_at, ends_at, event, .. } = **self.flight;
         let halfway = ends_at.map(|end| SimTime(sent_at.as_us().midpoint(end.as_us())));
@@ -61,7 +60,7 @@ impl<'a> FinishedFlight<'a> {
         is_caught.then(|| Stop { at, cursor: Cursor(world.steps()) })
     }
 
-    /// Lists the later events that the message can be delayed past, each with its trace event's number.
+    /// Lists the later events that the message could be delayed until, each with its trace event's number.
     pub fn milestones(&self) -> impl Iterator<Item = (u32, Milestone)> {
         let later = self.events.iter().filter(|it| it.number > self.stopped);
         later.filter_map(|event| Some((event.number, self.milestone(event)?)))
@@ -81,8 +80,9 @@ impl<'a> FinishedFlight<'a> {
         }
     }
 
-    /// Returns true if `other` has the same receiver, kind and key, and was sent before this message was held or ended.
-    /// Later messages don't count: they may be caused by this one, so a replay that waited for them would wait forever.
+    /// Returns true if `other` competes with this message. It must have the same receiver, kind and key, and be sent before
+    /// this message was held or ended. Later messages don't count: this one may cause them, so a replay that waited for
+    /// them would wait forever.
     fn races_with(&self, other: &Flight) -> bool {
         let aim = |it: &Flight| {
             (

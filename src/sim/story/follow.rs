@@ -9,7 +9,7 @@ use crate::sim::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The shortest idle gap that a story records as a wait step. Such a step has its own row in the Steps list, and skips the
+/// The shortest idle gap that is recorded as a wait step. Such a step has its own row in the Steps list, and skips the
 /// cluster's background rounds.
 pub(crate) const LONG_GAP: SimDuration = SimDuration::from_s(60);
 
@@ -30,9 +30,9 @@ impl PlayedStory {
         }
     }
 
-    /// Matches a saved story with its run. `commands` has, for each step, the index of its command in the run, or `None` if
-    /// the step was skipped. Returns `None` if the indexes don't cover the run's first commands. If any step was skipped,
-    /// plays the story again to find out why.
+    /// Matches a saved story (a setup and its steps) with its run. `commands` gives each step's command index in the run,
+    /// or `None` for a skipped step. Returns `None` if the indexes don't cover the run's first commands. If any step was
+    /// skipped, plays the story again to find out why.
     pub fn of_saved(
         story: Story,
         commands: &[Option<usize>],
@@ -61,7 +61,8 @@ impl PlayedStory {
         Some(played)
     }
 
-    /// Adds steps for the run's commands that the story doesn't cover yet, until it covers the first `commands`.
+    /// Records the run's new commands as steps of the story (the editable list of what the user did). Stops once the story
+    /// covers the first `commands` commands.
     pub fn record(&mut self, run: &History, commands: usize, author: Author) {
         if self.commands >= commands {
             return;
@@ -86,7 +87,8 @@ impl PlayedStory {
         self.commands = self.steps.iter().filter_map(|it| it.command).max().map_or(0, |it| it + 1);
     }
 
-    /// Returns a copy of the story that is ready for an edit. The copy uses `setup`, and ends at the same point as `run`.
+    /// Returns a copy of the story (a run's setup and steps) to edit. The copy uses `setup`, and ends at the same point as
+    /// `run`.
     pub fn until_end_of(&self, run: &History, setup: &Setup) -> Self {
         let mut played = self.clone();
         played.story.setup = setup.clone();

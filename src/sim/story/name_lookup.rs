@@ -14,12 +14,12 @@ use std::rc::Rc;
 pub(super) struct NameLookup<'a> {
     then: &'a Names,
     world: &'a World,
-    /// The initial number of nodes in the run that the step is played in.
+    /// The number of nodes that the target run starts with.
     first_nodes: usize,
 }
 
-/// Converts `number`, an index into the names `then`, to the index of the same name in `now`. An index below `renamable`
-/// stays the same if its entry was only renamed.
+/// Converts `number`, an index into the old names `then`, to the index of the same name in `now`. If the entry was only
+/// renamed and `number` is below `renamable`, returns `number`.
 fn find(number: u16, then: &[Rc<str>], now: &[Rc<str>], renamable: usize) -> Option<u16> {
     let (at, name) = (usize::from(number), then.get(usize::from(number))?);
     if now.get(at) == Some(name) {
@@ -76,8 +76,8 @@ impl<'a> NameLookup<'a> {
         first.filter(|_| ends.is_empty()).map_or(Ok(()), |it| Err(Blocker::Absent(it)))
     }
 
-    /// Converts a partition's sides to the other run's IDs. Nodes that the step didn't know join the largest side, or
-    /// they would bridge the partition.
+    /// Converts a partition's sides to the target run's IDs. Nodes that the step doesn't know about join the largest side.
+    /// Otherwise they would bridge the partition.
     fn sides(self, sides: &mut Vec<Vec<Endpoint>>) -> Result<(), Blocker> {
         let mut lacking = Ok(());
         sides.retain_mut(|side| self.ends(side).map_err(|it| lacking = Err(it)).is_ok());
@@ -92,8 +92,8 @@ impl<'a> NameLookup<'a> {
         Ok(())
     }
 
-    /// Fails if the vector clock names a node or client that the other run lacks. It only checks the IDs: renumbering a
-    /// clock that a file spelled out would change its order.
+    /// Fails if the vector clock names a node or client that the target run lacks. The clock's IDs aren't converted,
+    /// because renumbering a clock from a file would change its order.
     fn clock(self, clock: &VectorClock) -> Result<(), Blocker> {
         let mut owners = clock.entries().iter().filter_map(|entry| match entry.actor {
             Actor::Node(node, _) => Some(Endpoint::Node(node)),

@@ -27,7 +27,7 @@ pub(super) struct Player<'a> {
     pub waiting: Vec<WhatIf>,
     /// The current time in the story, which can be later than the last event.
     pub now: SimTime,
-    /// The start of the previous step or cue.
+    /// When the previous step or cue (a part of a lecture demo) started.
     pub previous: SimTime,
     /// The latest wait step.
     wait: Option<StepId>,
@@ -119,8 +119,8 @@ impl Player<'_> {
         PlayedStep { is_guessable: is_guessable && played.blocker.is_none(), ..played }
     }
 
-    /// Returns true if `step` can be rebuilt from `command` alone: recording `command` at this point of the run would give
-    /// a step that behaves like `step`, however the story is edited later.
+    /// Returns true if `step` can be rebuilt from `command` alone. That means that recording `command` at this point of the
+    /// run gives an equivalent step. The two must stay equivalent after any edit of the setup or steps.
     fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
         self.ledger.catch_up(self.history.whole_trace());
         let (world, origin) = (self.history.world(), &step.origin);
@@ -176,7 +176,7 @@ impl Player<'_> {
         }
     }
 
-    /// Runs to the moment at which a step or a cue starts.
+    /// Runs the simulation until `start`, the moment at which a step or a part of a lecture demo begins.
     pub fn run_to_start(&mut self, start: &Start) {
         match start {
             Start::Quiet(gap) => {

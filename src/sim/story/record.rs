@@ -27,7 +27,7 @@ use std::rc::Rc;
 pub(crate) enum Author {
     /// A script. Its steps keep their timing and their values, whatever the clients read.
     Script,
-    /// A file that has commands but no saved story, so the story is guessed from the commands.
+    /// A file that has only commands. Its editable steps weren't saved, so they're guessed from the commands.
     File,
     /// The user, through the control bar or the stage.
     User,
@@ -42,7 +42,7 @@ pub(crate) struct Recorder {
     requests: BTreeMap<OpId, StepId>,
     /// The start time and ID of each step recorded so far, except for steps that act on messages.
     starts: Vec<(SimTime, StepId)>,
-    /// The start of the previous step or cue.
+    /// The time at which the previous step or cue (a section of a lecture demo) started.
     previous: SimTime,
 }
 
@@ -52,7 +52,8 @@ impl Recorder {
         Self { preset, author: Author::Script, ledger, requests, starts, previous: SimTime::ZERO }
     }
 
-    /// Creates a recorder that continues after the first `commands` commands of `run`. `played` is that run's story.
+    /// Creates a recorder that continues after the first `commands` commands of `run`. `played` holds that run's recorded
+    /// steps.
     pub(super) fn after(played: &PlayedStory, run: &History, commands: usize) -> Self {
         let mut recorder = Self { author: Author::User, ..Self::of_script(played.story.preset) };
         for (step, played) in played.iter().filter(|(step, _)| step.target().is_none()) {
@@ -69,7 +70,7 @@ impl Recorder {
         self.previous = at;
     }
 
-    /// Records the step that the run's command at `index` stands for.
+    /// Records the run's command at `index` as an editable step.
     pub fn record(&mut self, run: &History, index: usize, id: StepId) -> (Step, PlayedStep) {
         self.ledger.catch_up(run.whole_trace());
         let logged = &run.commands()[index];
@@ -117,7 +118,8 @@ impl Recorder {
         at.since(self.previous)
     }
 
-    /// Returns what a step that began at time `at` should wait for in a replay. `world` is the world at that time.
+    /// Returns the start condition of a step, which says what the step waits for in a replay. The step originally began at
+    /// time `at`, in the state `world`.
     pub(super) fn start(&self, run: &History, world: &World, at: SimTime) -> Start {
         let sets_own_pace = world.is_manual()
             || world.faults().holds_all
@@ -251,8 +253,8 @@ impl Recorder {
     }
 }
 
-/// Lists the clients' own carts at the moment when the cluster is filled with carts. These are the carts seeded by the
-/// commands from index `first` on, and the carts that a client had already written to.
+/// Lists the carts that belong to named clients when a fill command (a bulk insert) runs. A cart counts if a client had
+/// already written to it, or if a command from index `first` on seeds it.
 fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
     let mut carts: Vec<Seed> = Vec::new();
     for (index, logged) in earlier.iter().enumerate() {
@@ -268,7 +270,7 @@ fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
     carts
 }
 
-/// Returns the time at which the cluster settled after the last command that `world` includes. Returns `None` if it hadn't
+/// Returns the time at which the cluster settled after the last command applied to `world`. Returns `None` if it hadn't
 /// settled by `at`.
 fn settled_by(run: &History, world: &World, at: SimTime) -> Option<SimTime> {
     let commands = run.commands();

@@ -13,11 +13,11 @@ use crate::sim::traffic::visit_of;
 use crate::sim::translator::Incompatibility;
 use crate::time::SimTime;
 
-/// The steps about messages that haven't been applied yet. Each list holds indexes into the story's steps.
+/// The pending story steps that act on a message in the network. Each list holds indexes into the story's steps.
 pub(super) struct Steering {
     /// The steps whose time hasn't come. One applies early if its message is about to arrive or be lost.
     ahead: Vec<usize>,
-    /// The steps whose time has come, and that wait for their message to be sent.
+    /// The steps that are due, but whose message hasn't been sent yet.
     due: Vec<usize>,
     /// The steps that wait for their message to be halfway to its receiver.
     midway: Vec<usize>,
@@ -32,8 +32,8 @@ impl Steering {
 }
 
 impl Player<'_> {
-    /// Queues the story's step at `index`, which acts on a message. The step is applied once its message has been sent or,
-    /// for a `Start::Midway` step, is halfway to the receiver. A step that was already applied early isn't queued again.
+    /// Queues the story's step at `index`, which acts on a message. The step applies once its message is sent. A
+    /// `Start::Midway` step waits until the message is halfway there. A step that already applied early isn't queued again.
     pub fn order(&mut self, index: usize) {
         if self.story.steps[index].start == Start::Midway {
             self.steering.midway.push(index);
@@ -92,8 +92,8 @@ impl Player<'_> {
         }
     }
 
-    /// Runs the simulation until the message `racer` has arrived or can no longer arrive. `racer` is the message that must
-    /// arrive before the one that `step` acts on.
+    /// Runs the simulation until the message `racer` has arrived or can no longer arrive. `step` acts on another message,
+    /// which must arrive after `racer`.
     pub fn await_arrival(&mut self, step: &Step, racer: &Target) {
         let is_over = |player: &Self| {
             let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_counterpart(step, racer, own));
@@ -121,8 +121,8 @@ impl Player<'_> {
         self.played.steps[index] = self.act(command, None);
     }
 
-    /// Finds the first of `steps` whose message is held or in flight, and satisfies `fits`. Returns its position in
-    /// `steps`, and the message.
+    /// Finds the first of `steps` whose message is still in the network, held or moving. The message must also satisfy
+    /// `fits`. Returns the step's position in `steps`, and the message.
     fn find(&self, steps: &[usize], fits: &dyn Fn(&Flight) -> bool) -> Option<(usize, FlightId)> {
         let world = self.history.world();
         steps.iter().enumerate().find_map(|(at, index)| {

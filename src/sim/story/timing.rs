@@ -12,9 +12,9 @@ use std::rc::Rc;
 pub(super) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
 pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 
-/// When a step starts. In the variants, "the previous step" never means a step that acts on a message, because the message
-/// decides when such a step happens. `overlaps` lists the earlier requests and waits that may still be under way when the
-/// step starts.
+/// When a step starts. In the variants, "the previous step" skips any step that acts on a message, such as dropping it,
+/// because the message decides that step's time. `overlaps` lists the earlier requests and waits that may still be under
+/// way when the step starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Start {
     /// The step starts this long after the cluster has settled.
@@ -46,13 +46,13 @@ pub(super) struct End {
     pub aftermath: Aftermath,
 }
 
-/// What still plays after a story's end.
+/// What keeps playing after a run's last step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Aftermath {
     Nothing,
-    /// After the story's end, the messages in flight keep moving for a moment.
+    /// After the last step, the messages in flight keep moving for a moment.
     Messages,
-    /// After the story's end, the run keeps playing until the cluster has settled.
+    /// After the last step, the run keeps playing until the cluster has settled.
     Settling,
 }
 
@@ -79,7 +79,7 @@ impl Step {
     }
 }
 
-/// The times of recent commands, which decide how long the page keeps playing by itself after them.
+/// The times of recent commands. They decide how long the page keeps playing while the cluster settles.
 pub(super) struct Settling {
     last: SimTime,
     outage_ended: Option<SimTime>,
@@ -120,8 +120,8 @@ impl Settling {
     }
 }
 
-/// Returns the time when the last wait step ended, or the last request for which `is_awaited` is true. Returns `previous`
-/// if that's later.
+/// Returns the latest time at which a wait step or an awaited request ended. `is_awaited` selects the requests. Returns
+/// `previous` if that's later.
 pub(super) fn last_reply(
     trace: &[TraceEvent],
     previous: SimTime,

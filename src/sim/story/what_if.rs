@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cues {
-    /// The first step of each of a scene's cues.
+    /// The first step of each cue. A cue is the part of a lecture's scene that one press plays.
     pub(super) all: Vec<StepId>,
     pub(super) what_ifs: Vec<WhatIf>,
 }
@@ -19,25 +19,25 @@ pub(crate) struct Cues {
 /// A command that a lecturer adds to a scene, to see how the outcome changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WhatIf {
-    /// The index of the cue before which this what-if is applied.
+    /// The index of a cue (the part of a scene that one press plays). This added command runs just before that cue.
     cue: usize,
     command: Rc<Command>,
     /// How many nodes must exist before the command applies. The command may name a node that joins later in the story.
     nodes: usize,
 }
 
-/// A scene's step or a what-if that couldn't be done as written.
+/// A command that couldn't run as written. It's either a step of a lecture's scene, or a what-if that the lecturer added.
 #[derive(Clone, Debug)]
 pub(crate) struct Deviation {
-    /// The index in `PlayedStory::stops` of the last stop before the step or what-if that deviated.
+    /// The scene's last pause before the command that deviated, as an index into `PlayedStory::stops`.
     pub stop: usize,
     pub command: Rc<Command>,
     pub blocker: Blocker,
 }
 
 impl WhatIf {
-    /// Returns true if the command can be a what-if. Requests can't, nor can commands that belong to one moment or
-    /// message.
+    /// Returns true if a lecturer can add the command to a prepared scene, as a what-if. Requests don't qualify, nor do
+    /// commands that belong to one moment or message.
     pub fn can_be(command: &Command) -> bool {
         use Command::{
             Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut, Wait,
@@ -77,13 +77,14 @@ impl WhatIf {
         Self { cue, command: Rc::clone(&logged.command), nodes }
     }
 
-    /// Returns the node or client whose clock this what-if sets. Such a what-if applies to the whole run, because changing
-    /// a clock midway wouldn't change the timestamps that it has already given.
+    /// Returns the node or client whose clock this added command sets, if any. Such a command applies from the start of the
+    /// run, because setting a clock midway wouldn't change earlier timestamps.
     fn clock(&self) -> Option<Endpoint> {
         if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
     }
 
-    /// Returns true if this what-if makes `other` pointless: both set the whole policy, and are due at the same moment.
+    /// Returns true if this added command makes `other` pointless: both set the whole policy, and are due at the same
+    /// moment.
     fn overrides(&self, other: &Self) -> bool {
         (self.cue, self.nodes) == (other.cue, other.nodes)
             && matches!((&*self.command, &*other.command), (Command::Set(_), Command::Set(_)))
@@ -97,8 +98,8 @@ impl Cues {
 }
 
 impl PlayedStory {
-    /// Returns this story with a cue at each of `stops`, where the scene waits for a press. The last stop is the run's
-    /// end, and gets no cue.
+    /// Returns these steps with a cue at each of `stops`. At a cue, a lecture's scene waits for the lecturer's next press.
+    /// The last stop is the run's end, and gets no cue.
     pub fn with_cues(&self, run: &History, stops: &[Stop]) -> Story {
         let first_step = |stop: &Stop| {
             let done = run.commands().partition_point(|it| it.after < stop.cursor);
@@ -111,8 +112,8 @@ impl PlayedStory {
 }
 
 impl Story {
-    /// Adds these commands of `run` as what-ifs that apply before `cue`. Existing what-ifs that were due at a later cue now
-    /// apply before `cue` too.
+    /// Adds `commands` from `run` to a lecture's scene, to run just before `cue` (the part that one press plays). Commands
+    /// that were added at a later cue move up to `cue` too.
     pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
         let all = &mut self.cues.what_ifs;
         all.iter_mut().for_each(|it| it.cue = it.cue.min(cue));
@@ -127,15 +128,15 @@ impl Story {
         self.cues.what_ifs.len()
     }
 
-    /// Lists the clocks that what-ifs set.
+    /// Lists the nodes and clients whose clocks are set by the lecturer's added commands.
     pub fn what_if_clocks(&self) -> Vec<Endpoint> {
         self.cues.what_ifs.iter().filter_map(WhatIf::clock).collect()
     }
 }
 
 impl Player<'_> {
-    /// Applies the what-ifs that set a clock, before the story's first step. One that needs a node which joins later
-    /// keeps waiting.
+    /// Applies the clock changes that a lecturer added to a scene, before its first step. A change that needs a node that
+    /// hasn't joined yet keeps waiting.
     pub fn set_clocks(&mut self) {
         let nodes = self.history.world().hosts().len();
         let is_due = |it: &mut WhatIf| it.clock().is_some() && it.nodes <= nodes;
@@ -144,8 +145,8 @@ impl Player<'_> {
         }
     }
 
-    /// If `step` begins a cue, applies the what-ifs that are due before that cue, and records a stop at which the scene
-    /// waits for a press.
+    /// Handles the start of a cue (the part of a scene that one press plays), if `step` begins one. It applies the
+    /// lecturer's added commands that are due before that cue, and records a stop to wait at.
     pub fn pass_cues(&mut self, step: StepId) {
         for _ in self.story.cues.all.iter().filter(|it| **it == step) {
             self.apply_due(self.played.stops.len());
@@ -153,7 +154,7 @@ impl Player<'_> {
         }
     }
 
-    /// Applies the what-ifs that were waiting for a node to join.
+    /// Applies the what-ifs (commands that a lecturer added to a scene) that were waiting for a node to join.
     pub fn apply_what_ifs(&mut self) {
         if let Some(cue) = self.played.stops.len().checked_sub(1) {
             self.apply_due(cue);
@@ -212,8 +213,8 @@ impl Player<'_> {
         self.previous = self.now;
     }
 
-    /// Records the run's end as the last stop, a point at which the scene waits for a press. Any stop that lies after the
-    /// end is moved back to the end.
+    /// Records the run's end as the last stop. A stop is where a lecture's scene waits for the next press. Any stop after
+    /// the end is moved back to the end.
     pub fn end_cues(&mut self) {
         let end = Stop::at_edge(&self.history);
         self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));

@@ -14,7 +14,7 @@ const ITEMS: [&str; 16] = [
     "milk", "eggs", "tea", "rice", "jam", "soap", "figs", "oats", "salt", "corn", "peas", "nuts",
     "oil", "kale", "ham", "plums",
 ];
-/// A shopper removes the oldest items to stay within this many.
+/// The maximum number of items in a shopper's cart. The shopper removes the oldest items to stay within it.
 const ITEMS_IN_A_CART: usize = 3;
 
 pub(super) fn item_names() -> Rc<[Rc<str>]> {
@@ -24,16 +24,16 @@ pub(super) fn item_names() -> Rc<[Rc<str>]> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Cart {
     pub key: Key,
-    /// The last visit whose put was acknowledged.
+    /// The number of the last shopper's visit whose put was acknowledged.
     pub last_saved: Option<u32>,
     /// The number of items ever added.
     next_item: u32,
     added: Vec<Added>,
-    /// The puts under way, and what each saves.
+    /// The puts under way, each with the cart that it writes.
     saving: Vec<(OpId, Value)>,
 }
 
-/// An item that a visit added and that should still be in the cart.
+/// An item that a shopper added and that should still be in the cart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Added {
     item: Rc<str>,
@@ -55,8 +55,8 @@ impl Cart {
         Self { key, last_saved: None, next_item: 0, added: Vec::new(), saving: Vec::new() }
     }
 
-    /// Returns the cart that a visit saves: the union of the siblings that it read, plus one new item. The oldest items are
-    /// dropped to stay within `ITEMS_IN_A_CART`.
+    /// Returns the cart that a shopper writes: the union of the siblings that they read, plus one new item. The oldest
+    /// items are dropped to stay within `ITEMS_IN_A_CART`.
     pub fn change(
         &mut self,
         visit: u32,
@@ -92,12 +92,12 @@ impl Cart {
         }
     }
 
-    /// Returns the puts under way, other than this visit's.
+    /// Returns the puts under way, except the one from `visit` (one shopper's get, put and reload).
     pub fn open_puts(&self, visit: u32) -> Vec<OpId> {
         self.saving.iter().map(|(op, _)| *op).filter(|op| *op != Phase::Save.op(visit)).collect()
     }
 
-    /// Records that a visit's put has ended. If it failed, stops tracking the item that the visit added.
+    /// Records that a shopper's put has ended. If it failed, stops tracking the item that it added.
     pub fn end_put(&mut self, visit: u32, is_saved: bool) {
         let op = Phase::Save.op(visit);
         for (_, cart) in self.saving.extract_if(.., |it| it.0 == op).filter(|_| is_saved) {
@@ -111,7 +111,7 @@ impl Cart {
         });
     }
 
-    /// Returns true if replacing the copy `before` with `after` drops an item that should still be in the cart.
+    /// Returns true if an item would be wrongly dropped when the copy `after` replaces `before`.
     pub fn misses_item(&self, before: &Record, after: &Record) -> bool {
         self.added.iter().any(|it| !has_item(after, &it.item) && has_item(before, &it.item))
     }
@@ -135,13 +135,15 @@ impl Cart {
         });
     }
 
-    /// Stops tracking the items that the `lost` visits added, and returns an example request for each.
+    /// Stops tracking lost items, and returns an example request for each. `lost` has the numbers of the shoppers' visits
+    /// that added them.
     pub fn take_lost(&mut self, now: SimTime, lost: &[u32]) -> Vec<Sample> {
         let gone = self.added.extract_if(.., |added| lost.contains(&added.visit));
         gone.map(|added| Sample { ended: now, ..added.sample }).collect()
     }
 
-    /// Returns the visits whose saved item was overwritten, or is in no copy.
+    /// Returns the numbers of the shoppers' visits that lost their item. The item was saved, but was then overwritten or is
+    /// in no copy.
     pub fn lost_visits(&self, is_held: impl Fn(&Rc<str>) -> bool) -> Vec<u32> {
         let is_lost =
             |added: &&Added| added.is_saved && (added.is_overwritten || !is_held(&added.item));

@@ -35,7 +35,7 @@ pub(crate) enum Closing {
     Shoppers,
     /// More than [`crate::limits::BACKLOG_MAX`] hints and messages were waiting.
     Backlog,
-    /// The shop had visits during more than [`crate::limits::SHOP_SECONDS_MAX`] different seconds.
+    /// Shoppers began visits in more than [`crate::limits::SHOP_SECONDS_MAX`] different seconds.
     Seconds,
     /// A shopper read more than [`crate::limits::CART_SIBLINGS_MAX`] siblings.
     Siblings,
@@ -56,7 +56,7 @@ pub(crate) struct Trip {
 }
 
 impl Trip {
-    /// How long the shop remembers a trip.
+    /// How long the shop remembers a finished request, so that the page can draw it.
     pub(crate) const KEPT: SimDuration = SimDuration::from_ms(1_200);
 }
 
@@ -66,7 +66,8 @@ pub(crate) struct Shop {
     /// The time and trace event of the last command that opened the shop or changed its settings.
     opened: (SimTime, u32),
     closed: Option<(SimTime, Closing)>,
-    /// The last time that a limit closed the shop, even if it has reopened since.
+    /// When a resource limit last stopped the shoppers' traffic, and which limit it was. Reopening the shop doesn't clear
+    /// this.
     limited: Option<(SimTime, Closing)>,
     /// The number of visits scheduled since `opened`.
     slots: u64,
@@ -77,7 +78,8 @@ pub(crate) struct Shop {
     /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
     pub(in crate::sim) front: Client,
     pub(in crate::sim) links: BTreeMap<u32, Stream>,
-    /// Whether shoppers reload in the last data center. All their other requests go to the first.
+    /// Whether each shopper's reload (the get after its put) goes to the last data center. All other requests go to the
+    /// first.
     pub(in crate::sim) reloads_far: bool,
     visits: BTreeMap<u32, Visit>,
     /// The puts that were acknowledged.
@@ -128,17 +130,18 @@ impl Shop {
         self.closed
     }
 
-    /// Returns the last time that a limit closed the shop, even if it has reopened since.
+    /// Returns when a resource limit last stopped the shoppers' traffic, and which limit it was. Reopening the shop doesn't
+    /// clear this.
     pub(crate) fn closed_at_limit(&self) -> Option<(SimTime, Closing)> {
         self.limited
     }
 
-    /// Returns true while the shop is open or a shopper is still inside.
+    /// Returns true while new shoppers may arrive, or one is still finishing its visit.
     pub(crate) fn is_busy(&self) -> bool {
         self.is_open() || !self.visits.is_empty()
     }
 
-    /// Returns the number of visits that have begun.
+    /// Returns the number of shoppers that have begun a visit.
     pub(crate) fn begun(&self) -> u32 {
         self.begun
     }
@@ -151,7 +154,7 @@ impl Shop {
         self.visits.len()
     }
 
-    /// Returns the seconds in which a visit began, in order.
+    /// Returns the statistics for each second in which a shopper began a visit, in order.
     pub(crate) fn seconds(&self) -> &[Rc<Second>] {
         self.seconds.all()
     }
@@ -160,7 +163,8 @@ impl Shop {
         Totals::of(self.seconds())
     }
 
-    /// Returns the recent trips, oldest first. Above 50 visits a second, they are a sample.
+    /// Returns the shoppers' recently finished requests, oldest first. Above 50 shopper visits a second, only a sample is
+    /// kept.
     pub(crate) fn trips(&self) -> impl Iterator<Item = &Trip> {
         self.trips.iter()
     }
@@ -219,8 +223,8 @@ impl Shop {
         self.is_open().then_some(self.opened.1)
     }
 
-    /// Picks a random start time for the next visit. Time is divided into equal slots, one per visit, and a visit begins
-    /// anywhere in its slot.
+    /// Picks a random start time for the next shopper's visit. Time is divided into equal slots, one per visit, and a visit
+    /// begins anywhere in its slot.
     pub(in crate::sim) fn draw_start(&mut self) -> SimTime {
         let second = Second::LENGTH.as_us();
         let offset = self.slots * second + self.stream.below(second);

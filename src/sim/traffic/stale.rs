@@ -22,7 +22,7 @@ pub(crate) fn missed_own_put(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
     own.is_missed_by(reload, &was_saved).then_some(put.op)
 }
 
-/// A visit's put, from the moment that it was sent.
+/// A shopper's put, tracked from the moment it was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SentPut {
     op: OpId,
@@ -60,8 +60,8 @@ impl SentPut {
         })
     }
 
-    /// Returns true if the put that wrote `other` was acknowledged before this put was sent. A register may keep either
-    /// of two puts that overlap, and a put that timed out may take effect at any time.
+    /// Returns true if `other`'s put was acknowledged before this put was sent. Only then is their order certain: a
+    /// register may keep either of two overlapping puts, and a timed-out put may take effect at any time.
     fn began_after(&self, other: &Version, is_saved: &dyn Fn(OpId) -> bool) -> bool {
         let has_ended = visit_of(other.origin).is_none() || is_saved(other.origin);
         other.written_at < self.sent_at && has_ended && !self.overlaps.contains(&other.origin)

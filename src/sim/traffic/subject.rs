@@ -11,7 +11,7 @@ pub(in crate::sim) enum Subject {
     Request(OpId),
     /// Work on a key outside any request, such as a handoff.
     Key(KeyId),
-    /// A node's opinion of a peer. It counts as traffic if the event that caused it does.
+    /// An event about a node's opinion of a peer. It counts as background traffic if the event that caused it does.
     Belief,
     Cluster,
 }

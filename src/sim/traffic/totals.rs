@@ -4,7 +4,8 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The outcome of a shopper's visit, from best to worst. A stale or lost visit also counts as saved.
+/// The outcome of a visit (one shopper's get, put and reload), from best to worst. A stale or lost visit also counts as
+/// saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fate {
     /// The put was acknowledged.
@@ -17,29 +18,30 @@ pub(crate) enum Fate {
     Lost,
 }
 
-/// A request that serves as an example of one `Fate`, with what a replay needs to show it.
+/// An example request for one `Fate` (saved, stale, not saved or lost). It holds what a replay needs to show that request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Sample {
-    /// The request that failed, the stale reload, or the put that was saved or lost.
+    /// The example request. Depending on the `Fate`, it's the failed request, the stale get, or the saved or lost put.
     pub op: OpId,
     pub key: KeyId,
-    /// The earliest visit to the cart that a replay must show to explain the fate.
+    /// The first visit (one shopper's get, put and reload) that a replay of this cart must show to explain the example's
+    /// `Fate`.
     pub first_visit: u32,
     pub began: SimTime,
-    /// When the visit's fate was decided.
+    /// When the shopper's outcome (the `Fate`) was decided.
     pub ended: SimTime,
 }
 
-/// The counts and latencies of the visits in some period.
+/// The counts and latencies of the visits in some period. A visit is one shopper's get, put and reload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
-    /// How many visits began, including those still under way.
+    /// How many visits (one shopper's get, put and reload each) began, including those still under way.
     pub visits: u32,
     pub saved: u32,
     pub not_saved: u32,
-    /// The reloads that succeeded. Only those can be stale.
+    /// The number of reloads (a shopper's get after their own put) that succeeded. Only those can be stale.
     pub reloads: u32,
-    /// The reloads that got no answer. Their visits still count as saved.
+    /// The number of reloads (a shopper's get after their own put) that got no answer. Their puts still count as saved.
     pub failed_reloads: u32,
     pub stale: u32,
     pub lost: u32,
@@ -55,7 +57,7 @@ pub(crate) struct Percentiles {
     pub p99: SimDuration,
 }
 
-/// An upper limit for one percentile of the visits' get or put latencies.
+/// An upper limit for one percentile of the simulated shoppers' get or put latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LatencyGoal {
     pub is_get: bool,
@@ -107,16 +109,16 @@ fn percentiles(latencies_us: &[u32]) -> Option<Percentiles> {
     Some(Percentiles { typical: at(50)?, p99: at(99)? })
 }
 
-/// The visits that began in one second of the run.
+/// The results of the visits that began in one second of the run. A visit is one shopper's get, put and reload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Second {
     /// Whole seconds since the start of the run.
     pub number: u64,
     pub totals: Totals,
-    /// For each `Fate`, the first request that can serve as an example of it.
+    /// The first example request for each `Fate` (saved, stale, not saved or lost).
     samples: [Option<Sample>; 4],
-    /// Every sampled request with its fate, not just the first per fate, so that tests can compare each visit with the
-    /// checkers.
+    /// Every example request with its `Fate`, not just the first of each. Tests use it to compare each shopper's result
+    /// with the consistency checkers.
     #[cfg(test)]
     pub all_samples: Vec<(Fate, Sample)>,
 }
@@ -132,7 +134,7 @@ impl Second {
         self.samples[fate as usize]
     }
 
-    /// Returns the worst fate of any visit, unless no visit has one yet.
+    /// Returns the worst outcome among this second's shoppers, or `None` if none has an outcome yet.
     pub(crate) fn worst(&self) -> Option<Fate> {
         let worst_first = [Fate::Lost, Fate::NotSaved, Fate::Stale, Fate::Saved];
         worst_first.into_iter().find(|fate| self.sample(*fate).is_some())
@@ -157,7 +159,8 @@ impl Second {
     }
 }
 
-/// The seconds in which a visit began, in order. Checkpoints share the ones that didn't change.
+/// The shoppers' results for each second, in order. Seconds in which no shopper started are left out. Checkpoints share the
+/// entries that didn't change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Seconds(Rc<Vec<Rc<Second>>>);
 
@@ -166,8 +169,8 @@ impl Seconds {
         &self.0
     }
 
-    /// Returns the totals for the second that contains `time`, adding them if needed. Visits begin in order, so a new
-    /// second goes last.
+    /// Returns the totals for the second that contains `time`, and creates the entry if needed. Shoppers start in time
+    /// order, so a new entry goes last.
     pub fn at(&mut self, time: SimTime) -> &mut Second {
         let (all, number) = (Rc::make_mut(&mut self.0), Second::number_at(time));
         let place = match all.last().map(|last| last.number) {

@@ -11,8 +11,8 @@ use std::rc::Rc;
 pub(crate) struct Watch {
     pub key: KeyId,
     pub first_visit: u32,
-    /// The visits to the watched cart so far, from `first_visit` on. Most events name a request but no key, so this set is
-    /// needed to tell which events are about the cart.
+    /// The numbers of the visits to the watched cart, from `first_visit` on. A visit is one shopper's get, put and reload.
+    /// Most events name a request but no key, so this set tells which are about the cart.
     visits: Rc<BTreeSet<u32>>,
 }
 
@@ -26,12 +26,14 @@ impl Watch {
         Self { key, first_visit, visits: Rc::default() }
     }
 
-    /// Returns true if the message is about the watched visits or their cart.
+    /// Returns true if the message concerns the watched cart, or a watched visit to it. A visit is one shopper's get, put
+    /// and reload.
     pub(crate) fn covers(&self, message: &Message) -> bool {
         self.is_about(Subject::of_message(message))
     }
 
-    /// Returns true if the event is a command, or is about the watched cart or its visits.
+    /// Returns true if the event is a command, or concerns the watched cart or a visit to it. A visit is one shopper's get,
+    /// put and reload.
     pub(crate) fn is_step(&self, event: &TraceEvent) -> bool {
         matches!(event.kind, TraceKind::Commanded(_)) || self.is_about(Subject::of(&event.kind))
     }
@@ -44,8 +46,8 @@ impl Watch {
         }
     }
 
-    /// Returns true if `event`, the next one from the shop's traffic, concerns the watched cart and should be kept. `kept`
-    /// has the events kept so far.
+    /// Returns true if the background traffic's next `event` concerns the watched cart, and so should be kept. `kept` has
+    /// the events kept so far.
     pub(in crate::sim) fn takes(&mut self, event: &TraceEvent, kept: &[TraceEvent]) -> bool {
         if let TraceKind::Invoked(request, _) = &event.kind
             && let Some((visit, Phase::Read)) = visit_of(request.op)

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// A step that the other system skips or does differently.
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
-    /// The step that the remark is about, or `None` if it's about the settings that the run starts with.
+    /// The step that is skipped or done differently. `None` if the remark is about the run's initial settings.
     pub step: Option<Step>,
     pub incompatibility: Incompatibility,
 }
@@ -22,14 +22,15 @@ pub(crate) struct CommandFeed {
     translator: Translator,
     /// The number of commands translated so far.
     done: usize,
-    /// Maps a request's ID in the run to its ID in the other system, for the requests that both have.
+    /// Maps a request's ID in the original run to its ID in the replay on another system. Has only the requests that occur
+    /// in both.
     pub ops: BTreeMap<OpId, OpId>,
     pub remarks: Vec<Remark>,
 }
 
 impl CommandFeed {
-    /// Creates a feed from the run's preset `own` to the preset `other`. `incompatibilities` are those of
-    /// [`super::Rules::start`].
+    /// Creates a feed that translates a run's commands from its preset `own` to the preset `other`. `incompatibilities`
+    /// come from [`super::Rules::start`].
     pub fn new([own, other]: [&'static str; 2], incompatibilities: &[Incompatibility]) -> Self {
         Self {
             recorder: Recorder::of_script(own),
@@ -48,8 +49,8 @@ impl CommandFeed {
         Some(run.commands().get(self.done)?.at)
     }
 
-    /// Translates the next command of `run`, or returns `None` to skip it. `other` must have run all events
-    /// that are due by the command's time.
+    /// Adapts the next command of `run` for the replay on another system, `other`. Returns `None` to skip the command.
+    /// `other` must have run all events that are due by the command's time.
     pub fn translate(&mut self, run: &History, other: &History) -> Option<Command> {
         let at = self.next_at(run)?;
         let (step, PlayedStep { op, .. }) = self.recorder.record(run, self.done, StepId(self.done));

@@ -15,15 +15,14 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The earliest timestamp given to an initial value whose vector clock is converted to a timestamp. Writes get later
-/// ones.
+/// The earliest timestamp that an initial value can get when its vector clock is converted. Writes get later timestamps.
 const SEEDS_FROM_US: i64 = -1_000_000;
 
 fn has_contexts(policy: &Policy) -> bool {
     matches!(policy.replacing(), Replacing::Seen | Replacing::SeenIfNothingElse)
 }
 
-/// Returns the versions in the last reply that the client making the request `asked` received for that request's key.
+/// Returns the versions that the client last received for a key. The request `asked` names both the client and the key.
 fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
     let client = world.clients().get(usize::from(asked.client.0))?;
     client.held.get(&world.names().find_key(&asked.key)?.id).map(Rc::as_ref)
@@ -171,8 +170,9 @@ impl Translator {
         }
     }
 
-    /// Sets a write's context to the clock that its source, the request whose reply supplied the context, returned in the
-    /// run `other`. A write without a source keeps its clock: either the write is blind, or no reply had that clock.
+    /// Updates a write's context, `clock`, for the run `other`. The context came from the reply to an earlier request, so
+    /// it becomes the clock of that reply in `other`. A write without such a request keeps its clock: either the write is
+    /// blind, or no reply had that clock.
     fn follow_context(&mut self, clock: &mut VectorClock, step: &Step, other: &History) {
         let Some(source) = step.origin.source else { return };
         self.ledger.catch_up(other.whole_trace());

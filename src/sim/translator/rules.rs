@@ -10,7 +10,8 @@ use crate::sim::setup::Network;
 
 #[derive(Debug)]
 pub(crate) struct Rules {
-    /// Two forms of the original run's preset: as a file has it, and as the page creates it.
+    /// The settings of the original run's preset, in two forms: as a scenario file defines them, and as the page creates
+    /// them.
     source: [Policy; 2],
     /// The preset of the system that the run is replayed on.
     target: Policy,
@@ -121,7 +122,7 @@ impl Rules {
         self.source.iter().any(|usual| knob.value(usual) == value)
     }
 
-    /// Translates a knob's `value` for the system that the run is replayed on. Returns `None` if that system has no such
+    /// Translates a setting's `value` to the system that the run is replayed on. Returns `None` if that system has no such
     /// choice.
     fn value(&self, knob: Knob, value: KnobValue) -> Option<KnobValue> {
         let target = &self.target;
@@ -172,8 +173,8 @@ pub(crate) fn carry_network(before: &Network, after: &Network, now: &Network) ->
     }
 }
 
-/// Returns the policy of `other`, a cluster of the same system, after making the same changes that turned `before` into
-/// `after`. `members` is the number of nodes in the cluster where those changes were first made.
+/// Applies the changes between the policies `before` and `after` to the policy of `other`, and returns the result. `other`
+/// is a cluster of the same system. `members` is the node count of the cluster that was changed first.
 pub(crate) fn carry_changes(
     (before, members): (&Policy, usize),
     after: &Policy,

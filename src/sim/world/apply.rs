@@ -372,8 +372,8 @@ impl World {
         }
     }
 
-    /// Runs the work that follows a request's reply, and immediately delivers the messages that this work sends. For a
-    /// delete that goes on to read its key back, it does both a second time.
+    /// Runs the work that follows a request's reply, such as read repair. Delivers the resulting messages immediately. If a
+    /// delete then reads its key back, does both again.
     fn finish(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let reads_back = |world: &Self| {
             let mut works = world.all_nodes().filter_map(|node| node.work().get(&op));

@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Command {
-    /// Returns whose clock the command sets or makes drift.
+    /// Returns the node or client whose clock this command changes, by skew or by drift.
     pub(crate) const fn clock_owner(&self) -> Option<Endpoint> {
         if let Self::Skew(of, _) | Self::Drift(of, _) = self { Some(*of) } else { None }
     }

@@ -10,8 +10,8 @@ use crate::sim::trace::{Trace, TraceKind};
 use std::rc::Rc;
 
 impl World {
-    /// Cancels the join of each joining node that `node` has given up on, unless another member can still reach that
-    /// joining node.
+    /// Cancels the joins of the new nodes that `node` has given up on. A join continues if another member can still reach
+    /// the new node.
     pub(super) fn drop_silent_joiners(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let host = &self.hosts[usize::from(node.0)];
         for joiner in host.node.silent_joiners(self.now, &self.cluster.policy) {
@@ -54,8 +54,8 @@ impl World {
         }
     }
 
-    /// Returns the membership change `wanted`, merged with any canceled joins of the nodes that `wanted` removes. Removes
-    /// those joins from the `dropped` list.
+    /// Returns the membership change `wanted`, merged with the canceled joins of any nodes that it removes. Takes those
+    /// joins off the `dropped` list.
     pub(super) fn with_dropped(&mut self, wanted: ChangeRequest) -> ChangeRequest {
         let is_meant = |change: &mut ChangeRequest| {
             change.joins.iter().any(|node| wanted.leaves.contains(node))
@@ -68,7 +68,8 @@ impl World {
     }
 }
 
-/// Splits a change in two: first this node's join, with the removal of any node that it replaces, and then the rest.
+/// Splits a membership change in two. The first part has the join of `joiner`, and the removal of any node that it
+/// replaces. The second part has the rest.
 fn split(change: &ChangeRequest, joiner: NodeId) -> (ChangeRequest, ChangeRequest) {
     let (mut own, mut rest) = (ChangeRequest::default(), change.clone());
     own.joins = rest.joins.extract_if(.., |node| *node == joiner).collect();

@@ -118,8 +118,8 @@ impl World {
         dead.filter(|node| self.is_down(*node)).collect()
     }
 
-    /// Merges a queued join with a later queued removal of the same node, for each node in `gone`. The node's replacement
-    /// then joins in its place.
+    /// Lets a replacement join in place of a node that was still waiting to join. For each node in `gone`, merges its
+    /// queued join with its later queued removal.
     fn join_in_place_of(&mut self, gone: &[NodeId]) {
         for node in gone {
             let joins = self.waiting.iter().position(|change| change.joins.contains(node));
@@ -167,8 +167,8 @@ impl World {
     }
 
     /// Continues the current membership change without the dead nodes that `wanted` removes. If reads still use the old
-    /// ring, the change restarts, merged with `wanted`. Otherwise the change is only waiting for confirmations from nodes
-    /// that lose ranges, and it stops waiting for the dead ones.
+    /// ring, the change restarts, merged with `wanted`. Otherwise it only needs confirmations from nodes that lose ranges,
+    /// and stops waiting for the dead ones.
     fn change_without_dead(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
         let n = self.cluster.policy.quorum.n;
         let view = if let Some(before) = self.cluster.view.before_change() {

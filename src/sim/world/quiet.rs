@@ -40,8 +40,8 @@ impl World {
         })
     }
 
-    /// Returns true if a running node can deliver a hint, or still doubts a peer that it can reach. It doubts a peer that
-    /// it suspects, or, if it judges by heartbeats, one that it hasn't heard from after `since`, the end of the outage.
+    /// Returns true if a running node can deliver a hint, or still doubts a reachable peer. A node doubts every peer that
+    /// it suspects. If it uses heartbeats, it also doubts any peer that has been silent since the outage ended at `since`.
     pub(crate) fn is_recovering(&self, since: SimTime, now: SimTime) -> bool {
         let needs_heartbeats = self.cluster.policy.judges_by_heartbeats();
         let doubts = |node: &Node, peer: NodeId| {
@@ -71,8 +71,8 @@ impl World {
             && (!newest.is_settled() || self.hosts.iter().any(is_behind))
     }
 
-    /// Returns true if the page may play on until the cluster recovers. It may not while traffic runs, messages are
-    /// held or delivery is manual.
+    /// Returns true if playback may continue until the cluster recovers. Returns false during shopper traffic, while
+    /// messages are held, or if a script delivers each message.
     pub(crate) fn may_wait_for_recovery(&self) -> bool {
         let has_held = self.faults.holds_all || self.held().next().is_some();
         !self.is_manual() && !has_held && !self.shop().is_some_and(Shop::is_busy)

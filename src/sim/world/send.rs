@@ -14,7 +14,8 @@ use std::rc::Rc;
 
 /// What the network does with a message.
 enum Dispatch {
-    /// The delay until it arrives or is lost, the reason for any loss, and the delay of any duplicate.
+    /// The message is sent. Holds the delay until it arrives or is lost, the reason for any loss, and the delay of any
+    /// duplicate.
     Flies(SimDuration, Option<Loss>, Option<SimDuration>),
     Waits,
 }

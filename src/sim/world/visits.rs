@@ -13,7 +13,7 @@ use crate::sim::trace::Trace;
 use crate::sim::traffic::{self, Closing, Next, Phase, Request, Shop, Traffic};
 use std::rc::Rc;
 
-/// How many visits begin between two calls of `sweep_queue`.
+/// The number of shopper visits between two calls of `sweep_queue`, which drops the time-outs of finished requests.
 const SWEEP_VISITS: u32 = 8;
 
 impl World {
@@ -22,8 +22,8 @@ impl World {
         self.shop.as_deref()
     }
 
-    /// Sends the shoppers' reloads to the last data center. No command can record this change, so use it only on a
-    /// world that won't be saved.
+    /// Makes each shopper's reload (the get after its put) go to the last data center. No command can record this change,
+    /// so use it only on a world that won't be saved.
     pub(crate) fn reload_far_away(&mut self) {
         self.shop.iter_mut().for_each(|shop| shop.reloads_far = true);
     }
@@ -96,7 +96,7 @@ impl World {
         waiting.sum::<usize>() + self.shop().map_or(0, Shop::outstanding_messages)
     }
 
-    /// Continues a visit after its request to `node` has ended.
+    /// Starts a shopper's next step after its request to `node` has ended.
     pub(super) fn continue_visit(
         &mut self,
         request: (OpId, NodeId),
@@ -133,7 +133,7 @@ impl World {
         );
     }
 
-    /// Counts the saved cart items that went missing in this simulator step. Call it at the step's end.
+    /// Counts the shoppers' acknowledged cart items that went missing in this simulator step. Call it at the step's end.
     pub(super) fn count_losses(&mut self) {
         let Some(mut shop) = self.shop.take_if(|shop| shop.has_doubts()) else { return };
         shop.count_losses(self.now, |key, item| {

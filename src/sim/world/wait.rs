@@ -22,19 +22,19 @@ const GOSSIP_ROUNDS: u64 = 40;
 /// How many consecutive message trips two nodes need before they trust each other again, plus a margin.
 const HOPS: u64 = 8;
 
-/// A wait under way.
+/// A command in progress that lets simulated time pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Wait {
-    /// The command's trace event.
+    /// The trace event of the command that started the wait.
     event: u32,
     since: SimTime,
     until: SimTime,
     changed_at: SimTime,
     /// The longest travel time of any message sent during the wait.
     slowest: SimDuration,
-    /// The background timers that are set aside during the wait, each with the time at which it came due.
+    /// The background timers that are put off until later in the wait, each with the time when it came due.
     parked: Vec<(SimTime, Event)>,
-    /// Whether the cluster has changed since the wait set the background timers aside in `parked`.
+    /// Whether the cluster has changed since this wait moved the background timers to `parked`.
     is_stirred: bool,
 }
 
@@ -127,8 +127,8 @@ impl World {
         self.record(Some(wait.event), TraceKind::Waited(self.now.since(wait.since)), trace);
     }
 
-    /// Handles an event that comes due during a wait. Sets it aside if it's a background timer that can change nothing,
-    /// and otherwise processes it.
+    /// Handles an event that comes due during a wait. A background timer that can change nothing is put on hold, and any
+    /// other event is processed.
     pub(super) fn process_in_wait(&mut self, event: Event, trace: &mut Trace) {
         let wake_at = self.parks_until(&event);
         match (&mut self.wait, wake_at) {
@@ -145,7 +145,8 @@ impl World {
         }
     }
 
-    /// Returns the latest time until which this timer event can be set aside, or `None` if it must be processed now.
+    /// Returns the latest time to which a long wait may put off this timer. Returns `None` if the event must be processed
+    /// now.
     fn parks_until(&self, event: &Event) -> Option<SimTime> {
         let (Some(wait), Event::Timer { node, timer, .. }) = (&self.wait, event) else {
             return None;
@@ -165,8 +166,8 @@ impl World {
         (wake_at > self.now).then_some(wake_at)
     }
 
-    /// Returns how long after a change this timer's rounds can still have an effect, or `None` if the timer isn't
-    /// periodic.
+    /// Returns how long this timer's rounds can still have an effect after the cluster changes. Returns `None` if the timer
+    /// isn't periodic.
     fn settling_time(&self, timer: Timer, wait: &Wait) -> Option<SimDuration> {
         let policy = &self.cluster.policy;
         let period = timer.period(policy)?;
@@ -185,8 +186,8 @@ impl World {
         Some(detection + times(HOPS, wait.slowest) + own)
     }
 
-    /// Returns true if a wait can't skip background rounds. That's the case if the shop is busy, or if messages get lost at
-    /// random, because any round may then be the first to get through.
+    /// Returns true if a long wait can't skip background rounds, such as gossip. It can't while shoppers are sending
+    /// requests. Nor can it if messages get lost at random, because any round may then be the first to get through.
     fn depends_on_chance(&self) -> bool {
         let of_links = self.faults.rules.iter().filter_map(|rule| match &rule.effect {
             LinkEffect::Travel(conditions) => conditions.loss,
@@ -196,8 +197,8 @@ impl World {
             || self.shop().is_some_and(Shop::is_busy)
     }
 
-    /// Requeues the background timers that a wait set aside. Each skips whole periods, so it fires when it would have
-    /// without the wait.
+    /// Requeues the background timers that a long wait put on hold. Each skips whole periods, so it fires when it would
+    /// have without the wait.
     fn unpark(&mut self) {
         let Some(wait) = self.wait.as_mut().filter(|wait| !wait.parked.is_empty()) else { return };
         let parked = std::mem::take(&mut wait.parked);

@@ -11,8 +11,8 @@ use std::rc::Rc;
 /// the trace.
 const ENTRY_BYTES: u64 = 64;
 
-/// Estimated size of a message or a queued hint, without the copy that it carries. Only the shop's traffic needs such
-/// estimates, because the trace omits the traffic's events.
+/// Estimated size of a message or a queued hint, without the copy that it carries. Only simulated shoppers' traffic needs
+/// this estimate, because the trace omits its events.
 const MESSAGE_BYTES: usize = 192;
 /// Estimated size of a copy, without its versions.
 const COPY_BYTES: usize = 128;

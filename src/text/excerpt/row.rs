@@ -52,8 +52,8 @@ pub(super) fn excerpt(
     found.unwrap_or_else(|| numbered(text, all, fits))
 }
 
-/// Picks a few of `cells` that together tell this row from all other `rows`. Returns `None` if another row contains every
-/// one of `cells`.
+/// Picks a few of `cells` that together distinguish this row from all other `rows`. Returns `None` if another row contains
+/// every one of `cells`.
 fn telling<'a>(cells: &[&'a str], rows: &[Vec<&str>]) -> Option<Vec<&'a str>> {
     let mut alike = Vec::from_iter(rows.iter().filter(|row| row[..] != *cells));
     let mut picked = Vec::new();

@@ -18,8 +18,8 @@ use crate::text::{log, page};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// A line, split into its subject and the text before and after it. The subject is what the user chose: a value, a node
-/// or a length.
+/// A step's text, split into its subject and the text before and after it. The subject is what the user chose: a value, a
+/// node or a duration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Phrase {
     pub before: String,
@@ -27,7 +27,7 @@ pub(crate) struct Phrase {
     pub after: String,
 }
 
-/// One step in words: a form, the text of its slots, and any details that follow a request.
+/// The wording of one step: a sentence pattern, the texts for its placeholders, and any details that follow a request.
 #[derive(Clone, Debug)]
 pub(crate) struct Line {
     form: Form,
@@ -40,7 +40,7 @@ impl Line {
         Self { form, slots: Vec::new(), details: Vec::new() }
     }
 
-    /// Fills a slot with `text`, replacing any earlier text.
+    /// Fills a placeholder in the line with `text`, replacing any earlier text.
     pub fn with(mut self, slot: Slot, text: impl Into<String>) -> Self {
         self.slots.retain(|it| it.0 != slot);
         self.slots.push((slot, text.into()));
@@ -106,12 +106,12 @@ impl Line {
     }
 }
 
-/// What a command's words depend on.
+/// The information needed to put a command into words.
 #[derive(Clone)]
 pub(crate) struct Context<'a> {
     pub names: &'a Names,
     pub style: Style,
-    /// The policy before a change of rules.
+    /// The policy as it was before a command changed it.
     pub policy: Option<&'a Policy>,
     /// The network settings before a command changed them.
     pub network: Option<&'a Network>,
@@ -160,15 +160,15 @@ impl<'a> Context<'a> {
         self.about(flight.map(|it| it.name()))
     }
 
-    /// Returns the context for wording a step that hasn't been played, from the names and policy that it was recorded
-    /// with.
+    /// Returns the context for wording a step that hasn't been played. It uses the names and policy from when the step was
+    /// recorded.
     pub fn of_origin(step: &'a Step) -> Self {
         let context = Self::new(&step.origin.names, Style::Exact);
         Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
     }
 
-    /// Adds what `step` holds besides its command, such as its cart change or its message. If the user typed only a
-    /// message's sender or only its receiver, the other end is left out.
+    /// Adds the details of `step` other than its command, such as its cart change or its message. If the user named only
+    /// one end of a message, the other end is left out.
     pub fn of_step(mut self, step: &'a Step) -> Self {
         (self.change, self.expects_last_seen) = (step.cart_change(), step.origin.expects_last_seen);
         if let Basis::Network(before) = &step.origin.basis {
@@ -217,8 +217,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns the line that describes a put, and the form of a suffix that names the put's key, for use when keys are
-    /// shown. The suffix is `None` if the line needs none, because its own form names the key when keys are shown.
+    /// Returns the line that describes a put, and the pattern for a suffix that names the put's key. The suffix is used
+    /// only when keys are shown. It's `None` if the line itself would name the key.
     fn put(&self, value: &Value) -> (Line, Option<Form>) {
         let Some(CartChange { added, removed }) = self.change else {
             let (form, key) = match value {

@@ -39,9 +39,9 @@ const RESERVED: [&str; 24] = [
 /// Where a line will be used, which decides how its values are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Style {
-    /// In a row of Steps or a story's text. The line can be parsed again.
+    /// The style for a row of the Steps panel, or for a run written as text. The line can be parsed again.
     Exact,
-    /// In a sentence. A list names at most this many of its items.
+    /// The style for a sentence. The number is the most items that a list names.
     Prose(usize),
 }
 

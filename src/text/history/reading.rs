@@ -3,7 +3,7 @@
 use super::{lanes, quoted};
 use crate::check::consistency::notation::{self, Assumption, TypedHistory};
 
-/// Writes a whole history, so that it reads back the same.
+/// Formats a whole history as text. Parsing that text gives the same history.
 pub(crate) fn written(history: &TypedHistory) -> String {
     let lanes = lanes(history, &|_| true).join("\n");
     let stating = |keys: &[usize]| match keys {

@@ -61,7 +61,7 @@ pub fn redone(action: &str) -> String {
     format!("Redone: {action}.")
 }
 
-/// Announces a branch in which a past message is dropped as soon as it's sent.
+/// Announces a new branch of the run, in which an earlier message is dropped as soon as it's sent.
 pub fn never_came(message: &str, at: &str, parent: &str) -> String {
     format!(
         "In this branch, {message} is dropped at {at}. The old one is “{parent}”. Press Play to see what changes."

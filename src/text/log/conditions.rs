@@ -15,7 +15,7 @@ pub(crate) fn state_of(copy: Option<&Record>) -> String {
     state(copy.and_then(|copy| copy.values().next()))
 }
 
-/// Adds the condition to the line that starts a put.
+/// Appends ", only if it ..." to the log line that announces a conditional put.
 pub(crate) fn only_if(invoked: &str, condition: &Condition) -> String {
     format!("{}, only if it {}.", invoked.trim_end_matches('.'), state(condition.expected()))
 }
@@ -170,7 +170,7 @@ pub(crate) fn failed(ask: RequestSubject<'_>, found: Option<&Record>, note: Earl
     format!("Condition failed: {key} {}. {rest}", state_of(found))
 }
 
-/// What happened to a conditional put's earlier attempts, when the condition of its last attempt failed.
+/// What happened to the earlier attempts of a conditional put whose last attempt failed its condition.
 #[derive(Clone, Copy)]
 pub(crate) enum Earlier {
     None,

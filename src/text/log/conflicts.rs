@@ -16,12 +16,12 @@ pub(crate) enum ConflictCause<'a> {
     OldContext(RequestSubject<'a>),
     /// This request timed out, so its client's next write didn't replace the version that it wrote.
     Unconfirmed(RequestSubject<'a>),
-    /// This request's counter came after those of writes that its client hadn't seen. So any context that covered this
-    /// write would wrongly cover those unseen writes too.
+    /// This request's counter is higher than those of writes that its client hadn't seen. A context can't skip counters, so
+    /// it can't cover this write without wrongly covering those too.
     Skipped(RequestSubject<'a>),
     /// This request was still under way when its client sent the next.
     Unanswered(RequestSubject<'a>),
-    /// Several clients wrote without seeing each other's writes. Holds the noun for the kind of value.
+    /// Several clients wrote without seeing each other's writes. Holds the log's word for what they wrote, such as "value".
     Unseen(&'a str),
 }
 

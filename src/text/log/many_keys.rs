@@ -7,7 +7,7 @@ pub(crate) fn many(count: usize, noun: &str) -> String {
     format!("{} {noun}{}", number(count), if count == 1 { "" } else { "s" })
 }
 
-/// Describes the result of a fill command, which was to store `asked` carts. Only `new` of them didn't exist yet.
+/// Describes the result of a fill command (a bulk insert). It asked for `asked` carts, and `new` of them didn't exist yet.
 pub(crate) fn filled(asked: u16, new: usize) -> String {
     match usize::from(asked) - new {
         0 => format!("The cluster stored {}.", many(new, "new cart")),

@@ -46,7 +46,8 @@ pub(crate) fn job_wiped(node: &str, job: &str) -> String {
     format!("{node} crashed before it finished {job}.")
 }
 
-/// Returns "B's own write", as the cause of a message that a coordinator sends once it has stored a write itself.
+/// Returns a phrase such as "B's own write". The log gives it as the cause when a coordinator stores a write itself and
+/// then sends a message.
 pub(crate) fn turn_of(node: &str) -> String {
     format!("{node}'s own write")
 }

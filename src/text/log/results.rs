@@ -21,8 +21,8 @@ pub(crate) fn put_invoked(
     format!("{} asks {node} to put {} in {}{ttl}.", ask.client, quoted(value), ask.key)
 }
 
-/// Appends to `text` why a client that contacts the replicas directly sent its write to `node` first: one node must count
-/// the write in the vector clock.
+/// Appends a sentence to `text` for a client that contacts the replicas directly. It explains why the write went to `node`
+/// first: one node must count the write in the vector clock.
 pub(crate) fn with_counting_node(text: &str, node: &str) -> String {
     format!("{text} It went to {node} first, because a node must count it.")
 }
@@ -73,7 +73,8 @@ pub(crate) fn read_unconfirmed(reader: &str, value: &Value) -> String {
     format!("{reader} reads the put that timed out. {} was stored after all.", quoted(value))
 }
 
-/// Adds to a request's result which nodes a repair updated. Returns `None` if `errand` isn't a kind of repair.
+/// Appends a sentence to a request's `result`, naming the nodes that a repair updated. Returns `None` if `errand` isn't a
+/// kind of repair.
 pub(crate) fn with_repair<T: AsRef<str>>(
     result: &str,
     errand: Errand,
@@ -116,7 +117,8 @@ fn time_before(before: SimDuration) -> String {
     if before == SimDuration::ZERO { "just".to_owned() } else { length(before) }
 }
 
-/// Explains a stale read: the nodes in `answered` lacked the write `missed`, which was saved `before` earlier.
+/// Explains a stale read: the nodes in `answered` lacked the write `missed`. `before` is how long before the read that
+/// write was saved.
 pub(crate) fn lacked_write<T: AsRef<str>>(
     answered: &[T],
     missed: &str,
@@ -185,7 +187,7 @@ pub(crate) fn uncommitted(ask: RequestSubject<'_>, tally: Tally) -> String {
 
 /// Explains why a request timed out although enough nodes were within reach.
 pub(crate) const SEARCH_TOOK_TOO_LONG: &str = "Finding enough live nodes took too long: try again.";
-/// Explains why a read timed out without having asked a replica that was up.
+/// Explains why a read timed out even though a running replica was never asked.
 pub(crate) const ASKS_ONE_MORE: &str = "A read tries only one spare replica.";
 /// The words for a node that counted more than once toward a quorum. They explain a quorum with fewer nodes than answers.
 pub(crate) const COUNTS_TWICE: &str = "counted more than once";
@@ -199,7 +201,7 @@ pub(crate) fn last_copy_gone(write: &str, news: &str) -> String {
     format!("{write} is lost: no node has it. {news}")
 }
 
-/// Reports a get that returns a deleted value, which had disappeared and has come back.
+/// Reports that a get returned a deleted value that has come back.
 pub(crate) fn revived(client: &str, values: &[&Value]) -> String {
     let values = Vec::from_iter(values.iter().map(|value| quoted(value)));
     format!("Deleted, but back: {client} reads {}.", list(&values))

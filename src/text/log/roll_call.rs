@@ -8,7 +8,7 @@ use crate::dynamo::note::{Goal, RollCall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::names::Names;
 
-/// More nodes than this are counted instead of named.
+/// The most nodes that a sentence lists by name. If there are more, it gives their number.
 const NAMED_MAX: usize = 4;
 
 #[derive(Clone, Copy)]
@@ -41,7 +41,7 @@ pub(crate) fn thinks_down(
     Some(format!("{} {thinks} {} {is} down", names.node(by), named(names, &roll.absent)))
 }
 
-/// Names the nodes that a roll call lists as present, as in "only A and B" or "nobody".
+/// Names the nodes that `roll` lists as present, as in "only A and B" or "nobody".
 pub(crate) fn only_present(names: &Names, roll: &RollCall) -> String {
     let only = if roll.present.is_empty() { "" } else { "only " };
     format!("{only}{}", named(names, &roll.present))

@@ -22,7 +22,8 @@ pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
 pub(crate) const STILL_DIFFER: [&str; 2] = ["replicas still differ.", "Replicas still differ."];
 pub(crate) const ANTI_ENTROPY_OFF: &str = "Anti-entropy is off.";
 
-/// Appends "Then ... passed." to `result`, the result of a request that began before a wait.
+/// Appends a sentence to a request's `result`, saying how much time then `passed`. It's for a request that began before a
+/// wait.
 pub(crate) fn then_passed(result: &str, passed: SimDuration) -> String {
     format!("{result} Then {}", wait_ended(passed))
 }
@@ -63,7 +64,8 @@ fn drifted(drifts: &[(Rc<str>, i64)]) -> Option<String> {
     })
 }
 
-/// Says what expired, was removed or drifted during a wait, to follow [`later`]. Returns `None` if nothing did.
+/// Says what expired, was removed or drifted during a wait. The sentence follows the one from [`later`]. Returns `None` if
+/// there is nothing to report.
 pub(crate) fn lapsed(
     Lapses { tombstones, hints, values, reaped, drifts }: Lapses,
 ) -> Option<String> {

@@ -96,7 +96,7 @@ pub(crate) fn pair(one: &str, other: &str) -> String {
     format!("{one} with {other}")
 }
 
-/// A control in Setup.
+/// A control in the Setup panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Rule {
     System,

@@ -6,7 +6,7 @@ use crate::text::terms::LOG_ENTRY;
 
 /// Stands for the items or versions that don't fit.
 pub(crate) const REST: &str = "…";
-/// Separates siblings on a message.
+/// The separator between siblings in a message's label.
 pub(crate) const BETWEEN_SIBLINGS: &str = " | ";
 
 /// Lists the first `kept` items, and marks that there are more.
@@ -14,7 +14,7 @@ pub(crate) fn some_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, REST)
 }
 
-/// Lists the first `kept` items as one line of a cart that takes several lines.
+/// Formats the first `kept` items as one line of a multi-line cart.
 pub(crate) fn line<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, ",")
 }
@@ -26,7 +26,7 @@ pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
 }
 
-/// Returns true for a text such as "2 more", with which [`counted_items`] ends.
+/// Returns true if `text` is a count of omitted items, such as "2 more". [`counted_items`] ends its lists with one.
 pub(crate) fn is_count_of_rest(text: &str) -> bool {
     text.strip_suffix(" more").is_some_and(|count| count.parse::<usize>().is_ok())
 }
@@ -75,7 +75,8 @@ pub(crate) fn key_counts(count: KeyCount) -> [String; 2] {
     [key_count(count), format!("×{}", count.keys)]
 }
 
-/// Says how many of its `due` keys a wiped node has got back, in three wordings, longest first.
+/// Says how many keys a wiped node has recovered, out of the `due` keys that it should hold. Returns three wordings,
+/// longest first.
 pub(crate) fn keys_of_due(count: KeyCount, due: usize) -> [String; 3] {
     let (has, all) = (super::keys::number(count.keys), key_count(KeyCount { keys: due, ..count }));
     [format!("{has} of {all}"), super::keys::part(count.keys, due), format!("{}/{due}", count.keys)]

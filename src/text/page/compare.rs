@@ -36,7 +36,7 @@ pub(crate) mod labels {
         "A visit fails if its cart isn't saved. Times are medians in ms.";
 }
 
-/// Adds the reason why no read can be stale to a cell's description.
+/// Extends a table cell's `description` with the `reason` that no read can be stale.
 pub(crate) fn guaranteed(description: &str, reason: &str) -> String {
     format!("{description} No read can be stale. {reason}")
 }
@@ -144,8 +144,8 @@ pub(crate) fn rate(rate: Rate) -> String {
     }
 }
 
-/// Formats the rate of stale reloads, followed by the number of failed reloads, if any. A failed reload can't be stale, so
-/// it's counted separately.
+/// Formats the rate of stale reloads (a shopper's get after their own put), followed by the number of failed reloads, if
+/// any. A failed reload can't be stale, so it's counted separately.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn stale_rate(tally: &Tally) -> String {
     match tally.failed_reloads.count {
@@ -188,7 +188,7 @@ pub(crate) fn description(setting: Setting, tally: Option<&Tally>) -> String {
     )
 }
 
-/// Which R and W settings in the comparison had stale reads. If several variants apply, the one declared last is used.
+/// A summary of which compared R and W settings had stale reads. If several variants apply, the one declared last is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Staleness {
     NoReloads,
@@ -199,8 +199,8 @@ pub(crate) enum Staleness {
     FromLeader,
 }
 
-/// Returns the text that sums up the table of R and W settings. `failed` and `failed_reloads` are the rates of failed
-/// visits and of failed reloads, each for its worst setting.
+/// Returns the summary of the table of R and W settings. `failed` is the highest rate of unsaved puts in any setting.
+/// `failed_reloads` is the same for reloads (a shopper's get after their own put).
 pub(crate) fn finding(staleness: Staleness, failed: Rate, failed_reloads: Rate) -> String {
     let stale = match staleness {
         Staleness::NoReloads => return "No visit could reload its cart, with any setting.".into(),
@@ -226,7 +226,8 @@ pub(crate) fn default_visits(all: u32) -> String {
     format!("The run has no traffic, so each setting gets {} default visits.", number(all))
 }
 
-/// Says that each setting gets `all` visits. `own` of them come from the run, and the rest are added.
+/// Says that each setting is tested with `all` visits (one shopper's get, put and reload each). `own` of them come from the
+/// run, and the rest are added.
 pub(crate) fn visits(all: u32, own: u32) -> String {
     let source = match all - own {
         0 => "all from the run".to_owned(),

@@ -51,7 +51,7 @@ fn answer(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
     }
 }
 
-/// Compares two runs' numbers of stale, failed or lost visits. It reports only the one of those three that changed most.
+/// Compares how many shoppers' visits were stale, failed or lost in two runs. Reports only the count that changed most.
 fn visits([before, now]: &[Totals; 2]) -> String {
     let counts = [
         ("Stale", before.stale, now.stale),

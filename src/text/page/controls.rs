@@ -69,8 +69,8 @@ pub(crate) fn arithmetic(panel: &QuorumPanel) -> Option<&'static str> {
     }
 }
 
-/// Returns the accessible name of the button that unfolds the sheet of steps and controls on a phone. The name includes the
-/// number of `verdicts`, if any.
+/// Returns the accessible name of the button that opens a phone's panel of steps and controls. The name includes the number
+/// of `verdicts` (findings such as a stale read), if any.
 pub(crate) fn more(verdicts: usize) -> String {
     match verdicts {
         0 => "Steps and more controls".to_owned(),

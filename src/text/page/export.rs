@@ -107,8 +107,8 @@ pub(crate) fn key(name: &str) -> String {
     format!("key: {name}")
 }
 
-/// Inserts "The picture shows another key" and the name `shown` after the first sentence of `headline`. It's for a headline
-/// about a key that isn't the one in the picture.
+/// Adapts a headline about one key to a picture of another key, named `shown`. Inserts "The picture shows another key" and
+/// that name after the first sentence.
 pub(crate) fn other_key(headline: &str, shown: &str) -> String {
     let (first, rest) = super::workbench::split(headline);
     format!("{first} The picture shows another key, {shown}.{rest}")

@@ -89,7 +89,7 @@ pub(crate) fn cart(client: &str) -> String {
     format!("{client}'s cart")
 }
 
-/// Returns the label of the button that advances the story.
+/// Returns the label of the button that advances the introduction.
 pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
     Some(match beat {
         Beat::Invite => return None,

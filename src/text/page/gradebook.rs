@@ -44,13 +44,13 @@ pub(crate) fn other_maximum(theirs: &str, ours: usize) -> String {
     )
 }
 
-/// Warns that marks replace values in the gradebook. `cells` has each student with the cell's old value.
+/// Warns that the new marks overwrite values in the gradebook. `cells` lists them as (student, old value).
 pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
     let each = Vec::from_iter(cells.iter().map(|(student, old)| format!("{student} had {old}")));
     format!("This replaces another value in {}: {}.", counted(cells.len(), "cell"), each.join("; "))
 }
 
-/// Warns of hand-ins that match a student only by name. `students` has each student with the hand-in's path.
+/// Warns that some submissions match a student only by name. `students` lists them as (student, path of the submission).
 pub(crate) fn only_by_name(students: &[(String, &str)]) -> String {
     format!("These match by name, but not by id or address. {}", check(students))
 }

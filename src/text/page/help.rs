@@ -162,7 +162,7 @@ pub enum ShortcutAction {
     PutSecond,
     /// Selects the next message in flight.
     NextMessage,
-    /// Toggles hold-all.
+    /// Toggles the mode in which the network holds every message until the user delivers or drops it.
     BeNetwork,
     DeliverNext,
     Undo,

@@ -43,7 +43,7 @@ pub(crate) mod labels {
     pub(crate) const SHOW: &str = "Show it";
 }
 
-/// Returns the name of a guarantee on the History view's ladder, and what it means.
+/// Returns the name and the meaning of a consistency guarantee, as the History view lists them.
 pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
     match guarantee {
         Guarantee::Model(model) => {
@@ -61,7 +61,7 @@ pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
     }
 }
 
-/// Whether a history meets one guarantee on the ladder.
+/// Whether a history meets one of the consistency guarantees, which the page lists as a ladder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RungAnswer {
     Yes,
@@ -101,8 +101,8 @@ pub(crate) fn ordered(model: Consistency) -> String {
     }
 }
 
-/// Says that the numbered order explains a client's reads, and how to see the order for the next client that reads. `place`
-/// is the client's index among the `readers`, from 0.
+/// Says that the order numbered in the picture explains `client`'s reads. With several `readers`, also says how to see the
+/// next one's order. `place` is the client's index among them, from 0.
 pub(crate) fn ordered_for(
     client: &str,
     model: Consistency,
@@ -148,8 +148,8 @@ pub(crate) fn went_back((client, old): Said<'_>, (_, new): Said<'_>) -> String {
     format!("{client} saw {new}, and then went back to {old}.")
 }
 
-/// Explains that `read` missed `write`. `witness` is an earlier read that saw the write, if any. `last` is how the
-/// witness, or else the write, is ordered before `read`.
+/// Explains that `read` missed `write`. `witness` is an earlier read that saw the write, if any. `last` says why the
+/// witness comes before `read`, or without a witness, why the write does.
 pub(crate) fn missed(
     read: Said<'_>,
     write: Said<'_>,
@@ -193,8 +193,8 @@ pub(crate) fn with_cause(sentence: &str, (writer, old): Said<'_>, (_, new): Said
     }
 }
 
-/// Extends `sentence`, which reports a broken session guarantee, with the reason that PRAM still holds. That needs
-/// explaining, because PRAM normally implies the guarantee.
+/// Appends to `sentence` why PRAM consistency still holds. `sentence` reports a broken session guarantee, and PRAM normally
+/// implies that guarantee.
 pub(crate) fn by_versions(sentence: &str, (_, old): Said<'_>) -> String {
     format!(
         "{sentence} PRAM still holds, because it may pretend that the {} came later.",
@@ -271,18 +271,19 @@ pub(crate) fn with_nodes(label: &str, nodes: &str) -> String {
     if nodes.is_empty() { label.to_owned() } else { format!("{label} ({nodes})") }
 }
 
-/// Returns the wordings for a replica that still has `held` while another has a newer write, longest first.
+/// Returns labels, longest first, for a replica that lacks a newer write. `held` is the value that it still has.
 pub(crate) fn lagging(held: &str) -> Vec<String> {
     vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
 }
 
-/// Returns the wordings, longest first, for a replica that lacked a write but has since caught up. `held` is the value that
-/// it had meanwhile.
+/// Returns labels, longest first, for a replica that lacked a write but has since caught up. `held` is the value that it
+/// had meanwhile.
 pub(crate) fn lagged(held: &str) -> Vec<String> {
     vec![format!("lagged: had {held}"), "lagged".to_owned()]
 }
 
-/// Returns the wordings, longest first, for a leader's copy `held` whose write is still waiting for its quorum.
+/// Returns labels for a leader's copy whose write is still waiting for its quorum, longest first. `held` is the copy's
+/// value.
 pub(crate) fn unconfirmed(held: &str) -> Vec<String> {
     vec![
         format!("{held}, not confirmed yet"),

@@ -134,7 +134,7 @@ pub(crate) enum Tense {
     Done,
 }
 
-/// A change of members and what it moves.
+/// A membership change, and how many copies it moves.
 #[derive(Clone, Debug)]
 pub(crate) struct Move<'a> {
     pub values: ValueKind,
@@ -190,7 +190,7 @@ impl Move<'_> {
         format!("With hash % nodes, {} {} {}.", number(moved.count), percent(moved), self.would())
     }
 
-    /// Says how many copies this change of members would move on the ring, for comparison with hash mod N.
+    /// Says how many copies this membership change would move on the ring, for comparison with hash mod N.
     pub(crate) fn beside_ring(&self, moved: Moved) -> String {
         let (count, would) = (number(moved.count), self.would());
         format!("That's with hash % nodes; on the ring, {count} {} {would}.", percent(moved))
@@ -234,7 +234,7 @@ pub(crate) enum Reach {
     NoQuorum,
 }
 
-/// What the nodes that are down mean for the carts.
+/// The effect of an outage on the carts: which nodes are down, and how many carts are affected.
 #[derive(Clone, Debug)]
 pub(crate) struct Outage<'a> {
     pub values: ValueKind,
@@ -244,7 +244,7 @@ pub(crate) struct Outage<'a> {
     pub count: usize,
     pub of: usize,
     pub needed: u8,
-    /// Whether R or W counts by data center.
+    /// Whether R or W counts answers per data center, as `LOCAL_QUORUM` does.
     pub is_by_center: bool,
     /// Whether a partition may keep replicas that are up from forming a quorum.
     pub is_split: bool,
@@ -309,11 +309,12 @@ impl Outage<'_> {
     }
 }
 
-/// The carts whose copies aren't all on their replicas' disks.
+/// Counts of the carts that are missing from at least one of their replicas' disks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Missing {
     pub values: ValueKind,
-    /// How many carts lack one of the copies being counted, but still have another.
+    /// How many carts are missing a copy, but still have at least one. `copies` says which copies are checked: only the
+    /// first replica's, or all.
     pub short: usize,
     /// Carts without any copy.
     pub gone: usize,

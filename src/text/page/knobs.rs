@@ -9,7 +9,7 @@ use std::borrow::Cow;
 
 pub use crate::text::released::system_badge;
 
-/// Returns a knob's label and description.
+/// Returns a protocol setting's label and description.
 #[allow(clippy::too_many_lines, reason = "one table, one row per rule")]
 pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
     match knob {
@@ -253,7 +253,8 @@ pub(crate) fn with_mode(counts: String, mode: Option<QuorumMode>) -> String {
     }
 }
 
-/// Works like [`system_badge`], and adds the quorum mode.
+/// Returns a short summary of the setup: the preset's name, N, R, W and the number of changes. Unlike [`system_badge`], it
+/// also shows the quorum mode.
 pub(crate) fn badge(
     preset_name: &str,
     (n, r, w): (u8, Level, Level),
@@ -273,7 +274,8 @@ pub(crate) fn badge(
     }
 }
 
-/// Names the levels of R and W. If either counts by data center, both use Cassandra's names, such as QUORUM.
+/// Returns the display names of the R and W levels. If either level counts replicas per data center, both get Cassandra's
+/// names, such as QUORUM.
 pub(crate) fn levels(r: Level, w: Level) -> (String, String) {
     let name = |one: Level| match r.names_data_centers() || w.names_data_centers() {
         true => crate::text::log::level_name(one),

@@ -45,7 +45,7 @@ pub const COORDINATOR_AUTO: &str = "any node";
 pub const GET: &str = "Get";
 pub const PUT: &str = "Put";
 pub const ASK_TIP: &str = "Click, or drag onto a node to send the request there";
-/// Follows a request's name while the user drags the request onto a node.
+/// The words that follow a request's name while the user drags the request onto a node.
 pub const DRAG_ONTO: &str = "through a node";
 /// Heading for the list of clients in a node's menu.
 pub const ASKED_BY: &str = "Ask this node";
@@ -59,7 +59,7 @@ pub const FORGET_TIP: &str = "Forget the context: the next put replaces nothing"
 pub const MERGE_UNION: &str = "Merge them";
 pub const KEEP: &str = "Keep only this";
 pub const EMPTY_CART: &str = "empty cart";
-/// A deleted value.
+/// The label for a deleted value.
 pub const TOMBSTONE: &str = "deleted";
 pub(crate) const EXPIRED_TOMBSTONE: &str = "tombstone expired";
 
@@ -186,7 +186,7 @@ pub const SYSTEM: &str = "System";
 pub const SYSTEM_TIP: &str = "Change the system, the nodes and other rules";
 pub const PRESETS: &str = "System presets";
 pub const SYSTEMS_LINK: &str = "What each system models";
-/// Precedes a preset's description once the rules differ from it.
+/// The prefix for a preset's description, shown once the user's settings differ from the preset.
 pub(crate) const UNCHANGED: &str = "Without changes: ";
 pub const RESET_KNOBS: &str = "Reset to preset";
 pub const RESET_KNOBS_TIP: &str = "Resets every rule to this system's default";

@@ -8,7 +8,7 @@ use crate::sim::story::{Blocker, Deviation};
 use crate::sim::translator::Incompatibility;
 use crate::text::log;
 
-/// A lecture scene's title, the label of each cue, and the speaker's note.
+/// The texts of a lecture scene: its title, the label of each cue (the part that one press plays), and the speaker's note.
 pub(crate) type DemoWords = (&'static str, &'static [&'static str], &'static str);
 
 pub(crate) const QUORUM: DemoWords = (
@@ -108,7 +108,8 @@ pub(crate) const FIGURE_3: DemoWords = (
     "Both keep Sx:2 and add their own node's counter, so neither covers the other. Source: Dynamo, section 4.4.",
 );
 
-/// The headline at the end of each cue. `None` keeps the run's own headline, which already makes the point.
+/// The headline at the end of each cue (the part of a scene that one press plays). `None` keeps the run's own headline,
+/// which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
 
 pub(crate) const PARTITION_POINTS: Points = &[Some(
@@ -170,8 +171,8 @@ pub(crate) const NEXT_PART: &str = "Next part";
 pub(crate) const END: &str = "That's the end of the lecture.";
 pub(crate) const OWN_QUESTION: &str = "What will happen?";
 
-/// Returns a label that only numbers the scene, shown while its title could give the answer away. `number` is
-/// zero-based.
+/// Returns a neutral label for a scene, such as "Scene 2 of 5". It's shown while the real title could give the answer away.
+/// `number` is zero-based.
 pub(crate) fn untitled(number: usize, of: usize, is_in_lecture: bool) -> String {
     format!("{} {} of {of}", if is_in_lecture { "Part" } else { "Scene" }, number + 1)
 }
@@ -187,8 +188,8 @@ pub(crate) fn what_if(written: &Policy, new: &Policy) -> String {
     )
 }
 
-/// Says that a what-if changed the result of a request that comes before the scene's question. `contrast` says how the
-/// result changed.
+/// Says that the user's change to a lecture scene also altered an earlier request, one before the scene's question.
+/// `contrast` says how that request's result changed.
 pub(crate) fn already_changed(contrast: &str) -> String {
     format!("An earlier result changed. {contrast}")
 }
@@ -197,7 +198,8 @@ pub(crate) fn varied(untitled: &str) -> String {
     format!("{untitled}, with your change")
 }
 
-/// Returns the label for one cue of a scene made from a teacher's own run: "Play", followed by the cue's `actions`.
+/// Returns the label for one cue (the part that one press plays) in a teacher's own scene. The label is "Play", followed by
+/// the cue's `actions`.
 pub(crate) fn cue(actions: &[String]) -> String {
     match actions {
         [] => "Play".to_owned(),

@@ -13,7 +13,7 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 pub const WORKBENCH: &str = "Workbench";
-/// The workbench's old name. The page no longer uses it, but it was released.
+/// The workbench's old name. The page no longer uses it, but it's part of the released API.
 #[doc(hidden)]
 pub const SANDBOX: &str = "Sandbox";
 pub const LESSONS: &str = "Lessons";
@@ -114,7 +114,7 @@ pub const RECEIPT_TIP: &str =
 pub const NO_RECEIPT: &str =
     "Can't read this receipt: part of the link is missing. Copy the whole link again.";
 
-/// Lists the answers in a learner's receipt whose questions have changed since. Returns `None` if there are none.
+/// Lists a learner's recorded answers to questions that have since changed. Returns `None` if there are none.
 pub fn outdated<T: ToString>(answers: &[T]) -> Option<String> {
     let answers: Vec<String> = answers.iter().map(ToString::to_string).collect();
     let told = || {

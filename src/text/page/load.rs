@@ -41,7 +41,8 @@ pub(crate) fn own_title(preset: &str) -> String {
     format!("A ring ({})", super::preset(preset).0)
 }
 
-/// Says how many visits failed, or describes the `next` traffic if there's no score yet. The longest wording is first.
+/// Says how many shoppers' visits (a get, a put and a reload each) failed. If there's no `score` yet, describes the `next`
+/// traffic. Returns several wordings, longest first.
 pub(crate) fn score(
     cluster: Option<&str>,
     score: Option<Score>,
@@ -88,7 +89,8 @@ pub(crate) fn against_goal(goal: LatencyGoal, found: Option<SimDuration>) -> Vec
         .into()
 }
 
-/// Returns the data center that contains all of `nodes`, if one does, and whether they are its only working nodes.
+/// Returns the name of the data center that contains all of `nodes`, if there is one. The flag is true if they're its only
+/// working nodes.
 fn center_of<'a>(load: &'a Load, nodes: &[NodeId]) -> Option<(&'a str, bool)> {
     let of = |node: &NodeId| load.nodes[usize::from(node.0)].center.as_deref();
     let center = of(nodes.first()?).filter(|first| nodes.iter().all(|it| of(it) == Some(first)))?;
@@ -153,7 +155,7 @@ pub(crate) fn bottleneck(load: &Load, bottleneck: &Bottleneck) -> String {
 }
 
 /// Explains what causes the nodes' load, in wordings from longest to shortest. With `adds_result`, it may add whether
-/// visits fail or are all saved.
+/// shoppers' visits (a get, a put and a reload each) fail or are all saved.
 pub(crate) fn reason(load: &Load, adds_result: bool) -> Vec<String> {
     let (copies, members) = (usize::from(load.copies), load.members());
     let reason = match &load.bottleneck {

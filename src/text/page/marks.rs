@@ -85,8 +85,8 @@ pub(crate) const fn puzzle(is_solved: bool) -> &'static str {
     if is_solved { "Solved." } else { "Not solved." }
 }
 
-/// The notes in the last column of the marks. They're ASCII, so that only names can make the CSV need a byte order
-/// mark.
+/// The notes in the last column of the table of grades. They're ASCII, so the CSV needs a byte order mark only if a name
+/// isn't ASCII.
 pub(crate) mod notes {
     use super::counted;
     use crate::limits::{

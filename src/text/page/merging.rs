@@ -136,8 +136,8 @@ pub(crate) fn counts_again(update: &str, count: usize) -> String {
 
 pub(crate) const RETRY_IS_NEW: &str = "A counter can't tell a retry from a new increment.";
 
-/// Says how a merge of counters picks each column, in a long and a short wording. Without decrements, the newer column
-/// is simply the larger.
+/// Describes how a merge of CRDT counters picks each column, in a long and a short wording. Without decrements, the newer
+/// column is simply the larger.
 pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'static str; 2] {
     match (rule, has_decrements) {
         (_, false) => ["take the larger number in each column", "take the larger"],
@@ -153,8 +153,8 @@ pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'s
 pub(crate) const NEWER_SUBTOTAL: [&str; 2] =
     ["take the newer number in each column, by its node's clock", "take the newer"];
 
-/// Formats a counter's column three ways: with everything that a merge compares, the same more tightly, and as just its
-/// subtotal.
+/// Formats one column of a CRDT counter in three lengths: with everything that a merge compares, the same abbreviated, and
+/// just the subtotal.
 pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) -> [String; 3] {
     let subtotal = number(column.subtotal());
     let whole = match rule {

@@ -12,18 +12,19 @@ const fn names(finding: &Finding) -> [&'static str; 2] {
     }
 }
 
-/// Returns the names of a read's anomaly, such as "Back in time", longest first. They're for a request's bar or the middle
-/// of the ring.
+/// Returns the names of a read's anomaly, such as "Back in time", longest first. They're shown on a request's bar or in the
+/// middle of the ring.
 pub(crate) fn result(finding: &Finding) -> Texts {
     names(finding).map(str::to_owned).into()
 }
 
-/// Returns wordings, longest first, of an odd read's verdict for its client's card.
+/// Returns the text that a client's card shows for a read's anomaly, in several wordings, longest first.
 pub(crate) fn on_card(finding: &Finding) -> Texts {
     names(finding).map(str::to_ascii_lowercase).into()
 }
 
-/// Returns the headline of an odd read: the verdict and its reason, followed by the read's usual headline `text`.
+/// Returns the headline for a read that broke a consistency guarantee. It gives the verdict and its reason, and then the
+/// read's usual headline `text`.
 pub(crate) fn headline(finding: &Finding, client: &str, text: &str) -> String {
     let reason = match finding {
         Finding::BackwardRead { .. } => format!("{client} had already read a newer value"),

@@ -17,7 +17,7 @@ pub(crate) mod labels {
     pub(crate) const MERGED: &str = "Merged";
 }
 
-/// Says what a read returns. Versions with equal clocks are one entry of `returned`.
+/// Returns a sentence that lists a read's result. Versions with equal clocks share one entry of `returned`.
 pub(crate) fn read(returned: &[String]) -> String {
     match returned {
         [only] => format!("A read returns only {only}."),

@@ -48,7 +48,7 @@ fn capitalized(word: &str) -> String {
     word
 }
 
-/// Returns the one-line wordings of the hub's title, such as "Put needs W = 2". `amount` is what the request needs.
+/// Returns one-line wordings of the quorum counter's title, such as "Put needs W = 2". `amount` is what the request needs.
 pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str>) -> Texts {
     let what = capitalized(phase.map_or(log::verb(kind), Phase::name));
     match amount {
@@ -60,7 +60,7 @@ pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str
     }
 }
 
-/// Returns a one-line title for the hub that names the client, for when two requests overlap.
+/// Returns one-line titles for the quorum counter that name the client. They're used when two requests overlap.
 pub(crate) fn rival_title(
     client: &str,
     kind: RequestKind,
@@ -71,7 +71,7 @@ pub(crate) fn rival_title(
     vec![format!("{whose}: {amount}"), whose, client.to_owned()]
 }
 
-/// Returns the hub's title without jargon, such as "Needs 2 copies".
+/// Returns the quorum counter's title without jargon, such as "Needs 2 copies".
 pub(crate) fn plain_title(kind: RequestKind, needed: u8) -> Texts {
     let noun = match (kind, needed) {
         (RequestKind::Get, 1) => "answer",
@@ -113,7 +113,8 @@ pub(crate) fn result(result: QuorumResult, filled: u8, needed: u8) -> Texts {
     texts.iter().map(|text| (*text).to_owned()).collect()
 }
 
-/// Words a result for a beginner. It says "2 carts", because "2 siblings" could be mistaken for the two nodes above it.
+/// Describes a request's result for a beginner. It says "2 carts", because "2 siblings" could be mistaken for the two nodes
+/// drawn above the text.
 pub(crate) fn plain_result(outcome: QuorumResult, filled: u8, needed: u8) -> Texts {
     match outcome {
         QuorumResult::Found(count @ 2..) => vec![format!("{count} carts")],
@@ -121,7 +122,7 @@ pub(crate) fn plain_result(outcome: QuorumResult, filled: u8, needed: u8) -> Tex
     }
 }
 
-/// Describes the hub for screen readers.
+/// Describes the hub (the quorum counter in the ring's center) for screen readers.
 pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &str) -> String {
     let counted = if counted.is_empty() { "No node".to_owned() } else { log::list(counted) };
     match needed {
@@ -190,8 +191,8 @@ pub(crate) fn errand(errand: Errand) -> Texts {
     texts.map(str::to_owned).into()
 }
 
-/// Returns two wordings, the longer first, for a replica that got no hint because it was gone longer than `window`. The
-/// longer one says "down" if `is_down`, and otherwise "away", which covers a node that was paused or cut off, or is back.
+/// Labels a replica that got no hint because it was gone longer than `window`. Returns a long and a short wording. The long
+/// one says "down" if `is_down`. Otherwise it says "away", for a node that was paused, was cut off, or is back.
 pub(crate) fn no_hint(window: SimDuration, is_down: bool) -> [String; 2] {
     let state = if is_down { "down" } else { "away" };
     let window = match window.as_us() {
@@ -210,7 +211,7 @@ pub(crate) fn context(clock: &str) -> String {
     format!("context {clock}")
 }
 
-/// Returns the caption under the percentage of visits saved in `second`, in a long and a short wording.
+/// Returns a long and a short caption for a percentage: the share of shoppers whose put succeeded in `second`.
 pub(crate) fn saved_at(second: u64) -> [String; 2] {
     [format!("of visits saved at {second} s"), format!("saved at {second} s")]
 }
@@ -236,8 +237,8 @@ pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
     vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }
 
-/// Appends the number of pending requests, as in "· 3 requests", to each wording of `result`, unless `others` is 0. For
-/// narrow cards, the list then ends with the last wording again, without the number.
+/// Appends the number of pending requests, as in "· 3 requests", to each wording in `result`. Then repeats the last wording
+/// without the number, as a fallback for narrow cards. Changes nothing if `others` is 0.
 pub(crate) fn with_other_requests(result: Vec<String>, others: usize) -> Vec<String> {
     if others == 0 {
         return result;

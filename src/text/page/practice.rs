@@ -142,7 +142,8 @@ pub(crate) mod clocks {
     pub(crate) const SAY: &str =
         "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
     pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
-    /// Each relation between two clocks, with the feedback for a learner who picks it wrongly.
+    /// The feedback for wrong answers about two vector clocks. Each pair is the relation that the learner picked, and why
+    /// it's wrong.
     pub(crate) const BECAUSE: [(&str, &str); 3] = [
         ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
         ("after", "Bob's clock is ahead on some counter, so Alice's can't be after his."),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 pub(crate) const MERGE: &str = "Merge";
 pub(crate) const KEEP_MINE: &str = "Keep only mine";
 
-/// What a put loses of one sibling.
+/// The part of one sibling that a put would discard: some items, or a delete.
 pub(crate) enum Dropped {
     Items { author: Rc<str>, items: Vec<Rc<str>> },
     Delete { author: Rc<str> },

@@ -57,8 +57,8 @@ pub(crate) enum Progress {
 /// otherwise.
 #[derive(Clone, Copy)]
 pub(crate) enum Finding<'a> {
-    /// The read has no result yet, and no node has sent the write to the reader. `is_final` is true if the read has met its
-    /// quorum and the write no longer waits for answers.
+    /// The read has no result yet, and no node has answered it with the write. `is_final` is true once the read has met its
+    /// quorum and the write has stopped waiting for answers.
     Open {
         is_final: bool,
     },
@@ -71,8 +71,8 @@ pub(crate) enum Finding<'a> {
     /// The read returned the write. The listed nodes answered with it, although they hadn't counted toward the write's
     /// quorum.
     SeenAnyway(&'a str, &'a [&'a str]),
-    /// The read returned the write. As in `SeenAnyway`, the listed nodes answered with it without having counted toward its
-    /// quorum, but here all of them got it from an earlier read's repair.
+    /// The read returned the write, thanks to an earlier read's repair. The listed nodes all got the write from that
+    /// repair, and hadn't counted toward the write's quorum.
     SeenByRepair(&'a str, &'a [&'a str]),
     /// The read began before the write did. Holds what the read returned.
     BeganFirst(&'a str),

@@ -46,8 +46,8 @@ pub(crate) fn needs(counting: Counting) -> String {
     }
 }
 
-/// Says whether every read at this level must overlap the group of replicas that stored a write. `missing` is a data center
-/// whose reads can miss that group.
+/// Says whether every read at `level` must reach one of the replicas that stored a write. `missing` names a data center
+/// whose reads can miss them all.
 pub(crate) fn next_read(level: Level, missing: Option<&str>) -> String {
     let level = level_name(level);
     match missing {

@@ -64,7 +64,7 @@ pub(crate) fn and_more(count: usize) -> String {
     format!("and {count} more")
 }
 
-/// A range whose first replica changes from one node to another.
+/// A range of the ring that is handed over: its first replica changes from one node to another.
 pub(crate) struct Handed<'a> {
     pub range: Range<i64>,
     pub from: &'a str,
@@ -83,7 +83,7 @@ const HEADLINE_MAX: usize = 3;
 /// The most ranges that a line of the log lists.
 const LOG_MAX: usize = 32;
 
-/// Says who hands over which range. `all` must not be empty.
+/// Describes which nodes hand which ring ranges to which others. `all` must not be empty.
 pub(crate) fn handovers(all: &[Handed<'_>], boundary: Boundary, length: Length) -> String {
     let (most, write): (usize, fn(i64) -> String) = match length {
         Length::Full => (LOG_MAX, number),

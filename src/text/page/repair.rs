@@ -105,8 +105,8 @@ pub(crate) fn as_compared() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
-/// Returns the heading above a cart's items, longest first. `earlier` has the items that the trees' hashes were
-/// computed from, if the cart has changed since.
+/// Returns wordings of the heading above a cart's items, longest first. If the cart has changed since the Merkle trees were
+/// hashed, `earlier` has its items from that time.
 pub(crate) fn cart_heading(key: &str, earlier: Option<&str>) -> Vec<String> {
     let dated = earlier.map(|items| [format!("{key} was {items}. Now:"), format!("{key}, now:")]);
     dated.into_iter().flatten().chain([key.to_owned()]).collect()
@@ -253,8 +253,8 @@ pub(crate) fn is_busy(node: &str, peer: &str) -> String {
     format!("{node} is still comparing with {peer}. Wait for that to end, or skip ahead.")
 }
 
-/// Returns wordings, longest first, of a title such as "Before the repair: 5 hashes compared, 2 carts to send". The view
-/// uses it when there is no separate line for the text of [`as_compared`].
+/// Returns a title such as "Before the repair: 5 hashes compared, 2 carts to send" in several wordings, longest first. The
+/// view uses it when there is no separate line for the text of [`as_compared`].
 pub(crate) fn counts_as_compared(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
     let [hashes, carts] = [hashes(compared), kind.keys(sent)];
     vec![

@@ -126,7 +126,8 @@ pub fn wait(wait: &Wait) -> String {
     text
 }
 
-/// Returns the status line's text about waiting: who is waiting, what the first of them will do next, and at what time.
+/// Returns the status line's text for clients and nodes that are waiting. It names them, and says what the first will do
+/// next and when.
 pub fn waits(waits: &[Wait]) -> String {
     let Some(first) = waits.first() else { return in_flight(0).into_owned() };
     let mut text = match waits.len() - 1 {

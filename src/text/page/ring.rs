@@ -34,13 +34,12 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
-/// Returns the label for a token that is skipped because its node is already a replica: first a long wording, then a short
-/// one. The other label functions in this file also put the longest wording first.
+/// Returns a long and a short label for a token that is skipped because its node is already a replica.
 pub(crate) fn skipped(node: &str) -> [String; 2] {
     [format!("{node} again: skipped"), "skipped".to_owned()]
 }
 
-/// Returns the words beside a token whose node counts a second time, as a stand-in.
+/// Returns a long and a short label for a token whose node counts a second time, as a stand-in.
 pub(crate) fn counts_again(node: &str) -> [String; 2] {
     [format!("{node} counts again"), "counts again".to_owned()]
 }
@@ -70,7 +69,7 @@ pub(crate) enum LogState {
     Leads,
     UpToDate,
     Behind(u64),
-    /// It has this many writes that the leader lacks.
+    /// The node's log has this many writes that the leader lacks.
     Diverged(u32),
 }
 
@@ -108,14 +107,14 @@ pub(crate) enum Errand {
     ReadRepair,
     AntiEntropy,
     Purge,
-    /// The copy shown is the one that the node answered the get with.
+    /// The node answered the get with the copy that is shown.
     Answer,
     Join,
-    /// The node received its copy because of a change of members.
+    /// The node received its copy because of a membership change.
     Transfer,
-    /// The node kept its copy through a change of members.
+    /// The node kept its copy through a membership change.
     Stay,
-    /// The node gave up its copy because of a change of members.
+    /// The node gave up its copy because of a membership change.
     Release,
     /// The user delayed a message to the node.
     LateArrival,

@@ -47,14 +47,15 @@ pub(crate) fn line(line: &ScaleLine) -> String {
     format!("{}{}", super::preset(line.preset).0, if line.is_hot { ", hot cart" } else { "" })
 }
 
-/// Returns three wordings, longest first, of the label at the end of a line in the scaling plot.
+/// Returns the label at the end of a line in the scaling plot. It comes in three wordings, longest first.
 pub(crate) fn end(of: &ScaleLine, visits: u16) -> [String; 3] {
     let (name, rate) = (super::preset(of.preset).0, rate(visits));
     let short = if of.is_hot { "hot cart" } else { name };
     [format!("{} {rate}", line(of)), format!("{short} {rate}"), rate]
 }
 
-/// Formats a rate of visits. The shop's maximum rate gets a plus, because the cluster may handle more.
+/// Formats a traffic rate, in shopper visits a second. The highest possible rate gets a "+", because the cluster may handle
+/// more.
 pub(crate) fn rate(visits: u16) -> String {
     format!("{}{}", number(visits.into()), if visits == VISITS_PER_SECOND_MAX { "+" } else { "" })
 }
@@ -67,8 +68,8 @@ pub(crate) fn run_point(
     format!("Run {}: {nodes} nodes, {} visits a second", line(of), rate(visits))
 }
 
-/// Returns wordings, longest first, of how much each system gains from more nodes: the visits that it saves with the most
-/// nodes, as a multiple of those with the fewest. Empty until those numbers are known.
+/// Says how much throughput each database gains from more nodes, in several wordings, longest first. The gain compares the
+/// saved visits a second on the largest and the smallest cluster. Empty until both are measured.
 pub(crate) fn finding(plot: &ScalePlot) -> Vec<String> {
     let gain = |line: &ScaleLine| {
         let (first, last) = (line.points.first()?, line.points.last()?);

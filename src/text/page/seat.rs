@@ -24,8 +24,8 @@ pub(crate) fn cancels(client: &str) -> String {
     format!("{client} frees it")
 }
 
-/// Words the result of a request about a seat. `holder` is who has the seat according to the reply, or `None` if it's
-/// free.
+/// Describes the result of a request in the seat-booking example. `holder` is who has the seat according to the reply, or
+/// `None` if it's free.
 pub(crate) fn result(outcome: Outcome, is_read: bool, holder: Option<&str>) -> String {
     let state = holder.map_or_else(|| "it's free".to_owned(), |holder| format!("{holder} has it"));
     match outcome {

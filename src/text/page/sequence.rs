@@ -32,8 +32,8 @@ pub(crate) const EXPIRED: &str = "expired";
 pub(crate) const TOMBSTONE_EXPIRED: &str = "tombstone expired";
 pub(crate) const OLDER: &str = "older";
 pub(crate) const ON_THE_WAY: &str = "on the way";
-/// The most letters in a key name that counts as short. In a label such as "x = 1", a longer name would crowd out the
-/// value.
+/// The maximum length of a key name that counts as short, in letters. In a label such as "x = 1", a longer name would crowd
+/// out the value.
 const KEY_LETTERS_MAX: usize = 3;
 
 /// An event that the Sequence view notes beside the lane of a node or client.
@@ -99,7 +99,8 @@ impl Incident {
         matches!(self, Self::NoReplyFrom(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
     }
 
-    /// Returns the peer that the incident is about, for the kinds whose note can list several peers.
+    /// Returns the peer that the incident is about. Returns `None` unless this kind of incident can list several peers in
+    /// one note.
     const fn peer(self) -> Option<NodeId> {
         match self {
             Self::NoReplyFrom(node) | Self::CannotReach(node) => Some(node),
@@ -156,7 +157,8 @@ fn intervention(what: Intervention, names: &Names) -> String {
     }
 }
 
-/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "no reply: B, D".
+/// Writes the incidents on one lane of the sequence diagram as a note. Incidents of the same kind share their verb, as in
+/// "no reply: B, D".
 pub(crate) fn incidents(all: &[Incident], names: &Names) -> String {
     let is_alike = |one: &Incident, other: &Incident| {
         one.peer().is_some() && std::mem::discriminant(one) == std::mem::discriminant(other)

@@ -145,7 +145,7 @@ pub(crate) fn summary(
     ]
 }
 
-/// Returns the value that a knob gets when its switch in Setup is turned off.
+/// Returns the value that means "off" for a protocol setting. The switches in the Setup panel use it.
 pub(crate) const fn off(knob: Knob) -> KnobValue {
     match knob {
         Knob::ReadRepair => KnobValue::Word("none"),

@@ -41,8 +41,8 @@ fn carts(count: usize) -> String {
     format!("{} {}", number(count), super::keys::carts(count))
 }
 
-/// Labels a node's share of the messages, in three wordings, longest first. This share differs from the figure in the Load
-/// view, which counts jobs: coordinating isn't a job.
+/// Labels a node's share of the messages, in three wordings, longest first. The Load view shows a different figure, because
+/// it counts queued jobs, and coordinating a request isn't a job.
 pub(crate) fn load(percent: u32) -> [String; 3] {
     [format!("{percent}% of messages"), format!("{percent}% share"), format!("{percent}%")]
 }
@@ -86,7 +86,7 @@ pub(crate) fn describe(all: usize, failing: usize) -> String {
     )
 }
 
-/// The state of the cluster that the shop's headline names, such as nodes that are down.
+/// The cluster's state as described in the shop's headline, such as which nodes are down.
 pub(crate) enum State<'a> {
     Down(Vec<&'a str>),
     Paused(Vec<&'a str>),
@@ -106,17 +106,17 @@ pub(crate) enum State<'a> {
     AllUp,
 }
 
-/// What happens to the shop's visits, as the shop's headline reports it.
+/// What happens to the shoppers' requests, as reported in the shop's headline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// Too few visits have ended since the last change to tell its effect.
+    /// Too few shoppers have finished since the last change to tell its effect.
     Unknown,
     Waiting,
     Fail {
         count: u32,
         of: u32,
     },
-    /// `count` visits lost their saved item in the period `seconds`.
+    /// `count` shoppers lost their saved item in the period `seconds`.
     Lost {
         count: u32,
         seconds: (u64, u64),
@@ -130,7 +130,7 @@ pub(crate) enum Effect {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reason<'a> {
-    /// `carts` of the `of` carts have too few replicas up for a quorum.
+    /// Some carts have too few replicas up for a quorum. `carts` is their number, and `of` is the total.
     NoQuorum {
         carts: usize,
         of: usize,
@@ -139,7 +139,8 @@ pub(crate) enum Reason<'a> {
     TooFewNodes {
         needed: u8,
     },
-    /// With data centers: `carts` of the `of` carts have too few replicas up in the data centers that `level` counts.
+    /// Some carts have too few replicas up in the data centers that `level` counts. `carts` is their number, and `of` is
+    /// the total.
     ShortFor {
         carts: usize,
         of: usize,
@@ -161,12 +162,12 @@ pub(crate) enum Reason<'a> {
     NoOverlap,
     Followers,
     SloppyMiss,
-    /// A put overwrites items that its shopper never saw. That needs no fault.
+    /// A put overwrites items that its shopper never saw. That can happen without any fault.
     Overwrites,
-    /// One put overwrote a cart that it never saw. Both puts went through the same node, and without dots, the higher
-    /// counter wins.
+    /// A put overwrote a cart that its shopper never saw. Both versions were written through the same node, and without
+    /// dots, the higher counter wins.
     HigherCounters,
-    /// The totals don't show the reason, so the user has to look at a single visit.
+    /// The totals don't show the reason, so the user has to look at one shopper's requests.
     AskVisit,
     Invitation,
 }
@@ -196,8 +197,8 @@ impl State<'_> {
     }
 }
 
-/// Returns the shop's headline: the cluster's state, its effect on the visits, and the reason. Pass `state` only if it
-/// caused the effect, because readers will take it for the cause.
+/// Returns the headline of the shop's traffic: the cluster's state, its effect on the shoppers, and the reason. Pass
+/// `state` only if it caused the effect, because readers will assume that it did.
 pub(crate) fn headline(
     state: Option<&State<'_>>,
     effect: Effect,
@@ -368,7 +369,8 @@ pub(crate) fn scale(top: SimDuration) -> String {
     format!("latency from 0 to {}", latency(top))
 }
 
-/// Says how many visits the figures cover, and in which seconds. Visits that still wait are counted separately.
+/// Says how many visits the shop's figures cover, and in which seconds. A visit is one shopper's read, put and reload.
+/// Unfinished visits are counted separately.
 pub(crate) fn counted(totals: &Totals, seconds: &Range<u64>) -> String {
     let ended = totals.saved + totals.not_saved;
     let waiting = match totals.visits - ended {
@@ -378,7 +380,7 @@ pub(crate) fn counted(totals: &Totals, seconds: &Range<u64>) -> String {
     format!("{} {}{waiting}, {}–{} s", amount(ended), visits(ended), seconds.start, seconds.end)
 }
 
-/// Describes one second of traffic: how many visits were saved, not saved, stale or lost, and the puts' latency.
+/// Describes one second of traffic: how many cart updates were saved, not saved, stale or lost, and the puts' latency.
 pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) -> String {
     let Totals { saved, not_saved, stale, lost, .. } = totals;
     let puts = puts.map(|it| {
@@ -394,8 +396,8 @@ pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) ->
     )
 }
 
-/// Formats `count` visits of one fate as a percentage of the ended visits, or of the reloads for stale ones. Losses are
-/// rare, so they get a plain count.
+/// Formats the number of shoppers who had the outcome `fate`. It's a percentage of the finished shoppers, or of the reloads
+/// if the outcome is a stale read. Lost writes are rare, so they get a plain count.
 pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
     let ended = totals.saved + totals.not_saved;
     match fate {

@@ -150,7 +150,7 @@ pub fn ordinal(number: u8) -> String {
     }
 }
 
-/// Returns the label that a single leader shows instead of an ordinal.
+/// Returns the label for a single leader. It replaces the node's position in the preference list.
 pub const fn leader(is_up: bool) -> &'static str {
     if is_up { super::LEADER } else { "was leader" }
 }
@@ -180,8 +180,8 @@ pub enum ClientResult {
     Ended(RequestKind, RequestOutcome),
 }
 
-/// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
-/// otherwise its cart or key.
+/// Describes a client's result. `what` depends on the result: the node that the client is waiting for, the nodes that
+/// served a stale read, or else the client's cart or key.
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| match what {
         "" => texts([short]),
@@ -208,8 +208,8 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     }
 }
 
-/// Prefixes each wording of `result` with `key`, for a result that isn't about the key on the stage. For narrow cards, it
-/// also appends the last wording without the prefix.
+/// Prefixes each wording of `result` with `key`. Used when the result isn't about the key in the picture. The last wording
+/// is also appended without the prefix, for narrow cards.
 pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
     let named = result.iter().map(|text| format!("{key} · {text}"));
     named.chain(result.last().cloned()).collect()
@@ -227,7 +227,8 @@ pub(crate) fn upcoming(operation: &ClientOp, via: Option<&str>) -> Texts {
     via.map(|node| format!("{verb} via {node}")).into_iter().chain([verb.to_owned()]).collect()
 }
 
-/// Returns the wordings of the result and of the reason, for a read that got `older` after an earlier read got `newer`.
+/// Describes a read that got `older` after an earlier read got `newer`. Returns the wordings of the result, and the
+/// wordings of the reason.
 pub(crate) fn went_back(newer: &str, older: &str) -> (Texts, Texts) {
     let result = texts([&format!("back in time: {older}"), "back in time", "older"]);
     (result, texts([&format!("had read {newer}"), "had read a newer one"]))

@@ -12,14 +12,15 @@ pub(crate) const HELP_TITLE: &str = "What can I type?";
 pub(crate) const HINT: &str =
     "Type one step on each line, such as “Alice puts 1 via A”, “Kill B” or “Bob gets”.";
 pub(crate) const MORE_HELP: &str = "The first key is stored on the first N nodes. Begin a comment with #. Put quotes around a value with a space.";
-/// The name that Undo and the new branch give to an edit made by typing the story.
+/// What Undo and the new branch call an edit that the user made by typing the steps as text.
 pub(crate) const TYPING: &str = "the typed story";
 pub(crate) const NEW_SETUP: &str = "A new setup";
 pub(crate) const ENTER_ADDS: &str = "Enter adds:";
 pub(crate) const ADDED: &str = "Added:";
 pub(crate) const ADD: &str = "Add";
 
-/// The help for typing a story: each topic, with valid example lines. `docs/using/stories.md` has the same table.
+/// The help for typing a run's steps as text. Each entry has a topic and valid example lines. `docs/using/stories.md` has
+/// the same table.
 pub(crate) const HELP: [(&str, &[&str]); 9] = [
     (
         "Setup, before the first step",
@@ -96,7 +97,7 @@ pub(crate) fn on_line(line: usize, message: &str) -> String {
 }
 
 /// Turns the parser's `message` into two texts. The first says what is wrong with the line. The second gives any advice,
-/// and says which of the story's lines the picture shows.
+/// and says how many of the typed lines the picture shows.
 pub(crate) fn error(line: usize, message: &str) -> [String; 2] {
     let (what, advice) = message
         .rsplit_once("; ")
@@ -129,7 +130,8 @@ pub(crate) fn result(line: usize, result: &str) -> String {
     format!("Line {line}: {result}")
 }
 
-/// Names newly typed steps by the first one, for Undo and for the new branch. `rows` separates the steps with "; ".
+/// Returns the name that Undo and the new branch use for newly typed steps. The name comes from the first step. `rows`
+/// separates the steps with "; ".
 pub(crate) fn addition(rows: &str) -> String {
     match rows.split_once("; ") {
         Some((first, _)) => format!("“{first}” and what follows"),

@@ -37,7 +37,7 @@ pub(crate) fn no_repair(preset_name: &str) -> String {
     )
 }
 
-/// Changes a headline's ending from saying that anti-entropy is off to "We switched anti-entropy off."
+/// Rewrites a headline that ends by saying that anti-entropy is off. The new ending is "We switched anti-entropy off."
 pub(crate) fn by_us(headline: &str) -> String {
     let rest = headline.trim_end_matches(crate::text::log::ANTI_ENTROPY_OFF);
     format!("{rest}We switched anti-entropy off.")

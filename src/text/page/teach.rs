@@ -87,7 +87,7 @@ pub(crate) fn no_part(parts: usize) -> String {
     )
 }
 
-/// Titles a teacher's run after its actions, so that it can be told from their other runs.
+/// Builds a title from the actions in a teacher's run, to tell it apart from their other runs.
 pub(crate) fn own_run(actions: &[String]) -> String {
     match actions {
         [] => OWN_RUN.to_owned(),

@@ -80,7 +80,8 @@ pub fn landmark(kind: LandmarkKind) -> &'static str {
     }
 }
 
-/// Returns a landmark's tooltip. Grouped landmarks start with the most severe, and long lists are truncated.
+/// Returns the tooltip of a notable event on the timeline. For a group of events, it starts with the most severe and
+/// truncates a long list.
 pub fn landmark_tip(mark: &Landmark) -> String {
     let (kind, texts) = (landmark(mark.kind), mark.texts.join(" "));
     if mark.count < 2 {

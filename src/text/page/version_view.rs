@@ -18,7 +18,7 @@ pub(crate) const AT_START: &str = "at start";
 /// The most characters that the names of two compared versions may take together.
 pub(crate) const NAMES_MAX: usize = 36;
 
-/// A version's state at the cursor.
+/// What has happened to a version as of the cursor, such as being replaced or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fate {
     Current,
@@ -27,15 +27,15 @@ pub(crate) enum Fate {
     Sibling,
     /// Two leaders have diverged, and this version is current on one of them.
     Diverged,
-    /// Some of its cells are in the current row.
+    /// Some of the version's cells are in the current row.
     PartlyKept,
     Replaced,
     Lost,
-    /// Not replaced, but only nodes that are down have it.
+    /// No version has replaced this one, but every node that has it is down.
     Stranded,
     /// Current on the running nodes, but a node that is down has a version that replaces it.
     Outdated,
-    /// Neither current nor replaced, or withheld while a question is open.
+    /// The version is neither current nor replaced, or its state is hidden until the learner answers a question.
     Unknown,
 }
 
@@ -58,14 +58,17 @@ pub(crate) const fn fate(fate: Fate) -> &'static str {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum VersionRelation {
     Before,
-    /// The counters don't show that the first version came before the second, but the dots do.
+    /// The first version came before the second, but only their dots show it, not their counters. A dot is the clock entry
+    /// of the write that created a version.
     BeforeByDots,
-    /// Clocks without dots put the first version before the second, although the second's writer hadn't seen it.
+    /// The first version's plain vector clock comes before the second's, although the second's writer hadn't seen it.
     BeforeUnseen,
     Concurrent,
-    /// The counters suggest that one version came before the other, but the dots show that the two are concurrent.
+    /// The counters suggest that one version came before the other. But their dots (each write's own clock entry) show that
+    /// the two are concurrent.
     ConcurrentByDots,
-    /// Two versions that one client wrote are concurrent according to their dots, although their counters suggest an order.
+    /// One client wrote both versions, and their counters suggest an order. But their dots (each write's own clock entry)
+    /// show that they're concurrent.
     ConcurrentWithOwn,
     /// The two are siblings that share one clock, instead of having one each.
     SharedClock,
@@ -248,8 +251,8 @@ pub(crate) fn after_others(writer: &str) -> Vec<String> {
     ]
 }
 
-/// Returns the wordings of a write's caption: "Alice, via B" and "Alice". `actor` owns the counter that the write
-/// raised, and is left out if it's the writer.
+/// Returns a long and a short caption for a write, such as "Alice, via B" and "Alice". `actor` owns the clock counter that
+/// the write raised. The caption omits `actor` if it's the writer.
 pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
     let via = (writer != actor).then(|| format!("{writer}, via {actor}"));
     via.into_iter().chain([writer.to_owned()]).collect()
@@ -300,7 +303,7 @@ pub(crate) fn pin(
     [format!("{names} {long}{which}"), format!("{names} {short}{which}"), names, least]
 }
 
-/// Tells screen readers which versions a client's context covers. The view shows that as a pin.
+/// Tells screen readers which versions a client's context covers. Sighted users see a pin instead.
 pub(crate) fn context_covers(client: &str, values: &[String]) -> String {
     let values: Vec<String> = values.iter().map(|it| by_value(it)).collect();
     format!("{client}'s context covers {}", log::list(&values))
@@ -373,7 +376,7 @@ pub(crate) fn offset(name: &str, us: i64, cause: OffsetCause) -> String {
     format!("{name}'s {what} {}", clock_offset(us))
 }
 
-/// Returns the fewest decimal places with which all the different `times_us` still look different when written in seconds.
+/// Returns the fewest decimal places that keep different `times_us` distinct when they're written in seconds.
 pub(crate) fn decimals(times_us: &[i64]) -> u32 {
     let keeps_apart = |decimals: &u32| {
         let differs =

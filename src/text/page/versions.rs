@@ -116,21 +116,21 @@ pub fn clock(entries: &[ClockEntry]) -> String {
     entries.join(" ")
 }
 
-/// Formats a dot as a set's tag, such as "A2".
+/// Formats a dot (an actor and its counter) the way that a CRDT set shows its tags, such as "A2".
 pub fn clock_event(actor: &str, counter: u64) -> String {
     // A name that ends in a digit would run into the number.
     let between = if actor.ends_with(|last: char| last.is_ascii_digit()) { ":" } else { "" };
     format!("{actor}{between}{counter}")
 }
 
-/// Formats a writer's context as "saw …". The text goes under a version's clock if that clock's counters cover writes that
-/// the writer hadn't seen.
+/// Formats a writer's context as "saw …". It's shown under a version's clock when the clock alone would overstate what the
+/// writer had seen.
 pub(crate) fn saw(context: &[ClockEntry]) -> String {
     if context.is_empty() { "saw nothing".to_owned() } else { format!("saw {}", clock(context)) }
 }
 
-/// Formats a clock as the Dynamo paper does. Adds the writer's context if the writer hadn't seen every write that the
-/// counters suggest.
+/// Formats a clock as the Dynamo paper does. Adds the writer's context if the counters alone would overstate what the
+/// writer had seen.
 pub fn version_clock(shown: &VersionClock) -> String {
     let counters = clock(&shown.counters());
     match shown.event {

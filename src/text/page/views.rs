@@ -6,7 +6,7 @@ pub(crate) const SWITCH: &str = "View";
 pub(crate) const OTHERS: &str = "More";
 pub(crate) const OTHERS_TIP: &str = "More views";
 
-/// What the first of the stage's views draws: the ring, a leader with its followers, or racks and data centers.
+/// What the first view of the cluster shows: the ring, a leader with its followers, or racks and data centers.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Picture {
     Ring,

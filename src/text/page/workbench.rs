@@ -36,8 +36,8 @@ pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (Some(FlightRole::Gossip), "Hide gossip"),
 ];
 
-/// The label used instead of the entry for hints in [`HIDDEN`] when the cluster has leaders. A leader sends log entries
-/// instead of hints.
+/// The label for hiding hints when the cluster has leaders, because a leader sends log entries instead of hints. It
+/// replaces the hints' label in [`HIDDEN`].
 #[cfg(target_arch = "wasm32")]
 pub(crate) const HIDE_LOG: &str = "Hide log entries";
 
@@ -124,10 +124,11 @@ pub fn newest_finding(title: &str, others: usize) -> String {
     if others == 0 { title.to_owned() } else { format!("{title} +{others}") }
 }
 
-/// The remark in Steps on the put that survived a lost update. "Lost update" alone would say that this put was lost.
+/// The Steps list's remark on a put that caused a lost update. "Lost update" alone would suggest that this put was the lost
+/// one.
 pub(crate) const CAUSED_LOSS: &str = "Caused a lost update";
 
-/// Returns a verdict's title and sentence.
+/// Returns a title and a sentence for a problem with request `op`, such as a stale read.
 pub fn finding(
     op: OpId,
     finding: &Finding,

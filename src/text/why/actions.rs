@@ -108,7 +108,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Words an answer. Unlike `answer`, it names two or three siblings by their values.
+    /// Puts an answer into words. Unlike the method `answer`, it lists the siblings' values if there are two or three.
     pub(super) fn spelled_out(self, question: Question, answer: &Answer) -> String {
         match answer {
             Answer::Values(all) if (2..=3).contains(&all.len()) => {
@@ -198,7 +198,8 @@ impl Wording<'_> {
         log::list(&all[..shown].iter().map(name).chain(rest).collect::<Vec<_>>())
     }
 
-    /// Labels a fork that undoes some actions or settings, as in "With N = 3", or "Without" and the actions' names.
+    /// Labels a replay that undoes some actions or settings. The label reads "With N = 3", for example, or "Without" and
+    /// the actions' names.
     pub(super) fn undone(self, undo: &Undo) -> String {
         match (&undo.actions[..], undo.adjustments().next(), undo.commands().next()) {
             ([_], Some(adjustment), _) => {

@@ -92,8 +92,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Lists the what-ifs with their labels. If two have the same label, as when they undo two different partitions,
-    /// only the first is listed.
+    /// Lists the what-if replays with their labels. If two have the same label, only the first is listed. That happens when
+    /// they undo two different partitions, for example.
     pub(crate) fn what_ifs<'i>(
         self,
         inquiry: &'i Inquiry,
@@ -125,7 +125,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns true if a change undoes just one crash, that of a leader which was then replaced by a promotion.
+    /// Returns true if `spared` undoes exactly one crash, and that crash led to a failover. That is, the node was the
+    /// leader, and a promotion followed.
     fn prevents_failover(self, spared: &[(u32, NodeId)], trace: &[TraceEvent]) -> bool {
         let [(crash, node)] = *spared else { return false };
         let last = self.ledger.iter().rfind(|op| op.made.is_some_and(|(_, event)| event < crash));
@@ -152,7 +153,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Describes a fork's answer, and adds any drawback, such as that the write being explained fails in the fork.
+    /// Describes the answer from a fork (a replay with one change). Adds any drawback, such as "but only by luck" or a
+    /// write that now fails.
     pub fn result(self, inquiry: &Inquiry, trial: &Trial) -> String {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();
@@ -184,8 +186,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns a clause to append to a fork's answer, such as " if Bob asks B", if a client acts differently in the
-    /// fork. Otherwise it's empty.
+    /// Returns a clause such as " if Bob asks B", to append to the answer of a fork (a replay with one change). The clause
+    /// is empty unless a client acts differently in the fork.
     fn condition(self, question: Question, trial: &Trial) -> String {
         let Question::Reply(op) = question else { return String::new() };
         let is_acknowledged = |write: &OpId| trial.differs && !trial.failed.contains(write);
@@ -198,7 +200,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Answers the inquiry's question for a fork.
+    /// Returns the answer to the **Why?** question as it turns out in `trial`, a replay with one change.
     fn verdict(self, inquiry: &Inquiry, trial: &Trial, answer: &Answer) -> String {
         let question = inquiry.question();
         let restored =

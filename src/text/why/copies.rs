@@ -144,7 +144,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what became of a hint, without a full stop.
+    /// Describes what happened to a hint, without a full stop.
     pub(super) fn hint_dropped(self, step: &Step, target: NodeId, fate: HintFate) -> String {
         let (who, name) = (self.ends(&step.places), self.names.node(target));
         match (fate, &step.unhinted) {

@@ -8,8 +8,8 @@ use crate::text::log::{length, level_name};
 use crate::time::SimDuration;
 
 impl Wording<'_> {
-    /// Describes an explanation's step for a cluster with several data centers. Returns `None` if the wording for a single
-    /// data center fits.
+    /// Describes one step of an explanation, in a cluster with several data centers. Returns `None` if the wording for a
+    /// single data center fits.
     pub(super) fn across_centers(self, who: &str, step: &Step) -> Option<String> {
         let all = self.names.several_centers()?;
         let center = |end: Endpoint| all.name(all.center_of(end));

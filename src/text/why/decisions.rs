@@ -6,7 +6,7 @@ use crate::dynamo::note::Reason;
 use crate::text::log;
 
 impl Wording<'_> {
-    /// Describes an explanation's step about how a conditional put or a serial read was decided. `who` names the nodes or
+    /// Words one step of an explanation: how a conditional put or a serial read was decided. `who` names the nodes or
     /// clients that the step is about.
     pub(super) fn deciding(self, who: &str, step: &Step, deciding: &Deciding) -> String {
         match deciding {

@@ -7,7 +7,7 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 impl Wording<'_> {
-    /// Words a step that states a finding. `who` names the nodes or clients that the step is about.
+    /// Describes an explanation's step that states a finding. `who` names the nodes or clients that the step is about.
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
     pub(super) fn finding(self, who: &str, step: &Step, finding: &Finding) -> String {
         match finding {

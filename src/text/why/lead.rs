@@ -15,8 +15,8 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::text::log;
 
-/// How well an explanation's step serves as the first cause of a result. The variants go from weakest to strongest, and the
-/// explanation's short answer names the strongest step.
+/// How well a step of an explanation serves as the result's first cause. The variants go from weakest to strongest. The
+/// one-sentence answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Origin {
     Write,
@@ -29,8 +29,8 @@ enum Origin {
     Design,
 }
 
-/// How well an explanation's step serves as the final cause of a result. The variants go from weakest to strongest, and the
-/// explanation's short answer names the strongest step.
+/// How well a step of an explanation serves as the result's final cause. The variants go from weakest to strongest. The
+/// one-sentence answer names the strongest step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Ending {
     Routine,

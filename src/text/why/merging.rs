@@ -16,8 +16,8 @@ use crate::text::page::merging::{number, tag, times};
 const COLUMNS_MAX: usize = 6;
 
 impl Wording<'_> {
-    /// Returns a question about a read of a counter or a set, such as "Why is “eggs” still there?". Returns `None` for
-    /// a set's read that holds no surprise.
+    /// Returns a question about a read of a counter or a set, such as "Why is “eggs” still there?". For a set, returns
+    /// `None` unless an item survived a removal.
     pub(super) fn about_surprise(self, read: OpId) -> Option<String> {
         let read = self.ledger.get(read)?;
         let (state, updates) =

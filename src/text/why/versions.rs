@@ -122,8 +122,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Explains three or more siblings by saying that none of their writes was based on another. Returns `None` if that
-    /// doesn't apply.
+    /// Returns a clause such as "none of the 3 writes was based on another", to explain a copy's siblings. Returns `None`
+    /// if that's untrue, or if there are fewer than three siblings.
     pub(super) fn unrelated(self, copy: &Record) -> Option<String> {
         let all = &copy.siblings;
         let is_unrelated = |one: &Rc<Version>| {
@@ -243,8 +243,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the dots that one coordinator gave to `write` and `winner`, such as "A:1" and "A:2". Returns `None`
-    /// unless `winner` replaced `write` only through its higher counter.
+    /// Returns the dots that one coordinator gave to `write` and `winner`, such as "A:1" and "A:2". Returns `None` unless
+    /// the higher counter is the only reason that `winner` replaced `write`.
     pub(super) fn skipped_numbers(self, write: OpId, winner: OpId) -> Option<[String; 2]> {
         self.ledger.get(write)?.skipped.filter(|it| it.by == winner)?;
         let number = |op| {
@@ -254,7 +254,8 @@ impl Wording<'_> {
         Some([number(write)?, number(winner)?])
     }
 
-    /// Returns the headline for a saved write that was lost, because a write that hadn't seen it got a higher counter.
+    /// Returns the headline for an acknowledged write that was lost. The cause is that another write got a higher counter,
+    /// although its context didn't include this one.
     pub(crate) fn lost_by_skip(self, write: OpId) -> Option<String> {
         let winner = self.ledger.get(self.ledger.get(write)?.skipped?.by)?;
         let [low, high] = self.skipped_numbers(write, winner.op)?;

@@ -15,8 +15,8 @@ impl App {
         }
     }
 
-    /// Stores the run, and keeps the previously stored one among the earlier runs. If storage is full, it drops the
-    /// oldest runs, but never that previous one. Returns false if the run still doesn't fit.
+    /// Stores the run, and moves the previously stored run to the list of earlier runs. If storage is full, drops the
+    /// oldest runs, but never the one just moved. Returns false if the run still doesn't fit.
     pub(super) fn store_beside_earlier_runs(&mut self, run: Option<&Snapshot>, text: &str) -> bool {
         self.recall_earlier_runs();
         let before = self.earlier_runs.write();

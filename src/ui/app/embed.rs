@@ -22,7 +22,7 @@ const OUT_OF_VIEW: &str = "quorumscope-out-of-view";
 /// The number of font sizes that `www/embed.css` has for the headline.
 const FONT_SIZES: u8 = 6;
 
-/// What the figure's button does.
+/// What the button of an embedded figure does.
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 enum Action {
@@ -85,8 +85,8 @@ impl App {
         }
     }
 
-    /// Returns what the figure's button does now, or `None` for an empty cluster without clients, where nothing can
-    /// happen.
+    /// Returns what the embedded figure's button does now. Returns `None` for an empty cluster without clients, where
+    /// nothing can happen.
     fn figure_action(&self, scene: &Scene, card: Option<&LectureCard>) -> Option<Action> {
         let position = self.model.position();
         Some(match card {
@@ -163,7 +163,7 @@ fn fit(room: &NodeRef) {
     }
 }
 
-/// Pauses the run when the figure leaves the host's viewport. Renders nothing.
+/// Pauses the run when the embedded figure scrolls out of view in its host page. Renders nothing.
 #[component]
 fn PauseOutOfView() -> Html {
     let link = use_link();

@@ -54,8 +54,8 @@ impl App {
         }
     }
 
-    /// Returns the panel of the current demo. Outside the presenter view, it's `None` once a new run has ended the
-    /// demo.
+    /// Returns the panel of the current demo (a prepared run for a lecture). A new run ends the demo, and only the
+    /// presenter view keeps the panel after that.
     pub(super) fn demo_panel(&self) -> Option<DemoPanel> {
         self.model.demo_panel().filter(|_| self.presents || self.model.is_in_demo())
     }

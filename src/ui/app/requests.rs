@@ -25,8 +25,8 @@ const PLACE: &str = "quorumscope.place";
 /// The storage key for the learner's place in the course. It's empty once they have left the lessons.
 const LESSON: &str = "quorumscope.lesson";
 
-/// Returns the link to the lesson that the learner left unfinished, if this is a new tab. The tab opens it unless its
-/// address has a link.
+/// Returns the link to the learner's unfinished lesson, if this is a new tab. The tab opens that lesson unless its URL
+/// already has a link.
 pub(super) fn unfinished_lesson() -> Option<String> {
     let link = browser::stored(LESSON)?;
     let is_new_tab = browser::kept_in_tab(PLACE).is_none() && !browser::is_framed();

@@ -88,7 +88,8 @@ impl App {
         }
     }
 
-    /// Returns the message for a clicker's Next button: advance the lesson or lecture, or else step forward.
+    /// Returns the message for the Next button of a presenter's remote. Next advances the lesson or lecture, or else steps
+    /// the run forward.
     fn onward(&self) -> Option<Msg> {
         Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
@@ -105,7 +106,7 @@ impl App {
         })
     }
 
-    /// Returns the message for a clicker's Back button, which undoes a press of Next.
+    /// Returns the message for the Back button of a presenter's remote. Back undoes a press of Next.
     fn backward(&self) -> Option<Msg> {
         Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Back.into(),

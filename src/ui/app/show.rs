@@ -17,8 +17,9 @@ use crate::ui::{browser, screen};
 use yew::Context;
 
 impl App {
-    /// While an explanation or a comparison is open, returns the element ID of the title that should have the focus, and
-    /// the question being explained. A comparison of systems or of editions has no question.
+    /// Returns the element ID of the title to focus in the open explanation or comparison, and the question being
+    /// explained. A comparison of two systems, or of two edits of a run, has no question. Returns `None` if nothing is
+    /// open.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
         if self.model.shows_other_system() || self.model.compared_editions().is_some() {
             return Some((COMPARISON_TITLE, None));
@@ -157,7 +158,7 @@ impl App {
         self.apply(msg, context);
     }
 
-    /// Makes a phone's bar show this client. If a client's panel is open, it switches to this client too.
+    /// Switches the phone layout's bar to this client. An open client panel switches too.
     pub(super) fn turn_to(&mut self, client: u16, context: &Context<Self>) {
         self.phone_client = client;
         if matches!(self.model.panel(), Panel::Client(_)) {

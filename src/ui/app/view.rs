@@ -172,7 +172,7 @@ impl App {
     }
 }
 
-/// Puts the traffic strip under `view`, if the run has such a strip.
+/// Adds the traffic strip (a chart with one bar a second) under `view`, if the run has one.
 pub(super) fn with_strip(
     view: Html,
     scene: &Scene,

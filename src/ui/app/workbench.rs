@@ -106,8 +106,8 @@ impl App {
         }
     }
 
-    /// Renders the buttons that end the current faults, such as restarting all nodes, and other offers that apply right
-    /// now.
+    /// Renders the buttons that end the current faults, such as one that restarts all nodes. Also renders other shortcuts
+    /// that apply now, such as switching repair on.
     fn remedies(&self, scene: &Scene) -> Html {
         // Elsewhere the bar has it.
         let has_heal = scene.stage.is_partitioned && self.bar_form() == BarForm::Phone;
@@ -133,8 +133,8 @@ impl App {
         })
     }
 
-    /// Renders a phone's button that switches repair on, if that's offered. On other screens, the headline has this
-    /// button.
+    /// Renders the button that switches repair on, if that's offered and the screen is a phone's. Other screens show this
+    /// button in the headline.
     fn repair_switch(&self) -> Option<Html> {
         let offer = self.model.repair_offer().filter(|_| self.bar_form() == BarForm::Phone)?;
         Some(html! {
@@ -143,8 +143,8 @@ impl App {
         })
     }
 
-    /// On a phone, renders a button for the first action that the page offers after a setting was changed. On other
-    /// screens, this button is in the headline.
+    /// Renders a button for the first follow-up action that the page suggests after a setting changes. It's only for
+    /// phones: other screens show this button in the headline.
     fn offer_of_setting(&self) -> Option<Html> {
         let line = self
             .model
@@ -157,7 +157,7 @@ impl App {
         })
     }
 
-    /// Renders the button that returns from a risk's example to the user's own run. On a phone it's beside the
+    /// Renders the button that leaves a risk's example run and returns to the user's own run. On a phone it's beside the
     /// question, because the headline needs its whole row.
     fn way_back_from_example(&self) -> Option<Html> {
         self.model.has_run_behind_example().then(|| html! {

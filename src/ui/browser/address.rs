@@ -4,7 +4,7 @@ use super::{is_framed, window};
 use wasm_bindgen::JsValue;
 use web_sys::History;
 
-/// Marks a history entry whose predecessor is the workbench.
+/// Marks a browser history entry that was reached from the workbench (the page's free-play tab).
 const FROM_WORKBENCH: &str = "from-sandbox";
 
 pub(crate) fn fragment() -> Option<String> {

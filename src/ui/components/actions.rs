@@ -24,7 +24,7 @@ const ROWS_MAX: usize = 8;
 pub(crate) struct ActionsProps {
     pub offers: Vec<(Action, Offered)>,
     pub typed: TypedSteps,
-    /// The action whose choices or form show.
+    /// The action whose choices or form are currently shown.
     pub open: Option<Action>,
     pub on_open: Callback<Option<Action>>,
     pub on_panel: Callback<Panel>,

@@ -17,14 +17,14 @@ pub(crate) struct CaptionProps {
     pub headline: Option<Headline>,
     /// A tip on what to watch for, shown before a demo starts or after choosing a preset.
     pub watch: Option<Rc<str>>,
-    /// Whether the playhead is in the past.
+    /// Whether the page shows an earlier moment of the run, rather than its latest.
     pub in_past: bool,
-    /// What the last edit or setting did. It replaces the headline's details.
+    /// A sentence about the effect of the last edit or change of a setting. It replaces the headline's details.
     pub line: Option<ChangeLine>,
     /// Whether to show the buttons that go with `line`. On a phone, the caption has no room for them.
     #[prop_or_default]
     pub has_offers: bool,
-    /// Switches on the rule that the headline names.
+    /// The callback that switches on the setting named in the headline.
     #[prop_or_default]
     pub on_switch: Option<Callback<MouseEvent>>,
 }

@@ -184,8 +184,8 @@ fn blind_switch(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the context that the client's next put will send. `has_forget` adds a button that forgets the context once, as a
-/// lesson's move does.
+/// Renders the context that the client's next put will send. `has_forget` adds a button that clears the client's current
+/// context.
 fn context(panel: &ClientPanel, has_forget: bool, link: &AppLink) -> Html {
     let held = if panel.context.is_empty() {
         html! { <span class="muted">{ labels::CONTEXT_EMPTY }</span> }

@@ -18,8 +18,8 @@ pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     html! { <span class="clock" title={labels::CLOCK_TIP}>{ for entries.iter().map(entry) }</span> }
 }
 
-/// Renders a version's clock. If its writer hadn't seen every write that the counters suggest, the writer's context
-/// goes below it.
+/// Renders a version's vector clock. The counters may suggest writes that the writer hadn't seen. In that case, the
+/// writer's context is shown below the clock.
 pub(crate) fn version_clock(shown: &VersionClock) -> Html {
     if shown.event.is_none() {
         return clock(&shown.entries);
@@ -70,8 +70,7 @@ pub(crate) fn sibling_lines(siblings: &[Sibling]) -> Html {
     html! { <span class="sibling-lines">{ for siblings.iter().map(chip) }</span> }
 }
 
-/// The versions of the key that the stage shows. The panels use them to give each version's chip the same color as on the
-/// stage.
+/// The versions of the key on display. The panels use them to color each version's label as in the cluster's picture.
 #[derive(Clone, PartialEq)]
 pub(crate) struct VersionColors(pub Rc<VersionsPanel>);
 

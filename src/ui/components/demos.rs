@@ -16,7 +16,7 @@ pub(crate) fn open_demo(link: &str) -> Msg {
     FileMsg::OpenText(link.to_owned()).into()
 }
 
-/// Works like [`open_demo`], but opens the demo where the lecturer left it.
+/// Opens the demo like [`open_demo`], but at the point where the lecturer left it.
 pub(crate) fn resume_demo(bookmark: &Bookmark) -> Msg {
     browser::set_fragment(&bookmark.slot.link);
     FileMsg::OpenText(bookmark.link()).into()
@@ -61,8 +61,8 @@ pub(crate) struct DemoCardProps {
     pub panel: DemoPanel,
 }
 
-/// Renders the card that controls a demo. Its cue button and its button for the next demo keep fixed positions, and the one
-/// to press next is highlighted.
+/// Renders the card that controls a lecture demo. One button plays the demo's next part, and another opens the next demo.
+/// Both keep fixed positions, and the one to press next is highlighted.
 #[component]
 pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let link = use_link();

@@ -18,7 +18,8 @@ pub(crate) struct FlightListProps {
     pub flights: Rc<[FlightGlyph]>,
     /// The number of messages that will arrive or are held.
     pub in_flight: usize,
-    /// Whether hold-all is on. `None` with manual delivery.
+    /// Whether the network holds every message for the user to deliver (**You are the network**). `None` if a script
+    /// delivers the messages.
     pub holds_all: Option<bool>,
 }
 

@@ -8,8 +8,8 @@ pub(super) fn link(class: &'static str, name: &'static str, label: &'static str)
     link_to("", class, name, label)
 }
 
-/// Links a term to its definition in the guide. A term that the guide lacks, as from a site's own lesson list, stays
-/// plain text.
+/// Links a term to its definition in the guide. A term stays plain text if the guide lacks it, which can happen with a
+/// site's own lessons.
 pub(super) fn term(term: &str) -> Html {
     if !TERMS.iter().any(|(known, _)| *known == term) {
         return html! { <span class="path-term">{ term }</span> };

@@ -21,7 +21,7 @@ pub(crate) struct HoldAllSwitchProps {
     pub name: &'static str,
 }
 
-/// Renders the switch for hold-all.
+/// Renders the switch for hold-all mode, in which messages wait until the user delivers them.
 #[component]
 pub(crate) fn HoldAllSwitch(props: &HoldAllSwitchProps) -> Html {
     let link = use_link();
@@ -52,7 +52,7 @@ fn in_words(flight: &FlightGlyph) -> String {
     page::message_on_way(&page::carts::with_cargo(flight), &page::way(&flight.from, &flight.to))
 }
 
-/// Renders the buttons that deliver the next message and end hold-all.
+/// Renders two buttons for the mode that holds all messages. One delivers the next message, and the other ends the mode.
 #[component]
 pub(crate) fn HoldAllBar(props: &HeldProps) -> Html {
     let link = use_link();

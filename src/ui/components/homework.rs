@@ -85,7 +85,7 @@ pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     }
 }
 
-/// Renders the line above the card of an assignment's lesson or question.
+/// Renders the status bar above a lesson or question that is part of an assignment.
 pub(crate) fn task_bar(status: TaskStatus, link: &AppLink) -> Html {
     html! {
         <div class="lesson-place task-bar">

@@ -67,7 +67,8 @@ struct RateSliderProps {
     traffic: Traffic,
 }
 
-/// Renders the slider for visits a second. It changes the rate only on release, so that a drag is one step to undo.
+/// Renders the slider for the traffic's rate, in shopper visits a second. It changes the rate only on release, so that a
+/// drag is one step to undo.
 #[component]
 fn RateSlider(&RateSliderProps { traffic }: &RateSliderProps) -> Html {
     let (link, dragged) = (use_link(), use_state_eq(|| None::<u16>));

@@ -81,7 +81,7 @@ pub(crate) fn NetworkPresets(props: &ConditionsProps) -> Html {
     presets(&props.panel, &use_link())
 }
 
-/// Renders the controls for latency, message loss and duplication. Under manual delivery there are no such controls.
+/// Renders the controls for latency, message loss and duplication. They're absent if a script delivers each message.
 #[component]
 pub(crate) fn Delays(ConditionsProps { panel }: &ConditionsProps) -> Html {
     let link = use_link();

@@ -36,7 +36,7 @@ pub(crate) fn RunItems(props: &RunItemsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ScreenItemsProps {
-    /// Opens or closes the speaker's notes. It's set only in a demo.
+    /// Opens or closes the speaker's notes. It's set only in a lecture scene.
     pub on_notes: Option<Callback<MouseEvent>>,
     pub on_blank: Callback<Option<Blank>>,
     pub on_present: Callback<bool>,

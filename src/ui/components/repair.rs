@@ -8,8 +8,8 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How many carts the button stores. That's enough to fill most of a Merkle tree's eight leaves, given that two of six
-/// nodes share a third of the carts.
+/// How many carts the fill button stores. Two of six nodes share a third of them, which is enough to fill most of a Merkle
+/// tree's eight leaves.
 const CARTS: u16 = 100;
 
 #[derive(Properties, PartialEq)]
@@ -20,7 +20,7 @@ pub(crate) struct RepairCardProps {
     /// Whether the left replica is up, so that it can start a comparison.
     pub can_compare: bool,
     pub has_client: bool,
-    /// How many carts the run was filled with.
+    /// How many carts the cluster was preloaded with.
     pub filled: u16,
 }
 

@@ -16,7 +16,7 @@ pub(crate) const RISKS_TITLE: &str = "risks-title";
 #[derive(Properties, PartialEq)]
 pub(crate) struct RisksProps {
     pub panel: Rc<RiskPanel>,
-    /// The risk whose example is on the stage.
+    /// The risk whose example run is being shown.
     pub shown: Option<Risk>,
     /// The button that returns to the user's own run. It goes into the row of the `shown` risk.
     pub way_back: Option<Html>,

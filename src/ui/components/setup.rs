@@ -22,7 +22,8 @@ use yew::prelude::*;
 
 pub(crate) const SETUP_TITLE: &str = "setup-title";
 const TOKENS: [u16; 8] = [1, 2, 4, 8, 16, 32, 64, 256];
-/// The rules whose values are all offered on Setup's first screen, so the collapsible sections needn't repeat them.
+/// The rules that the Setup panel's first screen offers with all their values. The collapsible sections needn't repeat
+/// them.
 const SHOWN: [Knob; 3] = [Knob::Versioning, Knob::QuorumMode, Knob::HintedHandoff];
 
 #[derive(Properties, PartialEq)]

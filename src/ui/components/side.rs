@@ -7,11 +7,11 @@ use crate::ui::folds::{Fold, Unfolded};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Where the button that closes a panel leads.
+/// What a panel's close button does: go back to the Steps panel, or close the whole column.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Exit {
     ToSteps,
-    /// Closes the column, as in the presenter view, which shows it only on demand.
+    /// Closes the side column. The presenter view uses this, because it shows the column only on demand.
     Close,
 }
 
@@ -55,8 +55,8 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub shows_log: bool,
-    /// Whether the stage shows the key. Clicking the key opens the Replicas panel, so that panel's button in this row is
-    /// then only for keyboard users.
+    /// Whether the cluster's picture shows the key. If so, clicking the key opens the Replicas panel, and that panel's
+    /// button is only for keyboard users.
     pub has_key_on_stage: bool,
     pub on_fold: Callback<Fold>,
     /// Content shown at the end of the row of buttons.

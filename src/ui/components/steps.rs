@@ -28,7 +28,7 @@ pub(crate) struct StepsProps {
     pub list: StepList,
     pub setup: Rc<SetupPanel>,
     pub on_panel: Callback<Panel>,
-    /// Called with the trace events of the row under the pointer.
+    /// Called with the trace events that belong to the row under the mouse pointer.
     pub on_point: Callback<Option<Range<u32>>>,
 }
 
@@ -117,7 +117,7 @@ pub(crate) struct EditedPartProps {
     pub title: Rc<str>,
 }
 
-/// Names the lecture part whose run is being edited, with a button that saves the run back to it.
+/// Renders the name of the lecture part being edited, and a button that saves the run back to that part.
 #[component]
 pub(crate) fn EditedPart(EditedPartProps { title }: &EditedPartProps) -> Html {
     let onclick = use_link().sends(TeachMsg::SaveToPart);
@@ -134,8 +134,7 @@ pub(crate) struct ChangeOffersProps {
     pub line: ChangeLine,
 }
 
-/// Renders the buttons after the line that reports an edit's effect, such as the one for comparing both runs side by
-/// side.
+/// Renders the buttons that follow the report of an edit's effect. For example, one button compares both runs side by side.
 #[component]
 pub(crate) fn ChangeOffers(props: &ChangeOffersProps) -> Html {
     let link = use_link();

@@ -17,7 +17,7 @@ const SCALE_SLOTS: u64 = 16;
 #[derive(Properties, PartialEq)]
 pub(crate) struct StripProps {
     pub strip: Rc<Strip>,
-    /// Whether the strip lets the user pick a second of traffic and replay one of its visits.
+    /// Whether the user can pick a second in the traffic chart, and replay one shopper's requests from that second.
     pub offers_visits: bool,
     pub visit: Option<WatchedVisit>,
 }
@@ -119,7 +119,7 @@ struct FrameProps {
     slowest: Rc<str>,
 }
 
-/// Renders the strip's axes and the labels that mark commands.
+/// Renders the traffic chart's axes, and the labels that mark the user's commands.
 #[component]
 fn Frame(props: &FrameProps) -> Html {
     let mark = |mark: &StripMark| {
@@ -165,7 +165,7 @@ fn Footer(props: &FooterProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct WatchButtonProps {
-    /// The second of the run from which the button replays a visit, and the worst outcome among that second's visits. With
+    /// The second that the button replays a shopper's visit from, and the worst outcome of any visit in that second. With
     /// `None`, there is no button.
     pub worst: Option<(u64, Fate)>,
 }

@@ -13,7 +13,7 @@ pub(crate) struct RulesProps {
     pub panel: Rc<SystemPanel>,
 }
 
-/// Renders a lesson's card with every rule except N, R and W.
+/// Renders a lesson's card of protocol settings. It has every setting except N, R and W.
 #[component]
 pub(crate) fn RulesCard(RulesProps { panel }: &RulesProps) -> Html {
     let link = use_link();
@@ -72,8 +72,8 @@ pub(super) fn reset_button(link: &AppLink) -> Html {
 struct KnobLineProps {
     row: KnobRow,
     preset: &'static str,
-    /// The message that switches the rule on. It's set only if the simulator leaves the rule off although the real system
-    /// has it on.
+    /// The message that switches the setting on. It's `Some` only if the real system has the setting on, but the simulator
+    /// leaves it off.
     #[prop_or_default]
     switch_on: Option<ClusterMsg>,
 }

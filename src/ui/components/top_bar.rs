@@ -44,7 +44,7 @@ pub(crate) struct TopBarProps {
     pub editable: Editable,
     /// `None` on the Lessons tab.
     pub workbench: Option<WorkbenchBar>,
-    /// Whether a run is on the stage.
+    /// Whether the page is showing a simulation run.
     pub has_run: bool,
     pub title: AttrValue,
     pub has_own_title: bool,
@@ -154,7 +154,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the run's title. It's hidden if no run is on the stage or the run has no title of its own.
+/// Renders the run's title. It's hidden if no run is on screen, or the run has no title of its own.
 fn title(props: &TopBarProps) -> Html {
     let is_said = !props.has_run || !props.has_own_title;
     html! {

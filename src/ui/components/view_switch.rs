@@ -26,8 +26,8 @@ pub(crate) struct ViewSwitchProps {
 }
 
 impl ViewSwitchProps {
-    /// Returns true if the switch lists this view. A single leader stores every key on every node, so it gets neither
-    /// Keys nor Repair.
+    /// Returns true if the switch lists this view. A single-leader cluster stores every key on every node, so it has no
+    /// Keys or Repair view.
     fn offers(&self, view: StageView) -> bool {
         view == self.shown
             || match view {

@@ -54,7 +54,7 @@ fn WaitButtons(props: &WaitButtonsProps) -> Html {
     html! { <>{ for page::WAITS.iter().map(button) }</> }
 }
 
-/// Renders a lesson's card for fast-forwarding. Letting time pass doesn't count as a move.
+/// Renders a lesson's card for fast-forwarding. Letting time pass doesn't count toward a puzzle's move limit.
 #[component]
 pub(crate) fn WaitCard() -> Html {
     let link = use_link();

@@ -89,7 +89,7 @@ pub(crate) fn prompts(prompts: &[Prompt], link: &AppLink) -> Html {
     html! { <div class="prompts">{ for prompts.iter().enumerate().map(button) }</div> }
 }
 
-/// Renders "Why?" for a request.
+/// Renders a request's "Why?" button.
 pub(crate) fn why_button(op: u32, link: &AppLink) -> Html {
     html! {
         <button class="text-button why-link" data-testid="why-request"

@@ -32,7 +32,7 @@ pub(super) struct CutDrawing {
     pub preview: Option<Html>,
 }
 
-/// Partitions the cluster along lines dragged inside `room`.
+/// Lets the user partition the cluster by dragging a line inside the element `room`.
 #[hook]
 pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawing {
     let link = use_link();

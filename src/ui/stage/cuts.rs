@@ -11,8 +11,8 @@ pub(crate) struct GroupLayerProps {
     pub cuts: Rc<Vec<CutLine>>,
 }
 
-/// Draws the area of each side of a partition, and the cuts. The areas' outlines show only in forced-colors mode, and
-/// the fills hide their inner edges.
+/// Draws the area of each side of a partition, and the lines between the sides. The areas' outlines show only in
+/// forced-colors mode, and the fills hide their inner edges.
 #[component]
 pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {

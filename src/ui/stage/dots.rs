@@ -10,7 +10,7 @@ use crate::ui::link::use_link;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Draws the dots. A click selects the nearest message.
+/// Draws the moving dots that stand for messages. A click selects the nearest message.
 #[component]
 pub(crate) fn DotLayer() -> Html {
     let moving = &use_moving();

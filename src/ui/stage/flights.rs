@@ -57,7 +57,7 @@ struct FlightsProps {
     layer: NodeRef,
     letters: i32,
     flights: Rc<[FlightGlyph]>,
-    /// The messages' positions on the stage at the time that `flights` last changed.
+    /// The messages' positions in the picture when `flights` last changed.
     places: Rc<[Point]>,
 }
 

@@ -16,7 +16,7 @@ pub(crate) fn LinkLayer(props: &LinkLayerProps) -> Html {
     html! { <g class="links-drawn" data-leads-to={TO_LINKS}>{ for props.links.iter().map(link) }</g> }
 }
 
-/// Draws the labels, which go over passing messages.
+/// Draws the labels of network links, on top of passing messages.
 #[component]
 pub(crate) fn LinkWords(props: &LinkLayerProps) -> Html {
     let word = |mark: &LinkMark| html! { <g key={mark.id}>{ marks(&mark.word) }</g> };

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 #[derive(Default, PartialEq)]
 pub(super) struct Moving {
-    /// One position per flight.
+    /// The position of each message in flight.
     pub places: Rc<[Point]>,
     pub flights: Rc<[FlightGlyph]>,
     pub flight_paths: Rc<[FlightPath]>,
@@ -22,8 +22,8 @@ pub(super) struct MovingShapes {
     pub countdown: Rc<[Shape]>,
 }
 
-/// Calls `draw` with the parts of the stage that don't move, and provides the moving parts, such as messages, as Yew
-/// contexts.
+/// Splits the stage into still and moving parts. Calls `draw` with the still parts, and passes the moving ones, such as
+/// messages, down as Yew contexts.
 pub(super) fn provide(stage: &Stage, draw: &dyn Fn(Stage) -> Html) -> Html {
     let mut still = stage.clone();
     let moving = Moving {

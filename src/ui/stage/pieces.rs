@@ -11,13 +11,13 @@ use yew::prelude::*;
 pub(super) struct PiecesProps {
     pub pieces: Rc<[Piece]>,
     pub size: Size,
-    /// The position of the pieces' parent. When the parent moves, the pieces glide along with it.
+    /// The position of the parent element. When the parent moves, the shapes and texts inside it glide along.
     #[prop_or_default]
     pub anchor: Point,
 }
 
-/// Returns a name for `pieces[at]` that stays the same from picture to picture, for as long as the piece stands for the
-/// same thing.
+/// Returns a stable name for `pieces[at]`, such as a drawn cart. The name stays the same from picture to picture, as long
+/// as the piece represents the same thing.
 fn identity(pieces: &[Piece], at: usize) -> String {
     let name = |piece: &Piece| match piece.subject {
         Subject::Cart { write, .. } => format!("cart-{write}"),
@@ -65,11 +65,13 @@ struct PieceViewProps {
     before: Before,
 }
 
-/// The pieces of the previous picture, which animations start from. `None` for the first picture, in which nothing moves.
+/// The pieces (drawn shapes and texts) of the previous picture. Animations start from them. `None` for the first picture,
+/// in which nothing moves.
 #[derive(Clone)]
 struct Before(Option<Rc<[Piece]>>);
 
-/// Always equal. A piece reads the previous pieces only when it appears, so a change in them needn't re-render it.
+/// Treats all values as equal, so that a change here causes no re-render. A piece (a drawn shape or text) reads the
+/// previous pieces only when it first appears.
 impl PartialEq for Before {
     fn eq(&self, _: &Self) -> bool {
         true

@@ -18,8 +18,8 @@ pub(crate) fn TrailLayer() -> Html {
     html! { <g class="trails">{ for trails }</g> }
 }
 
-/// Builds one SVG path with the trails behind all messages of this `role`: the lost messages if `is_lost`, and otherwise
-/// the rest.
+/// Builds one SVG path for the trails behind the messages of this `role`. It covers the lost messages if `is_lost`, and
+/// otherwise the rest.
 fn ways(moving: &Moving, role: FlightRole, is_lost: bool) -> String {
     let mut path = String::new();
     for (number, (flight, place)) in moving.flights.iter().zip(&*moving.places).enumerate() {

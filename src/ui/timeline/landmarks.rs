@@ -42,7 +42,7 @@ fn button(landmark: &Landmark, link: &AppLink) -> Html {
     }
 }
 
-/// Returns a landmark's color class and icon.
+/// Returns the CSS color class and the icon for a marker on the timeline.
 pub(super) fn mark(kind: LandmarkKind) -> (&'static str, Icon) {
     match kind {
         LandmarkKind::QuorumMet => ("is-good", Icon::Check),

@@ -19,7 +19,7 @@ use yew::prelude::*;
 const HEIGHT: i32 = 1_000;
 /// The hit radius of the handle's ends, in tenths of a pixel.
 const GRIP: i32 = 90;
-/// The hit radius of a landmark, in tenths of a pixel.
+/// The hit radius of a landmark (a notable event's marker on the timeline), in tenths of a pixel.
 const LANDMARK: i32 = 80;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +28,7 @@ pub(crate) struct OverviewProps {
     pub now: SimTime,
 }
 
-/// The part of the handle being dragged.
+/// The part of the overview's handle that the user is dragging. The handle marks the visible time range.
 #[derive(Clone, Copy, Debug, Default)]
 enum Grip {
     /// The whole handle is being moved. Holds the pointer's offset from the handle's left edge.
@@ -98,7 +98,7 @@ struct CourseProps {
     width: i32,
 }
 
-/// Draws the activity histogram and the major landmarks.
+/// Draws the activity histogram and the markers for major events.
 #[component]
 fn Course(props: &CourseProps) -> Html {
     let mut bars = String::new();

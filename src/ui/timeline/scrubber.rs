@@ -150,8 +150,8 @@ impl Surface {
     }
 }
 
-/// Selects the message that was clicked on the timeline. First moves the playhead to the clicked end of its arrow, if an
-/// end was clicked, or to its sending if it hasn't been sent yet.
+/// Selects the message that was clicked on the timeline. If an end of its arrow was clicked, the playhead first moves to
+/// that end. Otherwise, if the message hasn't been sent yet, the playhead moves to when it's sent.
 pub(super) fn open(picture: &Timeline, pointed: Pointed, now: SimTime, link: &AppLink) {
     let Some(stroke) = picture.strokes.iter().find(|stroke| stroke.id == pointed.message) else {
         return;

@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 impl Moment<'_> {
-    /// Returns true if truncation dropped `version` from its successor's clock, so that only a copy's clock
-    /// shows that it was superseded.
+    /// Returns true if only a copy's clock still shows that `version` was superseded. That happens when truncation drops
+    /// `version` from its successor's clock.
     fn is_forgotten(&self, version: &Version) -> bool {
         let knows = |record: &&Rc<Record>| {
             let holds = record.siblings.iter().any(|other| other.dot == version.dot);

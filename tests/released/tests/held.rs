@@ -6,10 +6,10 @@ use serde_json::Value;
 /// their presence and JSON type are checked.
 const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "warnings"];
 
-/// The exceptions to the comparison with released results: commands, links, receipts, marks, lessons and stored runs whose
-/// released results were wrong. Each row has the end of the result's label, and the JSON paths whose values now differ, as
-/// the test failure prints them: `("modulo", &[".right[1]"])`. A path covers everything inside it. Give each row's reason
-/// in a comment.
+/// The released results that were wrong, and so may differ now. They can come from commands, links, receipts, marks,
+/// lessons and stored runs. Each row has the end of the result's label and the JSON paths that now differ, as a test
+/// failure prints them: `("modulo", &[".right[1]"])`. A path covers everything inside it. Give each row's reason in a
+/// comment.
 const CORRECTED: &[(&str, &[&str])] = &[
     // The first question's answer depended on equal latencies, so it's retired and no longer graded.
     ("regions", &[".right"]),
@@ -32,8 +32,8 @@ pub fn hold(what: &str, recorded: &Value, now: &Value) {
     assert!(faults.is_empty(), "{what}:\n{}", faults.join("\n"));
 }
 
-/// Removes from `faults` those that `corrected` lists for the label `what`. Adds a fault for each listed place that matches
-/// none, so that the list can't go stale.
+/// Returns `faults` without the known exceptions, which `corrected` lists for the label `what`. An exception that matches
+/// no fault is reported as a new fault, so that the list can't go stale.
 fn uncorrected(corrected: &[(&str, &[&str])], what: &str, mut faults: Vec<String>) -> Vec<String> {
     let rows = corrected.iter().filter(|(label, _)| what.ends_with(label));
     for place in rows.flat_map(|(_, places)| *places) {

@@ -16,7 +16,7 @@ fn opened(text: &str) -> Model {
     model
 }
 
-/// Asserts that the stage shows `part`, which is the JSON of one part of a lecture's file.
+/// Asserts that the app is playing `part`, the JSON of one part of a lecture file.
 fn assert_plays(model: &Model, part: &Value) {
     let plays = &part["plays"];
     assert_eq!(model.is_in_lesson(), plays["scene"].is_null() && plays["run"].is_null(), "{plays}");

@@ -12,7 +12,7 @@ use quorumscope::time::SimTime;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// Opens a link or a stored run, and serves the current lesson files.
+/// Opens a link or a stored run. If the page requests lesson files, it gets the current ones.
 pub fn open(model: &mut Model, text: &str) -> Vec<Request> {
     let mut requests = update(model, FileMsg::OpenText(text.to_owned()));
     // A lesson's number needs two rounds: the list first, and then the lesson.
@@ -82,7 +82,7 @@ fn gone_through(model: &mut Model) -> Value {
     panic!("the lesson does not end: {told:?}")
 }
 
-/// Returns the link that the page would share. It names the open lesson and the Keys view's choice.
+/// Returns the link that the page would share. The link names the open lesson and the Keys view's settings.
 fn shared(model: &mut Model) -> PageLink {
     let requests = update(model, FileMsg::Share);
     let [Request::CopyLink(shared)] = &requests[..] else { panic!("no link in {requests:?}") };

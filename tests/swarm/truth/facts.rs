@@ -36,8 +36,9 @@ fn is_cut(world: &World, one: Endpoint, other: Endpoint) -> bool {
 }
 
 impl Run<'_> {
-    /// Returns true if the explanation's `setting` (the replicas, and which are down, paused or cut off) was true at a
-    /// single moment. For a question about a reply, that's any moment while the request was open. Otherwise it's now.
+    /// Returns true if all of an explanation's `setting` held at one moment. The setting lists the replicas, and which are
+    /// down, paused or cut off. For a question about a reply, any moment during the request counts. Otherwise only the
+    /// present does.
     fn judge_setting(&self, setting: &Setting) -> bool {
         let fits = |world: &World| {
             let (cluster, from) = (world.cluster(), setting.viewpoint.map(Endpoint::Node));

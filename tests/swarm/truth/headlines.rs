@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 pub(super) const KINDS: [&str; 6] =
     ["are down", "separates", "had it", "didn't have", "keeps siblings", "gets"];
 
-/// Checks every headline of a run. For each kind of headline that isn't about a reply, it also asks for an explanation of
-/// the first such headline.
+/// Checks every headline of a run. Also requests an explanation for the first headline of each kind, except for headlines
+/// about a reply.
 pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let (mut history, mut cache) = (run.aside(), SceneCache::default());
     let key = run.world().names().keys().next().map(|(name, _)| name.clone()).unwrap_or_default();
@@ -129,8 +129,8 @@ impl Moment<'_> {
         Some(("gets", has_stored(self.history, self.nodes(repaired)?[0], op?, now)))
     }
 
-    /// Returns true if all `nodes` answered the stale `read`, and lacked the write that it missed when the read began.
-    /// Returns `None` unless the scene shows `read` as stale.
+    /// Returns true if all `nodes` answered the stale `read`, and none of them had the missed write when the read began.
+    /// Returns `None` unless the page shows `read` as stale.
     fn had_missed(&self, nodes: &[NodeId], read: OpId) -> Option<bool> {
         let request = self.scene.request.as_ref().filter(|request| request.op == read.0)?;
         let missed = OpId(request.stale.as_ref()?.missed);

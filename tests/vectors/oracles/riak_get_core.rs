@@ -44,7 +44,7 @@ pub struct GetTally {
     pub answered: u16,
     /// Primaries that have answered.
     pub answered_by_primaries: u16,
-    /// Empty replicas, if they don't count as answers.
+    /// The number of replicas that had no value. They're counted here only if "not found" doesn't count as an answer.
     pub not_found: u16,
     /// Answers that were tombstones.
     pub deleted: u16,
@@ -183,8 +183,7 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
         Self { tally, not_found_ok, replicas, heard: BTreeSet::new(), nodes: BTreeSet::new() }
     }
 
-    /// Counts a partition's answer, ignoring duplicates. As upstream, a partition that wasn't asked counts as
-    /// a primary.
+    /// Counts a partition's answer, ignoring duplicates. As in Riak, a partition that wasn't asked counts as a primary.
     pub fn add(&mut self, partition: P, answer: GetAnswer) {
         if !self.heard.insert(partition) {
             return;

@@ -34,7 +34,7 @@ pub struct ActiveReplica<N> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingError {
-    /// Q is not one of 2, 4, 8 ... 1024.
+    /// The number of partitions (Q) isn't one of 2, 4, 8 ... 1024.
     Size,
     /// There is no node to own the partitions.
     NoNodes,
@@ -143,7 +143,7 @@ impl<N: Copy + Eq> RiakRing<N> {
         })
     }
 
-    /// Returns log2(Q).
+    /// Returns log2(Q), where Q is the number of partitions.
     fn index_bits(&self) -> u32 {
         self.owners.len().ilog2()
     }

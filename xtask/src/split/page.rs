@@ -87,8 +87,8 @@ fn replace(folder: &Path, (start, ending): (&str, &str), content: &[u8]) -> Resu
     edit_index(folder, &old, &new)
 }
 
-/// Adds the pictures and lesson cards that the page shows while the first part of the Wasm binary loads. The rehearsals
-/// have written them to the folder `rehearsed`.
+/// Adds the pictures and lesson cards that the page shows while the first part of the Wasm binary loads. They come from the
+/// folder `rehearsed`, which is filled by playing the page during the build.
 pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
     let card = |file: &String| {
         let stem = format!("{CARD}-{}", file.trim_end_matches(".card"));

@@ -74,9 +74,9 @@ impl Seen {
         }
     }
 
-    /// Returns the names of the failed tests, or `None` if none failed or the names can't select every failure for a rerun.
-    /// That happens if a test program crashed before its summary, or if a doc test failed, since its name has spaces and a
-    /// line number.
+    /// Returns the names of the failed tests, for a rerun. Returns `None` if none failed, or if the names can't select
+    /// every failure. A test program may have crashed before listing them. A doc test can't be selected, since its name has
+    /// spaces and a line number.
     fn failed_tests(self) -> Option<FailedTests> {
         let is_complete = self.programs_started == self.programs_ended
             && self.failures == self.names.len()

@@ -39,7 +39,8 @@ impl Entry {
     }
 }
 
-/// Returns what a word says about its entry, or `None` for a name. A filler word gives `Kind::Bare`.
+/// Returns the kind of entry that a keyword announces, such as `Kind::Join` for "joins". A filler word gives `Kind::Bare`,
+/// and a name gives `None`.
 fn keyword(word: &str) -> Option<Kind> {
     Some(match word.to_ascii_lowercase().as_str() {
         "ring" | "range" | "mod" => Kind::Ring,
@@ -169,8 +170,8 @@ fn numbers(values: &[Token], kind: Kind) -> Result<Vec<i64>, Mistake> {
     }
 }
 
-/// Decides whether `N=3`, `R=2` and `W=2` are settings or nodes. Such a letter is a node if its number can't be a
-/// replica count, or if the letter before or after it in the alphabet names a node.
+/// Decides whether `N=3`, `R=2` and `W=2` are quorum settings or nodes. The letter names a node if its number can't be a
+/// replica count, or if its neighbor in the alphabet names a node.
 pub(super) fn find_counts(all: &mut [Entry]) {
     let named = |letter: &str, entry: &Entry| entry.name.eq_ignore_ascii_case(letter);
     let is_node = |entry: &&Entry| matches!(entry.kind, Kind::Bare | Kind::Node);
@@ -212,7 +213,7 @@ fn is_key_name(name: &str) -> bool {
     stem != name && ["k", "key"].contains(&stem)
 }
 
-/// Returns a node's name in a form that reads back as that node.
+/// Formats a node's name so that the parser reads it as that node. For example, a node called N becomes "node N".
 pub(in crate::app) fn written_node(name: &str) -> String {
     let is_count = ["n", "r", "w"].iter().any(|letter| name.eq_ignore_ascii_case(letter));
     if is_count || is_key_name(name) || meant(name).is_some() {
@@ -226,7 +227,7 @@ pub(in crate::app) fn written_key(name: &str) -> String {
     format!("key {}", if name == "row" { name.to_owned() } else { written(name) })
 }
 
-/// Quotes a name unless it reads as one ordinary word.
+/// Puts a name in quotes, unless it would parse as one ordinary word.
 fn written(name: &str) -> String {
     let is_word = tokens::of_line(name).is_ok_and(|read| read == [Token::Word(name.to_owned())]);
     match is_word && keyword(name).is_none() {

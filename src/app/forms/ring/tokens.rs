@@ -83,7 +83,7 @@ pub(super) fn of_line(line: &str) -> Result<Vec<Token>, Mistake> {
     Ok(tokens)
 }
 
-/// Returns true if a comma comes just before `rest`, which is the end of `line`.
+/// Returns true if a comma comes just before `rest`. `rest` must be a suffix of `line`.
 fn is_in_list(line: &str, rest: &str) -> bool {
     line[..line.len() - rest.len()].trim_end().ends_with(',')
 }

@@ -94,8 +94,8 @@ fn a_change_in_class_says_that_it_is_not_saved() {
     assert!(says_so(&hall));
 }
 
-/// Returns a teacher's browser whose lecture has a run of these requests. A request paired with `true` is sent once the
-/// earlier ones are over.
+/// Returns a teacher's browser, with a lecture that plays these requests. A request paired with `true` waits for the
+/// earlier ones to finish.
 fn with_requests(requests: &[(ClientMsg, bool)]) -> Browser {
     let mut teacher = Browser::at("preset=dynamo");
     for (request, waits) in requests {

@@ -9,13 +9,15 @@ pub(in crate::app) struct Board {
     pub before: usize,
     /// The verdict on the learner's moves. `None` before the first move.
     pub verdict: Option<PuzzleStatus>,
-    /// The predicted result if no more moves are made, cached by branch and command count.
+    /// The puzzle's predicted result if the learner makes no more moves. It's cached under the key (branch, number of
+    /// commands).
     pub foreseen: Option<((BranchId, usize), Judgment)>,
-    /// Identifies the learner's moves that the puzzle's tests have already judged, by branch and number of commands.
+    /// The learner's moves that the puzzle's tests have already judged, as (the run's branch, its number of commands).
     pub tested: Option<(BranchId, usize)>,
-    /// Whether the lesson's main button plays the puzzle's test on the learner's moves that `tested` identifies.
+    /// Whether the lesson's main button runs the puzzle's test. The test uses the learner's moves, as identified by
+    /// `tested`.
     pub offers_test: bool,
-    /// The test that is on the stage instead of the learner's moves, if any.
+    /// The puzzle test that the page is showing in place of the learner's moves, if any.
     pub test: Option<Box<super::puzzle_test::PuzzleTest>>,
 }
 

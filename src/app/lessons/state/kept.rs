@@ -76,8 +76,8 @@ impl KeptAnswers {
         json::or_panic(json::compact(&self.0))
     }
 
-    /// Replaces the answers in memory with those in the JSON text `stored`. The exception is the most recently answered
-    /// lesson, whose answers in memory are kept.
+    /// Replaces the answers in memory with those in the JSON text `stored`. Only the most recently answered lesson keeps
+    /// its answers from memory.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn merge(&mut self, stored: &str) {
         let kept = &mut self.0;

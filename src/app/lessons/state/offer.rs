@@ -3,14 +3,14 @@
 use crate::lesson::Rule;
 use crate::scenario::format::MoveWord;
 
-/// The controls and terms that the page may show. The default shows everything.
+/// The controls and technical terms that a lesson lets the page show. The default shows everything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offer {
     /// The moves that the learner may make, with one bit for each kind of move.
     pub(in crate::app::lessons) moves: u64,
-    /// One bit for each setting that a puzzle names. Zero if it names none.
+    /// A bit mask of the protocol settings that the lesson's puzzle names. Zero if it names none.
     pub(in crate::app::lessons) rules: u64,
-    /// Whether N, R and W are shown above the stage, in that order.
+    /// Whether each of N, R and W is shown above the cluster's picture, in that order.
     pub counts: [bool; 3],
     /// Whether a client's card shows its context.
     pub has_context: bool,
@@ -18,7 +18,7 @@ pub struct Offer {
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     pub(in crate::app::lessons) knows_mode: bool,
     pub(crate) has_conditions: bool,
-    /// Whether the serial get is offered even while the client's puts have no condition.
+    /// Whether the page offers a serial get (a read through Paxos) even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
     /// Whether the learner may promote a node without fencing the old leader.
     pub(crate) has_unfenced: bool,

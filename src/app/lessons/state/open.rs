@@ -35,9 +35,9 @@ pub(in crate::app) struct OpenLesson {
     pub furthest: usize,
     /// The index of the part that a link opened.
     pub came_by_link: usize,
-    /// A snapshot of the run at the start of each visited part.
+    /// A snapshot of the run at the start of each lesson part that the learner has opened.
     pub begun: BTreeMap<usize, LessonRun>,
-    /// The run at the moment that the step's text describes. `None` while the learner is in control.
+    /// A snapshot of the run, taken at the moment that the step's text describes. `None` while the learner is in control.
     pub described: Option<LessonRun>,
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
@@ -57,11 +57,11 @@ pub(in crate::app) struct OpenLesson {
     pub answers: BTreeMap<usize, Answered>,
     /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
-    /// The receipt under review, if any.
+    /// The receipt (a learner's submitted answers) that is being reviewed, if any.
     pub receipt: Option<Receipt>,
     pub is_speaking: bool,
     pub offer: Offer,
-    /// What the stage leaves out for the whole of this part.
+    /// What the picture hides throughout this part of the lesson.
     pub omitted_in_part: Omissions,
     /// The panels available in this part.
     pub panels: Vec<LessonPanel>,
@@ -74,20 +74,21 @@ pub(in crate::app) struct OpenLesson {
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
 
-/// The hints and prompts that the card shows in one part, besides the lesson's own text. Each part begins without any.
+/// The hints and prompts that a lesson's card shows besides the lesson's own text. They're reset for each part of the
+/// lesson.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Prompts {
-    /// Whether the card has prompted the learner to make an attempt before moving on.
+    /// Whether the lesson's card has asked the learner to try the task before moving on.
     pub is_nudged: bool,
     /// The number of hints requested.
     pub hints: usize,
     /// Whether the learner has asked for a hint since their last move.
     pub is_hint_fresh: bool,
-    /// Answers on the receipt that no longer match this part of the lesson. They are shown but not graded.
+    /// The learner's submitted answers that no longer match this part of the lesson. They are shown but not graded.
     pub outdated: Vec<Answer>,
 }
 
-/// A learner's off-script moves, which no step asked for.
+/// The moves that a learner made on their own, outside the lesson's script.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::app) struct Detour {
     /// The index of the step in which the learner made the first off-script move.
@@ -196,9 +197,8 @@ impl OpenLesson {
         self.came_by_link < self.parts() && has_solved
     }
 
-    /// Returns the number (from 1) of the step at which the score starts counting. That is the step where a link or a
-    /// reload opened the lesson. Returns `None` if the score covers the whole lesson, as it does when an earlier step has
-    /// an answer.
+    /// Returns the step where a link or a reload opened the lesson, counted from 1. The score starts there. Returns `None`
+    /// if the score covers the whole lesson, for example because an earlier step has an answer.
     pub fn counted_from(&self) -> Option<usize> {
         let has_all = self.task.is_some()
             || self.receipt.is_some()
@@ -207,7 +207,7 @@ impl OpenLesson {
             .then_some(self.came_by_link + 1)
     }
 
-    /// Returns the test that is on the stage.
+    /// Returns the test of a puzzle's solution that the page is showing, if any.
     pub fn test(&self) -> Option<&PuzzleTest> {
         self.phase.board()?.test.as_deref()
     }
@@ -216,8 +216,8 @@ impl OpenLesson {
         self.phase.board_mut()?.test.as_deref_mut()
     }
 
-    /// Returns true if the learner's answers are stored with their course progress. They aren't in practice, in
-    /// homework, which stores its own, or in a receipt, whose answers are someone else's.
+    /// Returns true if the learner's answers are stored with their course progress. Returns false for a practice question,
+    /// for homework (which stores its own answers), and while viewing someone else's answers.
     pub fn keeps_answers(&self) -> bool {
         self.task.is_none() && self.receipt.is_none() && self.exercise.is_none()
     }
@@ -248,7 +248,7 @@ impl OpenLesson {
         }
     }
 
-    /// Returns true if the learner has completed this part. Speaker mode doesn't require an answer.
+    /// Returns true if the learner has completed this part of the lesson. In speaker mode, a question needs no answer.
     pub fn is_ready(&self) -> bool {
         match self.onward() {
             Onward::Reveal => self.is_speaking || self.phase.quiz().is_some_and(Quiz::is_answered),

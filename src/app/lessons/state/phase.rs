@@ -22,9 +22,9 @@ pub(in crate::app) enum Phase {
         /// The summary of the receipt under review, shown while its puzzle solution replays.
         review: Option<LessonReview>,
     },
-    /// A receipt's summary, in a lesson without a puzzle.
+    /// The summary of a learner's saved answers, in a lesson without a puzzle.
     Review(LessonReview),
-    /// The end of a lesson, with the course's summary on the stage.
+    /// The end of a lesson, while the page shows the course's summary.
     Recap,
     End,
 }
@@ -33,8 +33,8 @@ pub(in crate::app) enum Phase {
 #[derive(Debug)]
 pub(in crate::app) struct Quiz {
     pub prediction: Prediction,
-    /// Whether `prediction` was computed from the run as the step describes it. If so, moving the playhead doesn't
-    /// require a new prediction.
+    /// Whether `prediction` was computed from the lesson step's own run, unchanged by the learner. If so, moving through
+    /// time doesn't require a new prediction.
     pub is_as_described: bool,
     pub draft: AnswerDraft,
     /// Audience votes per option.

@@ -4,10 +4,10 @@ use crate::homework::practice::Exercise;
 use crate::scene::{PracticeCard, PracticeKind};
 use std::collections::BTreeMap;
 
-/// The practice since the page was loaded. It's never stored.
+/// The learner's progress in practice questions since the page was loaded. It's never stored.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Sitting {
-    /// The latest random number from the page. It picks the question if a link has no seed.
+    /// The latest random number from the page. It selects the question when the opened link has no seed.
     pub shuffled: u32,
     /// Whether the first answer to each question was right, by kind and seed. `None` if the learner looked the answer
     /// up.

@@ -12,14 +12,14 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 impl Editor {
-    /// Chooses a coordinator for every client automatically, as the workbench does. This replaces any coordinator that the
-    /// user chose.
+    /// Chooses a coordinator for every client automatically, as the simulator's main page does. This replaces any
+    /// coordinator that the user chose.
     pub fn assign_coordinators(&mut self, world: &World) {
         self.drafts.iter_mut().for_each(|draft| Rc::make_mut(draft).is_assigned = true);
         self.reassign_coordinators(world);
     }
 
-    /// Creates the draft of a newly added client, with the key on the stage and a coordinator.
+    /// Creates the form state of a newly added client. It starts with the selected key and a default coordinator.
     pub fn add_client(&mut self, world: &World, selection: &mut Selection) {
         let Some(client) = world.clients().get(self.drafts.len()) else { return };
         let like = self.drafts.iter().find(|it| it.key == selection.key).or(self.drafts.first());
@@ -47,8 +47,8 @@ impl Editor {
         }
     }
 
-    /// Sets each automatically assigned coordinator to the node that the script has that client ask. It takes the node from
-    /// the client's pending request, or else from its next request, or else from its last one.
+    /// Makes each client's automatically assigned coordinator match the script. It uses the node from the client's pending
+    /// request, or else from its next request, or else from its last one.
     pub fn follow_script(&mut self, run: &History) {
         let (done, ahead) = run.commands().split_at(run.done().len());
         for (draft, client) in self.drafts.iter_mut().zip(run.world().clients()) {
@@ -108,8 +108,9 @@ impl Editor {
     }
 }
 
-/// Returns the node that the client last reached, or else a replica of its key, chosen so that consecutive clients use
-/// different replicas. Returns `None` with a single leader, because a client's puts and gets then go to different nodes.
+/// Returns the client's default coordinator: the node that it last reached, or else a replica of its key. Consecutive
+/// clients get different replicas. Returns `None` with a single leader, because a client's puts and gets then go to
+/// different nodes.
 fn usual_coordinator(world: &World, client: &Client, key: &str) -> Option<NodeId> {
     let policy = &world.cluster().policy;
     if policy.topology == Topology::SingleLeader {

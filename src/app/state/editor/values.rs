@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Editor {
-    /// Returns the kind of value that the clients of this key write, or else the first client's kind.
+    /// Returns the kind of value that clients write to `key`. If no client has selected that key, returns the first
+    /// client's kind.
     pub fn values(&self, key: &str) -> ValueKind {
         let own = self.drafts.iter().find(|draft| *draft.key == *key);
         own.or(self.drafts.first()).map(|draft| draft.values).unwrap_or_default()
@@ -40,7 +41,8 @@ impl Editor {
         if self.sees_later_steps { history.commands() } else { history.done() }
     }
 
-    /// Updates each draft with the kind of value that its key holds, and the highest number put to that key.
+    /// Updates each client's unsent put with two facts about its key: the kind of value it holds, and the highest number
+    /// put to it.
     pub fn follow_values(&mut self, history: &History) {
         let commands = self.known(history);
         // Clients mostly share a key, and this runs in every frame.
@@ -94,16 +96,16 @@ impl Editor {
     }
 }
 
-/// Caches the items that were written to the most recently queried key, because the bar asks for a proposal in every
-/// frame.
+/// Caches the items ever written to the most recently queried key. The page needs them in every frame to suggest an item
+/// for the next put.
 #[derive(Debug, Default)]
 pub(super) struct Proposals(RefCell<Option<UsedItems>>);
 
 #[derive(Debug)]
 struct UsedItems {
     key: Rc<str>,
-    /// The last command whose items are in `items`. It also identifies all the commands before it, so it shows whether the
-    /// cache still fits the run.
+    /// The last command whose items are in `items`. It identifies the run up to that point, so it shows whether the cache
+    /// is still valid.
     until: Option<Rc<Command>>,
     items: Rc<BTreeSet<Rc<str>>>,
 }

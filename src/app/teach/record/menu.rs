@@ -52,7 +52,8 @@ impl Menu {
     }
 }
 
-/// Plays a copy of the lesson with a question at every request, and returns a menu for each step.
+/// Returns the lesson editor's menu of answers for each step. To find them, it plays a copy of the lesson with a question
+/// at every request.
 pub(super) fn menus(file: &File, draft: &format::Lesson) -> Option<Vec<Menu>> {
     let steps = Vec::from_iter(draft.steps.iter().cloned().enumerate().map(probe));
     let scripts = steps.iter().flat_map(|step| [&step.setup, &step.script]).chain([&file.script]);
@@ -80,8 +81,8 @@ pub(super) fn menus(file: &File, draft: &format::Lesson) -> Option<Vec<Menu>> {
     Some(steps.iter().zip(&draft.steps).enumerate().map(menu).collect())
 }
 
-/// Returns a step that is safe to play: it gets a question if it can have one, and placeholders for the teacher's
-/// texts, which may be unfinished. Each wrong answer's reason is replaced with its index.
+/// Prepares a draft lesson step for a trial run. The step gets a question if it can have one. Placeholders replace the
+/// teacher's texts, which may be unfinished, and each wrong answer's reason becomes its index.
 fn probe((at, mut step): (usize, LessonStep)) -> LessonStep {
     if step.measure.is_none() {
         step.measure = steps::measure(&mut step, at);

@@ -6,7 +6,7 @@ use crate::sim::history::History;
 use crate::text::page::recording as words;
 use crate::time::{SimDuration, SimTime};
 
-/// Splits a run into lesson steps, with one step for the commands between each two idle periods. `script` is the run's
+/// Splits a run into lesson steps. A new step begins with each command that finds the cluster idle. `script` is the run's
 /// saved script.
 pub(super) fn split(script: Vec<Step>, run: &History) -> Vec<LessonStep> {
     let mut beats = Vec::<(String, Vec<Step>)>::new();

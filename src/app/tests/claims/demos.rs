@@ -14,7 +14,8 @@ use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::Blocker;
 
-/// Plays the first `cues` cues of a demo, applies `changes`, and clicks on to the demo's end.
+/// Plays the first `cues` cues of a lecture scene, applies `changes`, and plays on to the end. A cue is the part that one
+/// press plays.
 fn varied(
     number: usize,
     cues: usize,

@@ -112,7 +112,7 @@ impl Fork {
     }
 }
 
-/// Replays the run without crashes, pauses and partitions, and counts the visits of these seconds.
+/// Replays the run without crashes, pauses and partitions. Returns the totals of the shop's traffic in `seconds`.
 pub(super) fn without_faults(run: &History, seconds: Range<u64>) -> Totals {
     let mut replay = run.restarted();
     for logged in run.done() {

@@ -7,7 +7,7 @@ use crate::scene::{Area, Size, Stage, StageNeeds};
 use crate::sim::history::Cursor;
 use serde_json::{Value, json};
 
-/// Discs whose middles are closer than this many diameters leave no room for the key's dot.
+/// The least distance between the centers of two nodes' discs that leaves room for the key's dot, in disc diameters.
 const CROWDED: f64 = 1.6;
 
 fn distance(one: Area, other: Area) -> f64 {

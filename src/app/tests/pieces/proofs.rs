@@ -141,7 +141,7 @@ fn a_clocks_label_covers_no_lost_writes_line() {
     }
 }
 
-/// Draws a ring on which B, C and D keep the cart.
+/// Plays `script` and draws the resulting ring. B, C and D are the cart's replicas.
 fn still(script: &[Value], stage: Size) -> Stage {
     let cluster = json!({"nodes": 6, "ring": {"from": 0, "to": 119}, "positions": {KEY: 10}});
     let script = [script, &[json!({"advance": "2s"})]].concat();

@@ -26,7 +26,8 @@ struct Token {
     is_disc: bool,
 }
 
-/// Reads the discs, beads and dots as a student would: clockwise from the key.
+/// Returns the ring's tokens in the order that a student reads them: clockwise from the key. A token may be drawn as a
+/// node's disc, a bead or a dot.
 fn drawn_tokens(stage: &Stage) -> Vec<Token> {
     let (center, key) = (stage.band.center, stage.key.as_ref().unwrap().place);
     let letter_in = |area: Area| {

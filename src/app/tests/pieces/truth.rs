@@ -149,8 +149,8 @@ fn is_inside(path: &str, point: Point) -> bool {
     edges.all(|(a, b)| (b[0] - a[0]) * (y - a[1]) >= (b[1] - a[1]) * (x - a[0]))
 }
 
-/// Returns true if the tints agree with the network's partitions. A node's tint is the background under its disc, and a
-/// client's is on its card.
+/// Returns true if the colors that mark the partition's sides match the simulated network. A node's color is the background
+/// under its disc, and a client's is on its card.
 fn sides_agree(world: &World, stage: &Stage) -> bool {
     let mut tints = Vec::new();
     for node in stage.nodes.iter() {

@@ -21,8 +21,8 @@ fn boxes(model: &Model, wanted: Role) -> Vec<Area> {
     model.scene().stage.drawing.marks().filter_map(area).collect()
 }
 
-/// Returns the versions that a client's pin marks in the Versions view, either by touching them or with a bracket. Versions
-/// are numbered in the order they were written.
+/// Returns the versions that the Versions view marks as this client's context. The client's pin either touches them or
+/// brackets them. Versions are numbered in the order they were written.
 fn pinned(model: &Model, client: &str) -> Vec<usize> {
     let drawing = &model.scene().stage.drawing;
     let name = |mark: &Mark| match mark {

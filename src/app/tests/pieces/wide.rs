@@ -17,7 +17,8 @@ pub(super) type Room = (i32, i32, i32);
 
 pub(super) const LAPTOP: Room = (10_220, 4_200, 0);
 pub(super) const PRESENTER: Room = (12_800, 5_560, 189);
-/// The presenter view's stage during a demo. It's shorter than usual, because the cue takes up a row.
+/// The size of the drawing area in the presenter view during a lecture scene. It's shorter than usual, because the scene's
+/// current cue takes up a row.
 const DEMO: Room = (12_800, 5_250, 189);
 const ROOMS: [Room; 5] = [PRESENTER, LAPTOP, DEMO, (9_300, 5_560, 189), (10_240, 5_700, 201)];
 const CLIENTS: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];
@@ -32,7 +33,7 @@ pub(super) fn on((width, height, least_letters): Room) -> Selection {
     }
 }
 
-/// The workbench's cluster, in which B, C and D keep the cart.
+/// Returns a scenario file with the default cluster, in which B, C and D keep the cart.
 fn file(clients: usize, script: &[Value]) -> Value {
     let cluster = json!({"preset": "dynamo", "nodes": 6, "ring": {"from": 0, "to": 359}, "positions": {KEY: 25}});
     let script = [script, &[wait()]].concat();

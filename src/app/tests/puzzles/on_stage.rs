@@ -21,7 +21,8 @@ fn actions(steps: &[Value]) -> Vec<(&String, Option<&Value>)> {
     actions.map(|(name, what)| (name, (name == "crash").then_some(what))).collect()
 }
 
-/// Saves the stage's run, and checks it as a plain scenario against the lesson's file.
+/// Saves the run on screen as a scenario and replays it. Asserts that the lesson file's expectations agree with the
+/// puzzle's verdict.
 pub(super) fn assert_judged_run(model: &Model, name: &str, file: &Value) {
     let card = puzzle(model);
     let trials =

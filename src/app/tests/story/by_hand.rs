@@ -136,8 +136,8 @@ fn edit_step(
     Some(())
 }
 
-/// Makes an edit of this `kind` both on the page and in `acts`. Tries the steps in turn from a random one, and edits the
-/// first step that the edit applies to.
+/// Makes an edit of this `kind` both on the page and in `acts`, the test's own list of steps. The search starts at a random
+/// step, and edits the first one that allows it.
 fn edit_both(model: &mut Model, acts: &mut Acts, kind: Kind, dice: &mut Dice) {
     if kind >= Kind::System {
         return change_setup(model, kind, dice);
@@ -157,8 +157,8 @@ fn random_story(preset: &str, dice: &mut Dice) -> (Model, Acts) {
     (model, acts)
 }
 
-/// Makes random edits to a random story, and checks the run after each. Returns the kinds of the edits that changed the
-/// run.
+/// Makes random edits to a random list of steps, and checks the run after each. Returns the kinds of the edits that changed
+/// the run.
 fn check(preset: &str, seed: u64) -> Vec<Kind> {
     let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 0)));
     let (mut model, mut acts) = random_story(preset, &mut dice);
@@ -216,8 +216,8 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
     assert_eq!(Vec::from_iter(kinds), Kind::VARIANTS);
 }
 
-/// Returns the story as text. Checks that playing the text gives the same run, and that printing that run gives the same
-/// text.
+/// Prints the run's setup and steps as text. Checks that playing the text gives the same run, and that printing that run
+/// gives the same text.
 fn printed(model: &mut Model) -> String {
     update(model, TimeMsg::JumpToEnd);
     update(model, TimeMsg::JumpToEnd);

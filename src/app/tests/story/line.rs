@@ -60,7 +60,7 @@ fn side_by_side_names_each_runs_rule() {
     assert!(old.edge_world().cluster().policy.uses_stand_ins());
 }
 
-/// Tries a what-if in which Bob's stale get uses R = 2, and returns the value that he then puts.
+/// Replays the run with R = 2 for Bob's stale get, and returns the value that he then puts.
 fn put_after_fresh_get(model: &mut Model) -> Option<Value> {
     model.ask_why(Some(Question::Reply(OpId(4))));
     let (change, inquiry) = (Change::Quorum(OpId(2), 2), &mut model.why.as_mut()?.inquiry);

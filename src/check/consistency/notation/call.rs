@@ -37,8 +37,8 @@ pub(super) struct Call<'a> {
     arguments: Vec<&'a str>,
     result: Option<&'a str>,
     pub span: Option<Span>,
-    /// Whether this may be an ordinary word and no request: "Week 3" and "Rel(L)" only look like requests to the keys
-    /// "eek" and "el".
+    /// Whether the text may be an ordinary word instead of a request. For example, "Week 3" and "Rel(L)" look like a write
+    /// of the key "eek" and a read of "el".
     pub may_be_word: bool,
 }
 
@@ -73,8 +73,8 @@ impl<'a> Call<'a> {
         self.arguments.len() > 1 || self.result.is_some() || self.is_keyless()
     }
 
-    /// Returns true if this request shows that the key in `other` is a real key, and not just the rest of an ordinary word.
-    /// To show that, this request must have the same key, and either be unambiguous itself or have a different verb.
+    /// Returns true if this request confirms that `other` has a real key, and isn't just an ordinary word. It must have the
+    /// same key. It must also be unambiguous itself, or have a different verb.
     pub fn confirms(&self, other: &Self) -> bool {
         self.arguments.first() == other.arguments.first()
             && (!self.may_be_word || self.verb != other.verb)
@@ -138,8 +138,8 @@ impl<'a> Call<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Parses a request, without its start and end times. `is_expected` is true after a name or inside a bar, where the
-    /// text must be a request and can't be a title.
+    /// Parses a request, without its start and end times. `is_expected` means that the text must be a request and can't be
+    /// a title. That's the case after a name, or inside a bar drawn in the text.
     pub fn call(&mut self, is_expected: bool) -> Option<Call<'a>> {
         let object = self.attempt(Self::object);
         let start = *self;

@@ -45,7 +45,7 @@ pub(crate) fn is_comment(line: &str) -> bool {
     COMMENTS.iter().any(|it| line.trim_start().starts_with(it))
 }
 
-/// Returns true if a value wouldn't be read back whole without quotes.
+/// Returns true if the parser needs quotes around `value` to read all of it back.
 pub(crate) fn needs_quotes(value: &str) -> bool {
     Cursor::new(value).value() != Some(value)
 }

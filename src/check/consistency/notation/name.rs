@@ -5,7 +5,7 @@ use super::cursor::{Cursor, is_filler};
 use super::error::EVENT_WORDS;
 use super::is_among;
 
-/// Client names that begin like a request. "Writer1", for example, isn't a write of 1.
+/// Client names that start with W or R, as a request does. "Writer1", for example, isn't a write of 1.
 const ROLES: [&str; 4] = ["reader", "writer", "replica", "worker"];
 const USUAL_KEYS: [char; 4] = ['k', 'x', 'y', 'z'];
 const TITLES: [&str; 8] =
@@ -82,7 +82,7 @@ impl<'a> Cursor<'a> {
         Some(name)
     }
 
-    /// Reads a client's name that has no colon. It has to look like a name, and a request has to follow.
+    /// Reads a client's name that no colon follows. It must look like a name, and a request must come next.
     fn bare_name(&mut self) -> Option<&'a str> {
         let start = *self;
         let first = self.word();

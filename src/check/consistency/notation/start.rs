@@ -9,7 +9,8 @@ use crate::check::consistency::{Access, Consistency, INITIAL, REQUESTS_MAX, Requ
 pub(super) const NIL: &str = "nil";
 /// The words for "no value", with the signs for bottom and the empty set.
 const NOTHING: [&str; 5] = [NIL, "\u{22a5}", "\u{2205}", "null", "none"];
-/// The usual start values. If a read returns one that no request wrote, it's taken as the key's start value.
+/// The usual initial values of a key. If a read returns one of them and no request wrote it, it counts as the key's initial
+/// value.
 const USUAL: [&str; 3] = [NIL, "0", "v0"];
 /// The words that mark a line as one that gives start values.
 const MARKERS: [&str; 7] =
@@ -140,7 +141,7 @@ impl<'a> StatedStarts<'a> {
         if let [only] = &self.0[..] { only.key } else { None }
     }
 
-    /// Renumbers each key's start value as [`INITIAL`].
+    /// Finds each key's initial value in `history`, and replaces that value's index with [`INITIAL`].
     pub fn settle(&self, history: &mut TypedHistory) {
         let TypedHistory { requests, keys, values, starts, unused, .. } = history;
         let stated = Vec::from_iter(keys.iter().map(|key| self.of(Some(key)).or(self.of(None))));
@@ -184,8 +185,8 @@ impl<'a> StatedStarts<'a> {
 }
 
 impl TypedHistory {
-    /// Finds a value that the author may have meant as a key's start value, and returns the indexes (key, value). The
-    /// result is only a suggestion, because an exercise may deliberately have a read that no write explains.
+    /// Guesses which value the author meant as a key's initial value. Returns (key index, value index). It's only a
+    /// suggestion, because an exercise may deliberately have a read that no write explains.
     pub fn likely_start(&self) -> Option<(usize, usize)> {
         let all = &self.requests;
         let before = Precedence::of(all, Consistency::Linearizable);

@@ -12,26 +12,26 @@ use crate::sim::story::Pace;
 use crate::sort::Sorted;
 use crate::time::SimDuration;
 
-/// The most dead nodes that a candidate run tells its coordinator to suspect. Each suspicion takes one step, so if more
-/// nodes are dead, the candidate adds no suspicions.
+/// The most dead nodes that an example run marks as suspected by its coordinator. Each suspicion takes one step, so with
+/// more dead nodes, the run marks none.
 const SUSPICIONS_MAX: usize = 32;
-/// The most replicas whose put message a candidate run drops. Each drop takes one step, so for more replicas it's shorter
-/// to take their nodes down.
+/// The most replicas for which an example run drops the put's message. Each drop takes one step, so for more replicas it's
+/// shorter to take their nodes down.
 const LOST_COPIES_MAX: usize = 2;
 
-/// The first part of a candidate: a short run that may show a risk. This part ends once the run's put is acknowledged.
+/// The first part of a short run that may show a risk. This part ends once the run's put is acknowledged.
 struct Saved {
     candidate: Candidate,
     holders: Vec<NodeId>,
     down: Vec<NodeId>,
 }
 
-/// When a candidate run wipes the disks that hold its saved put.
+/// The moment at which an example run wipes the disks that hold its acknowledged put.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Loss {
     AtOnce,
-    /// The nodes also crash and restart as their disks are lost. Otherwise the coordinator would send a stand-in
-    /// another copy, from its memory.
+    /// The nodes also crash and restart when their disks are lost. Without the crash, the coordinator would send a stand-in
+    /// another copy from its memory.
     WithOutage,
     WhenQuiet,
 }
@@ -62,8 +62,8 @@ impl Saved {
         }
     }
 
-    /// Lists the candidate runs that go on to wipe the disks and then get the key. If nodes are down, a second candidate
-    /// restarts them before the get, which may need them.
+    /// Lists the runs to try next. Each wipes the disks and then gets the key. If nodes are down, a second run restarts
+    /// them before the get, which may need them.
     fn read(&self, loss: Loss, roles: &Roles) -> Vec<Candidate> {
         let (candidate, via) = (self.wiped(loss, roles), self.holders[0]);
         let get = get(roles.clients([via, via])[1], via, NUMBER_KEY);
@@ -109,8 +109,8 @@ pub(super) fn lost(roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Builds a candidate run that saves a put, but drops its messages to all except the first `count` replicas in `order`.
-/// Returns `None` if that would drop no message, or more than `LOST_COPIES_MAX`.
+/// Builds a run to try, in which a put succeeds but reaches only the first `count` replicas in `order`. Its messages to the
+/// others are dropped. Returns `None` if that would drop no message, or more than `LOST_COPIES_MAX`.
 fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
     let (via, kind) = (holders[0], Some(MessageKind::Put));
@@ -130,7 +130,7 @@ fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option
     })
 }
 
-/// Returns candidate runs that save a put while all but the first `count` replicas in `order` are down. Some of them take
+/// Returns runs to try, in which a put succeeds with only the first `count` replicas in `order` up. Some of the runs take
 /// the stand-ins down too.
 fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Roles) -> Vec<Saved> {
     let (holders, others) = order.split_at(count.min(order.len()));
@@ -163,7 +163,7 @@ fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Ro
     all
 }
 
-/// Builds a candidate run in which one replica counts toward W more than once. The replica is so slow that a stand-in takes
+/// Builds a run to try, in which one replica counts toward W more than once. The replica is so slow that a stand-in takes
 /// its place, and that stand-in is so slow that another takes over. They all acknowledge in the end, and the stand-ins hand
 /// their copies to the slow replica.
 fn counted_twice(roles: &Roles) -> Option<Saved> {

@@ -14,7 +14,8 @@ use crate::time::SimDuration;
 /// candidate run.
 const LEAD_US: i64 = 60_000_000;
 
-/// The nodes that receive a put (the insiders), the clients that write and read, and the node that each client asks.
+/// The roles in a run with one put and one get. They are the nodes that receive the put (`insiders`), the two clients, and
+/// the node that each client asks.
 struct Sides {
     insiders: Vec<NodeId>,
     writer: ClientId,
@@ -25,7 +26,7 @@ struct Sides {
 }
 
 impl Sides {
-    /// Sets up a candidate run's nodes and clients so that only the first `count` nodes of `order` receive the put.
+    /// Assigns the nodes and clients so that only the first `count` nodes of `order` receive the put.
     fn new(order: &[NodeId], count: usize, roles: &Roles) -> Self {
         let insiders = order[..count.clamp(1, order.len())].to_vec();
         let is_free = |it: &&NodeId| !insiders.contains(it) && roles.replicas().contains(it);
@@ -100,8 +101,8 @@ fn with_fast_clock(sides: &Sides) -> Candidate {
         .then(sides.put(1))
 }
 
-/// Builds a candidate run that saves a put while only the insiders (the nodes meant to receive it) are up, runs `between`,
-/// and then kills the insiders.
+/// Builds a run that may show the risk. It saves a put while only the insiders (the nodes meant to receive it) are up. Then
+/// it runs `between` and kills the insiders.
 fn with_nodes_down(
     sides: &Sides,
     cause: Cause,
@@ -131,8 +132,8 @@ fn with_nodes_down(
     candidate.paced(Pace::WhenQuiet, sides.get(sides.outside))
 }
 
-/// Lists the candidate runs that take nodes down, one for each way to save a put. One such way is a single leader saving
-/// the put alone, once semi-sync has timed out.
+/// Lists runs that may show the risk by taking nodes down. There is one run for each way to save a put. For example, a
+/// single leader may save the put alone, once semi-sync has timed out.
 fn outages(roles: &Roles, between: impl Fn(&Sides) -> Option<Command>) -> Vec<Candidate> {
     let mut all = write_quorums(roles);
     if roles.policy().topology == Topology::SingleLeader && roles.policy().quorum.writes() > 1 {
@@ -198,8 +199,8 @@ pub(super) fn backward(roles: &Roles) -> Vec<Candidate> {
     candidates
 }
 
-/// Builds a candidate run in which a put from a fast clock is saved as a hint. The hint reaches the replicas only after a
-/// later put has been read.
+/// Builds a run that may show the risk. A client with a fast clock makes a put, which is saved as a hint. The hint reaches
+/// the replicas only after a later put has been read.
 fn with_late_hint(sides: &Sides, roles: &Roles) -> Candidate {
     Candidate::new(Fault::WrongClock, Cause::OlderPutWins)
         .then(Command::Skew(Endpoint::Client(sides.writer), LEAD_US))

@@ -13,15 +13,15 @@ pub(super) enum Reading {
     /// The ledger reads only what the clients sent and received, from event `since` on.
     Replies {
         since: u32,
-        /// The requests that began before `since`, in order, with their outcomes. Each had ended when the fork left the
-        /// run.
+        /// The requests that began before `since`, in order, with their outcomes. All had ended before the replay diverged
+        /// from the original run.
         earlier: Vec<(OpId, Outcome)>,
     },
 }
 
 impl Reading {
-    /// Decides how much of the trace a fork's ledger must read. The fork shares its first `shared` events with the original
-    /// run.
+    /// Decides how much of the trace the ledger of a fork (a replay with one change) must read. The fork's first `shared`
+    /// events are the same as the original run's.
     pub fn of(run: &Evidence, shared: u32) -> Self {
         let Question::Reply(asked) = run.question else { return Self::Everything };
         // A shopper's stale read, and the context of an unanswered write, show only in the nodes' notes.
@@ -57,7 +57,8 @@ impl Reading {
         }
     }
 
-    /// Returns how a request of the fork has ended, even if the ledger has skipped it.
+    /// Returns a request's outcome in the fork (a replay with one change). Works even if `ledger` skipped that part of the
+    /// trace.
     pub fn outcome(&self, op: OpId, ledger: &Ledger) -> Option<Outcome> {
         if let Self::Replies { earlier, .. } = self
             && let Ok(at) = earlier.binary_search_by_key(&op, |it| it.0)

@@ -82,8 +82,8 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Compare { exchange, step });
     }
 
-    /// Merges a peer's copy into this node's, using the merge rules for reads. Under last-arrival-wins, the rules for
-    /// writes would make the two nodes swap their copies.
+    /// Merges a peer's copy into this node's, using the merge rules for reads. The rules for writes won't do: under
+    /// last-arrival-wins, the two nodes would just swap copies.
     pub(super) fn merge_peer_copy(
         &mut self,
         env: Env<'_>,

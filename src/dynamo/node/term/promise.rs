@@ -42,7 +42,7 @@ pub enum TermPhase {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
     pub key: Key,
-    /// The last leadership term that this node started for the key.
+    /// The key's latest leadership term, among those that this node started.
     pub term: Term,
     /// The ring version at the time that this node started `term`.
     pub ring: RingVersion,
@@ -51,7 +51,7 @@ pub struct Seat {
     pub waiting: Vec<Waiting>,
     /// Pending reads, each with the nodes that have confirmed the term.
     pub reads: BTreeMap<OpId, Vec<NodeId>>,
-    /// Whether the timer is set that retries this key's silent replicas and times out its queued requests.
+    /// Whether this key's timer is running. The timer retries silent replicas and times out queued requests.
     pub(in crate::dynamo::node) is_armed: bool,
 }
 
@@ -61,7 +61,7 @@ pub struct Seat {
 pub struct Seats(BTreeMap<KeyId, Seat>);
 
 impl Seat {
-    /// Returns true if the timer is set that retries this key's silent replicas and times out its queued requests.
+    /// Returns true if this key's timer is running. The timer retries silent replicas and times out queued requests.
     pub fn is_armed(&self) -> bool {
         self.is_armed
     }
@@ -216,8 +216,8 @@ impl Node {
         effects.send(self.id, from, Message::Promise { key, term, record });
     }
 
-    /// Records `term` as promised for the key. If this node leads or is starting an older term, it steps down. Returns
-    /// false, and does nothing, if it has already promised a later term.
+    /// Records `term` as promised for the key. The node steps down if it's leading, or trying to lead, in an older term.
+    /// Returns false, and does nothing, if it has already promised a later term.
     pub(in crate::dynamo::node) fn observe_term(
         &mut self,
         env: Env<'_>,
@@ -249,7 +249,8 @@ impl Node {
         effects.send(self.id, to, Message::Deposed { op, key, term });
     }
 
-    /// Tells a peer that is reachable again the current term of each key that this node leads. Used with manual delivery.
+    /// Sends `peer` the current term of each key that this node leads. Used when the peer becomes reachable again under
+    /// manual delivery.
     pub(in crate::dynamo::node) fn announce_terms(&self, peer: NodeId, effects: &mut Effects) {
         let keys = self.volatile.tenures.0.values().map(|tenure| tenure.key);
         for key in keys.filter(|key| self.leads_in(key.id).is_some()) {
@@ -383,8 +384,8 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Stores the new term's copy `record` as a hint for each replica that isn't among `holders`. Does nothing if a newer
-    /// write has replaced `record` on this node, because that write already carries the contents of `record`.
+    /// Stores `record`, the copy that starts the new term, as a hint for each replica that isn't in `holders`. Does nothing
+    /// if a newer write has replaced `record` on this node, because that write already includes its contents.
     fn keep_copy_for_lacking(
         &mut self,
         env: Env<'_>,

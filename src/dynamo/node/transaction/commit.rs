@@ -62,8 +62,8 @@ impl Node {
         None
     }
 
-    /// Sends the latest Paxos commit to the replicas whose promises showed that they lack it, so that a read of any
-    /// majority finds it. Returns those replicas, or `None` if nothing was sent.
+    /// Sends the latest Paxos commit to the replicas that lack it according to their promises. A read of any majority then
+    /// finds it. Returns those replicas, or `None` if nothing was sent.
     pub(super) fn send_last_commit(
         &self,
         it: &Transaction,

@@ -23,7 +23,7 @@ pub(super) struct Voters {
     pending: u8,
     /// The replicas that seemed to be up at the start.
     live_replicas: Rc<[NodeId]>,
-    /// `live_replicas`, followed by the pending nodes that seemed to be up.
+    /// `live_replicas`, followed by the nodes that are gaining or losing the key and seemed to be up.
     live: Rc<[NodeId]>,
 }
 

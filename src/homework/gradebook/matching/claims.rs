@@ -94,8 +94,9 @@ impl Index<'_> {
         }
     }
 
-    /// Matches a sender to a row by the `guessed` ids, which may not be the student's own. A guessed id is therefore only
-    /// used to choose among the students whose names fit the sender's, or to identify the student if a name is missing.
+    /// Matches a submission's sender to a student's row by the `guessed` ids. Such an id may not be the student's own. It
+    /// therefore only chooses among the students whose names fit the sender's, or identifies the student if a name is
+    /// missing.
     fn by_guesses(
         &self,
         sender: &Sender,
@@ -148,8 +149,8 @@ impl Index<'_> {
         }
     }
 
-    /// Decides how far to trust that a hand-in belongs to row `at`, whose name matches the sender's. If one of the sender's
-    /// `own` ids isn't in the sheet, the sender may be a namesake from another class.
+    /// Decides whether a submission belongs to the student in row `at`, whose name matches the sender's. If one of the
+    /// sender's `own` ids isn't in the sheet, the sender may be a namesake from another class.
     fn named(&self, at: usize, own: &[&str]) -> Match {
         let listed = self.book.roster.ids(self.row(at));
         let rivals = |are_alike: fn(&str, &str) -> bool| {

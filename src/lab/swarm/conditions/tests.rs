@@ -7,7 +7,7 @@ use crate::effort;
 use crate::sim::ledger::OpRecord;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
-/// The most requests in a history that stateright checks, because it tries every order.
+/// The longest history that the stateright crate checks, in requests. It needs a limit because it tries every order.
 const REQUESTS_MAX: usize = 9;
 
 #[derive(Clone, Debug)]
@@ -82,8 +82,8 @@ fn an_independent_checker_agrees_on_small_histories() {
     assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > effort::small_or(0, 250));
 }
 
-/// Returns true if the swarm's checks catch the planted `fault`: some seed fails them, and stateright doesn't contradict
-/// that by finding the seed's history linearizable.
+/// Returns true if the randomized checks catch the planted `fault`. Some seed must fail them, and the stateright crate must
+/// not find that seed's history linearizable.
 fn is_caught(fault: Fault) -> bool {
     let is_found = |seed| {
         play(seed, crate::lab::swarm::Variation::None).2.is_err() && opinions(seed).1 != Some(true)

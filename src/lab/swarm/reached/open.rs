@@ -30,12 +30,12 @@ pub(super) struct Open {
     pub is_refused: bool,
     /// Whether a replica timed out during a read phase.
     pub has_read_slowly: bool,
-    /// Whether a coordinator's job queue dropped or delayed the storing of its own copy.
+    /// Whether a coordinator stored its own copy late or never, because its job queue delayed or dropped that job.
     pub is_stored_late: bool,
     /// For each node that coordinated the request, the replicas that it targeted and the number of replies that it
     /// required.
     pub plans: BTreeMap<NodeId, Plan>,
-    /// The nodes that accepted the forwarded request. They may still be waiting for a term.
+    /// The nodes that accepted the forwarded request. They may still be waiting for a leader's term to begin.
     pub takers: BTreeSet<NodeId>,
     /// How many times the request was forwarded.
     pub forwards: u64,
@@ -138,8 +138,8 @@ impl Open {
             })
     }
 
-    /// Returns whether a read can get a full copy. It can't if it's a digest read that asks all replicas, and the replica
-    /// that should send the full copy is unreachable: no replica is left to ask instead.
+    /// Returns false if a digest read can't get a full copy. That happens when it asks all replicas, and the one that
+    /// should send the full copy is unreachable: no replica is left to ask instead.
     fn gets_copy(&self, by: Endpoint, plan: &Plan, policy: &Policy) -> bool {
         let needs_first =
             plan.reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;

@@ -24,7 +24,7 @@ mod tests {
         )
     }
 
-    /// Returns how many jobs one visit's read, put and reload give the nodes in all.
+    /// Returns the total number of jobs that the nodes get from one shopper's read, put and reload.
     fn jobs(preset: &str, nodes: u32) -> u32 {
         match preset {
             "cassandra" => 2 + 3 + 2,

@@ -80,8 +80,8 @@ impl Cart {
         wrong.map(|sample| format!("{sample:?} didn't fail")).collect()
     }
 
-    /// Checks that the shop and the checker agree on which reloads miss the shopper's own put. Only the checker also
-    /// reports a reload that misses another shopper's put.
+    /// Checks that the shop and the staleness checker agree on which reloads miss the shopper's own put. Reloads that miss
+    /// another shopper's put aren't compared, because only the checker reports them.
     fn check_stale(&self) -> Vec<String> {
         let stale = self.samples(Fate::Stale);
         let wrong = self.requests(Phase::Reload).filter_map(|(visit, reload)| {
@@ -98,8 +98,8 @@ impl Cart {
         wrong.collect()
     }
 
-    /// Checks that each visit that the shop sampled as lost has a put that the checkers call a lost write or a lost
-    /// update.
+    /// Checks the shop's samples of lost visits against the checkers. They must report each sample's put as a lost write or
+    /// a lost update.
     fn check_samples_of_losses(&self) -> Vec<String> {
         let wrong = self.samples(Fate::Lost).into_iter().filter(|sample| {
             let put = self.ledger.get(sample.op).expect("a put");

@@ -12,7 +12,8 @@ use crate::sim::command::Command;
 use crate::sim::world::Health;
 
 impl<'a> Witness<'a> {
-    /// Returns whether the run confirms the step's fact, or `None` if it lacks the evidence.
+    /// Checks the fact in one step of an explanation against the run. Returns whether it's true, or `None` if the run lacks
+    /// the evidence.
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind of fact")]
     #[deny(clippy::wildcard_enum_match_arm)]
     pub fn confirms(self) -> Option<bool> {

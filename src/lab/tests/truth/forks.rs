@@ -11,7 +11,7 @@ use crate::sim::trace::Trace;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
-/// Returns a fork's answer, and how long its request took.
+/// Returns the answer in a fork (a replay with one change), and how long its request took.
 fn replay(run: &Run<'_>, trial: &Trial) -> (Answer, Option<SimDuration>) {
     let (mut world, mut trace) = (World::clone(run.history.beginning()), Trace::new());
     let commands = trial.commands.iter().map(|(at, command)| (*at, Some(command)));
@@ -35,8 +35,8 @@ fn replay(run: &Run<'_>, trial: &Trial) -> (Answer, Option<SimDuration>) {
     )
 }
 
-/// Replaces the node IDs in an answer with the nodes' names, because a fork that leaves out a join gives the nodes
-/// different IDs.
+/// Replaces the node IDs in an answer with the nodes' names. IDs can't be compared, because a replay that leaves out a join
+/// numbers the nodes differently.
 fn by_name(answer: Answer, world: &World) -> Answer {
     let Answer::Nodes(nodes) = answer else { return answer };
     // A node that was replaced under its name is "old D" or "old D 2".
@@ -46,7 +46,8 @@ fn by_name(answer: Answer, world: &World) -> Answer {
     Answer::Values(nodes.into_iter().map(name).collect())
 }
 
-/// Lists what is wrong with an inquiry's what-ifs.
+/// Lists what is wrong with the alternatives that an explanation suggests. One may change nothing, or need an invalid
+/// setting.
 pub(super) fn faults(run: &Run<'_>, inquiry: &Inquiry) -> impl Iterator<Item = &'static str> {
     let has_conditions = run.requests.values().any(|it| it.1.needs_agreement());
     let is_refused = move |command: &Command| {
@@ -68,8 +69,8 @@ pub(super) fn faults(run: &Run<'_>, inquiry: &Inquiry) -> impl Iterator<Item = &
 }
 
 impl Witness<'_> {
-    /// Replays the fork that proves this step of the explanation. Returns the fork's answer, and how long its request
-    /// took.
+    /// Plays the fork (a replay with one change) that proves this step of the explanation. Returns the fork's answer, and
+    /// how long its request took.
     pub fn fork(self) -> Option<(Answer, Option<SimDuration>)> {
         let change = match &self.step.fact {
             Fact::Internal(Finding::Action(action, _)) => Undo::test(std::slice::from_ref(action)),

@@ -11,7 +11,8 @@ use crate::sim::trace::TraceKind;
 use crate::sim::world::Health;
 
 impl Witness<'_> {
-    /// Returns a witness at the coordinator and the event where the request first met its quorum.
+    /// Returns a `Witness` for the moment when `request` first met its quorum. It's placed at the coordinator, at that
+    /// trace event.
     pub fn decider(self, request: OpId) -> Option<Self> {
         let &(event, node, _) = self
             .run
@@ -21,8 +22,8 @@ impl Witness<'_> {
         Some(self.at(event).on(node))
     }
 
-    /// Returns true if the answer of `from` to `request` has reached this coordinator. A follower that has the write
-    /// from the log also counts.
+    /// Returns true if this coordinator has received `from`'s answer to `request`. A follower that got the write from the
+    /// log also counts.
     pub fn has_heard(self, request: OpId, from: Endpoint) -> bool {
         let has_taken = |copy: &Record| {
             copy.taken.iter().flat_map(|all| all.iter()).any(|it| it.split_attempt().0 == request)
@@ -80,8 +81,8 @@ impl Witness<'_> {
         }
     }
 
-    /// Returns the request that this node gave up on at this event, the answers that it had and needed, and why it
-    /// failed.
+    /// Returns the request that this node gave up on at this event. The tuple is (request, answers received, answers
+    /// needed, reason).
     pub fn failure(self) -> Option<(OpId, u8, u8, Shortfall)> {
         match *self.note().filter(|_| self.reason_holds())? {
             Note::QuorumFailed { op, filled, needed, shortfall, .. } => {

@@ -27,8 +27,8 @@ pub(super) struct Run<'a> {
     worlds: RefCell<BTreeMap<u32, Rc<World>>>,
 }
 
-/// One node or client (`place`) that a step of an explanation names, at the trace event for which the step makes its
-/// claim.
+/// A node or client (`place`) at one trace event. Tests use it to check what a step of an explanation claims about that
+/// place and event.
 #[derive(Clone, Copy)]
 pub(super) struct Witness<'a> {
     pub run: &'a Run<'a>,
@@ -67,8 +67,8 @@ impl<'a> Run<'a> {
         run
     }
 
-    /// Returns a node or client, and a trace event, for which the step's claim is false. A claim without evidence
-    /// counts as false.
+    /// Looks for a counterexample to the claim in an explanation's `step`. Returns (node or client, trace event) where the
+    /// claim is false. A claim without evidence counts as false.
     pub fn refute(&self, inquiry: &Inquiry, step: &Step) -> Option<(Endpoint, u32)> {
         let unlisted =
             step.places.iter().filter(|place| step.moments.iter().all(|it| it.0 != **place));
@@ -314,8 +314,8 @@ impl<'a> Witness<'a> {
         })
     }
 
-    /// Returns true if this witness is the client that made the request `op`, and that request is for the key in question.
-    /// Returns `None` if the run has no such request.
+    /// Returns true if the client `place` made the request `op`, for the key being explained. Returns `None` if the run has
+    /// no such request.
     pub fn has_invoked(self, op: OpId) -> Option<bool> {
         let request = self.run.request(op)?;
         Some(self.place == Endpoint::Client(request.client) && Some(request.key.id) == self.key())

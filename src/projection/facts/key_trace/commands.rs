@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// The most nodes that each get a lane when they join at once. If more join, only those that receive a copy get one.
 const JOINERS_MAX: usize = 2;
 
-/// The network links to which consecutive commands have just given the same effect.
+/// The network links that the latest consecutive commands changed in the same way.
 #[derive(Debug)]
 pub(super) struct ChangedLinks {
     links: Vec<[Endpoint; 2]>,
@@ -198,9 +198,8 @@ impl Reader {
         }
     }
 
-    /// Reports `note` for nodes that have no lane to show it on. If `nodes` includes any, adds a remark with `note` and the
-    /// names of all of `nodes`, those without a lane first. Those that have a lane keep it from now on, even if the key
-    /// moves away.
+    /// Adds `note` as a remark on the diagram if any of `nodes` has no lane to show it on. The remark names all of `nodes`,
+    /// those without a lane first. Those with a lane keep it from now on, even if the key moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
         let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
             nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));

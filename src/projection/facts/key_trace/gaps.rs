@@ -10,7 +10,7 @@ const LONG: SimDuration = SimDuration::from_s(60);
 
 #[derive(Debug, Default)]
 pub(super) struct Gaps {
-    /// The time up to which the diagram's columns and breaks have been drawn.
+    /// How far the diagram's columns and time-axis breaks have been drawn, in simulated time.
     drawn_until: SimTime,
     wait: Option<Wait>,
 }
@@ -39,7 +39,7 @@ fn rounded(passed: SimDuration) -> SimDuration {
 }
 
 impl Reader {
-    /// Puts a break before the column being read, if a long time has passed.
+    /// Puts a break in the time axis before the current column, if a long time has passed.
     pub(super) fn mark_gap(&mut self) {
         let passed = self.column.at.since(self.gaps.drawn_until);
         self.gaps.drawn_until = self.column.at;

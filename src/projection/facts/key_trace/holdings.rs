@@ -19,8 +19,8 @@ use std::rc::Rc;
 /// The colors to try for a write if its writer's own color is in use. The colors of the first two clients come last.
 const SPARE_COLORS: [u8; 4] = [3, 2, 1, 0];
 
-/// Returns true if the event can change a copy of the key, a node's health or a partition in a way that the trace
-/// doesn't record, so the world must be read.
+/// Returns true if the event's effects must be read from the `World`, because the trace doesn't record them. Such an event
+/// can change a copy of the key, a node's health or a partition.
 pub(super) fn needs_world(kind: &TraceKind, shown: KeyId, has_log: bool) -> bool {
     match kind {
         TraceKind::Commanded(command) => !matches!(
@@ -103,8 +103,8 @@ impl Reader {
         self.hold(node, self.state(node), versions);
     }
 
-    /// Records that the node now holds nothing. The wipe can't be read from the world after the simulator's step, because
-    /// under manual delivery the same step can bring the copy back.
+    /// Records that the node now holds nothing. Checking the node after the simulator's step could miss the wipe. When a
+    /// script delivers the messages, that same step can bring the copy back.
     pub(super) fn wipe(&mut self, node: NodeId) {
         self.hold(node, self.state(node), Vec::new());
     }
@@ -132,8 +132,8 @@ impl Reader {
         }
     }
 
-    /// Starts a new band for each node whose tombstones have expired by now. No trace event marks the moment when a
-    /// tombstone expires.
+    /// Starts a new band (a stretch of the diagram that shows what a node holds) for each node whose tombstones have
+    /// expired by now. No trace event marks a tombstone's expiry.
     pub(super) fn read_expiries(&mut self) {
         let nodes = Vec::from_iter(self.current.keys().copied());
         self.next_expiry = None;
@@ -153,8 +153,8 @@ impl Reader {
         }
     }
 
-    /// Returns true if the recorded holdings match the copies in `world`. The shop's visits can change a copy without
-    /// leaving a trace event.
+    /// Returns true if the copies recorded for each node match those in `world`. They can differ, because background
+    /// traffic changes copies without leaving trace events.
     pub fn agrees_with(&self, world: &World) -> bool {
         let now =
             self.key_trace.columns.partition_point(|it| it.events.end <= world.trace_length());

@@ -12,7 +12,8 @@ fn named(world: &World, side: &[Endpoint]) -> Vec<Rc<str>> {
     side.iter().map(|it| Rc::clone(world.names().endpoint(*it))).collect()
 }
 
-/// Returns a text that names the first two sides of a partition between which messages are blocked in only one direction.
+/// Describes a one-way block in a partition, by naming the two sides. If several pairs of sides have one, it names the
+/// first.
 fn one_way(world: &World, sides: &[Vec<Endpoint>]) -> Option<String> {
     let blocks = |from: &[Endpoint], to: &[Endpoint]| world.faults().blocks(from[0], to[0]);
     let mut pairs = sides.iter().flat_map(|from| sides.iter().map(move |to| (from, to)));

@@ -34,17 +34,17 @@ pub(in crate::projection) struct Reader {
     pub(super) latest_write: Option<OpId>,
     flights: BTreeMap<FlightId, usize>,
     pending_calls: Vec<usize>,
-    /// The trace event at which the most recently started request began, counting only requests that have ended.
+    /// The start of the newest request among those that have ended, as a trace event.
     latest_ended: Option<u32>,
     /// Whether the message in the diagram column being built has counted toward a quorum.
     has_counted: bool,
-    /// The node that timed out in the diagram column being built, after the request's outcome was already decided. The
-    /// time-out is only reported if a stand-in is then asked in that node's place.
+    /// A node that timed out after its request's outcome was already decided. It belongs to the diagram column being built.
+    /// The diagram reports the time-out only if a stand-in is then asked in that node's place.
     silent: Option<NodeId>,
     /// The world after the step being read. It's set only if the step may have changed copies in ways that the trace
     /// doesn't record.
     outcome: Option<Rc<World>>,
-    /// The world after the latest command, whose rules are in force.
+    /// The world just after the latest command. Its protocol settings are the ones in force.
     pub(super) world: Rc<World>,
     /// When the next stored tombstone expires.
     pub(super) next_expiry: Option<SimTime>,
@@ -106,7 +106,7 @@ impl Reader {
         reader
     }
 
-    /// Reads the trace's new events, up to the cursor, into the key trace.
+    /// Reads the trace's new events up to the cursor, and adds them to the `KeyTrace`.
     pub fn catch_up(&mut self, moment: Moment<'_>) {
         let trace = moment.history.trace();
         let mut rest = &trace[place(trace, self.next)..];
@@ -274,8 +274,8 @@ impl Reader {
         }
     }
 
-    /// Marks the messages that the get `op` exchanged with the `stale` replicas as answered. Those messages explain the
-    /// read repair, even if the replicas' answers came too late to count toward the quorum.
+    /// Marks messages as answered if they passed between the get `op` and one of the `stale` replicas. Those messages
+    /// explain the read repair, even if the answers came too late to count toward the quorum.
     fn mark_old_answers(&mut self, op: OpId, stale: &[Replica]) {
         let (now, Some(call)) = (self.now(), self.key_trace.call_of(op)) else { return };
         let start = self.key_trace.calls[call].span.start;

@@ -9,7 +9,8 @@ use crate::projection::pieces::note::Remark;
 use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::scene::{Area, Piece};
 
-/// How many of the first styles differ only in their font size. All cart stacks use the same one of those sizes.
+/// The number of styles, at the start of the list, that differ only in font size. One of those sizes is picked for all
+/// nodes' carts.
 const TYPE_SIZES: usize = 3;
 /// The index of the first style in `styles` that leaves out something important, such as the node's note. All later styles
 /// do too.
@@ -22,7 +23,8 @@ pub(in crate::projection) struct CartStacks<'a> {
     pub remarks: &'a [(NodeId, Remark)],
 }
 
-/// Lists the styles to try for a cart stack that is `width` unscaled CSS pixels wide, the most detailed first.
+/// Lists the styles to try for a node's stack of carts, the most detailed first. `width` is the stack's width in unscaled
+/// CSS pixels.
 fn styles(row: &NodeRow, width: f64) -> [Style; 14] {
     let style = |letters, listing, carts| Style {
         chip: ChipStyle { listing, ..ChipStyle::within(width, letters) },
@@ -54,7 +56,7 @@ fn styles(row: &NodeRow, width: f64) -> [Style; 14] {
     ]
 }
 
-/// A cart stack in one style that is narrow enough for its stall, the area set aside for a node's carts.
+/// One possible style for drawing a node's stack of carts. It's narrow enough for the area set aside for those carts.
 struct Candidate {
     style: usize,
     cart_stack: CartStack,
@@ -70,7 +72,8 @@ impl CartStacks<'_> {
             .filter_map(|(row, stall)| Some((row, (*stall)?)))
     }
 
-    /// Returns the most detailed cart stack for which `accepts` returns true, trying the styles from index `first` on.
+    /// Picks the most detailed style of a node's stack of carts that `accepts` allows. Tries the styles from index `first`
+    /// on.
     fn find(
         &self,
         row: &NodeRow,

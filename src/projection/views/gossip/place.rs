@@ -13,7 +13,7 @@ use crate::text::page::gossip as words;
 pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 16.0;
 pub(super) const TITLE: f64 = 25.0;
-/// The width of the longest text under the title, which states the rule in force.
+/// The width of the longest subtitle. The subtitle states the protocol setting in force.
 const RULE: f64 = 560.0;
 const HALO: f64 = 5.0;
 const DISC_MAX: f64 = 38.0;
@@ -47,8 +47,8 @@ pub(super) fn caption_font(layout: &Layout) -> Font {
 enum Detail {
     LongRule,
     ShortRule,
-    /// For a stage with little height: the circle is smaller, and a line appears under the title only if there's a rule to
-    /// state.
+    /// A layout for a picture with little height. The circle is smaller, and there's a subtitle only if it has a protocol
+    /// setting to state.
     Low,
 }
 
@@ -97,7 +97,8 @@ pub(super) fn place(stage: &Layout, count: usize, has_rule: bool) -> Option<(Lay
     })
 }
 
-/// Puts the nodes on a circle. Returns the width of their halos, and their captions.
+/// Puts the nodes on a circle. Returns the width of the halo around each node's disc, and the areas for the nodes'
+/// captions.
 fn place_nodes(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
     // Any narrower, the longest word would be the only one left out.
     let word = caption_font(layout).width(words::SUSPECTS);

@@ -4,7 +4,7 @@ use super::bars::Bar;
 use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
-/// A position on the time axis: a time, and a flag that is true for the end of a request that took no time.
+/// A position on the time axis, as (time, flag). The flag is true only at the end of a request that took no time.
 type Tick = (u64, bool);
 
 /// The position of a request's bar, before the time axis is stretched. Lengths are in tenths of a pixel.
@@ -12,7 +12,8 @@ type Tick = (u64, bool);
 pub(super) struct Stretch {
     pub start: i32,
     pub end: i32,
-    /// The index of the bar's track. A client whose requests overlap has several tracks, so that its bars don't.
+    /// The index of the bar's track (its row within the client's lane). A client with overlapping requests gets several
+    /// tracks, so that their bars don't overlap.
     pub track: usize,
 }
 

@@ -19,7 +19,7 @@ use crate::sort::Sorted;
 use crate::text::page::history::{self as words, Said};
 use crate::text::{history, log};
 
-/// How many colors versions have.
+/// The number of different colors for versions.
 const COLORS: usize = 4;
 const IDLE_LANES_MAX: usize = 3;
 
@@ -107,15 +107,15 @@ impl Bar {
     }
 }
 
-/// Returns a request's color. A read gets the color of the first write of the value that it returned.
+/// Returns a request's color. A read takes its color from the first write of the same value.
 fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
     let mut written = all.iter().filter_map(|it| Some((it.key, it.access.written()?)));
     let place = written.position(|it| (it.0, Some(it.1)) == (of.key, of.access.value()))?;
     Some(VersionLetter(narrow(place % COLORS)))
 }
 
-/// Returns the color of the version that a request wrote or read, as in the list of versions. If several writes share
-/// that color, it's returned only for the newest.
+/// Returns the color of the version that a request wrote or read, as in the list of versions. If several writes share a
+/// color, only the newest write's version gets it.
 fn version_color(moment: Moment<'_>, ops: &[OpRecord], of: &OpRecord) -> Option<VersionLetter> {
     let letter = |write: OpId| {
         let mut versions = moment.index.versions.get(&of.key)?.iter();
@@ -136,8 +136,8 @@ impl Bars {
         (&self.clients[self.all[at].client], &self.all[at].value)
     }
 
-    /// Returns true if all requests of the client `one` went to one side of a partition, and all those of `other` to
-    /// another side.
+    /// Returns true if a partition kept the clients `one` and `other` apart. Each must have sent all its requests to its
+    /// own side.
     pub fn are_apart(&self, one: usize, other: usize) -> bool {
         let side = |client: usize| {
             let mut sides = self.all.iter().filter(|it| it.client == client).map(|it| it.side);
@@ -306,7 +306,7 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
     Bar { op: Some(op.op), words, note, nodes, value, has_failed, ..Bar::default() }
 }
 
-/// Returns the bar for a request that a lesson's step has yet to send, with its texts but no times.
+/// Returns the bar for a request that a lesson hasn't sent yet. The bar has its texts but no times.
 fn upcoming(names: &Names, request: &Invocation, has_keys: bool) -> Bar {
     let (verb, value) = match &request.operation {
         ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {

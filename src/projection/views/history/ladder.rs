@@ -14,26 +14,27 @@ use crate::scene::{
 use crate::text::page::history::{self as words, RungAnswer};
 
 const COLUMN: f64 = 206.0;
-/// The minimum stage width at which the ladder is a column beside the lanes.
+/// The least stage width at which the list of consistency models becomes a column beside the clients' lanes.
 const WIDE: f64 = 640.0;
-/// The height of a ladder's rung with one line of text. `HIGH` is the height with two lines, which is large enough to tap.
+/// The height of a consistency model's box when it has one line of text.
 const LOW: f64 = 28.0;
+/// The height of a consistency model's box with two lines of text, which is large enough to tap.
 const HIGH: f64 = 44.0;
 const GAP: f64 = 4.0;
-/// How much taller the ladder is when drawn as stairs than as a flat row. `DESCENT` is how far the stairs descend from the
-/// first rung to the last.
+/// How much taller the ladder of consistency models is when it's drawn as stairs instead of a flat row.
 const RISE: f64 = 13.0;
+/// How far the stairs descend from the first consistency model to the last.
 const DESCENT: f64 = 21.0;
 
-/// The height of the note below each pair of models, which says what they allow during a partition.
+/// The height of the note below each pair of consistency models. The note says what they allow during a partition.
 const NOTE: f64 = 18.0;
 
-/// The space that the ladder takes away from the lanes, in tenths of a pixel.
+/// The space that the list of consistency models takes from the clients' lanes, in tenths of a pixel.
 #[derive(Default)]
 pub(super) struct Size {
     pub beside: i32,
     pub below: i32,
-    /// The least height that the ladder needs when it's a column beside the lanes.
+    /// The least height of the ladder (the list of consistency models) when it stands beside the clients' lanes.
     pub height: i32,
 }
 
@@ -50,8 +51,8 @@ fn groups(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
     rows.chunk_by(|one, other| is_model(one.guarantee) == is_model(other.guarantee))
 }
 
-/// Returns how many consistency models are drawn as descending stairs. That's 0 if the ladder is a column or has fewer than
-/// two models.
+/// Returns how many consistency models are drawn as descending stairs. That's 0 if they're drawn in a column, or if there
+/// are fewer than two.
 fn stairs(layout: &Layout, rows: &[Row]) -> usize {
     let count = rows.iter().filter(|row| is_model(row.guarantee)).count();
     if is_column(layout) || count < 2 { 0 } else { count }
@@ -89,8 +90,8 @@ fn reached(rows: &[Row]) -> Option<usize> {
     (rows[at].answer == RungAnswer::Yes && is_model(rows[at].guarantee)).then_some(at)
 }
 
-/// Returns the widths of the rungs in one row of the ladder, which are usually equal. In a lesson, the strongest
-/// consistency model that holds may take the other rungs' spare width, so that its explanation fits.
+/// Returns the widths of the boxes in one row of consistency models. They're usually equal. In a lesson, the strongest
+/// model that holds may take the others' spare width, so that its explanation fits.
 fn widths(layout: &Layout, group: &[Row], width: i32, stresses_reached: bool) -> Vec<i32> {
     let gap = layout.units(GAP);
     let count = narrow::<i32>(group.len());
@@ -114,7 +115,7 @@ fn meaning_font(layout: &Layout) -> Font {
     layout.font(11.5, 500)
 }
 
-/// Returns the area of each rung, which shows one guarantee. The rungs go at the right or at the bottom of `body`.
+/// Returns the area of each box that shows a consistency guarantee. The boxes go at the right or at the bottom of `body`.
 pub(super) fn place(
     layout: &Layout,
     subject: &Subject,

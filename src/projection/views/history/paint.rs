@@ -346,7 +346,8 @@ impl Painter<'_> {
         self.name_link(word?, [tail, tip], hue)
     }
 
-    /// Writes a word beside an arrow, or else beside the bar at one of its ends, wherever it covers nothing.
+    /// Writes a word beside an arrow, where it covers nothing. If there is no room, tries beside the bars at the arrow's
+    /// ends.
     fn name_link(&mut self, word: &str, [tail, tip]: [Point; 2], hue: Hue) -> Option<()> {
         if self.parts.is_upright {
             return None;

@@ -14,7 +14,8 @@ pub(super) const LINE: f64 = 15.0;
 pub(super) const CAPTION_LINE: f64 = 18.0;
 /// The space between a bar's outline and its label. The disc with the request's number reaches into it.
 pub(super) const PADDING: f64 = 11.0;
-/// The size of the pointer target of a knob, the handle that drags a bar's call or reply.
+/// The size of the area in which the pointer can grab a knob. A knob is the handle for dragging the start or end of a
+/// request's bar.
 pub(super) const KNOB: f64 = 24.0;
 const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
@@ -29,7 +30,7 @@ const BETWEEN: (f64, f64) = (14.0, 46.0);
 
 const NARROW: f64 = 480.0;
 
-/// Which texts a request's bar shows, depending on how much room it has.
+/// The texts that a request's bar shows. The choice depends on how much room the bar has.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Texts {
     /// The bar's label, above a note on the nodes that served the request.
@@ -55,8 +56,8 @@ struct Detail {
     texts: Texts,
 }
 
-/// The levels of detail that include the replicas' bands. To make one of these levels fit, the scale may shrink, but the
-/// stage may not grow.
+/// The levels of detail that also show the replicas' data. To fit one of them, the drawing may be scaled down, but its area
+/// may not grow.
 const WITH_REPLICAS: [Detail; 2] = [
     Detail { time: Time::AboveReplicas, texts: Texts::Note },
     Detail { time: Time::AboveReplicas, texts: Texts::Nodes },
@@ -117,9 +118,9 @@ pub(super) struct Parts {
     /// Each client's index, and the area for its name.
     pub names: Vec<(usize, Area)>,
     pub tracks: Vec<[Point; 2]>,
-    /// The index of each track's client. A client has several tracks if its requests overlap.
+    /// The client's index for each track (a row of request bars). A client has several tracks if its requests overlap.
     pub clients: Vec<usize>,
-    /// The room for what the replicas hold, below the lanes.
+    /// The area below the lanes that shows the replicas' data.
     pub replicas: Area,
     /// Where the arrow of time ends.
     pub axis: Point,
@@ -227,8 +228,8 @@ fn remarks(subject: &Subject, shown: usize) -> String {
     remarks.join(" ")
 }
 
-/// Returns two lists of equal length: the bars to reserve room for, and the index of the bar that is drawn in each reserved
-/// place. The index is `None` if the place stays empty.
+/// Returns two parallel lists. The first has the bars that need a place reserved. The second has the index of the bar drawn
+/// in each place, or `None` if the place stays empty.
 fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option<usize>>) {
     let all = &subject.bars.all;
     match subject.ending.as_ref().filter(|_| shown.len() == all.len()) {
@@ -243,7 +244,7 @@ fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option
 struct Lanes {
     is_upright: bool,
     bars: Vec<(PlacedBar, axis::Stretch)>,
-    /// The index of each track's client. A client has several tracks if its requests overlap.
+    /// The client's index for each track (a row of request bars). A client has several tracks if its requests overlap.
     tracks: Vec<usize>,
     /// The room for the clients' names, measured along the time axis.
     head: i32,

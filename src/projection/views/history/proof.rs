@@ -18,14 +18,15 @@ pub(super) struct Row {
     pub proofs: Vec<Proof>,
 }
 
-/// The evidence for a verdict, and a sentence that explains it. Requests are given by their index.
+/// The evidence that a history meets or breaks a consistency model, and a sentence that explains it. Requests are given by
+/// their index.
 #[derive(Default)]
 pub(super) struct Proof {
     pub sentence: String,
     pub order: Vec<usize>,
     pub clash: Vec<usize>,
-    /// The requests in `clash` that the sentence names. The last one is the read for which the user can ask for an
-    /// explanation.
+    /// The requests in `clash` that are named in the proof's sentence. The last one is a read, and the user can ask to have
+    /// it explained.
     pub culprits: Vec<usize>,
     pub arrows: Vec<(usize, usize, Link)>,
 }

@@ -14,10 +14,11 @@ use crate::text::page::history as words;
 pub(super) use held::Replicas;
 use held::{Holding, State};
 
-/// The height of a replica's band. `GAP` is the space below it, and `ABOVE` is the room for arrowheads above the first
-/// band.
+/// The height of the strip that shows one replica's data.
 const BAND: f64 = 16.0;
+/// The space below a replica's strip.
 const GAP: f64 = 2.0;
+/// The room for arrowheads above the first replica's strip.
 const ABOVE: f64 = 4.0;
 const DOT: f64 = 3.5;
 
@@ -110,8 +111,8 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
 }
 
-/// Draws one stretch of a replica's band, in which the replica holds one value. The text goes in the widest part that no
-/// arrow crosses. For the last stretch, the text may instead go to the right of the stretch, as far as `end`.
+/// Draws one segment of a replica's strip: a period in which the replica holds one value. The text goes in the widest part
+/// that no arrow crosses. The last segment's text may instead go to its right, as far as `end`.
 fn draw_holding(
     layout: &Layout,
     subject: &Subject,

@@ -9,7 +9,8 @@ use crate::projection::layout::Layout;
 use crate::projection::ring::{color, turn};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarget, push_point};
 
-/// The band is sampled in this many slices, so 3,000 tokens cost no more to draw than 500.
+/// How many slices the ring's band of tokens is drawn in. The number is fixed, so 3,000 tokens cost no more to draw than
+/// 500.
 const SLICES: u32 = 540;
 /// The most tokens on the ring that get labeled with their node's name.
 const LETTERED_MAX: usize = 16;

@@ -13,8 +13,8 @@ use crate::projection::views::sheet::{line, text};
 use crate::scene::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
-/// The least length left for a load bar's track, in unscaled CSS pixels. A text beside the track is left out if it would
-/// make the track shorter.
+/// The minimum length of a load bar's track, in unscaled CSS pixels. A label beside the track is dropped if it would make
+/// the track shorter.
 const TRACK_LEAST: f64 = 26.0;
 
 /// The widths of the parts of one node's row in the load chart: its disc, its count, its bar's track and a remark.
@@ -74,7 +74,8 @@ pub(super) fn draw(stats: &KeyStats<'_>, layout: &Layout, chart: &Chart, drawing
     }
 }
 
-/// Returns a node's load, plus its leftover copies if the bars count all copies.
+/// Returns a node's load. If the bars count all copies, it includes leftovers (copies that the node kept after handing
+/// their keys over).
 fn on_disk(stats: &KeyStats<'_>, at: usize) -> usize {
     let counts_all = stats.placed.choice.copies == Copies::All;
     stats.loads[at] + if counts_all { stats.leftovers[at] } else { 0 }

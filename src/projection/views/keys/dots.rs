@@ -15,10 +15,10 @@ use std::rc::Rc;
 
 /// The share of the radius that stays free for the words in the middle.
 pub(super) const MIDDLE: f64 = 0.6;
-/// The distance between dots: its minimum in CSS pixels, and its maximum in unscaled CSS pixels.
+/// The (minimum, maximum) distance between dots, in CSS pixels. Only the maximum is multiplied by the drawing's scale.
 const PITCH: (f64, f64) = (1.6, 10.0);
 
-/// How a dot looks, in paint order.
+/// How a key's dot looks. The variants are listed in paint order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Look {
     /// Pale, because other dots are highlighted.

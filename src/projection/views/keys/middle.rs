@@ -122,8 +122,8 @@ fn content(stats: &KeyStats<'_>) -> (Hue, String, Vec<String>) {
     )
 }
 
-/// Returns a label with the first of `texts` that fits in the middle of the ring, inside the keys' dots, `y` CSS pixels
-/// below the center.
+/// Returns a label for the middle of the ring, `y` CSS pixels below the center. Uses the first of `texts` that fits inside
+/// the circle of key dots.
 fn fitted(
     layout: &Layout,
     font: Font,

@@ -5,12 +5,11 @@ use crate::projection::block::Block;
 use crate::projection::layout::{ClientStyle, Layout};
 use crate::scene::{Area, Point};
 
-/// The Keys view's smallest font size, in unscaled CSS pixels. The size constants that follow use the same unit unless they
-/// name another.
+/// The Keys view's smallest font size, in unscaled CSS pixels. Those are this file's default unit.
 pub(super) const LETTERS: f64 = 12.0;
-/// The space outside the ring, for the tokens' letters.
+/// The width of the margin around the ring, where the tokens' labels go.
 pub(super) const RIM: f64 = 22.0;
-/// The height of the title above the bars, and of the fair share's label below them.
+/// The height of one line of text: the title above the bars, or the label of the fair share (an even load) below them.
 pub(super) const LINE: f64 = 20.0;
 const NOTE: f64 = 44.0;
 /// The ring's minimum size. A smaller one has no room for the number in its middle.

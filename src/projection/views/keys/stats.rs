@@ -16,26 +16,27 @@ use crate::text::page::keys::{
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
-/// The fewest keys for which the share that moves is meaningful. With fewer, it's mostly chance.
+/// The minimum number of keys at which the percentage of moved keys is meaningful. With fewer, it's mostly chance.
 const SAMPLE_MIN: usize = 20;
 
 pub(super) struct KeyStats<'a> {
     pub placed: &'a Placed<'a>,
     pub values: ValueKind,
-    /// The number of copies that each node's bar counts, by node ID.
+    /// The number of copies shown by each node's bar, by node ID.
     pub loads: Vec<usize>,
     /// How many copies each node keeps only until a cleanup, by node ID.
     pub leftovers: Vec<usize>,
-    /// How many copies the bars count in total, once every replica has its copy.
+    /// The total number of copies in the chart's bars, once every replica has its copy.
     pub copies: usize,
     pub fair_share: usize,
     pub moves: Option<Move<'a>>,
-    /// What the change of members would move if keys were placed by hash mod N. `None` if nodes both join and leave.
+    /// The data that the membership change would move if keys were placed by hash mod N. `None` if nodes both join and
+    /// leave.
     pub by_modulo: Option<Moved>,
     /// The members that aren't up, and how many keys that affects. `None` if every member is up.
     pub outage: Option<Outage<'a>>,
-    /// For each key, whether its replicas can still serve it, it needs stand-ins, or it has no quorum. Empty if there's no
-    /// outage.
+    /// The status of each key during an outage: its replicas can still serve it, it needs stand-ins, or it has no quorum.
+    /// Empty if there's no outage.
     pub reaches: Vec<Reach>,
     /// The copies that should be on the disks but aren't. `None` in a preview, and if nothing is missing.
     pub missing: Option<Missing>,
@@ -135,7 +136,7 @@ impl<'a> KeyStats<'a> {
         }
     }
 
-    /// Counts the leftover copies, if there are any.
+    /// Counts the copies that nodes keep only until a cleanup. Returns `None` if there are none.
     pub(super) fn all_leftovers(&self) -> Option<usize> {
         Some(self.leftovers.iter().sum()).filter(|count| *count > 0)
     }
@@ -144,7 +145,7 @@ impl<'a> KeyStats<'a> {
         name(self.placed, node)
     }
 
-    /// Returns the outage if the picture should mark it. During a change of members, that's only if some key is short
+    /// Returns the outage if the picture should mark it. During a membership change, it's marked only if some key is short
     /// of replicas.
     pub(super) fn shown_outage(&self) -> Option<&Outage<'a>> {
         self.outage.as_ref().filter(|outage| self.moves.is_none() || outage.count > 0)
@@ -272,7 +273,7 @@ fn name<'a>(placed: &'a Placed<'_>, node: NodeId) -> &'a str {
     &placed.names[usize::from(node.0)]
 }
 
-/// Returns, for each key, whether its replicas can serve it, it needs stand-ins, or it has no quorum.
+/// Returns the status of each key: its replicas can serve it, it needs stand-ins, or it has no quorum.
 fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
     let cluster = placed.world.cluster();
     let outage = shop::Outage::of(placed.world);

@@ -123,8 +123,8 @@ impl Chart<'_> {
         paint(drawing, Hue::Warning, [Role::Solid.path(long), Role::Line.path(crosses)]);
     }
 
-    /// Writes tags below each node's bar, such as that it leads or has the hot cart. Also writes the node's name,
-    /// unless it has a disc.
+    /// Writes tags below each node's bar, such as that the node leads or has the most requested cart. Also writes the
+    /// node's name, unless the node is drawn as a disc.
     fn draw_names(&self, drawing: &mut Drawing) {
         let columns = self.columns;
         let mut marks = Vec::new();

@@ -9,18 +9,17 @@ use crate::scene::Area;
 /// A full queue is a square with this many dots on each side.
 pub(super) const DOTS_IN_A_ROW: i32 = 5;
 const BAR_MAX: f64 = 96.0;
-/// The minimum and preferred heights of the row for dropped jobs. `QUEUE` and `DISC` are the same for the rows of queues
+/// The (minimum, preferred) heights of the row for dropped jobs. `QUEUE` and `DISC` give such pairs for the rows of queues
 /// and node discs. The smallest disc is still large enough to press.
 const DROPPED: (f64, f64) = (13.0, 17.0);
 const QUEUE: (f64, f64) = (15.0, 45.0);
 const DISC: (f64, f64) = (24.0, 28.0);
 const TAG: f64 = 15.0;
-/// The width of the legend beside the bars. `PITCH_WITH_KEY` is the minimum distance between columns at which the legend is
-/// shown.
+/// The width of the legend beside the bars. The legend is shown only if the columns are at least `PITCH_WITH_KEY` apart.
 const KEY: f64 = 62.0;
 const PITCH_WITH_KEY: f64 = 30.0;
 
-/// The areas of one chart's rows. Each spans all columns, and a caption that is left out has no height.
+/// The areas of one chart's rows. Each row spans all columns. The row of an omitted caption has no height.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
     pub title: Area,

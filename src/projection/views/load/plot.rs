@@ -19,8 +19,9 @@ const GRID_LINES_MAX: u16 = 4;
 struct Axes<'a> {
     layout: &'a Layout,
     area: Area,
-    /// The rate at the top of the plot, in visits a second. `step` is the difference between two grid lines.
+    /// The rate at the top of the plot, in shopper visits a second.
     top: u16,
+    /// The difference in rate between two grid lines.
     step: u16,
 }
 

@@ -15,16 +15,17 @@ use crate::sort::Sorted;
 /// beside the node's disc.
 const STALL: (f64, f64) = (56.0, 170.0);
 const WIDE_STALL: f64 = 96.0;
-/// The height of the title line of a data center's band, as (plain, with buttons or clients in it). `LABEL` is the same for
-/// a rack's title line.
+/// The height of a data center's title line, as (text only, with buttons or clients in it).
 const TITLE: (f64, f64) = (22.0, 30.0);
+/// The height of a rack's title line, as (text only, with buttons or clients in it).
 const LABEL: (f64, f64) = (16.0, 26.0);
-/// The space around a node, as (least, preferred). `LINK` is the same for the space between two data centers' bands.
+/// The space around a node, as (least, preferred).
 const GAP: (f64, f64) = (4.0, 16.0);
+/// The space between two data centers' bands, as (least, preferred).
 const LINK: (f64, f64) = (26.0, 130.0);
-/// The width reserved for the title of a data center's band. `CLIENT` is the minimum width of a client's card on the same
-/// line.
+/// The width reserved for the title of a data center's band.
 const NAME: f64 = 78.0;
+/// The minimum width of a client's card on a data center's title line.
 const CLIENT: f64 = 88.0;
 
 pub(super) struct Arrangement {

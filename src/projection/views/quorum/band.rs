@@ -29,19 +29,19 @@ pub(super) struct Band<'a> {
     /// The nodes whose answers counted toward the request's quorum, in order of arrival. Answers after the coordinator's
     /// decision are left out.
     pub members: Vec<Member<'a>>,
-    /// The request's progress toward its quorum, as its slots show it.
+    /// The request's progress toward its quorum, as drawn in the row of slots for answers.
     pub quorum: QuorumProgress,
     /// The request's W or R.
     pub level: u8,
-    /// How many answers the request needs. It differs from `level` during a change of members, or once a leader stops
-    /// waiting for followers.
+    /// How many answers the request needs. This can differ from its R or W during a membership change, or once a leader
+    /// stops waiting for followers.
     pub needed: u8,
     /// Whether it is a write at level ANY.
     pub accepts_hint: bool,
     pub progress: Progress,
     /// The request's consistency level, if there are several data centers.
     pub counting: Option<Counting>,
-    /// The trace event and the outcome with which the request ended for its client.
+    /// How the request ended for its client: the trace event and the outcome.
     pub ended: Option<(u32, Outcome)>,
 }
 
@@ -67,8 +67,8 @@ struct Attempt<'a> {
     progress: Progress,
 }
 
-/// Returns the name of the next client that will use the selected key later in the lesson's step: the next reader if
-/// `is_read`, and otherwise the next writer.
+/// Returns the name of the client that will next read the selected key in this lesson step. If `is_read` is false, returns
+/// the next writer instead.
 pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
     let mut requests = moment.extras.focus.upcoming_requests();
     let next =
@@ -136,7 +136,7 @@ impl<'a> Bands<'a> {
         ended.zip(self.write.as_ref()).is_some_and(|((end, _), it)| end < it.record.invoked_event)
     }
 
-    /// Returns the read's members that also counted for the write.
+    /// Returns the nodes that counted toward both the read's quorum and the write's.
     pub fn shared(&self) -> impl Iterator<Item = &Member<'a>> {
         let members = self.read.iter().flat_map(|read| &read.members);
         members.filter(|it| self.write.as_ref().is_some_and(|write| write.has(it.replica.holder)))

@@ -30,8 +30,8 @@ pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
     all.copies().ids().map(sentence).collect()
 }
 
-/// Returns a sentence on whether the next read must reach a node that counted toward the quorum of `write`. Returns `None`
-/// unless the read quorum is counted per data center.
+/// Returns a sentence that says whether the next read's quorum must overlap the quorum of `write`. Returns `None` unless
+/// the read quorum is counted per data center.
 pub(super) fn next_read(
     moment: Moment<'_>,
     write: &Band<'_>,

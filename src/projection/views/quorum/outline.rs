@@ -3,8 +3,8 @@
 use crate::projection::layout::PointF;
 use crate::scene::{Area, Point, point_attr};
 
-/// Returns the path around `bar` and `reaches`, which are in left-to-right order and all above or all below
-/// the bar. `corner` is the largest radius, in tenths of a CSS pixel.
+/// Returns the SVG path around `bar` and the columns that stick out of it, `reaches`. The columns must be in left-to-right
+/// order, and all above or all below the bar. `corner` is the largest corner radius, in tenths of a CSS pixel.
 pub(super) fn outline(bar: Area, reaches: &[Area], corner: i32) -> String {
     let is_below = reaches.first().is_none_or(|first| first.top > bar.top);
     let (outer, inner) = if is_below { (bar.top, bar.bottom()) } else { (bar.bottom(), bar.top) };

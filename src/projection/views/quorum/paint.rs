@@ -33,8 +33,8 @@ pub(super) struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    /// Returns true if the band that shows a read's quorum should be colored as an anomaly. In a lesson, a stale read keeps
-    /// its usual color, because the lesson may ask what went wrong.
+    /// Returns true if a read's quorum should be colored as an anomaly. In a lesson, a stale read keeps its usual color,
+    /// because the lesson may ask what went wrong.
     fn has_verdict(&self, read: &Band<'_>) -> bool {
         let is_stale = read.quorum.result == QuorumResult::Stale;
         read.quorum.verdict.is_some() || is_stale && !self.moment.index.withholds_verdicts
@@ -65,7 +65,8 @@ impl Painter<'_> {
         self.drawing.description = self.description(verdict).into();
     }
 
-    /// Returns true if `band` belongs to the request whose coordinator and messages are drawn.
+    /// Returns true if `band` shows the quorum of the request that the view draws in full, with its coordinator and
+    /// messages.
     pub(super) fn is_shown(&self, band: &Band<'_>) -> bool {
         self.facts.request.as_ref().is_some_and(|it| it.op == band.record.op)
     }

@@ -144,7 +144,7 @@ fn shows(copy: Option<&Record>, write: &OpRecord) -> bool {
         || siblings.any(|version| version.standing().contains(&write.op))
 }
 
-/// A write, and a read that hasn't failed and didn't end before the write began.
+/// A write and a read to compare. The read hasn't failed, and it didn't end before the write began.
 struct Pair<'a> {
     names: &'a Names,
     bands: &'a Bands<'a>,
@@ -245,8 +245,8 @@ impl Pair<'_> {
         (Hue::Warning, finding)
     }
 
-    /// Looks for the latest read that returned the write and ended before this pair's read began. Returns the name of that
-    /// earlier read's client.
+    /// Returns the name of a client that saw the write before this pair's read began. If several reads saw it, uses the
+    /// latest.
     fn earlier_witness(&self, moment: Moment<'_>) -> Option<&str> {
         let (write, read) = (self.write.record, self.read.record);
         let has_it = |copy: &Record| match copy.crdt {
@@ -262,7 +262,7 @@ impl Pair<'_> {
         Some(self.names.client(moment.index.ledger.iter().rfind(saw_it)?.client))
     }
 
-    /// Returns true if the write reached the reader only from nodes that had got it through read repair.
+    /// Returns true if the read saw the write only thanks to read repair: every node that returned it had got it that way.
     fn is_due_to_repair(&self, moment: Moment<'_>) -> bool {
         let trace = moment.history.trace();
         let carrier = |member: &Member<'_>| {

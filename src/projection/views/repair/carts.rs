@@ -54,8 +54,8 @@ pub(super) fn draw(
     }
 }
 
-/// Draws one side's cart as chips below its name, as the other views do. Returns `None` unless `keys` has exactly one
-/// key and the cart fits.
+/// Draws one replica's cart as chips below its name, as the other views do. `side` picks one of the two compared replicas.
+/// Returns `None` unless `keys` has exactly one key and the cart fits.
 fn chips(
     moment: Moment<'_>,
     pair: &Pair<'_>,
@@ -98,7 +98,7 @@ fn chips(
     Some(marks)
 }
 
-/// Returns one side's copy of a key as lines of text. If the copy doesn't fit, each sibling gets one line with the part
+/// Returns one replica's copy of a key as lines of text. If the copy doesn't fit, each sibling gets one line with the part
 /// that differs from the others.
 fn value_lines(
     moment: Moment<'_>,
@@ -132,8 +132,8 @@ fn value_lines(
     each.chain(rest).collect()
 }
 
-/// Draws as many of one side's carts as fit, as lines of text, and a count of the rest. A cart wraps below its name if it's
-/// long or the only one.
+/// Draws one replica's carts as lines of text: as many as fit, then a count of the rest. `side` picks one of the two
+/// compared replicas. A cart wraps below its name if it's long or the only one.
 fn lines(
     moment: Moment<'_>,
     pair: &Pair<'_>,

@@ -25,15 +25,15 @@ pub(super) struct Pair<'a> {
     pub values: ValueKind,
     /// Each replica's tree: the snapshot that `comparison` uses, or else a tree of what the replica stores now.
     trees: [Cow<'a, MerkleTree>; 2],
-    /// The comparison that is running, or that has ended with nothing happening since.
+    /// The comparison that is running, or the last one if nothing has happened since it ended.
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
     /// For each of the two replicas, the old copies that it has replaced since `comparison` began. The comparison's trees
     /// still show the hashes of those old copies.
     replaced: [BTreeMap<KeyId, Option<&'a Record>>; 2],
-    /// For each replica that was wiped: how many keys it has, and how many it should have. In a lesson, only the keys in
-    /// the Merkle trees are counted.
+    /// For each of the two replicas, its progress after a wipe, as (keys it has, keys it should have). `None` if it wasn't
+    /// wiped. In a lesson, only the keys in the Merkle trees are counted.
     pub refills: [Option<(usize, usize)>; 2],
     /// Whether to mark differing hashes before the nodes have compared them. It's off where a lesson may ask about
     /// them.
@@ -184,8 +184,8 @@ fn tree<'a>(
     )
 }
 
-/// Returns, for each of the two nodes, the copies that the node has overwritten since `nodes[initiator]` began its latest
-/// anti-entropy comparison. Each copy is as it was before its first change, or `None` if the node had no copy.
+/// Returns each node's old copies: those overwritten since `nodes[initiator]` began its latest anti-entropy comparison.
+/// Each copy is as it was before its first change, or `None` if the node had no copy.
 fn replaced(
     moment: Moment<'_>,
     nodes: [NodeId; 2],
@@ -206,8 +206,8 @@ fn replaced(
     copies
 }
 
-/// Picks the two replicas to show, preferring the user's latest command or pick. Routine anti-entropy rounds decide
-/// only until the user picks a pair.
+/// Picks the two replicas to show. It prefers the pair from the user's latest anti-entropy command or selection. Until the
+/// user selects a pair, it falls back on the pair from the latest routine anti-entropy round.
 fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId; 2]> {
     let (world, choice) = (history.world(), selection.repair);
     let exists = |pair: &[NodeId; 2]| {

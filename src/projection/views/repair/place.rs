@@ -15,11 +15,13 @@ const TITLE: f64 = 24.0;
 const GAP: f64 = 4.0;
 /// The diameter of the disc of each of the two replicas.
 const DISC: f64 = 28.0;
-/// The minimum width that the Repair view leaves for messages. `LIST` is the width of a list of carts.
+/// The minimum width that the Repair view leaves for messages.
 const LANE: f64 = 104.0;
+/// The width of a list of carts.
 const LIST: f64 = 190.0;
-/// The minimum height of one level of a Merkle tree. `AROUND_LEVELS` is the extra height for the tree's signs and captions.
+/// The minimum height of one level of a Merkle tree.
 const LEVEL: f64 = 26.0;
+/// The extra height for a Merkle tree's signs and captions.
 const AROUND_LEVELS: f64 = 26.0;
 const TREES_MAX: f64 = 330.0;
 

@@ -16,8 +16,8 @@ use crate::scene::{
 use crate::text::log::short_hash;
 use crate::text::page::repair as words;
 
-/// The largest width and height of a hash's box. `SIGN` is the size of the sign on its corner. All are in unscaled CSS
-/// pixels.
+/// The largest width and height of a hash's box, in unscaled CSS pixels. `SIGN`, the size of the = or ≠ on its corner, has
+/// the same unit.
 const BOX: (f64, f64) = (48.0, 27.0);
 const SIGN: f64 = 14.0;
 /// The line width of tree edges that lead to differing hashes, in unscaled CSS pixels.

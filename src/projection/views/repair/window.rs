@@ -7,7 +7,7 @@ use std::ops::Range;
 
 /// The most leaves of a tree that is drawn whole.
 const LEAVES_MAX: u32 = 16;
-/// How many levels of a larger tree are shown.
+/// The number of levels shown of a Merkle tree that is too large to draw whole.
 const LEVELS: u8 = 4;
 
 pub(super) struct Window {

@@ -65,16 +65,15 @@ const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent()
 /// The gap that keeps two nodes' siblings from looking like one stack, in unscaled CSS pixels.
 const BETWEEN_STACKS: f64 = 12.0;
 
-/// How many times the holders' stacks are placed in one style, each time in a different order, before the next style is
-/// tried.
+/// How many orders of placing the nodes' cart stacks are tried in one style, before the next style is tried.
 const TRIES_MAX: usize = 3;
 
 fn is_narrow(layout: &Layout) -> bool {
     layout.size.width < layout.units(480.0)
 }
 
-/// Returns the nodes to draw. On a narrow stage, a stand-in with several carts omits the clock of each version that a
-/// replica also shows.
+/// Returns the nodes to draw. On a narrow screen, a stand-in with several carts omits any clock that a replica already
+/// shows.
 fn rows<'a>(layout: &Layout, facts: &'a Facts) -> Cow<'a, [NodeRow]> {
     let mut rows = Cow::Borrowed(&facts.nodes[..]);
     for (node, row) in facts.nodes.iter().enumerate() {
@@ -103,7 +102,7 @@ fn styles(geometry: &Geometry) -> Vec<Style> {
     styles
 }
 
-/// A node that has carts or remarks to show outside the ring, and the spot that they've been given so far.
+/// A node whose carts or remarks need room outside the ring, with the spot chosen for them so far.
 struct Tenant<'a> {
     node: usize,
     row: &'a NodeRow,
@@ -112,8 +111,8 @@ struct Tenant<'a> {
     lists_items: bool,
 }
 
-/// Returns the drawn pieces of each node's cart stack. First, all nodes that hold carts get the most detailed style that
-/// fits them all, so that none crowds out another. Then each gets a more detailed style if there's room.
+/// Returns the drawn pieces of each node's stack of carts. It first finds the most detailed style that fits every node's
+/// carts, so that no stack crowds out another. Then each stack gets more detail if there's room.
 pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Vec<Piece>> {
     let layout = &geometry.layout;
     let rows = rows(layout, facts);
@@ -200,8 +199,8 @@ impl<'a> Tenant<'a> {
         })
     }
 
-    /// Returns how far from its disc a node's only cart may go when it's drawn in the last-resort style [`CORNERED`]. The
-    /// better choice comes first.
+    /// Returns the distances from a node's disc at which to try its only cart, best first. They apply to the last-resort
+    /// style [`CORNERED`].
     fn last_resorts(&self) -> &'static [Reach] {
         match &self.row.carts[..] {
             [only] if only.value.items.len() <= CART_LINES_MAX => {

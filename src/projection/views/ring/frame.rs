@@ -8,24 +8,26 @@ use crate::projection::layout::{Layout, PointF};
 use crate::projection::pieces::GAP;
 use crate::scene::{Area, ClientForm, Point, Size};
 
-/// The width kept for carts left and right of the ring. `CART_STACK_HEIGHT` is the height kept above and below the ring.
+/// The width reserved for carts to the left and right of the ring.
 const CART_STACK_WIDTH: f64 = 76.0;
+/// The height reserved for carts above and below the ring.
 const CART_STACK_HEIGHT: f64 = 63.0;
 /// The least radius that the ring must keep for carts to be placed above and below it.
 const ROUND_RADIUS_MIN: f64 = 96.0;
 /// The margins around the ring on a wide stage: `x` left and right, `y` above and below. A node that joins at the top or
 /// bottom needs the `y` margin for its cart.
 const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
-/// The ring grows to a wide stage's full height only if that enlarges it by at least this factor.
+/// The least gain that justifies the wide layout, as a factor. The ring takes a wide stage's full height only if it grows
+/// by this much.
 const WIDE_GAIN: f64 = 1.1;
-/// The most initial nodes for the wide layout. With more, some would have to stand at the ring's top or bottom.
+/// The most initial nodes that the wide layout allows. With more, some nodes would be at the ring's top or bottom.
 const WIDE_FOUNDERS_MAX: usize = 8;
-/// The radius of the smallest ring that has room inside for the hub and the messages' paths.
+/// The smallest ring radius that leaves room inside for the quorum counter and the messages' paths.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
-/// The height of the row above the ring, in unscaled CSS pixels. The row shows the slots that belong in the ring's middle
-/// (the hub), if the ring is too small to hold them.
+/// The height of the row above the ring, in unscaled CSS pixels. The quorum counter moves there if the ring is too small to
+/// hold it.
 const BANNER: f64 = 50.0;
 /// The size of a client's card if it isn't placed in one of the stage's corners.
 pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
@@ -40,15 +42,15 @@ pub(super) enum Corners {
 
 #[derive(Clone, Debug)]
 pub(super) struct Frame {
-    /// The radius of a full-size disc. Like the hub's radius `hub`, it's in CSS pixels.
+    /// The radius of a node's full-size disc, in CSS pixels.
     pub disc: f64,
+    /// The radius of the hub (the quorum counter in the ring's center), in CSS pixels.
     pub hub: f64,
-    /// Whether carts stand only left and right of the ring.
+    /// Whether carts are drawn only to the left and right of the ring, and never above or below it.
     pub is_flat: bool,
-    /// Whether `is_flat` is set because there is plenty of room on both sides of the ring, rather than too little above
-    /// it.
+    /// Why `is_flat` is set: true if there's plenty of room beside the ring, and false if there's too little above it.
     pub is_wide: bool,
-    /// The area above the ring that shows the hub's contents, or `None` if they fit inside the ring.
+    /// The area above the ring that shows the quorum counter, or `None` if the counter fits inside the ring.
     pub banner: Option<Area>,
     pub corners: Corners,
     /// The size of a client's card, in tenths of a CSS pixel.
@@ -113,7 +115,7 @@ pub(super) fn bench_columns(layout: &Layout) -> usize {
     truncate::<usize>((width - GAP) / (BENCH_CARD.x + GAP)).max(1)
 }
 
-/// Returns the stage's minimum height. A lower stage grows to it, and scrolls.
+/// Returns the stage's minimum height. If less room is available, the stage keeps this height and scrolls.
 fn least_height(facts: &RingFacts, blank: &Layout) -> f64 {
     match facts.names.len() {
         // A clicker can't scroll.
@@ -132,13 +134,13 @@ fn disc_radius(ring: f64) -> f64 {
     (7.0 + 0.1 * ring).clamp(13.0, 22.0)
 }
 
-/// Returns the radius that the ring must have for the outer edges of its nodes' discs to be `reach` from its center.
+/// Returns the ring radius that puts the outer edges of the nodes' discs at distance `reach` from the center.
 fn radius_within(reach: f64) -> f64 {
     reach - disc_radius((reach - 7.0) / 1.1)
 }
 
-/// Divides the stage between the ring and the clients' cards. Picks the largest cards that still leave the ring big enough
-/// for its hub.
+/// Divides the stage between the ring and the clients' cards. Picks the largest cards that still leave room inside the ring
+/// for the quorum counter.
 fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
     // A ring that was typed in numbers keeps its lowest at the top.
     let may_widen = blank.is_desk

@@ -14,12 +14,13 @@ use std::f64::consts::TAU;
 
 /// Two discs are close if their middles are less than this many radii apart.
 const CLOSE: f64 = 4.8;
-/// The margin on each side of the ring's band of tokens, for the beads drawn on that band, in unscaled CSS pixels.
+/// The margin on each side of the ring's band of tokens, in unscaled CSS pixels. It leaves room for the round marks on that
+/// band.
 const BAND_MARGIN: f64 = 12.0;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
-    /// The stage's layout. Its client areas are the most that the cards may fill.
+    /// The stage's layout. A client's card may fill its area in this layout, but no more.
     pub(super) layout: Layout,
     pub(super) frame: Frame,
     pub(super) placement: Placement,

@@ -28,7 +28,7 @@ const DOORWAY: f64 = 0.27;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Lane {
-    /// The lane for requests, which is nearer to the hub.
+    /// The lane for requests, which is nearer to the ring's center.
     Requests,
     Replies,
 }
@@ -55,8 +55,8 @@ fn parts() -> impl Iterator<Item = f64> {
     (0..=PIECES).map(|at| f64::from(at) / f64::from(PIECES))
 }
 
-/// Returns how far a message's path has dipped toward the hub at the fraction `part` of its way: 0 at both ends and 1 in
-/// the middle. A path with a large `sweep` dips more steeply, to clear the discs that it passes.
+/// Returns how far a message's path has dipped toward the ring's center at the fraction `part` of its way. That's 0 at both
+/// ends and 1 in the middle. A path with a large `sweep` dips more steeply, to clear the discs that it passes.
 fn dip(sweep: f64, part: f64) -> f64 {
     let square = (2.0 * part - 1.0).powi(2);
     let steepness = (3.0 * (sweep.abs() - 0.17)).clamp(0.0, 1.0);
@@ -198,7 +198,7 @@ impl Geometry {
         sum
     }
 
-    /// Returns true if a client's path `way` still leaves room for a cart of three lines right beside the node.
+    /// Returns true if a cart of three lines still fits right beside the node, without touching the client's path `way`.
     fn leaves_room(&self, way: &[PointF], node: usize) -> bool {
         let layout = &self.layout;
         let size = Size { width: layout.units(82.0), height: layout.units(48.0) };
@@ -247,8 +247,8 @@ impl Geometry {
         Approach { points, gate }
     }
 
-    /// Returns the angle that a path sweeps: the shorter way around, unless only the longer way stays on its side of a
-    /// partition.
+    /// Returns the angle that a message's path sweeps around the ring. It takes the shorter way, unless only the longer way
+    /// stays on its side of a partition.
     fn sweep(&self, from: f64, to: f64) -> f64 {
         let short = shorter_way(from, to);
         let long = short - short.signum();
@@ -256,8 +256,8 @@ impl Geometry {
         if crossings(short) > 0 && crossings(long) == 0 { long } else { short }
     }
 
-    /// Returns how far inside the circle a message's path dips, if it spans `sweep` turns. `share` picks its lane: 0 at
-    /// the discs, 1 at the hub.
+    /// Returns how far inside the circle a message's path dips, if it spans `sweep` turns. `share` picks its lane, from 0
+    /// beside the nodes' discs to 1 beside the area in the ring's center.
     fn depth(&self, sweep: f64, share: f64) -> f64 {
         let radius = self.layout.radius;
         let Frame { disc, hub, .. } = self.frame;
@@ -271,8 +271,8 @@ impl Geometry {
         self.layout.at(from + sweep * part, self.layout.radius - depth * dip(sweep, part))
     }
 
-    /// Returns the point at the fraction `part` of a client's path inside the circle. The path enters straight at the
-    /// angle `gate` before it turns, and runs nearer to the hub than the nodes' paths.
+    /// Returns the point at the fraction `part` of a client's path inside the circle. The path enters straight at the angle
+    /// `gate`, and then turns. It runs nearer to the center than the nodes' paths.
     fn inside_gate(&self, gate: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
         // Right beside its gate, a node needs only a shallow hook.
         let hook = (0.4 + 3.5 * sweep.abs()).min(1.0);
@@ -300,8 +300,8 @@ impl Geometry {
         )
     }
 
-    /// Returns the angle at which a ring position is drawn. It shifts with discs that were pushed aside, so that it
-    /// stays between the same two nodes.
+    /// Returns the angle at which a ring position is drawn. If nodes' discs were pushed aside, the angle shifts with them,
+    /// so that the position stays between the same two nodes.
     fn turn_of_position(&self, position: f64) -> f64 {
         let wanted = position + self.placement.zero;
         let moved = self.placement.gaps.iter().find_map(|gap| {

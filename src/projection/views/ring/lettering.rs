@@ -14,7 +14,7 @@ use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Label, Point, Role, Size};
 use crate::text::page::{self, ranges::short_number};
 
-/// The most positions that a ring may have for every one of them to be labeled.
+/// If a ring has at most this many positions, every one of them is labeled.
 const TINY_MAX: u128 = 24;
 
 pub(super) struct Lettering<'a> {
@@ -82,8 +82,8 @@ impl<'a> Lettering<'a> {
         true
     }
 
-    /// Places a label just inside the tokens' circle, or else between the band of tokens and the discs. Returns `None`
-    /// if there's no free spot.
+    /// Places a label just inside the circle of tokens, or else between the tokens and the nodes' discs. Returns `None` if
+    /// there's no free spot.
     fn beside_track(&self, text: &str, turn: f64, font: Font, role: Role) -> Option<Label> {
         let geometry = self.track.geometry;
         let layout = &geometry.layout;

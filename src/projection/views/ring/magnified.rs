@@ -14,8 +14,8 @@ use crate::scene::{Anchor, ArcPart, Area, Drawing, Hue, Label, PowerButton, Role
 use crate::text::page::ring as words;
 use std::f64::consts::TAU;
 
-/// The radius of the dot for a token that has no room for its letter. `DOT_PITCH` is the distance between the dots of the
-/// dotted arc. Both are in unscaled CSS pixels.
+/// The radius of a token's dot, which is drawn if there's no room for its letter. In unscaled CSS pixels, like `DOT_PITCH`,
+/// the spacing of the dotted arc.
 const DOT: f64 = 2.2;
 const DOT_PITCH: f64 = 7.0;
 
@@ -27,12 +27,14 @@ pub(super) struct Rest {
     pub to: f64,
 }
 
-/// The ranges of angles where a bead's center may be placed, within one gap between two nodes' discs.
+/// The angle ranges that are free for the center of a bead (a small marker on the ring). They all lie in one gap between
+/// two nodes' discs.
 struct Thread(Vec<(f64, f64)>);
 
 impl Thread {
-    /// Returns the ranges of angles between `from` and `to` where beads may go. They keep at least `margin` from each of
-    /// the `gates`, the angles at which clients' arrows enter the ring, so that no arrow seems to visit a bead.
+    /// Returns the ranges of angles between `from` and `to` where beads (small markers for tokens) may go. `gates` are the
+    /// angles at which clients' arrows enter the ring. The ranges stay `margin` away from those, so that no arrow seems to
+    /// point at a bead.
     fn between(from: f64, to: f64, gates: impl Iterator<Item = f64>, margin: f64) -> Self {
         let mut stretches = vec![(from, to)];
         for gate in gates {
@@ -63,8 +65,8 @@ impl Thread {
 }
 
 impl Track<'_> {
-    /// Lays out the magnified ring. Drops the tokens that come after both the last node's disc and the end of the key's
-    /// walk, and places the remaining beads between the discs.
+    /// Lays out the magnified ring. A node's first token on the key's walk is a disc, and its later tokens are beads
+    /// between the discs. Tokens are left out once both the last disc and the walk's end are passed.
     pub(super) fn magnify(&mut self, buttons: &[PowerButton]) {
         let Self { geometry, facts, .. } = *self;
         let mut is_met = vec![false; facts.names.len()];
@@ -122,7 +124,8 @@ impl Track<'_> {
         add(&mut drawing.below, Hue::Neutral, Role::Solid.path(dots));
     }
 
-    /// Lists the remarks on the beads and on the dotted arc. They're drawn only if the carts leave room.
+    /// Lists the labels for the beads (tokens' markers) and for the dotted arc of undrawn tokens. They're drawn only if the
+    /// carts leave room.
     pub(super) fn remarks(&self) -> Vec<TokenRemark> {
         let layout = &self.geometry.layout;
         let of_bead = |stop: &Stop| {
@@ -165,8 +168,8 @@ impl Geometry {
         length / (TAU * self.layout.radius)
     }
 
-    /// Returns the start and end angles of the free part of a gap between two discs. The first disc's power button and the
-    /// room for a coordinator's halo take up the rest of the gap.
+    /// Returns the start and end angles of the free space between two nodes' discs. The rest of the gap holds the first
+    /// disc's power button, and leaves room for a coordinator's halo.
     fn beyond_button(&self, gap: &Gap, buttons: &[PowerButton]) -> (f64, f64) {
         let halo = (HALO + 1.0) * self.layout.scale;
         let button = buttons.iter().find(|it| usize::from(it.node) == gap.nodes[0]);
@@ -206,7 +209,7 @@ impl Geometry {
     }
 }
 
-/// A few words beside a bead or the dotted arc.
+/// A short label beside a bead (a token's marker), or beside the dotted arc that stands for the undrawn tokens.
 #[derive(Debug)]
 pub(super) struct TokenRemark {
     around: Area,

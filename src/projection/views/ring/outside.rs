@@ -17,10 +17,10 @@ pub(super) enum Reach {
     Near,
     /// The cart stack is farther from the node's disc, and a line joins the two.
     Far,
-    /// The cart stack may go wherever there is room. This is used when the stack would otherwise have to omit a clock, or
-    /// leave out items of a cart that has only a few.
+    /// The stack of carts may go wherever there is room. It's used if the stack would otherwise have to omit a clock, or
+    /// cut items from a short cart.
     Anywhere,
-    /// As close to the node's disc as `Near`, but the cart stack may cover the ring's line.
+    /// The stack of carts is as close to the node's disc as with `Near`, but it may cover the ring's line.
     OverRing,
 }
 
@@ -39,7 +39,7 @@ fn clearance(area: Area, disc: Area) -> f64 {
 }
 
 impl Outside<'_> {
-    /// Returns the best free spot for one of `blocks`, the alternative shapes of a node's cart stack.
+    /// Returns the best free spot for the stack of carts beside a node. `blocks` holds the shapes that the stack can take.
     pub fn find(&self, blocks: &[Block]) -> Option<Spot> {
         let layout = &self.geometry.layout;
         let middle = PointF::from(self.around.middle());
@@ -117,8 +117,8 @@ impl Outside<'_> {
         }
     }
 
-    /// Returns the area of a cart stack's block beside a node's disc. The block is pushed out in the direction `flank`
-    /// until it clears both the disc and the ring. `slide` shifts it at right angles to that direction.
+    /// Returns the area for `block`, a stack of carts beside a node's disc. The block is pushed out in the direction
+    /// `flank` until it clears both the disc and the ring. `slide` shifts it at right angles to that direction.
     fn area(&self, block: &Block, flank: Flank, slide: i32) -> Area {
         let layout = &self.geometry.layout;
         let middle = self.around.middle();
@@ -151,8 +151,8 @@ impl Outside<'_> {
         area
     }
 
-    /// Rates `area` as a place for a node's cart stack. Returns the cost of that place, and whether the stack needs a line
-    /// to the node's disc. Returns `None` if the area is taken or too far away.
+    /// Rates `area` as a place for the stack of carts beside a node. Returns the cost of that place, and whether the stack
+    /// needs a line to the node's disc. Returns `None` if the area is taken or too far away.
     fn judge(&self, area: Area) -> Option<(f64, bool)> {
         let geometry = self.geometry;
         let layout = &geometry.layout;

@@ -15,9 +15,9 @@ pub(super) const FULL_DISCS_MAX: usize = 12;
 pub(super) const KEY_DOT: f64 = 5.0;
 /// The least distance between two discs' middles, in radii. It leaves room for the key's dot.
 const PITCH: f64 = 2.9;
-/// On a magnified ring, the width of the gap that has the dotted arc, relative to the other gaps. `KEY_SHARE` is the key's
-/// position as a fraction of that gap.
+/// The width of the gap with the dotted arc on a magnified ring, relative to the other gaps between nodes.
 const REST_WIDTH: f64 = 1.6;
+/// The key's position in the gap with the dotted arc, as a fraction of that gap.
 const KEY_SHARE: f64 = 0.72;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -45,12 +45,12 @@ pub(super) struct Placement {
     /// The gaps between neighboring discs, clockwise. The room that the key's dot takes isn't part of any gap.
     pub gaps: Vec<Gap>,
     pub key: f64,
-    /// The angle of the ring's lowest position.
+    /// The angle at which the hash ring starts, with its smallest position.
     pub zero: f64,
     pub tokens: Tokens,
 }
 
-/// Returns the shorter way from one angle to another, which is negative if it's counterclockwise.
+/// Returns the shortest rotation from one angle to another. It's negative if it's counterclockwise.
 pub(super) fn shorter_way(from: f64, to: f64) -> f64 {
     to - from - (to - from).round()
 }
@@ -192,8 +192,8 @@ fn middle_of_widest_gap(mut turns: Vec<f64>) -> f64 {
     widest.map_or(0.0, |pair| ((pair[0] + pair[1]) / 2.0).rem_euclid(1.0))
 }
 
-/// Keeps the new disc at index `at` a `pitch` away from its neighbors. The new disc moves first, and the neighbors move
-/// only if it doesn't fit between them.
+/// Keeps the new disc at index `at` at least `pitch` away from its neighbors. The new disc moves first, and the neighbors
+/// move only if it doesn't fit between them.
 fn make_room(turns: &mut [f64], at: usize, pitch: f64) {
     let count = turns.len();
     let pitch = pitch.min(1.0 / count as f64);
@@ -239,8 +239,8 @@ fn sector_widths(facts: &RingFacts, count: usize, frame: &Frame, circumference: 
     widths
 }
 
-/// Pushes things apart on a circle, keeping their order, and returns their angles. `things` are ascending pairs of a
-/// wanted angle and a width, and the widths sum to at most 1. The method is isotonic regression by pooling adjacent
+/// Pushes things apart on a circle, keeping their order, and returns their angles. Each of `things` is (wanted angle,
+/// width), sorted by angle. The widths sum to at most 1, a full turn. The method is isotonic regression by pooling adjacent
 /// violators.
 pub(super) fn spread(things: &[(f64, f64)]) -> Vec<f64> {
     let mut packed = Vec::new();

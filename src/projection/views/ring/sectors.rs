@@ -22,7 +22,7 @@ pub(super) struct Border {
 pub(super) struct Sectors {
     /// The borders between sectors of different sides, clockwise.
     pub borders: Vec<Border>,
-    /// The side of the partition that all nodes are on, if the ring has no border between sides.
+    /// The side of the partition that holds all the nodes, or `None` if the ring is split between sides.
     only: Option<u16>,
 }
 
@@ -52,8 +52,8 @@ impl Sectors {
         self.borders.iter().filter(|it| clockwise(start, it.turn) < sweep.abs()).count()
     }
 
-    /// Returns true if a side of the partition has several separate sectors. Its messages then pass through the ring's
-    /// inside, which belongs to no side.
+    /// Returns true if one side of the network partition covers several separate sectors of the ring. That side's messages
+    /// then cross the ring's interior, which belongs to no side.
     pub fn alternate(&self) -> bool {
         let begins = |side| self.borders.iter().filter(|it| it.sides[1] == side).count();
         self.borders.iter().any(|it| begins(it.sides[1]) > 1)
@@ -71,8 +71,8 @@ impl Geometry {
         self.sectors.side_at(self.layout.turn_of(point.into()))
     }
 
-    /// Returns the sectors' tinted areas. A sector larger than half the circle is made of two overlapping convex
-    /// polygons.
+    /// Returns the tinted areas that show the partition's sides on the ring. A sector larger than half the circle is made
+    /// of two overlapping convex polygons.
     pub(super) fn grounds(&self) -> Vec<GroupArea> {
         let Self { layout, sectors, .. } = self;
         let whole = corners(self.field());
@@ -125,8 +125,8 @@ impl Geometry {
         Route { to: ray.at(ray.part_within(self.field()).map_or(0.0, |(_, end)| end)), ..ray }
     }
 
-    /// Returns the partition's cut lines: those between the ring's sectors, and one around each client whose card lies on a
-    /// side that the client can't reach.
+    /// Returns the lines that show the network partition. They run between the ring's sectors. A client also gets one
+    /// around its card, if the card lies on a side that the client can't reach.
     pub(super) fn cuts(&self, facts: &RingFacts, clients: &[Area], taken: &[Area]) -> Vec<CutLine> {
         let layout = &self.layout;
         let mut cuts = Vec::new();
@@ -163,8 +163,8 @@ impl Geometry {
         cuts
     }
 
-    /// Places the partition's tag on a border between two sides, if possible just beyond the carts. If there's no border,
-    /// the tag goes beside a client that is cut off.
+    /// Places the network partition's label on a border between two sides, if possible just beyond the carts. If there's no
+    /// border, the label goes beside a client that is cut off.
     pub(super) fn partition_tag(&self, facts: &RingFacts, taken: &[Area]) -> Option<PartitionTag> {
         facts.blocked.first()?;
         let layout = &self.layout;

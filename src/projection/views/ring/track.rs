@@ -16,9 +16,9 @@ use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
 use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, PowerButton, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 
-/// A bead's radius, in unscaled CSS pixels.
+/// The radius of a bead (a token's small disc on the ring), in unscaled CSS pixels.
 pub(super) const BEAD: f64 = 8.5;
-/// Extra space between beads, to allow for rounded positions and the band's curve, in CSS pixels.
+/// Extra space between beads (tokens' small discs), in CSS pixels. It allows for rounded positions and the ring's curve.
 const ROUNDING: f64 = 0.3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub(super) enum Form {
     Dot,
 }
 
-/// A token that is drawn.
+/// A token that is drawn on the ring.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stop {
     pub token: usize,
@@ -79,8 +79,8 @@ impl<'a> Track<'a> {
         track
     }
 
-    /// Places the tokens as small beads on the ring's band. Leaves out the tokens that the key's walk around the ring
-    /// doesn't reach, unless the ring is small and its positions were given as numbers.
+    /// Places the tokens as small beads on the ring. Leaves out tokens that the clockwise walk from the key doesn't reach.
+    /// A small ring keeps them all, if its positions were given as numbers.
     fn thread_beads(&mut self) {
         let Self { geometry, facts, .. } = *self;
         let layout = &geometry.layout;
@@ -111,8 +111,8 @@ impl<'a> Track<'a> {
         self.key_turn += turns[0];
     }
 
-    /// Returns the distance to keep between two beads' centers, in CSS pixels. Wide names increase it, because where the
-    /// ring runs diagonally, the labels' corners would touch before the beads do.
+    /// Returns the distance to keep between the centers of two beads (tokens' small discs), in CSS pixels. Wide names
+    /// increase it, because where the ring runs diagonally, the labels' corners would touch before the beads do.
     pub fn bead_spacing(&self) -> f64 {
         let layout = &self.geometry.layout;
         let bead = Area::around(layout.center.point(), 0, 0).grown(layout.units(BEAD));
@@ -130,8 +130,8 @@ impl<'a> Track<'a> {
         self.walk.begins.map(|_| Area::around(middle, 0, 0).grown(layout.units(KEY_DOT)))
     }
 
-    /// Returns the start and end angles of the arc from the key to the last drawn token for which `is_meant` is true.
-    /// Returns `None` if there is no such token, or if the file lists the replicas.
+    /// Returns the start and end angles of an arc. It runs from the key to the last drawn token that matches `is_meant`.
+    /// Returns `None` if no token matches, or if the scenario file lists the replicas itself.
     fn arc_to(&self, is_meant: fn(ArcPart) -> bool) -> Option<(f64, f64)> {
         let last = self.stops.iter().rfind(|stop| is_meant(stop.part))?;
         (!self.walk.is_fixed)
@@ -326,7 +326,8 @@ impl<'a> Track<'a> {
     }
 }
 
-/// Returns the label that shows a node's name on a bead. The name may fill a larger share of a bead than of a node's disc.
+/// Returns the label that shows a node's name on a bead (a token's small disc). The name may fill more of a bead than of a
+/// node's own disc.
 fn bead_name(layout: &Layout, text: &str, bead: Area, ink: Role) -> Option<Label> {
     name(layout, text, bead.grown(bead.width / 12), ink)
 }

@@ -14,7 +14,7 @@ pub(super) struct Walk {
     /// What the clockwise walk from the key does at each token, from the first token up to the last replica or stand-in.
     parts: Vec<ArcPart>,
     tokens: usize,
-    /// Whether the file lists the replicas, so that the ring's order doesn't explain them.
+    /// Whether the scenario file lists the replicas explicitly. If so, the ring's order doesn't explain them.
     pub is_fixed: bool,
 }
 
@@ -51,7 +51,7 @@ impl Walk {
         Self { begins: Some(turn(key.position)), first, parts, tokens: tokens.len(), is_fixed }
     }
 
-    /// Counts the tokens that the clockwise walk from the key meets before the token with this index.
+    /// Counts the tokens between the key and the token at index `token`, going clockwise.
     pub fn step(&self, token: usize) -> usize {
         (token + self.tokens - self.first) % self.tokens
     }

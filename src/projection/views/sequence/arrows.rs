@@ -93,7 +93,7 @@ impl Arrow {
 }
 
 impl DiagramContext<'_> {
-    /// Returns true if a message matters within the first `past` columns, for example because it counted toward a
+    /// Returns true if a message has had an effect in the diagram's first `past` columns. For example, it counted toward a
     /// quorum, changed a copy or was lost.
     pub fn has_mattered(self, told: &ToldFlight, past: usize) -> bool {
         let old_arrival = self.moment.extras.sequence.old_arrival;
@@ -207,8 +207,8 @@ impl Painter<'_> {
         Some(self.window.end_of(key_trace.calls[call].span).is_some())
     }
 
-    /// Returns true if the diagram leaves out this message to save room. Only a thin diagram does so, and only for a
-    /// message whose answer came too late to matter.
+    /// Returns true if the diagram leaves out this message to save room. That happens only in compact mode (`is_thin`), and
+    /// only if the message's answer came too late to matter.
     fn omits(&self, told: &ToldFlight) -> bool {
         self.context.is_thin
             && self.window.end_of(told.span).is_some()

@@ -85,8 +85,8 @@ impl Painter<'_> {
         })
     }
 
-    /// Returns the height of the bands on a node's lane, just after `column`. The bands show the versions that the node
-    /// holds, or that it isn't up.
+    /// Returns the height of the bands on a node's lane, just after `column`. Each band shows a version that the node
+    /// holds. A node that isn't up has one band.
     pub fn band_height(&self, node: NodeId, column: usize) -> f64 {
         let holdings = &self.context.key_trace.holdings;
         let so_far = &holdings[..holdings.partition_point(|it| it.span.start <= column)];

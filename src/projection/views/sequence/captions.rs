@@ -34,8 +34,8 @@ impl<'a> DiagramContext<'a> {
         }
     }
 
-    /// Returns true if a get found an older version than the get before it. In an excerpt, only gets of the same client
-    /// are compared.
+    /// Returns true if a get found an older version than the get before it. If the diagram shows only an excerpt of the
+    /// run, both gets must be from the same client.
     pub fn went_back(self, call: &Call) -> bool {
         // Clocks alone can't always tell, because a seeded version may have none.
         let is_lesson = self.excerpt.is_some_and(|it| !it.is_example);

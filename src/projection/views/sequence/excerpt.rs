@@ -10,14 +10,15 @@ use crate::projection::views::Moment;
 use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
 use crate::text::page::sequence::{Incident, NO_COPY};
 
-/// The properties of a lesson's step that the diagram's spacing depends on.
+/// The part of the sequence diagram that a lesson's step shows. It has only the properties that affect the diagram's
+/// spacing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Excerpt {
     /// The first column that is drawn.
     pub first: usize,
     omitted: Omissions,
     pub shows_waits: bool,
-    /// Whether the diagram shows an example run of "What can go wrong?", which has no text beside it.
+    /// Whether the diagram shows an example run from the "What can go wrong?" panel. Such a diagram has no text beside it.
     pub is_example: bool,
 }
 
@@ -51,8 +52,9 @@ impl Excerpt {
 }
 
 impl DiagramContext<'_> {
-    /// Returns true if the diagram hides a message once `past` columns have happened. It hides a message that the lesson
-    /// hasn't taught yet, one that came too late for its get, and, in a thin diagram, a reply that made no difference.
+    /// Returns true if the diagram hides the message `told` after its first `past` columns. It hides messages that the
+    /// lesson hasn't taught yet, and those that came too late for their get. If `is_thin` is set, it also hides replies
+    /// that made no difference.
     pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
         let message = &told.flight.envelope.message;
         if self.moment.extras.hidden_messages.contains(&told.flight.id.0) {

@@ -28,13 +28,12 @@ const PERSON: f64 = 15.0;
 /// The spacing between the nodes that have no lane. The first value is for discs. The second is for dots, which are used if
 /// the discs don't fit in one row.
 const PITCHES: [f64; 2] = [30.0, 11.0];
-/// The largest share of the stage's width that the heads at the start of the lanes may take. A node's or client's name that
-/// needs more is shortened.
+/// The largest share of the picture's width that the lanes' labels may take. A longer node or client name is shortened.
 const SHARE_MAX: f64 = 0.36;
 const CLIENT: Style = Style { weight: 700, ..LARGE };
 
 pub(super) struct Heads {
-    /// The width of the lanes' heads. It's the same for the whole branch.
+    /// The width of the labels at the start of the lanes. It's the same at every moment of the branch.
     pub width: f64,
     /// Whether the nodes' names are too long for their discs.
     has_names: bool,
@@ -196,8 +195,8 @@ impl Heads {
     }
 }
 
-/// Returns the name of a client's lane. All shoppers share one lane with a collective name, even though the shoppers' card
-/// shows the name of the shopper being watched.
+/// Returns the name of a client's lane. Shoppers (the clients that generate background traffic) share one lane with a
+/// collective name, even when their card names the one being watched.
 pub(super) fn lane_name(row: &ClientRow) -> &str {
     if row.glyph.id == FIRST_SHOPPER.0 { shop::SHOPPERS } else { &row.glyph.name }
 }

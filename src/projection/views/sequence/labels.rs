@@ -29,10 +29,10 @@ pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
 /// The maximum width of a value that is a row of cells, including the cells' names.
 const ROW_WIDTH_MAX: f64 = 320.0;
-/// The width of a value that is a row of cells wider than `ROW_WIDTH_MAX`. Such a row is shortened anyway, so it needs room
-/// only for the part that differs from other values.
+/// The width of a shortened row of cells. A row is shortened if it's wider than `ROW_WIDTH_MAX`, and then needs room only
+/// for the part that differs from other values.
 const CUT_ROW_WIDTH: f64 = 200.0;
-/// The maximum width of a clock in an excerpt. A wider one is shown without the writer's context.
+/// The maximum width of a clock in a lesson's excerpt of the diagram. A wider clock is shown without the writer's context.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
 /// The most rows in the band that shows a node's copy in the sequence diagram. Each version takes a row. If there are more
 /// versions than rows, the last row says how many aren't shown.
@@ -43,18 +43,19 @@ pub(super) fn width(style: Style, text: &str) -> f64 {
     f64::from(Font { size: style.size, weight: style.weight }.width(text) + 4) / 10.0
 }
 
-/// The text on a band or a bar: a value with words before and after it, followed by details in a small font.
+/// The text on a node's band or a request's bar in the sequence diagram. It's a value with words before and after it,
+/// followed by details in a small font.
 #[derive(Default)]
 pub(super) struct Label {
     pub before: String,
     pub value: Option<HeldValue>,
     pub after: &'static str,
-    /// The text that names the replica for which a node keeps this copy.
+    /// The text that names the intended replica, if a node keeps this copy on that replica's behalf.
     pub custody: Option<String>,
     /// The text that says how a copy reached its node.
     pub source: Option<String>,
-    /// The version's vector clock. Outside an excerpt, room for the clock is always reserved, so that nothing moves when
-    /// the key gets siblings and the clock is shown.
+    /// The version's vector clock. Room for it is always reserved, so that nothing moves when siblings make it appear. A
+    /// lesson's excerpt of the diagram is the exception.
     pub clock: Option<String>,
     /// A timestamp's text, and the width reserved for it. The width may include room for microseconds, in case a later
     /// timestamp makes it necessary to show them.
@@ -95,8 +96,8 @@ impl Label {
 pub(super) struct Note {
     pub place: Endpoint,
     pub text: String,
-    /// Whether the note names a cause rather than an effect. A cause's text ends at its column, and an effect's text begins
-    /// there, so neither covers that column's arrows.
+    /// True if the note names a cause, false if it names an effect. A cause's text ends at its column, and an effect's text
+    /// begins there, so neither covers that column's arrows.
     pub is_cause: bool,
     /// Whether later arrows keep clear of this note.
     pub takes_room: bool,
@@ -161,7 +162,7 @@ impl DiagramContext<'_> {
         self.moment.index.ledger.is_merging(self.moment.key.id)
     }
 
-    /// Names a tombstone that no longer counts, or that a value left behind when its TTL ran out.
+    /// Returns the label for an expired tombstone, or for the tombstone that a value left when its TTL ran out.
     fn expiry(self, held: &Held) -> Option<&'static str> {
         let write = self.moment.index.ledger.get(held.version.origin);
         match held.version.value {
@@ -278,8 +279,8 @@ impl DiagramContext<'_> {
         }
     }
 
-    /// Returns true if the incident is a repair and the diagram is an excerpt. An excerpt names a repair on the band that
-    /// shows the repaired copy. A separate note would be in the way of the arrows.
+    /// Returns true if the incident is labeled on the band that shows the node's copy, not in a separate note. That applies
+    /// to repairs in a lesson's excerpt of the diagram, where a note would block the arrows.
     const fn is_on_band(self, incident: Incident) -> bool {
         self.excerpt.is_some()
             && self.tells(incident)

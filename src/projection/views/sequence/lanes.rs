@@ -14,11 +14,10 @@ use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The height of one row of a node's lane, whose bands show what the node holds. `BAR` is the same for a client's lane.
+/// The height of one row in a node's lane. Each row has bands that show what the node holds.
 pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
-/// The minimum gap between lanes. It has room for a note, or for the cross that marks a lost message. An excerpt of the
-/// diagram uses the smaller `EXCERPT_GAP_MIN`.
+/// The minimum gap between lanes. It has room for a note, or for the cross that marks a lost message.
 const GAP_MIN: f64 = 22.0;
 const EXCERPT_GAP_MIN: f64 = 14.0;
 /// The height kept above or below a client's lane for a request's caption.
@@ -95,8 +94,8 @@ fn is_busy(key_trace: &KeyTrace, owner: End, columns: &Range<usize>) -> bool {
 }
 
 impl Lanes {
-    /// Picks the lanes to draw. For a single slide, `still` gives its columns, and lanes that are idle in them are left
-    /// out.
+    /// Picks the lanes to draw. `still` is set for a single exported slide, and gives its columns. Lanes that are idle in
+    /// those columns are left out.
     pub fn of(
         context: DiagramContext<'_>,
         facts: &Facts,

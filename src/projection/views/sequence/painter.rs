@@ -23,14 +23,14 @@ pub(super) struct Painter<'a> {
     pub lanes: &'a Lanes,
     pub window: &'a Window<'a>,
     pub visible: Range<usize>,
-    /// The bottom layer of the drawing, which has the lanes and the nodes' bands.
+    /// The bottom layer of the drawing. It has the lanes, and the bands that show which versions each node holds.
     pub ground: Sheet<'a>,
     pub arrows: Vec<Shape>,
     /// The top layer of the drawing, which has the requests' bars and the texts.
     pub top: Sheet<'a>,
     /// The areas that crosses and notes already cover between the lanes. A new note must avoid them.
     pub taken: Vec<Slot>,
-    /// All values in view, so that shortening one keeps what sets it apart from the rest.
+    /// All values in view. A shortened value must keep whatever sets it apart from these.
     values: Vec<HeldValue>,
     shows_clocks: bool,
 }
@@ -186,7 +186,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Returns the positions of the diagram's window, lanes and columns, in the form that the scene holds.
+    /// Returns the positions of the diagram's visible window, lanes and columns, as a `Sequence` for the page to draw.
     pub fn frame(&self) -> Sequence {
         let (layout, window) = (self.context.layout, self.window);
         let columns =

@@ -22,8 +22,8 @@ impl DiagramContext<'_> {
         })
     }
 
-    /// Returns a column's remark on what the user changed. A lesson's excerpt of the diagram has no remarks, because the
-    /// lesson's text describes the changes.
+    /// Returns the remark that says what the user changed at `column`. A lesson's excerpt of the diagram has no remarks,
+    /// because the lesson's text describes the changes.
     pub fn remark(self, column: &Column) -> Option<String> {
         column.entries.iter().filter(|_| self.excerpt.is_none()).find_map(|entry| match entry {
             Entry::Remark(at) => Some(self.layout.with_short_names(&self.key_trace.remarks[*at])),
@@ -33,7 +33,7 @@ impl DiagramContext<'_> {
 }
 
 impl Painter<'_> {
-    /// Counts the requests that lie wholly left of the window, and right of it.
+    /// Counts the requests that are scrolled wholly out of view, as `[to the left, to the right]`.
     pub fn hidden_requests(&self) -> [usize; 2] {
         let calls = &self.context.key_trace.calls;
         let begun = |column: usize| calls.partition_point(|it| it.span.start < column);

@@ -45,8 +45,8 @@ impl ExportedColumns {
         spacing.columns[self.end - 1].reach - offset_of(self.first..self.end, context, spacing)
     }
 
-    /// Picks a slide's scale and the part of the diagram that it shows. `left` is the width of the lanes' heads, and
-    /// `height` is the lanes' minimum height.
+    /// Picks a slide's scale and the part of the diagram that it shows. `left` is the width of the labels at the lanes'
+    /// start, and `height` is the lanes' minimum height.
     pub fn window<'a>(
         self,
         layout: &mut Layout,
@@ -147,8 +147,8 @@ fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spaci
     starts.fold(own, f64::min).max(0.0)
 }
 
-/// Lists the columns at which an exported picture may begin: `first`, and each later column where the user did something
-/// while no client was waiting for a reply.
+/// Lists the columns at which an exported picture may begin. `first` is always one. A later column counts if the user acted
+/// there while no client was waiting for a reply.
 fn cuts(key_trace: &KeyTrace, first: usize, end: usize) -> Vec<usize> {
     let (mut cuts, mut waiting) = (vec![first], 0);
     for (at, column) in key_trace.columns[..end].iter().enumerate() {

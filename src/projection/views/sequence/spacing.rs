@@ -21,9 +21,9 @@ const SLANT: f64 = 26.0;
 /// The minimum horizontal length of a slow message's arrow, so that it looks slow even if nothing overtakes it.
 const SLOW_SLANT: f64 = 80.0;
 const EXCERPT_SLANT: f64 = 15.0;
-/// The room at an excerpt's left edge for showing what the nodes already hold, as `[if it begins with a request, if it
-/// begins with a change]`. A change needs more room, because it would at once end the band that shows a node's earlier
-/// state.
+/// The room that shows what the nodes already hold, at the left edge of a partial diagram. The first value applies if the
+/// diagram begins with a request, and the second if it begins with a change. A change needs more room, because it
+/// immediately ends the band that shows a node's earlier state.
 const LEAD_IN: [f64; 2] = [8.0, 100.0];
 /// The horizontal gap between two arrivals that is just enough to show which came first.
 pub(super) const STEP: f64 = 7.0;
@@ -74,13 +74,14 @@ pub(super) struct Spacing {
     pub columns: Vec<ColumnPosition>,
     /// The x at which each message's arrow begins.
     pub tails: Vec<f64>,
-    /// For each track, the x at which its free space begins.
+    /// The x at which the free space begins in each track (a horizontal strip of the diagram).
     free: Vec<(Track, f64)>,
-    /// The number of requests under way. `flying` holds the indexes of the messages in flight.
+    /// The number of requests under way.
     waiting: usize,
+    /// The indexes of the messages in flight.
     flying: Vec<usize>,
-    /// The inputs that these positions were computed for: the lesson's excerpt, and where an edited message arrived before
-    /// the edit.
+    /// The inputs that these positions were computed for, as (the part of the diagram that a lesson shows, an edited
+    /// message's arrival before the edit).
     made_for: (Option<Excerpt>, Option<OldArrival>),
 }
 
@@ -118,8 +119,8 @@ impl Spacing {
         }
     }
 
-    /// Returns the column position that the diagram's scale must leave room for, once `past` columns have happened. While a
-    /// request is under way, the position includes the room reserved for the whole request.
+    /// Returns how far the diagram's scale must reach once the first `past` columns have happened. While a request is under
+    /// way, this includes the room reserved for the whole request.
     pub fn planned(&self, past: usize) -> ColumnPosition {
         let place = self.columns[self.columns[past - 1].settled];
         if place.is_calm {
@@ -168,8 +169,8 @@ impl Spacing {
         });
     }
 
-    /// Returns the x at which the current network partition's label would end, if written after the last cross that marks a
-    /// lost message. Returns 0 if no label is needed.
+    /// Returns the x at which the current network partition's label would end. It assumes that the label follows the last
+    /// cross (the mark for a lost message). Returns 0 if no label is needed.
     fn room_for_partition(&self, context: DiagramContext<'_>) -> f64 {
         let (now, mut partitions) = (self.columns.len(), context.key_trace.partitions.iter());
         let standing = partitions
@@ -320,8 +321,8 @@ impl Spacing {
         self.free_from(Track::Notes(lane)).max(arrowheads).max(1.0) - note.extent().0
     }
 
-    /// Records where a message's arrow begins. `x` is the current column's position; a message that appears late was
-    /// sent in an earlier column, or in the gap after one.
+    /// Records the x at which a message's arrow begins. `x` is the current column's position. If the message appears only
+    /// after it was sent, its arrow begins in an earlier column, or in the gap after one.
     fn add_tail(&mut self, context: DiagramContext<'_>, told: &ToldFlight, x: f64) {
         let start = told.span.start;
         let is_in_gap = told.flight.event >= context.key_trace.columns[start].events.end;

@@ -11,27 +11,27 @@ use std::ops::Range;
 /// grows.
 const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
 pub(super) const SCALE_MAX: f64 = 1.6;
-/// The number of steps per unit of a shrinking diagram's scale. The scale is rounded down to a multiple of `1 /
-/// SCALE_STEPS`, so that the font size rarely changes.
+/// How finely a diagram shrinks. Its scale is rounded down to a multiple of `1 / SCALE_STEPS`, so that the font size rarely
+/// changes.
 const SCALE_STEPS: f64 = 24.0;
 /// The largest factor by which the page stretches a short diagram to fill the stage's width.
 const STRETCH_MAX: f64 = 3.0;
-/// The width and height of a stage on which a lesson's excerpt of the diagram is drawn at scale 1.
+/// The picture's width and height at which a lesson's excerpt of the diagram has scale 1.
 const EXCERPT_STAGE: (f64, f64) = (480.0, 340.0);
 const EXCERPT_STRETCH_MAX: f64 = 3.0;
-/// The widths that a lesson's excerpt of the diagram reserves: for its margins, and for each request.
+/// The widths that a lesson's excerpt of the diagram reserves, as (for the margins, for each request).
 const PLANNED: (f64, f64) = (65.0, 95.0);
 
 pub(super) struct Window<'a> {
     pub spacing: &'a Spacing,
-    /// The columns that have happened, without those that an export or an excerpt leaves out.
+    /// The diagram's columns up to the current moment, minus those that an export or an excerpt leaves out.
     pub columns: Range<usize>,
     pub left: f64,
     pub right: f64,
     pub offset: f64,
     pub offset_max: f64,
     pub stretch: f64,
-    /// How much wider an exported still must be to show all its events, in the stage's units.
+    /// How much wider an exported picture must be to show all its events, in the stage's units.
     pub lacking_width: i32,
 }
 
@@ -41,7 +41,7 @@ impl<'a> Window<'a> {
         Self { spacing, columns, left, right, offset, offset_max, stretch, lacking_width }
     }
 
-    /// Returns the diagram's scale for when it needn't shrink to fit the stage.
+    /// Returns the diagram's normal scale, before any shrinking to fit the stage.
     pub fn usual_scale(layout: &Layout) -> f64 {
         let least = layout.least_letters / TEXT;
         if layout.presents {
@@ -74,8 +74,8 @@ impl<'a> Window<'a> {
         if fits { window } else { window.scrolled_to(layout, offset) }
     }
 
-    /// Returns a window that scrolls at a fixed scale. The scale depends only on the stage, so playback never changes
-    /// it.
+    /// Returns a scrolling window with a fixed scale. The scale depends only on the picture's size, so playback never
+    /// changes it.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -88,7 +88,7 @@ impl<'a> Window<'a> {
         Self::new(spacing, 0..past, [left, right]).scrolled_to(layout, offset)
     }
 
-    /// Scrolls the window to `offset`, or to the playhead if `offset` is `None`.
+    /// Scrolls the window to `offset`. With `None`, it scrolls to the current moment of playback.
     fn scrolled_to(self, layout: &Layout, offset: Option<i32>) -> Self {
         let now = self.spacing.columns[self.columns.end - 1];
         let ahead = (self.right - self.left - (now.horizon - now.x)) / self.stretch;
@@ -134,7 +134,7 @@ impl<'a> Window<'a> {
         if column < self.columns.start { 0.0 } else { self.placed(self.spacing.columns[column].x) }
     }
 
-    /// Returns the right edge of the break in time before a column.
+    /// Returns the right edge of the axis break (a skipped stretch of time) before `column`, if there is one.
     pub fn break_end(&self, column: usize) -> Option<f64> {
         self.spacing.columns[column].break_end.map(|it| self.placed(it))
     }

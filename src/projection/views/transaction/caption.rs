@@ -16,7 +16,7 @@ pub(super) fn client_of(moment: Moment<'_>, op: OpId) -> &str {
     moment.index.ledger.get(op).map_or("", |record| names.client(record.client))
 }
 
-/// Returns how a request ended for its client and how long it took, as of the cursor.
+/// Returns how a request ended for its client and how long it took, as of the moment on screen.
 pub(super) fn result(
     moment: Moment<'_>,
     transaction: &Transaction<'_>,

@@ -414,8 +414,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// Adds a button that kills the coordinator just before a phase, for each phase after the first that the transaction
-    /// has begun. A button that doesn't fit is left out.
+    /// Adds buttons that kill the coordinator just before a phase of the transaction. Each phase that has begun gets one,
+    /// except the first. A button that doesn't fit is left out.
     fn buttons(&mut self, transaction: &Transaction<'_>) {
         let names = self.moment.history.world().names();
         for pair in transaction.begun(self.now).windows(2) {

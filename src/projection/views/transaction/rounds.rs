@@ -13,9 +13,9 @@ use crate::time::{SimDuration, SimTime};
 
 /// The most round trips shown for one transaction. A longer transaction shows those around the cursor.
 const ROUNDS_MAX: usize = 9;
-/// The width reserved for a client's request before its first round trip, in columns. `APART` is the gap between two events
-/// that happen at different times.
+/// The width reserved for a client's request before its first round trip, in columns.
 pub(super) const LEAD: f64 = 0.4;
+/// The gap between two events that happen at different times, in columns.
 const APART: f64 = 0.2;
 
 pub(crate) struct Transaction<'a> {
@@ -27,11 +27,11 @@ pub(crate) struct Transaction<'a> {
     pub began: Option<SimTime>,
     /// The position of the transaction's first column, in columns from the picture's left.
     pub left: f64,
-    /// The leftmost position at which the reply to the client may be drawn. It's the right edge of the other transaction's
-    /// last round trip to end before this reply.
+    /// The leftmost position at which the reply to the client may be drawn. It keeps the reply to the right of the other
+    /// transaction's round trips that ended earlier.
     pub replies_after: f64,
-    /// The time from the earlier transaction's last round trip to this one's start. `None` for the earlier one, or if
-    /// they overlap.
+    /// The gap between the two transactions shown: from the earlier one's last round trip to this one's start. `None` if
+    /// this is the earlier one, or if they overlap.
     pub pause: Option<SimDuration>,
 }
 
@@ -42,11 +42,11 @@ pub(crate) struct Round<'a> {
     pub needed: u8,
     pub asked: &'a [NodeId],
     pub value: Option<&'a Value>,
-    /// The put whose unfinished proposal this round trip carries, if any.
+    /// The put whose unfinished Paxos proposal is carried by this round trip, if any.
     pub inherited: Option<OpId>,
     /// The number and the time of the trace event that began this round trip.
     pub began: (u32, SimTime),
-    /// The trace event number and the time of the last answer that this round trip counted.
+    /// The last answer that this round trip counted, as (trace event number, time).
     ended: (u32, SimTime),
     pub answers: Vec<Vote>,
     /// Each replica that accepted this round trip's proposal, as (trace event, node). Its answer may never arrive.
@@ -74,7 +74,8 @@ impl Round<'_> {
         crate::checked::saturate(self.answers(now).filter(|it| it.rival.is_none()).count())
     }
 
-    /// Returns the competing request for which replicas rejected this round trip, unless it succeeded anyway.
+    /// Returns the competing request that made replicas reject this round trip. Returns `None` if the round trip succeeded
+    /// anyway.
     pub fn rival(&self, now: u32) -> Option<OpId> {
         self.answers(now).find_map(|it| it.rival).filter(|_| self.filled(now) < self.needed)
     }

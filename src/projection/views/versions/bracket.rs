@@ -11,7 +11,7 @@ use crate::text::page::version_view::PIN_LENGTHS;
 const STROKE: f64 = 2.0;
 /// The length of the bracket's two ends, and of the stem to its pin.
 const ARM: f64 = 8.0;
-/// The room at a cart's right for the word "sibling".
+/// The space reserved to the right of a cart for the word "sibling".
 const FATE: f64 = 52.0;
 
 pub(super) struct Bracket {
@@ -22,8 +22,9 @@ pub(super) struct Bracket {
 }
 
 impl Bracket {
-    /// Places a bracket around the siblings of the first context that covers several, and removes the clients with that
-    /// context from `readings`. Returns `None` if there's no room. Those clients then keep a separate pin on each sibling.
+    /// Finds the first client context that covers several siblings, and places a bracket around them. Removes the clients
+    /// with that context from `readings`. Returns `None` if there's no room. Those clients then keep a separate marker on
+    /// each sibling.
     pub fn fit(
         sheet: &Sheet<'_>,
         graph: &Graph<'_>,
@@ -88,8 +89,8 @@ impl Bracket {
     }
 }
 
-/// Returns the bounding box of the versions at the indexes `read`. Returns `None` if a bracket around them would cross an
-/// arrow or enclose another sibling.
+/// Returns the bounding box of the versions whose indexes are in `read`. Returns `None` if a bracket around them would
+/// cross an arrow or enclose another sibling.
 fn span(graph: &Graph<'_>, read: &[usize]) -> Option<Slot> {
     let family = &graph.family;
     let span = read.iter().map(|at| graph.boxes[*at]).reduce(|one, other| {

@@ -8,7 +8,7 @@ use crate::projection::facts::Reading;
 /// version on this branch yet.
 pub(super) struct Family<'a> {
     pub entries: Vec<Entry<'a>>,
-    /// The puts that are about to make a version, each as (index in this family, client's index).
+    /// The puts that are about to create a version, each as (index in this version graph, index of the client).
     pub puts: Vec<(usize, usize)>,
     pub parents: Vec<Vec<usize>>,
     /// The indexes of the versions and puts that were written without any context.
@@ -50,20 +50,21 @@ impl<'a> Family<'a> {
         Self { lanes: lanes::assign(&parents, &steps), entries, puts, parents, firsts, steps }
     }
 
-    /// Returns false for a version that comes after the cursor, and only takes up space.
+    /// Returns true if the version or put at index `at` is drawn. A version written after the moment on screen isn't, but
+    /// still takes up space.
     pub fn is_drawn(&self, at: usize) -> bool {
         self.entries.get(at).is_some_and(|it| it.is_written)
             || self.puts.iter().any(|it| it.0 == at)
     }
 
-    /// Returns true if the version at index `at` is the parent of a version or put that is drawn, so that an arrow leaves
-    /// it.
+    /// Returns true if an arrow leaves the version at index `at`. That's so if a drawn version or put has it as a parent.
     pub fn has_child(&self, at: usize) -> bool {
         (0..self.parents.len())
             .any(|child| self.parents[child].contains(&at) && self.is_drawn(child))
     }
 
-    /// Returns true if no other version or arrow shares a version's generation.
+    /// Returns true if the version at index `at` has its generation of the graph to itself. No other version is there, and
+    /// no arrow passes through.
     pub fn is_alone(&self, at: usize) -> bool {
         let Self { parents, steps, .. } = self;
         let last = |at: usize| lanes::last_step(parents, steps, at);

@@ -24,13 +24,16 @@ const CAPTION: f64 = 15.0;
 /// The height kept below a version's box if it has no pin, the marker for a client's context.
 const NO_PIN: f64 = 3.0;
 const LEGEND: f64 = 18.0;
-/// The smallest height that a lane can have: enough for a cart of two lines, without a caption or pins.
+/// The smallest height of a row in the version graph. It fits a cart of two lines, without a caption or markers for
+/// clients' contexts.
 const LANE_LEAST: f64 = 36.0;
 /// The width and height of the placeholder for a put that hasn't made its version yet.
 const UNWRITTEN: (f64, f64) = (64.0, 30.0);
-/// The width and height of the box for the empty key, from which several first versions fork.
+/// The width and height of the box that stands for the key before any write. It's drawn when several first versions branch
+/// from it.
 const ORIGIN: (f64, f64) = (44.0, 22.0);
-/// The least and greatest width of the column that holds the empty key's box and its arrows.
+/// The least and greatest width of the column for the "empty" box and its arrows. That box stands for the key before any
+/// write.
 const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
 const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
@@ -39,8 +42,8 @@ const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 struct Detail {
     letters: f64,
     listing: Listing,
-    /// The height kept above a version's box for its caption. The next field, `pin`, is the height kept below the box for
-    /// pins.
+    /// The height kept above a version's box for its caption. `pin` is the height kept below it for the markers of clients'
+    /// contexts.
     caption: f64,
     pin: f64,
 }
@@ -65,13 +68,13 @@ const DETAILS: [Detail; 7] = [
 pub(super) struct Graph<'a> {
     pub family: Family<'a>,
     chips: Vec<Chip>,
-    /// Each version's box, indexed like the family's `parents`.
+    /// Each version's box, in the same order as `family.parents`.
     pub boxes: Vec<Slot>,
     /// The width of one column, which holds one generation of versions.
     pub column: f64,
     /// The area that the graph takes, which may be less than it was given.
     pub room: Slot,
-    /// The width left of the first generation. It's 0 unless the empty key is drawn there.
+    /// The width of the space to the left of the first column of versions. It's 0 unless the empty key is drawn there.
     margin: f64,
     has_captions: bool,
     /// The gap between a version's caption and its box. It leaves room for the frame around a version that a lesson
@@ -86,8 +89,8 @@ pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
 }
 
 impl<'a> Graph<'a> {
-    /// Lays out as many versions as fit in `room`. If space is short, it leaves out older versions before it shrinks the
-    /// room for pins, which mark the clients' contexts.
+    /// Lays out as many versions as fit in `room`. If space is short, it first leaves out older versions. Only then does it
+    /// shrink the room for pins (the markers of clients' contexts).
     pub fn fit(sheet: &Sheet<'_>, lineage: &Lineage<'a>, room: Slot) -> Self {
         let mut most = lineage.count().min(SHOWN_MAX);
         let mut readings = &lineage.readings[..];
@@ -256,7 +259,7 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// Draws a box for the empty key with an arrow to each first version, and returns the box.
+    /// Draws a box for the key before any write, with an arrow to each first version. Returns the box.
     fn draw_origin(&self, sheet: &mut Sheet<'_>) -> Option<Slot> {
         if self.margin == 0.0 {
             return None;
@@ -283,7 +286,8 @@ impl<'a> Graph<'a> {
         self.styled_arrow(sheet, from, child, style);
     }
 
-    /// Draws an arrow along the parent's lane, turning just before the child.
+    /// Draws an arrow from the box `from` to the version `child`. It runs level with the parent, and turns just before the
+    /// child.
     fn styled_arrow(&self, sheet: &mut Sheet<'_>, from: Slot, child: usize, style: (Role, Hue)) {
         const HEAD: f64 = 7.0;
         let to = self.boxes[child];
@@ -305,7 +309,7 @@ impl<'a> Graph<'a> {
         sheet.hued_arrow(&points, HEAD, style);
     }
 
-    /// Returns true if a version's counters are more than one write ahead of its drawn parents'.
+    /// Returns true if a version's clock is more than one write ahead of the clocks of its parents in the graph.
     fn skips_writes(&self, place: usize) -> bool {
         let Family { entries, parents, .. } = &self.family;
         let ahead = entries[place].clock.entries().iter().map(|own| {

@@ -2,7 +2,7 @@
 
 use super::lineage::{Entry, Lineage};
 
-/// Returns, for each version, the indexes of those it directly follows. They all come before it.
+/// Returns the indexes of each version's direct parents. A parent always comes before its child.
 pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     direct_parents(entries.len(), &|old, new| {
         let (old, new) = (&entries[old], &entries[new]);
@@ -10,8 +10,8 @@ pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<u
     })
 }
 
-/// Returns, for each of `count` versions, the indexes of those that it directly follows. `precedes(old, new)` gives
-/// their order.
+/// Returns the indexes of the direct parents of each of `count` versions. `precedes(old, new)` tells whether `old` is an
+/// ancestor of `new`.
 pub(crate) fn direct_parents(
     count: usize,
     precedes: &dyn Fn(usize, usize) -> bool,
@@ -25,7 +25,8 @@ pub(crate) fn direct_parents(
     all.iter().map(direct).collect()
 }
 
-/// Returns each version's generation: 0 without parents, and otherwise one more than its latest parent's.
+/// Returns each version's generation. It's 0 for a version without parents, and otherwise the highest generation among its
+/// parents plus one.
 pub(super) fn generations(parents: &[Vec<usize>]) -> Vec<usize> {
     let mut generations: Vec<usize> = Vec::new();
     for own in parents {
@@ -34,8 +35,8 @@ pub(super) fn generations(parents: &[Vec<usize>]) -> Vec<usize> {
     generations
 }
 
-/// Returns the last step that version `of`, or an arrow from it, occupies in its lane. Returns `usize::MAX` for a version
-/// without children, which keeps its lane forever.
+/// Returns the last position in its lane that version `of` occupies, counting the arrows to its children. Returns
+/// `usize::MAX` for a version without children, which keeps its lane forever.
 pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> usize {
     let children = parents.iter().zip(steps).filter(|(own, _)| own.contains(&of));
     children.map(|(_, step)| step - 1).max().unwrap_or(usize::MAX)

@@ -23,7 +23,7 @@ use crate::time::SimTime;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// Replicas that haven't written yet are shown with a counter too, as long as the clock has at most this many counters.
+/// Replicas that haven't written yet also get a counter in a drawn clock, but only if it then has at most this many.
 const IDLE_COUNTERS_MAX: usize = 4;
 
 pub(super) struct Lineage<'a> {
@@ -37,9 +37,9 @@ pub(super) struct Lineage<'a> {
     /// The versions that clients wrote, oldest first, each with its index among all the key's versions. Rows
     /// that a replica mixed from several writes are left out.
     all: Vec<(usize, &'a WrittenVersion)>,
-    /// How many of the versions in `all` exist at the cursor.
+    /// How many of the versions in `all` have been written by the moment on screen.
     pub written: usize,
-    /// The live versions, each with its place in `all`.
+    /// The versions that are still current, each with its index in `all`.
     live: Vec<(usize, &'a Version)>,
     picked: Vec<usize>,
     /// The indexes in `all` of the two versions that a lesson's step compares.
@@ -57,7 +57,7 @@ pub(super) struct Entry<'a> {
     pub written: &'a WrittenVersion,
     pub version: &'a Version,
     pub clock: VectorClock,
-    /// False if the version is written after the cursor. It then isn't drawn, and only takes up space.
+    /// Whether the version has been written by the moment on screen. If not, it isn't drawn, but still takes up space.
     pub is_written: bool,
     pub is_compared: bool,
     pub fate: Fate,
@@ -123,8 +123,8 @@ impl<'a> Lineage<'a> {
         self.order.has_clocks().then_some([place(one)?, place(other)?])
     }
 
-    /// Returns the ID of the button that picks the version at index `place`. It includes the key, so a pick never
-    /// applies to another key.
+    /// Returns the ID of the button that selects the version at index `place`. The ID includes the key, so a selection
+    /// never carries over to another key.
     fn id(&self, place: usize) -> u32 {
         self.moment.key.id.0 << 20 ^ narrow::<u32>(self.all[place].0)
     }
@@ -155,12 +155,12 @@ impl<'a> Lineage<'a> {
         Some([one.min(other), one.max(other)])
     }
 
-    /// Returns the number of versions on the whole branch.
+    /// Counts the versions on this branch of the run, including those written after the moment on screen.
     pub fn count(&self) -> usize {
         self.all.len()
     }
 
-    /// Counts the versions that the picture should always show: those that are live, being compared or just merged.
+    /// Counts the versions that the picture should always show: those that are current, being compared or just merged.
     pub fn essential(&self) -> usize {
         (0..self.written)
             .filter(|place| {
@@ -197,8 +197,9 @@ impl<'a> Lineage<'a> {
         HeldValue { color: Some(entry.written.letter), difference, clock, is_expired, ..cart }
     }
 
-    /// Returns the clock that the store keeps for a version. If siblings share one clock, a live version gets the clock of
-    /// a copy that holds it. A replaced version gets the joint clock of all the siblings that were replaced with it.
+    /// Returns the vector clock that the store keeps for a version. It can differ from the version's own only if siblings
+    /// share one clock. A current version then gets the clock of a copy that holds it. A replaced version gets the joint
+    /// clock of all the siblings replaced with it.
     fn stored_clock(&self, place: usize, version: &Version) -> VectorClock {
         if self.order != Order::Clocks {
             return version.clock();
@@ -227,7 +228,7 @@ impl<'a> Lineage<'a> {
         self.order == Order::Clocks && (0..self.written).any(is_mate)
     }
 
-    /// Returns the write, if any, that has replaced `version` although that write's context didn't include `version`.
+    /// Returns the write, if any, that replaced `version` without having `version` in its context.
     fn skip_of(&self, version: &Version) -> Option<&'a OpRecord> {
         let ledger = &self.moment.index.ledger;
         let skip = ledger.get(version.origin)?.skipped?;
@@ -252,8 +253,8 @@ impl<'a> Lineage<'a> {
         self.pair.is_some_and(|pair| pair.contains(&place))
     }
 
-    /// Returns at most `most` versions to draw, oldest first. While no more than `most` versions exist at the cursor, these
-    /// are the branch's first `most` versions. Once more exist, old replaced versions are left out to make room.
+    /// Picks at most `most` versions to draw, oldest first. Early in a run, these are the branch's first `most` versions,
+    /// even those not written yet. Once more have been written, old replaced versions are left out to make room.
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
         places.order_by_key(|at| {
@@ -270,7 +271,7 @@ impl<'a> Lineage<'a> {
         places.into_iter().map(|place| self.entry(place)).collect()
     }
 
-    /// Counts the versions written up to the cursor that aren't among the shown ones, `window`.
+    /// Counts the versions that have been written by the moment on screen, but aren't drawn. `window` lists the drawn ones.
     pub fn left_out(&self, window: &[Entry<'_>]) -> usize {
         self.written.saturating_sub(window.len())
     }
@@ -318,8 +319,8 @@ impl<'a> Lineage<'a> {
         copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
     }
 
-    /// Returns true if this version lost to an earlier write's timestamp. The checker's list of lost writes can't answer
-    /// this, because it drops a write once a later write would have replaced it anyway.
+    /// Returns true if this version lost to an earlier write whose timestamp was at least as high. The checker's list of
+    /// lost writes can't answer this, because it drops a write once a later write would have replaced it anyway.
     fn lost_to_earlier(&self, version: &Version) -> bool {
         let request = |version: &Version| self.moment.index.ledger.get(version.origin);
         let made_at = |version: &Version| request(version).map(made_at);
@@ -391,7 +392,7 @@ impl<'a> Lineage<'a> {
             .collect()
     }
 
-    /// Returns true if `new`'s writer had seen `old`, but truncation took that out of its clock.
+    /// Returns true if `new`'s writer had seen `old`, but `new`'s clock no longer shows this because it was truncated.
     pub fn has_forgotten(&self, old: &Entry<'_>, new: &Entry<'_>) -> bool {
         // A clock that siblings share has the dropped counters again, so each version's own decides.
         let (Some(sent), own) = (self.sent_context(new), new.version.clock()) else { return false };
@@ -433,7 +434,8 @@ impl<'a> Lineage<'a> {
         page::clock_entry(&clock_entry(self.world.names(), dot.actor, dot.counter))
     }
 
-    /// Returns true if a version on the branch has a clock whose counters cover writes that its writer hadn't seen.
+    /// Returns true if any version on this branch has a gap in its clock. Its counters then cover writes that its writer
+    /// hadn't seen.
     pub fn has_skipped_numbers(&self) -> bool {
         let Moment { index, history, selection, .. } = self.moment;
         // The key may not be in use yet at the cursor.
@@ -452,7 +454,7 @@ impl<'a> Lineage<'a> {
         words::spoken(&entry.value(), &entry.written.author, &clock, stamp, entry.fate)
     }
 
-    /// Makes `slot` the button that picks a version.
+    /// Turns the area `slot` into a button that selects this version for comparison.
     pub fn offer(&self, sheet: &mut Sheet<'_>, slot: Slot, entry: &Entry<'_>) {
         let label = words::compare(&self.spoken(entry));
         sheet.button(slot, self.id(entry.place), label, self.is_picked(entry));
@@ -473,7 +475,8 @@ impl Entry<'_> {
         log::value(&self.version.value)
     }
 
-    /// Returns the value's full text, and a short form: the value or what the write changed, whichever is shorter.
+    /// Returns the value as `[full text, short text]`. The short text is the write's change if that's shorter, and
+    /// otherwise the full text.
     pub fn values(&self) -> [String; 2] {
         let (value, short) = (self.value(), self.written.short.to_string());
         if short.len() < value.len() { [value, short] } else { [value.clone(), value] }

@@ -9,15 +9,17 @@ use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view::{self as words, Knowledge};
 
 pub(super) const HEIGHT: f64 = 19.0;
-/// The distance from a cart's left edge to the point where a pin's stem touches the cart.
+/// The distance from a cart's left edge to the stem of its pin. A pin is a label that names the clients that know a
+/// version.
 const STEM: f64 = 24.0;
-/// The space before a pin's text, which includes its icon. `AFTER` is the space after the text.
+/// The space before the text of a pin (a label on a version), including room for the icon.
 const BEFORE: f64 = 20.0;
+/// The space after the text of a pin (a label on a version).
 const AFTER: f64 = 7.0;
 const GAP: f64 = 3.0;
 const WORDS: Style = Style { size: TEXT_SMALL, role: Role::OnSolid, ..NAME };
 
-/// A label pinned to a version, which names the clients that know it. Clients that know the same versions share one pin.
+/// A label on a version that names the clients that know it. Clients that know the same versions share one pin.
 pub(super) struct Pin<'a> {
     clients: Vec<&'a str>,
     knowledge: Knowledge,
@@ -33,8 +35,8 @@ impl<'a> Pin<'a> {
         }
     }
 
-    /// Returns the pin's text and width, for a pin that covers `versions` versions. The text has several wordings, and
-    /// `length` is the index of the one to use.
+    /// Returns the text and width of a pin (a label that names the clients that know a version). The pin covers `versions`
+    /// versions, and `length` is the index of the wording to use.
     pub fn measure(&self, sheet: &Sheet<'_>, versions: usize, length: usize) -> (String, f64) {
         let text = words::pin(&self.clients, &sheet.layout.client_names, self.knowledge, versions)
             [length]

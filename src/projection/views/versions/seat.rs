@@ -74,7 +74,8 @@ fn draw_seat(sheet: &mut Sheet<'_>, room: Slot, name: &str, holder: Option<&str>
     sheet.text(back.inset(4.0, 0.0), Anchor::Middle, LARGE, &[holder.unwrap_or(words::FREE)]);
 }
 
-/// Lists the requests so far for the shown key (a seat), followed by those that a lesson's step is about to send.
+/// Lists the requests so far for the shown key, which stands for a seat to book. The upcoming requests of a lesson's step
+/// follow.
 fn rows(moment: Moment<'_>) -> Vec<Row> {
     let world = moment.history.world();
     let sent = moment

@@ -17,7 +17,7 @@ const UNJUDGED_WIDTH: f64 = 400.0;
 const RIM: f64 = 16.0;
 const ROW: f64 = 24.0;
 const PADDING: f64 = 7.0;
-/// The least width for a version's writer and value.
+/// The minimum width of the label that shows a version's writer and value.
 const LABEL_LEAST: f64 = 96.0;
 /// The width of the column that gives each version's state, such as current, replaced or lost, if there is room for it.
 const FATE: f64 = 70.0;
@@ -84,7 +84,7 @@ pub(super) fn draw_comparison(
     comparison.draw(sheet, inner.band(inner.height - height, height));
 }
 
-/// Draws only the compared versions and their counters, and returns their description.
+/// Draws only the two compared versions and their counters, without saying which is ahead. Returns their description.
 pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> String {
     let Some(pair) = rows(&lineage) else { return String::new() };
     let pair = pair.map(|entry| Entry { fate: Fate::Unknown, ..entry });
@@ -105,10 +105,11 @@ pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> 
     sentences.join(" ")
 }
 
-/// The columns of a table. A row has a label, the counters and the version's fate.
+/// The column layout of the table of versions. Each row has a label, the clock's counters and the version's state, such as
+/// current or replaced.
 struct Table<'a> {
     lineage: &'a Lineage<'a>,
-    /// The two compared versions. `None` while a question asks which is ahead.
+    /// The two compared versions. `None` while the learner is being asked which one is ahead.
     pair: Option<[Entry<'a>; 2]>,
     actors: Vec<Actor>,
     /// How many counters are left out because their columns didn't fit.

@@ -18,7 +18,7 @@ const WIDTH_MAX: f64 = 760.0;
 const SHOWN_MAX: usize = 6;
 /// The least width of the column that each distinct time gets on an axis.
 const COLUMN: f64 = 72.0;
-/// The height of a cart. `APART` is the distance between the lines of writes that share a time.
+/// The height of a cart. Writes that share a time have their lines drawn `APART` from each other.
 const CART: f64 = 22.0;
 const APART: f64 = 9.0;
 /// The least and greatest height of a line of text.
@@ -41,8 +41,8 @@ pub(super) fn real_time_us(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<i
     lineage.request(entry).map(made_at).map(microseconds)
 }
 
-/// Returns a text that says who stamped a version and how far off the timestamp is, and that offset in microseconds.
-/// Returns `None` if the timestamp is about right.
+/// Describes how far off a version's timestamp is. Returns a text that also says who stamped it, and the offset in
+/// microseconds. Returns `None` if the timestamp is about right.
 fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
     let (world, request) = (lineage.world, lineage.request(entry)?);
     let ask = &lineage.moment.index.operations.get(&request.op)?.request.ask;
@@ -146,8 +146,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     comparison.draw(sheet, whole.band(height - below, below).inset(PADDING, PADDING / 2.0));
 }
 
-/// Returns each write's position on the real-time axis and on the timestamp axis, in microseconds. A correct clock's
-/// timestamp is drawn at its real time, unless the slight difference changes the order.
+/// Returns each write's position on the real-time axis and on the timestamp axis, in microseconds. A timestamp from a
+/// correct clock is drawn at the write's real time, unless that would change the order of the timestamps.
 fn positions(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<[i64; 2]> {
     let stamp = |at: usize| entries[at].version.timestamp_us;
     let position = |entry: &Entry<'_>| {
@@ -288,8 +288,8 @@ impl Write<'_> {
     }
 }
 
-/// Labels the line of each write whose clock was wrong with the clock's offset, at a place that covers no other label or
-/// line. Returns the text and hue of a label that found no place, if any.
+/// Writes the clock's offset on the line of each write that had a wrong clock. A label never covers another label or line.
+/// If the label of a version being compared doesn't fit, returns its text and hue.
 fn offsets<'a>(
     sheet: &mut Sheet<'_>,
     lineage: &Lineage<'_>,

@@ -14,7 +14,8 @@ use std::rc::Rc;
 
 const LINE: f64 = 15.5;
 
-/// Returns the height to reserve for a verdict at this width. It's enough for any pair of the key's versions.
+/// Returns the height to reserve at this width for the text that compares two versions. It's enough for any pair of the
+/// key's versions.
 pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
     let lines = match width {
         300.0.. if is_brief(lineage) => return LINE,
@@ -25,7 +26,7 @@ pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
     LINE * if lineage.has_skipped_numbers() { lines + 1.0 } else { lines }
 }
 
-/// Returns true if the verdict needs only its title, because a lesson's own text gives the reason.
+/// Returns true if the comparison of two versions needs only its title, because a lesson's own text gives the reason.
 fn is_brief(lineage: &Lineage<'_>) -> bool {
     lineage.lined_up.is_some()
         && lineage.moment.omitted.has(Omit::Sentences)
@@ -134,7 +135,8 @@ impl Comparison {
     }
 }
 
-/// Returns an item that a merge of siblings brought back into the cart, and the name of the client that had removed it.
+/// Finds an item that came back into the cart when siblings were merged. Returns the item, and the name of the client that
+/// had removed it.
 pub(super) fn returned<'a>(lineage: &Lineage<'a>, merge: &Entry<'a>) -> Option<(&'a str, &'a str)> {
     let all = lineage.moment.index.versions.get(&lineage.moment.key.id)?;
     let siblings = || merge.written.parents.iter().map(|at| &all[*at]);
@@ -170,7 +172,8 @@ fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
     found.unwrap_or_else(|| words::BY_AGE.map(str::to_owned))
 }
 
-/// Returns how two versions relate, and true if the verdict's wording names `other` first.
+/// Returns how two versions relate, and a flag for the wording's order. The flag is true to name `other` first, and false
+/// to name `one` first.
 fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionRelation, bool) {
     match lineage.order {
         Order::Arrival => (VersionRelation::Arrival, false),
@@ -216,8 +219,9 @@ fn may_be_truncated(lineage: &Lineage<'_>, pair: [&Entry<'_>; 2]) -> bool {
     limit.is_some_and(|limit| longest >= usize::from(limit))
 }
 
-/// Returns how two versions relate by their vector clocks. Cases in which the counters alone would mislead have variants of
-/// their own. The flag is true if the relation is from `other` to `one`, so that the wording names `other` first.
+/// Returns how two versions relate by their vector clocks, and a flag for the direction. The flag is true if the relation
+/// runs from `other` to `one`, so that the text names `other` first. Where the counters alone would mislead, the relation
+/// is a special variant.
 fn by_clocks(versioning: Versioning, one: &Version, other: &Version) -> (VersionRelation, bool) {
     let Some(relation) = one.relation(other, versioning) else {
         return (VersionRelation::Unordered, false);

@@ -10,7 +10,7 @@ use crate::time::SimDuration;
 
 /// The sizes to try for one dot with its spacing, largest first.
 const PITCHES: [f64; 5] = [8.0, 7.0, 6.0, 5.0, 4.0];
-/// The axis ends at a multiple of this, so that it rarely changes while dots arrive.
+/// The latency axis ends at a multiple of this, so it rarely rescales as new points arrive.
 const STEP_US: u64 = 100_000;
 
 /// The latency axis, which all panels share.
@@ -123,7 +123,8 @@ fn latencies(totals: &Totals, is_get: bool) -> (&[u32], Option<Percentiles>) {
     }
 }
 
-/// Writes a text centered on `x`, as far as `line` allows. Then shrinks `line` to the part right of the text.
+/// Draws a text centered on `x`, shifted if needed to stay inside `line`. Then shrinks `line` to the part right of the
+/// text.
 fn label(sheet: &mut Sheet<'_>, line: &mut Slot, x: f64, style: Style, text: &str) {
     let width = sheet.width(style, text);
     let across = (x - line.left - width / 2.0).min(line.width - width).max(0.0);

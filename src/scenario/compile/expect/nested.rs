@@ -46,17 +46,18 @@ impl Scope<'_> {
         self.meant.names.iter().any(|meant| meant.as_ref() == name)
     }
 
-    /// Returns the enclosing `once` or `always`, if any.
+    /// Returns the name of the enclosing `once` or `always` expectation, if there is one.
     pub(super) fn moment(&self) -> Option<&'static str> {
         self.meant.outer.as_ref().filter(|_| self.meant.is_momentary).map(|(head, _)| *head)
     }
 
-    /// Returns true if the expectation being compiled is directly inside a trial.
+    /// Returns true if the current expectation is directly inside a `trial`, which runs steps in a copy of the run.
     pub(super) fn is_tried(&self) -> bool {
         self.meant.outer.as_ref().is_some_and(|(head, _)| *head == "trial")
     }
 
-    /// Calls `within` with the outer `as` names hidden, for expectations that check another state of the run.
+    /// Calls `within` while the enclosing expectations' `as` names are hidden. It's for expectations that check another
+    /// state of the run.
     pub(in crate::scenario::compile) fn elsewhere<T>(
         &mut self,
         (head, is_momentary): (&'static str, bool),

@@ -36,8 +36,8 @@ pub(super) fn moved(scope: &mut Scope<'_>, given: &Moved, place: &Place<'_>) -> 
     Some(Expected::Ring { claim, copies: given.copies.unwrap_or(false), is })
 }
 
-/// Validates an expected number or range. Reports an error unless the expectation can both pass and fail, given that the
-/// actual value is between `least` and `most`.
+/// Validates an expected number or range. The actual value is always between `least` and `most`. Reports an error if the
+/// expectation could never pass, or never fail.
 pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: Measure,

@@ -12,7 +12,8 @@ pub(super) fn trial(scope: &mut Scope<'_>, given: &Trial, place: &Place<'_>) -> 
     trial_of(scope, (&given.steps, &steps), (&given.expect, &expect))
 }
 
-/// Compiles a trial from its steps and expectations, each paired with its location.
+/// Compiles a trial: extra steps that play in a copy of the run, and the expectations to check there. Each list comes with
+/// its location in the file.
 pub(in crate::scenario::compile) fn trial_of(
     scope: &mut Scope<'_>,
     (given, steps): (&[Step], &Place<'_>),
@@ -48,7 +49,7 @@ fn tried(
     step::step(scope, given, place)
 }
 
-/// Collects the steps of all trials in an expectation.
+/// Collects the steps of all trials in an expectation. A trial plays extra steps in a copy of the run.
 pub(in crate::scenario::compile) fn steps_of(given: &Expect) -> Vec<&Step> {
     let lists = [&given.all, &given.any].into_iter().flatten().flatten();
     let forms = [&given.not, &given.once, &given.always].into_iter().flatten().map(AsRef::as_ref);

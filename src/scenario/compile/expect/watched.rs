@@ -32,8 +32,8 @@ fn watch(scope: &mut Scope<'_>, watched: Watched) -> usize {
     scope.watched.len() - 1
 }
 
-/// Rejects a trial inside another trial. Inside `once` and `always`, rejects trials and expectations about the whole
-/// run.
+/// Rejects a `trial` (steps run in a copy of the run) inside another one. Inside `once` and `always`, it rejects any
+/// `trial` and any expectation about the whole run.
 pub(super) fn check_nesting(scope: &mut Scope<'_>, head: &str, place: &Place<'_>) -> Option<()> {
     if head == "trial" && scope.is_tried() {
         let sentence = "trials can't be nested; append these steps to the outer trial";

@@ -18,7 +18,7 @@ pub(super) struct Observed {
     /// A hash of when and how each of the traffic's requests ended. The trace drops the traffic's events, so the run's
     /// fingerprint uses this hash instead.
     digest: u64,
-    /// The number of the traffic's last event that made a node act.
+    /// The number of the latest shop traffic event that triggered a node's action.
     trigger: Option<u32>,
     /// The messages that each node received in the second `load_second`, and in the one before.
     load: [Vec<u32>; 2],

@@ -11,18 +11,19 @@ use crate::sim::traffic::{Fate, Phase, Sample, shopper_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The most visits a second whose requests the stage draws as dots.
+/// The most visits a second that are drawn as moving dots. A visit is one shopper's get, put and reload.
 const TRIPS_A_SECOND: u16 = 50;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Visit {
-    /// The index of the visit's cart in the shop's `carts`.
+    /// The index of this shopper's cart in the shop's `carts`.
     cart: usize,
     key: Key,
     began: SimTime,
-    /// When the visit's current request began.
+    /// When the shopper's current request began.
     asked_at: SimTime,
-    /// The number of the earliest visit whose write this visit read or should have read.
+    /// The number of the earliest visit whose write this visit read or should have read. A visit is one shopper's get, put
+    /// and reload.
     first_visit: u32,
     put: Option<SentPut>,
 }
@@ -33,7 +34,7 @@ impl Visit {
     }
 }
 
-/// A request for the world to send.
+/// A shopper's request, which the simulator still has to send.
 pub(in crate::sim) struct Request {
     pub op: OpId,
     pub client: ClientId,
@@ -51,13 +52,13 @@ impl Request {
 /// What a shopper does after a request.
 pub(in crate::sim) enum Next {
     Ask(Request),
-    /// The visit with this number waits this long before its reload.
+    /// A shopper waits before reloading the cart. Holds the number of the shopper's visit and the length of the wait.
     Pause(u32, SimDuration),
     Leave,
 }
 
 impl Shop {
-    /// Starts the next visit, and returns its first request, which reads the cart.
+    /// Starts the next visit (one shopper's get, put and reload). Returns its first request, which reads the cart.
     pub(in crate::sim) fn begin_visit(&mut self, now: SimTime) -> Request {
         let (number, cart) = (self.begun, self.draw_cart());
         let (key, first_visit) = (self.carts[cart].key, self.carts[cart].last_saved);
@@ -75,7 +76,7 @@ impl Shop {
         Some(Request::get(number, Phase::Reload, visit.key))
     }
 
-    /// Notes that a request was sent to a node. A visit's put counts as begun the first time that it's sent.
+    /// Notes that a request was sent to a node. A shopper's put counts as begun the first time that it's sent.
     pub(super) fn note_sent(&mut self, op: OpId, now: SimTime) {
         let Some((number, Phase::Save)) = visit_of(op) else { return };
         let Some(visit) = self.visits.get_mut(&number).filter(|it| it.put.is_none()) else {

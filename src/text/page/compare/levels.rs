@@ -65,8 +65,8 @@ pub(crate) fn stale(tally: Option<&Tally>, far: &str) -> [String; 2] {
     [value, format!("next read in {far}")]
 }
 
-/// Says how a consistency level did: whether reads in the data center `far` were stale, and whether it works in an
-/// outage. `overlaps` is true if such a read must meet a replica that has the write.
+/// Summarizes a consistency level's results: whether reads in the data center `far` were stale, and whether the level works
+/// while `far` is down. `overlaps` is true if a read in `far` must reach a replica that has the write.
 pub(crate) fn verdict(
     level: Level,
     (tally, outage): (&Tally, &Tally),

@@ -76,7 +76,8 @@ pub(crate) struct Typical {
 }
 
 impl Typical {
-    /// Compares the busiest node's average load with one token and with `tokens`, in several wordings, longest first.
+    /// Compares the busiest node's average load in two cases: one token per node, and `tokens` per node. Returns several
+    /// wordings, longest first.
     pub(crate) fn counts(self) -> Vec<String> {
         let (tokens, busiest, with_one) =
             (self.tokens, number(self.busiest), number(self.with_one));

@@ -8,7 +8,7 @@ pub(crate) fn say(lanes: &[String]) -> String {
     format!("Keys start at 0, W writes, R reads, and @ gives the times. {}.", lanes.join("; "))
 }
 
-/// Returns the feedback for an answer that is wrong. `None` stands for no model.
+/// Returns the feedback for a wrong answer. For both arguments, `None` means that no consistency model holds.
 pub(crate) fn because(answer: Option<Consistency>, right: Option<Consistency>) -> String {
     match answer {
         Some(model) if right.is_none_or(|right| model < right) => {

@@ -21,7 +21,8 @@ pub(crate) fn say(leaves: usize, differing: &[usize]) -> String {
     )
 }
 
-/// Explains how many hashes two nodes compare. `inner` has the first and last leaf under each inner hash that differs.
+/// Explains how many hashes two nodes compare. `inner` lists the Merkle tree's inner hashes that differ, each as (first
+/// leaf, last leaf) below it.
 pub(crate) fn after(inner: &[(usize, usize)]) -> String {
     let names = Vec::from_iter(inner.iter().map(|(first, last)| format!("{first}–{last}")));
     format!(

@@ -37,7 +37,7 @@ fn some(names: &[Rc<str>]) -> String {
     }
 }
 
-/// Says what happened to nodes that have no lane.
+/// Says what happened to the nodes that have no lane of their own in the sequence diagram.
 pub(crate) fn of_nodes(nodes: &[Rc<str>], note: &str) -> String {
     format!("{}: {note}", some(nodes))
 }
@@ -46,7 +46,8 @@ pub(crate) fn one_way(from: &[Rc<str>], to: &[Rc<str>]) -> String {
     format!("one way: {} can't reach {}", some(from), some(to))
 }
 
-/// Describes a partition that can't be drawn between two lanes, by naming the side that is cut off.
+/// Describes a partition by naming the side that is cut off. Used when no line between two lanes of the diagram can show
+/// it.
 pub(crate) fn partition_of(side: &[Rc<str>]) -> String {
     format!("{PARTITION}: {} cut off", some(side))
 }
@@ -55,8 +56,8 @@ pub(crate) const fn shop(is_open: bool) -> &'static str {
     if is_open { "shop open" } else { "shop closed" }
 }
 
-/// Describes a rule's effect on `links`. Names the links if they all have the same sender, and otherwise only counts
-/// them.
+/// Describes what a network rule does to `links`, such as dropping their messages. Names the links if they all have the
+/// same sender, and otherwise only counts them.
 pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect) -> String {
     let effect = match (effect, links.len()) {
         (LinkEffect::Delay(more), _) => format!("{} slower", log::length(*more)),
@@ -78,8 +79,8 @@ pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect)
     }
 }
 
-/// Returns the suffix for a link rule that applies only to some messages: those of `kind`, or of several kinds if it's
-/// `None`.
+/// Returns a suffix, such as " (some messages)", for a network fault that affects only some messages. `kind` is their kind,
+/// or `None` for several kinds.
 pub(crate) fn only_for(kind: Option<MessageKind>) -> String {
     kind.map_or_else(|| " (some messages)".to_owned(), |it| format!(" ({} only)", log::message(it)))
 }

@@ -15,7 +15,8 @@ use yew::prelude::*;
 const TOGGLE: &str = "sheet-toggle";
 
 impl App {
-    /// Returns true if a phone's sheet can be folded. It can't while it holds a scene's cue or the view's own controls.
+    /// Returns true if a phone's bottom sheet can be folded. It can't while it holds the controls of a lecture scene or of
+    /// the current view.
     fn can_fold(&self, scene: &Scene) -> bool {
         let has_own_controls = self.model.is_in_demo()
             || Self::shows_keys(scene)
@@ -49,7 +50,7 @@ impl App {
         })
     }
 
-    /// Unfolds the sheet, or closes everything that keeps it unfolded.
+    /// Unfolds the bottom sheet on a phone. If it's already unfolded, closes everything that keeps it open.
     pub(in crate::ui::app) fn toggle_sheet(&mut self, context: &Context<Self>) {
         let was_folded = self.is_folded(&self.model.scene());
         self.unfolded.set(Fold::Sheet, was_folded);

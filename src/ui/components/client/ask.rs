@@ -22,7 +22,7 @@ pub(super) struct AskButtonProps {
     pub title: AttrValue,
     pub tip: AttrValue,
     pub class: &'static str,
-    /// The move that a lesson must allow for this button to show. It's needed only if the button's message doesn't
+    /// The kind of action that a lesson must allow for this button to appear. Set it only if the button's message doesn't
     /// imply one.
     #[prop_or_default]
     pub word: Option<MoveWord>,

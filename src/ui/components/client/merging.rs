@@ -63,8 +63,8 @@ pub(super) fn last_reply(panel: &ClientPanel, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the counter's total that the client last saw, or a note that it saw no items or hasn't read yet. Returns `None`
-/// if the client saw a set with items.
+/// Renders what the client last saw: a counter's total, "no items", or that it hasn't read yet. Returns `None` if the
+/// client saw a set with items.
 pub(super) fn last_seen(panel: &ClientPanel) -> Option<Html> {
     let text = match panel.form.total {
         Some(total) => words::last_total(total),

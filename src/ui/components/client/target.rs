@@ -21,7 +21,7 @@ pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the client's coordinator as a button that moves on to the next node.
+/// Renders a button that shows the client's coordinator. Pressing it selects the next node.
 pub(super) fn next_coordinator(
     client: u16,
     chosen: Option<u16>,
@@ -48,8 +48,8 @@ pub(super) struct CoordinatorChoiceProps {
     pub asks_directly: bool,
 }
 
-/// Renders the coordinator selector. If the chosen node has left the cluster, it appears unselected until the user
-/// rewinds to before that.
+/// Renders the coordinator selector. If the chosen node has left the cluster, nothing appears selected until the user
+/// rewinds to before it left.
 #[component]
 pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     let link = use_link();

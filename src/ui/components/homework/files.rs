@@ -43,7 +43,7 @@ pub(super) fn FileButton(props: &FileButtonProps) -> Html {
     }
 }
 
-/// Renders buttons for choosing hand-ins, and also accepts files dropped anywhere on the page.
+/// Renders buttons for choosing students' submissions. Also accepts files dropped anywhere on the page.
 #[component]
 pub(super) fn DropZone() -> Html {
     let link = use_link();

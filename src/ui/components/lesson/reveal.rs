@@ -44,7 +44,7 @@ fn row(name: &'static str, title: &'static str, text: Rc<str>) -> Html {
     }
 }
 
-/// Renders an option's audience votes as a bar.
+/// Renders a bar that shows how many of the audience voted for one option.
 fn hands(row: &HandsRow) -> Html {
     let share = row.hands * 100 / row.of.max(1);
     html! {

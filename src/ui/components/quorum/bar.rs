@@ -15,8 +15,8 @@ use strum::VariantArray;
 use yew::prelude::*;
 
 pub(crate) const OPEN_RISKS: &str = "open-risks";
-/// The most letters of a consistency level's name that fit in the quorum bar on a phone, at a field's font size.
-/// `LOCAL_QUORUM`, for example, doesn't fit.
+/// The length of the longest consistency level name that fits in a field of the quorum bar on a phone. `LOCAL_QUORUM`, for
+/// example, doesn't fit.
 const LEVEL_LETTERS_MAX: usize = 6;
 const MENU: &str = "quorum-menu";
 
@@ -81,8 +81,8 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     }
 }
 
-/// Renders the button that opens the menu of further settings. In the presenter view, its label names the rules in
-/// force, because the bar has room and nothing else shows them.
+/// Renders the button that opens the menu of further settings. In the presenter view, its label names the current protocol
+/// settings, because the bar has room and nothing else shows them.
 fn menu_button(props: &QuorumBarProps) -> Html {
     let panel = &props.panel;
     let rules = match props.form {

@@ -13,8 +13,8 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The default delay for a step that starts during the previous one. It's shorter than any request on the usual
-/// network, which takes at least four trips of 5 ms.
+/// The default delay for a step that starts during the previous one. It's shorter than any request, because a request takes
+/// at least four trips of 5 ms on the usual network.
 const FIRST_DELAY: SimDuration = SimDuration::from_ms(5);
 
 #[derive(Properties, PartialEq)]

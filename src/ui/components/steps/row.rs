@@ -19,7 +19,7 @@ pub(super) struct RowProps {
     /// Whether the row's step begins after the playhead.
     pub is_ahead: bool,
     pub is_current: bool,
-    /// Whether the step belongs to a lecture's scene. If so, its row can't be opened before it has played.
+    /// Whether the step belongs to a prepared lecture demo. If so, its row can't be opened until the step has played.
     pub is_scripted: bool,
     pub can_edit: bool,
     pub open: Option<Rc<OpenStep>>,

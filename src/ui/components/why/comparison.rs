@@ -18,9 +18,9 @@ const SLIDER_STEPS: u64 = 200;
 pub(crate) struct ComparisonViewProps {
     /// The two runs to show, or `None` while a replay is being built.
     pub comparison: Option<Rc<Comparison>>,
-    /// The replay on another system, or `None` if the second run is a fork.
+    /// The replay on another system, or `None` if the second run is a fork (a replay with one change).
     pub replay: Option<SystemReplay>,
-    /// The titles of the two runs, if they're those before and after an edit.
+    /// The two runs' titles, if the view compares a run before and after an edit.
     pub editions: Option<[Rc<str>; 2]>,
     pub presents: bool,
 }

@@ -29,9 +29,11 @@ const SCROLL_MS: u32 = 25;
 
 #[derive(Clone, PartialEq)]
 struct Drag {
-    /// The arrow being dragged. `offset` and `from` are the window's offset and the pointer's x at the press.
+    /// The arrow being dragged.
     arrow: SequenceArrow,
+    /// The diagram's scroll position when the drag began.
     offset: i32,
+    /// The pointer's x coordinate when the drag began.
     from: i32,
     /// The pointer's x coordinate. `None` until the pointer has moved far enough to count as a drag.
     to: Option<i32>,

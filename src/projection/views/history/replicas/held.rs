@@ -54,8 +54,8 @@ pub(super) struct ReadReply {
 }
 
 impl Holding {
-    /// Returns the wordings of what a replica held, the longest first. `is_last` is true for the last stretch of its
-    /// band.
+    /// Returns alternative labels for what a replica held, longest first. `is_last` is true for the last segment of the
+    /// replica's band in the chart.
     pub fn texts(&self, is_last: bool) -> Vec<String> {
         match self.state {
             State::Lagging if !is_last => words::lagged(&self.value),
