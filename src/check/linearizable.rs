@@ -104,7 +104,8 @@ pub(super) enum Attribution {
 pub(super) struct Replies {
     pub in_order: Vec<Access>,
     pub attribution: Vec<Attribution>,
-    /// The number of replies that arrived before the first read whose value no write could have produced.
+    /// The index in `in_order` of the first impossible read: one whose value no write produced. Without such a read, it's
+    /// the length of `in_order`.
     pub possible: usize,
 }
 

@@ -89,8 +89,8 @@ pub(super) struct Search<'table> {
     to_begin: Vec<(u64, Access)>,
     running: Vec<Running>,
     free_slots: Vec<usize>,
-    /// The entries of the linked lists that hold each search state's order of operations. Each is (the previous entry's
-    /// index, the operation placed after it). Entry 0 is a sentinel.
+    /// Stores the operation orders tried so far, as linked lists in one vector. An entry is (index of the previous entry,
+    /// next operation). Entry 0 is a sentinel.
     links: Vec<(u32, Access)>,
     configurations: Vec<Configuration>,
 }

@@ -9,7 +9,7 @@ use crate::checked::{narrow, saturate};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Estimate {
-    /// Exactly none.
+    /// A count of exactly zero.
     None,
     /// An approximate fraction: `Share(1, 7)` is about one in seven.
     Share(u16, u16),

@@ -16,7 +16,7 @@ pub(crate) struct Load {
     pub copies: u8,
     pub visits_per_second: u16,
     pub seconds: Range<u64>,
-    /// Whether the shop has closed since these seconds of traffic.
+    /// Whether the simulated shop's traffic has stopped, so these figures describe the past.
     pub is_over: bool,
     /// Counts of the shopper visits that began in `seconds`, as `[all, saved so far, failed]`.
     pub visits: [u32; 3],

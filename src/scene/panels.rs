@@ -467,7 +467,7 @@ pub struct NodePanel {
     pub hints: Vec<(Rc<str>, Rc<str>)>,
     /// The number of hints that `hints` leaves out.
     pub more_hints: usize,
-    /// Whether `hints` are entries of a leader's log.
+    /// True if the system has leaders. Then the `hints` field lists log entries instead of hints.
     pub has_log: bool,
     /// False with a single leader, where every node stores every key.
     pub has_ring: bool,

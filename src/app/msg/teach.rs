@@ -28,7 +28,7 @@ pub(crate) enum TeachMsg {
     /// Adds what is on the stage to the latest lecture.
     AddShown,
     EditStep(usize, StepEdit),
-    /// Appends to the lesson the steps that the user has added to the run since recording it.
+    /// Extends a recorded lesson with the steps that the user has added to the run since then.
     AppendSteps,
     /// Adds the lesson in the form to the latest lecture.
     UseInLecture,

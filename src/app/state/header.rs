@@ -118,7 +118,7 @@ impl Header {
         }
     }
 
-    /// Returns this header with the setup of `scenario`. It still identifies the same list of steps.
+    /// Returns a copy of this header with the setup of `scenario`. The copy still counts as the same run.
     pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
         let mut header = Self {
             identity: Rc::clone(&self.identity),

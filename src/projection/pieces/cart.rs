@@ -20,7 +20,7 @@ const COLORS: [(Role, Role); 4] = [
     (Role::Chip3, Role::Letter3),
 ];
 
-/// How much of a value a chip (the small label that shows a cart) lists.
+/// How many of a cart's items appear in its small label.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Listing {
     /// Up to three lines of items. A sibling that needs more lines lists only how it differs from the other siblings. The

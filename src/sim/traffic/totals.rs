@@ -117,8 +117,8 @@ pub(crate) struct Second {
     pub totals: Totals,
     /// The first example request for each `Fate` (saved, stale, not saved or lost).
     samples: [Option<Sample>; 4],
-    /// Every example request with its `Fate`, not just the first of each. Tests use it to compare each shopper's result
-    /// with the consistency checkers.
+    /// All example requests, whereas `samples` keeps only one per `Fate`. Tests compare them with the consistency checkers'
+    /// verdicts.
     #[cfg(test)]
     pub all_samples: Vec<(Fate, Sample)>,
 }

@@ -13,7 +13,7 @@ pub(crate) struct Rules {
     /// The settings of the original run's preset, in two forms: as a scenario file defines them, and as the page creates
     /// them.
     source: [Policy; 2],
-    /// The preset of the system that the run is replayed on.
+    /// The target system's default policy, such as Cassandra's when a Dynamo run is replayed on Cassandra.
     target: Policy,
     /// Whether the system being replayed on accepts an N above the number of nodes.
     has_keyspace: bool,

@@ -36,8 +36,8 @@ pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (Some(FlightRole::Gossip), "Hide gossip"),
 ];
 
-/// The label for hiding hints when the cluster has leaders, because a leader sends log entries instead of hints. It
-/// replaces the hints' label in [`HIDDEN`].
+/// Labels the control that hides a leader's log entries. In a cluster with leaders, it replaces the label for hinted
+/// handoff in [`HIDDEN`].
 #[cfg(target_arch = "wasm32")]
 pub(crate) const HIDE_LOG: &str = "Hide log entries";
 

@@ -71,8 +71,8 @@ impl Geometry {
         self.sectors.side_at(self.layout.turn_of(point.into()))
     }
 
-    /// Returns the tinted areas that show the partition's sides on the ring. A sector larger than half the circle is made
-    /// of two overlapping convex polygons.
+    /// Returns the tinted areas that show the sides of a network partition on the ring. A sector larger than half the
+    /// circle is made of two overlapping convex polygons.
     pub(super) fn grounds(&self) -> Vec<GroupArea> {
         let Self { layout, sectors, .. } = self;
         let whole = corners(self.field());
