@@ -78,10 +78,13 @@ pub(super) const MARGIN: f64 = 8.0;
 pub(super) const LETTERS_LEAST: f64 = 11.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
+/// The presenter view's minimum width, in tenths of a CSS pixel. A narrower one is laid out like a phone's stage.
+const PRESENTED_MIN: i32 = 6_000;
 
 impl Selection {
     pub(super) const fn presents(&self) -> bool {
-        self.is_large && !self.needs.controls && self.needs.least_letters > 0
+        let has_room = self.needs.least_letters > 0 && self.stage.width >= PRESENTED_MIN;
+        self.is_large && !self.needs.controls && has_room
     }
 }
 
