@@ -6,13 +6,13 @@ use crate::traced_files;
 use crate::wording::count_lines;
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::dynamo::message::{self, Message, Part};
-use quorumscope::dynamo::node::{Coordination, RequestInFlight};
+use quorumscope::dynamo::node::{Coordination, Node, RequestInFlight};
 use quorumscope::dynamo::note::Note;
 use quorumscope::dynamo::quorum::put;
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scene::{
     AskedPart, CoordinationPanel, FlightStatus, HopEnd, LogLine, ReplicaAnswer, ReplicaProgress,
-    RequestKind, RequestOutcome, RequestPanel, Scene,
+    RequestKind, RequestOutcome, RequestPanel, Scene, Wait,
 };
 use quorumscope::sim::flight::FlightId;
 use quorumscope::sim::history::{Cursor, History};
@@ -32,6 +32,11 @@ fn the_scene_matches_the_engine_at_every_step_of_every_file() {
     let differs = |path: &&PathBuf| std::panic::catch_unwind(|| compare_all(path)).is_err();
     let differing: Vec<&PathBuf> = paths.iter().filter(differs).collect();
     assert!(differing.is_empty(), "{differing:?}");
+}
+
+#[test]
+fn the_scene_matches_the_engine_when_clients_coordinate() {
+    compare_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("runs/textbook.json"));
 }
 
 fn compare_all(path: &Path) {
@@ -182,6 +187,13 @@ fn compare_wait_of_client(world: &World, record: &OpRecord, request: &RequestPan
     let wait = request.waits.iter().find(|wait| wait.who == *world.names().client(client.id));
     assert_eq!(wait.is_some(), client.pending.contains_key(&op), "{place}");
     if let (Some(wait), Some(pending)) = (wait, client.pending.get(&op)) {
+        // A client that coordinates its own request waits for the replicas, as a node would.
+        if pending.asked.client().is_some() {
+            let node = world.node(pending.asked).expect("the client's coordinator");
+            let work = &node.work()[&op];
+            compare_work(world, work, request.coordinations.last().expect("a panel"), place);
+            return compare_awaited(world, node, work, wait, place);
+        }
         let whom: Vec<_> = wait.whom.iter().map(|(name, _)| name).collect();
         assert_eq!(whom, [world.names().node(pending.asked)], "{place}");
         let end = Endpoint::Client(client.id);
@@ -280,7 +292,14 @@ fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &s
     let wait = waits.next();
     assert_eq!(wait.is_some(), work.is_some(), "{place}: {name}");
     assert!(waits.next().is_none(), "{place}: {name}");
-    let (Some(wait), Some(work)) = (wait, work) else { return };
+    if let (Some(wait), Some(work)) = (wait, work) {
+        compare_awaited(world, &host.node, work, wait, place);
+    }
+}
+
+/// Checks that `wait` names exactly the replicas whose answers the coordinator `node` still lacks.
+fn compare_awaited(world: &World, node: &Node, work: &RequestInFlight, wait: &Wait, place: &str) {
+    let (name, op) = (&wait.who, work.request.op);
     let whom: BTreeSet<_> = wait.whom.iter().map(|(name, _)| Rc::clone(name)).collect();
     let awaited: BTreeSet<NodeId> = match &work.coordination {
         Coordination::Get { repairing: Some(repairing), .. } => {
@@ -292,7 +311,7 @@ fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &s
         }
     };
     let (key, n) = (work.request.key, work.request.counts_by(&world.cluster().policy).n);
-    let unconfirmed = host.node.unconfirmed(op, key, n);
+    let unconfirmed = node.unconfirmed(op, key, n);
     let awaited: BTreeSet<NodeId> = awaited.into_iter().chain(unconfirmed).collect();
     let names = awaited.iter().map(|node| Rc::clone(world.names().node(*node)));
     assert_eq!(whom, names.collect(), "{place}: {name}");
