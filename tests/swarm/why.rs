@@ -144,6 +144,14 @@ fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
 
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
+fn a_lost_writes_headline_repeats_no_outdated_count_of_siblings() {
+    let mut tally = Tally::default();
+    check("seed 210", &swarm::history_of(210), 1, &mut tally);
+    tally.claims.assert_all_are_true();
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_delete_that_found_nothing_is_explained() {
     let mut tally = Tally::default();
     check("seed 134", &swarm::history_of(134), 1, &mut tally);

@@ -4,6 +4,7 @@ use super::Headlines;
 use crate::check::durability::lost_writes;
 use crate::check::why::Question;
 use crate::dynamo::ids::OpId;
+use crate::projection::trace_index::Subject;
 use crate::scene::{CardTone, Headline};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
@@ -17,9 +18,13 @@ impl Headlines<'_> {
             return headline;
         }
         let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
+        // A pinned count of siblings may be older than the loss, and no longer true.
+        let counts_siblings =
+            self.standing_pin().is_some_and(|pin| matches!(pin.subject, Subject::Siblings(..)));
+        let news = (!counts_siblings).then_some(&*headline.text);
         Headline {
             cure: None,
-            text: log::last_copy_gone(&words.written(write), &headline.text).into(),
+            text: log::last_copy_gone(&words.written(write), news).into(),
             tone: CardTone::Bad,
             question: Some(Question::LostWrite(write)),
         }

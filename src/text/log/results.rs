@@ -197,8 +197,9 @@ pub(crate) fn counts_twice(node: &str) -> String {
 }
 
 /// Says that `write` is lost because no node has it anymore, and appends `news`, the sentence about the latest event.
-pub(crate) fn last_copy_gone(write: &str, news: &str) -> String {
-    format!("{write} is lost: no node has it. {news}")
+pub(crate) fn last_copy_gone(write: &str, news: Option<&str>) -> String {
+    let news = news.map(|it| format!(" {it}")).unwrap_or_default();
+    format!("{write} is lost: no node has it.{news}")
 }
 
 /// Reports that a get returned a deleted value that has come back.
