@@ -171,6 +171,8 @@ await visit('sideways', links[0], () => page.evaluate(playScenes, [[1, 4, 8], 0]
 await page.emulateMedia({ reducedMotion: null });
 await visit('phone', links.find((link) => link.includes('z=')), () => page.evaluate(() => visitor.playRun(100)), false);
 await visit('phone', 'embed=1&scene=1', () => page.evaluate(() => visitor.wander(['scenes'], 5)));
+// A 4:3 projector has less room, so some views choose other layouts and texts.
+await visit('classroom', 'scene=1&present=1', async () => page.evaluate(playScenes, [await scenesOf(page), 0]));
 
 const unused = (await page.evaluate(() => rehearsed.groups.flatMap(rehearsed.selectors))).filter((selector) => !used.has(selector));
 if (unused.length > 0) throw new Error(`the rehearsal never reached ${unused.join(', ')}`);
