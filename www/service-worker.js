@@ -49,7 +49,8 @@ async function fetchOr({ preloadResponse, request }, stored) {
     const response = (await preloadResponse) ?? (await fetch(request.url, { cache: 'no-cache', redirect: request.redirect }));
     // A network can also hang after the headers.
     await response.clone().arrayBuffer();
-    return response.status < 500 ? response : stored;
+    // Where other browsers reject a failed preload, Firefox resolves it to an error response with status 0.
+    return response.type !== 'error' && response.status < 500 ? response : stored;
   };
   /** @type {Promise<Response>} */
   const timeout = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, stored));
