@@ -56,7 +56,6 @@ test.describe('without a freeze @split', () => {
     for (const name of ['put-0', 'get-0', 'play', 'step-forward']) await click(page, name);
     await page.clock.runFor(1_000);
     expect(await page.evaluate(() => localStorage.getItem('quorumscope.run'))).toContain('"kill"');
-    host.stop();
   });
 
   for (const [width, height] of sample([[1700, 950], [360, 740]], 360)) {

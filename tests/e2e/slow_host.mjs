@@ -7,7 +7,10 @@ import { pageAddress } from './browser.mjs';
 
 const DELAY_MS = 5_000;
 
-/** Starts the proxy. It serves `file` after five seconds, and never before `release` is called. */
+/**
+ * Starts the proxy. It serves `file` after five seconds, and never before `release` is called. It runs until the
+ * process ends, because an idle page may still ask for its service worker.
+ */
 export async function slowHost(file = 'second-part') {
   let release;
   const released = new Promise((resolve) => {
@@ -21,7 +24,7 @@ export async function slowHost(file = 'second-part') {
     get(pageAddress(), { path: request.url }, (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
   });
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
-  return { address: `http://127.0.0.1:${server.address().port}/`, release, stop: () => server.close() };
+  return { address: `http://127.0.0.1:${server.address().port}/`, release };
 }
 
 /** Returns the function table indexes of calls that blocked the main thread. Runs in the page. */

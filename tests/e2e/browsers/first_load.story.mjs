@@ -21,7 +21,6 @@ test('kill, put, get, play and step never freeze while the second part is late @
   await reader.click('step-back');
   await reader.sees(PAUSED);
   expect(await reader.visit.read(blockedCalls)).toEqual([]);
-  host.stop();
 });
 
 test('a click on the picture is carried out once the program runs @split', async ({ reader }) => {
@@ -32,5 +31,4 @@ test('a click on the picture is carried out once the program runs @split', async
   host.release();
   await reader.sees('.node.state-down');
   expect(await reader.visit.read(blockedCalls)).toEqual([]);
-  host.stop();
 });
