@@ -104,3 +104,16 @@ test('a lesson that was under way resumes with its solution', async ({ page }) =
   await open(page, { bare: true });
   await expect(page.getByTestId('puzzle-solved')).toBeVisible();
 });
+
+test('an unfinished text returns after a reload, and an earlier run with its rows', async ({ page }) => {
+  const { local, session, text, earlier_rows: rows } = JSON.parse(readFileSync(new URL('0.8.0/an-earlier-run-and-a-text.json', FIXTURES), 'utf8'));
+  await store(page, local);
+  await page.addInitScript((all) => Object.assign(sessionStorage, all), session);
+  await open(page, { bare: true });
+  await reload(page);
+  await expect(page.getByTestId('story-text')).toHaveValue(text);
+  await page.getByTestId('close-text').click();
+  await page.getByTestId('more').click();
+  await page.getByTestId('earlier-run').click();
+  await expect(page.getByTestId('step-words')).toContainText(rows.map((row) => row.words));
+});

@@ -10,7 +10,7 @@ const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
 
 const LINK = read('link.txt');
 const LECTURE = JSON.parse(read('lecture.json'));
-const { stored, drafts } = JSON.parse(read('drafts.json'));
+const { drafts } = JSON.parse(read('drafts.json'));
 
 /** Asserts that the form's fields have these values, which are listed by test ID. */
 async function formHolds(page, fields) {
@@ -43,12 +43,15 @@ for (const source of ['link', 'file']) {
   });
 }
 
-for (const { id, kind, fields } of drafts) {
-  test(`a stored ${kind} draft is listed, and opens with every text`, async ({ page }) => {
-    await page.addInitScript((text) => (localStorage['quorumscope.drafts'] ??= text), stored);
-    await open(page, { fragment: 'teach' });
-    await expect(page.getByTestId('draft')).toHaveCount(drafts.length);
-    await page.evaluate((fragment) => window.location.assign(fragment), `#draft=${id}`);
-    await formHolds(page, fields);
-  });
+for (const file of ['drafts.json', '../../0.8.0/teaching/drafts.json']) {
+  const { stored, drafts: all } = JSON.parse(read(file));
+  for (const { id, kind, fields } of all) {
+    test(`a stored ${kind} draft is listed, and opens with every text: ${file}`, async ({ page }) => {
+      await page.addInitScript((text) => (localStorage['quorumscope.drafts'] ??= text), stored);
+      await open(page, { fragment: 'teach' });
+      await expect(page.getByTestId('draft')).toHaveCount(all.length);
+      await page.evaluate((fragment) => window.location.assign(fragment), `#draft=${id}`);
+      await formHolds(page, fields);
+    });
+  }
 }

@@ -2,6 +2,7 @@
 
 mod acts;
 mod by_hand;
+mod frozen;
 mod line;
 mod meaning;
 mod past;
