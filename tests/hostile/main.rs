@@ -7,6 +7,7 @@ mod change;
 mod effort;
 #[path = "../shared/many_keys.rs"]
 mod many_keys;
+mod pictures;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 mod seeds;

@@ -36,7 +36,7 @@ impl Thread {
     /// angles at which clients' arrows enter the ring. The ranges stay `margin` away from those, so that no arrow seems to
     /// point at a bead.
     fn between(from: f64, to: f64, gates: impl Iterator<Item = f64>, margin: f64) -> Self {
-        let mut stretches = vec![(from, to)];
+        let mut stretches = if from < to { vec![(from, to)] } else { Vec::new() };
         for gate in gates {
             let start = from - 2.0 * margin;
             let gate = start + clockwise(start, gate);
@@ -44,8 +44,9 @@ impl Thread {
                 [(from, to.min(gate - margin)), (from.max(gate + margin), to)]
             };
             stretches = stretches.into_iter().flat_map(split).collect();
+            // Without this, every gate would double the list.
+            stretches.retain(|(from, to)| from < to);
         }
-        stretches.retain(|(from, to)| from < to);
         Self(stretches)
     }
 
