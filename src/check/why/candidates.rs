@@ -294,6 +294,8 @@ impl<'a> Candidates<'a> {
                 {
                     (of.op == request.op).then_some(*needed)
                 }
+                // A node can give up on one copy of a request, and still complete another.
+                Note::QuorumFailed { .. } if request.is_acknowledged() => None,
                 Note::QuorumFailed { op, needed, .. }
                 | Note::SettlesFor { op, needed }
                 | Note::GoesOn { op, needed, .. } => (*op == request.op).then_some(*needed),

@@ -154,6 +154,8 @@ fn facts_hold_when_clocks_drift() {
     let count = std::env::var("SWARM_SEEDS")
         .map_or(effort::small_or(1, 24), |it| it.parse().expect("a number"));
     seeds(count).for_each(|seed| tally.check_seed(swarm::DRIFT_SEEDS.start + seed, |_| ()));
+    // This run coordinates a put twice.
+    tally.check_seed(swarm::DRIFT_SEEDS.start + 16, |_| ());
     let scene = scenario::parse(include_str!("../../../runs/drift.json")).unwrap();
     tally.check("the scene", &scenario::play(&scene).history, |_| ());
     assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
