@@ -9,6 +9,7 @@ pub use reply::{Reply, Sibling};
 use crate::notation;
 use crate::scenario::{self, LiveScript, Problem, unknown};
 use crate::sim::names::composed;
+use crate::text::run as words;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -98,9 +99,15 @@ impl Run {
         self.send(client, "get", json!({"key": key}))
     }
 
-    /// Writes the union of the siblings that this client last read or wrote. Call [`get`](Self::get) first: a
-    /// client that knows no version writes an empty cart, with a [warning](Self::warnings).
+    /// Writes the union of the siblings that this client last read or wrote. Fails if the client knows no version of
+    /// the key, so call [`get`](Self::get) first.
     pub fn merge(&mut self, client: &str, key: &str) -> Result<Reply, Problem> {
+        let world = self.history().world();
+        let merger = &world.clients()[position("client", client, &world.names().clients)?];
+        let known = world.names().find_key(&composed(key));
+        if !known.is_some_and(|key| merger.knows_version(key.id)) {
+            return Err(Problem::without_place(words::nothing_to_merge(client, key)));
+        }
         self.send(client, "merge", json!({"key": key, "rule": "union"}))
     }
 

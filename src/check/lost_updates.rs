@@ -39,12 +39,24 @@ struct Dropped<'a> {
     event: u32,
 }
 
-/// Counts the puts that lost a cart's items before trace event `until`. Plain values don't count, because scripts
-/// overwrite them on purpose.
-pub(crate) fn count_lost_updates(ledger: &Ledger, key: KeyId, until: u32) -> usize {
+/// How many puts lost an update, by what they dropped.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct LostUpdateCounts {
+    pub of_carts: usize,
+    pub of_values: usize,
+}
+
+/// Counts the puts that lost an update before trace event `until`.
+pub(crate) fn count_lost_updates(ledger: &Ledger, key: KeyId, until: u32) -> LostUpdateCounts {
+    let mut counts = LostUpdateCounts::default();
     let all = drops(ledger, key, until, usize::MAX).into_iter().filter_map(|it| unseen(ledger, it));
-    all.filter(|it| ledger.get(it.write).is_some_and(|it| matches!(it.value, Some(Value::Cart(_)))))
-        .count()
+    for write in all.filter_map(|it| ledger.get(it.write)) {
+        match write.value {
+            Some(Value::Cart(_)) => counts.of_carts += 1,
+            _ => counts.of_values += 1,
+        }
+    }
+    counts
 }
 
 /// Lists the lost updates before trace event `until` in which `op` either dropped items or lost them, newest first.

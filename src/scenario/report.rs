@@ -101,6 +101,7 @@ struct VerdictReport {
     stale_reads: u32,
     lost_acknowledged_writes: u32,
     lost_updates: usize,
+    lost_value_updates: usize,
     read_your_writes: Option<u32>,
     monotonic_reads: Option<u32>,
     monotonic_writes: Option<u32>,
@@ -239,12 +240,14 @@ fn verdicts(
             }
         };
         let (counts, is_register) = (verdict.counts(), !ledger.is_merging(key.id));
+        let lost = count_lost_updates(ledger, key.id, world.trace_length());
         let report = VerdictReport {
             linearizable: is_register.then(|| verdict.linearizability.holds()),
             regular: is_register.then(|| verdict.regularity.holds()),
             stale_reads: counts.stale_reads,
             lost_acknowledged_writes: counts.lost_acknowledged_writes,
-            lost_updates: count_lost_updates(ledger, key.id, world.trace_length()),
+            lost_updates: lost.of_carts,
+            lost_value_updates: lost.of_values,
             read_your_writes: is_register.then_some(counts.read_your_writes),
             monotonic_reads: is_register.then_some(counts.monotonic_reads),
             monotonic_writes: is_register.then_some(counts.monotonic_writes),

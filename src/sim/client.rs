@@ -222,6 +222,11 @@ impl Client {
         (has_siblings && self.pending.is_empty()).then_some(ended.key)
     }
 
+    /// Returns true if the client's last reply for this key had a version.
+    pub(crate) fn knows_version(&self, key: KeyId) -> bool {
+        self.held.get(&key).is_some_and(|record| !record.siblings.is_empty())
+    }
+
     /// Merges the key's siblings into one cart with all their items (Dynamo section 4.4: an "add to cart" is
     /// never lost, but a deleted item can resurface).
     pub fn union(&self, key: KeyId) -> Value {

@@ -6,3 +6,7 @@ pub(crate) const NO_EXPLANATION: &str =
 pub(crate) fn no_verdict(key: &str) -> String {
     format!("\"{key}\" is one of the shop's carts, whose requests aren't kept; judge another key")
 }
+
+pub(crate) fn nothing_to_merge(client: &str, key: &str) -> String {
+    format!("{client} knows no version of \"{key}\" to merge; have {client} get it first")
+}

@@ -110,6 +110,7 @@ fn a_wrong_call_names_the_mistake_and_changes_nothing() {
     let cases = [
         (run.why(&foreign).err(), "reply"),
         (run.put("Alise", "cart", &[]).err(), "Alice"),
+        (run.merge("Alice", "basket").err(), "basket"),
         (run.crash("Z").err(), "Z"),
         (run.connect("Alice", "Z").err(), "Z"),
         (run.partition(&[&["A"], &["Z"]]).err(), "Z"),
@@ -128,4 +129,34 @@ fn a_wrong_call_names_the_mistake_and_changes_nothing() {
     }
     assert_eq!(fingerprint(&run), before);
     assert_eq!(run.get("Alice", "cart").unwrap().siblings[0].items(), ["milk"]);
+}
+
+#[test]
+fn a_merge_needs_a_version_and_never_empties_a_cart() {
+    let mut run = Run::from_story("last write wins, R = 3, strict\nClients: Alice, Bob").unwrap();
+    run.get("Bob", "cart").unwrap();
+    run.put("Alice", "cart", &["milk"]).unwrap();
+    assert!(run.merge("Bob", "cart").is_err(), "Bob's get found nothing");
+    run.kill("C").unwrap();
+    assert!(!run.get("Bob", "cart").unwrap().is_ok());
+    assert!(run.merge("Bob", "cart").is_err(), "Bob's get failed");
+    run.restart("C").unwrap();
+    run.wait(Duration::from_secs(60)).unwrap();
+    run.get("Bob", "cart").unwrap();
+    assert!(run.merge("Bob", "cart").unwrap().is_ok());
+    assert_eq!(run.get("Alice", "cart").unwrap().siblings[0].items(), ["milk"]);
+}
+
+#[test]
+fn the_report_counts_a_plain_values_lost_update() {
+    let counts = |story: &str| {
+        let run = Run::from_story(&format!("last write wins\n{story}")).unwrap();
+        let played = scenario::play(&scenario::parse(&run.to_json().unwrap()).unwrap());
+        let report = serde_json::to_value(scenario::report(&played)).unwrap();
+        let verdict = report["verdicts"].as_object().unwrap().values().next().unwrap();
+        json!([verdict["lost_updates"], verdict["lost_value_updates"]])
+    };
+    assert_eq!(counts("x starts as 0\nAnn gets\nBo gets\nAnn puts 1\nBo puts 2"), json!([0, 1]));
+    assert_eq!(counts("x starts as 0\nAnn puts 1\nBo gets\nBo puts 2"), json!([0, 0]));
+    assert_eq!(counts("Ann adds milk\nBo adds eggs"), json!([1, 0]));
 }

@@ -208,7 +208,7 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
     comparison.amount("lost_acknowledged_writes", lost, claim.lost_acknowledged_writes);
     if let Some(key) = run.world().names().find_key(key).filter(|_| claim.lost_updates.is_some()) {
         let found = count_lost_updates(run.ledger, key.id, run.world().trace_length());
-        comparison.amount("lost_updates", found as u64, claim.lost_updates);
+        comparison.amount("lost_updates", found.of_carts as u64, claim.lost_updates);
     }
 }
 
