@@ -76,7 +76,7 @@ impl WallClock {
         (-2..2).map(near).find(|at| self.read_us(*at) >= shown_us).unwrap_or(near(2))
     }
 
-    /// Sets the clock's offset in one jump, as NTP does. The drift rate stays the same.
+    /// Sets the clock's offset in one jump, as NTP does when a clock is far off. The drift rate stays the same.
     pub const fn with_offset(self, now: SimTime, offset_us: i64) -> Self {
         Self { skew_us: offset_us, drift: Drift { since: now, ..self.drift } }
     }

@@ -39,7 +39,7 @@ pub(crate) const FAST_CLOCK: DemoWords = (
 pub(crate) const DRIFT: DemoWords = (
     "Clocks drift apart",
     &["Wait 10 days", "Alice puts, then Bob"],
-    "No. A is 40 s ahead by then, so Bob's later put loses. Ask: how often must NTP correct A to prevent that?",
+    "No. A is 40 s ahead by then, so Bob's later put loses. Ask: NTP would slow A's clock. How small must its error stay?",
 );
 pub(crate) const TEXTBOOK: DemoWords = (
     "The textbook's read repair",

@@ -101,7 +101,10 @@ pub(crate) const TERMS: [(&str, &str); 47] = [
     ("timestamp", "the wall-clock time that orders writes under last write wins"),
     ("clock skew", "how far a wall clock is off at one moment"),
     ("clock drift", "the rate at which a wall clock gains or loses time; it makes the skew grow"),
-    ("NTP", "the protocol that sets a clock by a time server; the clock drifts again afterward"),
+    (
+        "NTP",
+        "the protocol that slows or speeds a clock to match a time server; it jumps only when far off",
+    ),
     ("tombstone", "the marker that a delete writes"),
     ("hint", "a write kept for a replica that missed it"),
     ("hinted handoff", "delivering hints once the replica is back"),
