@@ -9,6 +9,7 @@ mod captions;
 mod cassandra;
 mod changes;
 mod claims;
+mod clocks;
 mod conflicts;
 mod coordinators;
 mod copies;

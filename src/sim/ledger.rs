@@ -176,6 +176,22 @@ impl OpRecord {
         self.outcome == Some(Outcome::Ok)
     }
 
+    /// Picks from a node's `notes` the copies that this read's reply is based on, each with the node that sent it.
+    pub(crate) fn answers_among<'a>(
+        &self,
+        notes: impl Iterator<Item = &'a Note>,
+    ) -> Vec<(NodeId, &'a Record)> {
+        let answers = notes.filter_map(|note| match note {
+            Note::Answered { op, replica, record: Some(copy), .. }
+                if *op == self.op && self.told_by.contains(replica) =>
+            {
+                Some((replica.holder, &**copy))
+            }
+            _ => None,
+        });
+        answers.collect()
+    }
+
     pub(crate) fn dots(&self) -> impl Iterator<Item = Dot> {
         self.dots.iter().copied()
     }

@@ -66,6 +66,9 @@ pub(crate) enum Finding {
     FromFollower,
     /// The client of `write` had seen the write `other`, but clock truncation dropped `other` from the client's context.
     Truncated { write: OpId, other: OpId },
+    /// The node's copy had seen this write and replaced it. So a read left the write out, although its clock is concurrent
+    /// with those of the versions read.
+    Remembered(OpId),
     /// The node answered a read with a write that the given leader doesn't have.
     AheadOfLeader(NodeId),
     /// The node has writes that the given leader lacks, so it follows nobody until it's rebuilt.

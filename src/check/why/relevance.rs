@@ -112,6 +112,7 @@ impl Finding {
             | Self::NothingToDelete
             | Self::Uncounted { .. }
             | Self::HintCounted
+            | Self::Remembered(_)
             | Self::PendingReplica(_) => Contribution::Decision,
             Self::Waited { .. }
             | Self::ExtraRounds { .. }

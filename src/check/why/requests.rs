@@ -6,6 +6,7 @@ use super::{Cargo, Change, Fact, Finding, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
+use crate::dynamo::precedence::remembered;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
@@ -169,6 +170,7 @@ impl<'a> Candidates<'a> {
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);
                 self.add_own_write(read);
+                self.add_remembered(read, copy);
                 let behind = self.behind(read, copy);
                 let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
                 if is_plain
@@ -204,6 +206,18 @@ impl<'a> Candidates<'a> {
         let fact = if is_current { Finding::FromFollower.into() } else { fact };
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
+        }
+    }
+
+    /// Adds the node that kept a version out of a read's result, if that version's clock alone would make it a sibling.
+    fn add_remembered(&mut self, read: &OpRecord, result: &Record) {
+        let event = self.decided_at(read);
+        let answers = read.answers_among(self.notes(read.invoked_event..event).map(|it| it.2));
+        if !self.policy.has_leaders()
+            && let Some(left_out) = remembered(self.policy.versioning, &answers, result)
+        {
+            let fact = Finding::Remembered(left_out.version.origin).into();
+            self.add(self.read_at(read, left_out.by), left_out.by, fact, []);
         }
     }
 

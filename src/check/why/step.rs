@@ -197,6 +197,7 @@ impl Fact {
             | Self::Internal(
                 Finding::ExpiredByClock(op)
                 | Finding::ElectedWithout(op)
+                | Finding::Remembered(op)
                 | Finding::GraceOver { write: op, .. }
                 | Finding::Drifted { write: op, .. }
                 | Finding::RepairedStandIn { read: op, .. }

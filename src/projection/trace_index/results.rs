@@ -5,13 +5,16 @@ use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::{ClientReply, Outcome};
+use crate::dynamo::precedence::remembered;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
+use crate::projection::clocks::clock_entry;
 use crate::projection::messages::outcome;
 use crate::scene::{CardTone, Importance, RequestKind};
 use crate::sim::ledger::OpRecord;
-use crate::text::log;
+use crate::sim::trace::{TraceKind, find};
 use crate::text::terms::Terms;
+use crate::text::{log, page};
 
 impl TraceIndex {
     pub(super) fn on_answered(
@@ -29,7 +32,11 @@ impl TraceIndex {
         }
         if named.ask.kind == RequestKind::Get && reply.outcome == Outcome::Ok {
             let record = reply.record.as_deref();
-            self.on_read(context, reply.op, self.read(named.ask, record));
+            let mut found = self.read(named.ask, record);
+            if let Some(cause) = self.beyond_clocks(context, reply) {
+                found = format!("{found} {cause}");
+            }
+            self.on_read(context, reply.op, found);
             let is_conflict = record.is_some_and(|it| it.siblings.len() > 1 && !it.is_deleted());
             let is_problem = is_conflict || self.stale.contains_key(&reply.op);
             let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
@@ -153,6 +160,24 @@ impl TraceIndex {
     /// failed because the leader also needed a majority.
     pub(super) fn lacks_confirmation(&self, tally: log::Tally) -> bool {
         self.policy.has_leaders() && tally.filled >= tally.needed
+    }
+
+    /// Says what decided a read's result, if the clocks of the versions that it met would give another.
+    fn beyond_clocks(&self, context: &EventContext<'_>, reply: &ClientReply) -> Option<String> {
+        let read = self.ledger.get(reply.op).filter(|_| !self.policy.has_leaders())?;
+        let events = self.operations.get(&reply.op)?.events.iter();
+        let notes = events.filter_map(|event| match &find(context.read, *event)?.kind {
+            TraceKind::Noted(_, note) => Some(note),
+            _ => None,
+        });
+        let answers = read.answers_among(notes);
+        let left_out = remembered(self.policy.versioning, &answers, reply.record.as_ref()?)?;
+        let write = clock_entry(context.names, left_out.dot.actor, left_out.dot.counter);
+        Some(log::remembered_write(
+            &log::value(&left_out.version.value),
+            context.node(left_out.by),
+            &page::clock_entry(&write),
+        ))
     }
 
     /// Describes a read's result.

@@ -3,6 +3,7 @@
 //! A history is a graph, with a pin on what each client has read. Last write wins gets two time axes instead.
 
 mod bracket;
+mod entry;
 mod family;
 mod graph;
 pub(crate) mod lanes;

@@ -67,6 +67,11 @@ pub(crate) fn conflict_despite_counters(
     )
 }
 
+/// Explains why a read left out `value`, although its clock is concurrent with the result's.
+pub(crate) fn remembered_write(value: &str, node: &str, write: &str) -> String {
+    format!("By its clock “{value}” is a sibling, but {node} remembers replacing write {write}.")
+}
+
 pub(crate) fn conflict_of_delete(node: &str, noun: &str) -> String {
     format!(
         "Conflict: a delete removes only what was read first. {node} keeps both the tombstone and the {noun}."

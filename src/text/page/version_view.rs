@@ -61,6 +61,8 @@ pub(crate) enum VersionRelation {
     /// The first version came before the second, but only their dots show it, not their counters. A dot is the clock entry
     /// of the write that created a version.
     BeforeByDots,
+    /// The two versions' clocks are concurrent, but the clock of a copy that holds the second includes the first.
+    BeforeByCopy,
     /// The first version's plain vector clock comes before the second's, although the second's writer hadn't seen it.
     BeforeUnseen,
     Concurrent,
@@ -118,6 +120,12 @@ pub(crate) fn verdict(
         VersionRelation::BeforeByDots => {
             (first, format!("The counters don't show it, but {other} had seen write {dot}."))
         }
+        VersionRelation::BeforeByCopy => (
+            "By these clocks, they would be siblings.".into(),
+            format!(
+                "But a replica's copy has its own clock, which remembers replacing write {dot}."
+            ),
+        ),
         VersionRelation::BeforeUnseen => (
             format!("By the counters, {one} came first."),
             format!("But {other} hadn't seen it. Counters alone can't show that."),

@@ -68,6 +68,10 @@ impl Wording<'_> {
                 self.written(*write),
                 self.written(*other)
             ),
+            Finding::Remembered(write) => format!(
+                "By its clock, {} would be a sibling. But {who}'s copy has a clock of its own, which remembers replacing it.",
+                self.written(*write)
+            ),
             Finding::OverlappingFaults(all) => format!(
                 "These overlapped: {}. Undoing just one wouldn't have been enough.",
                 self.actions(all, 0)

@@ -389,6 +389,9 @@ impl Wording<'_> {
             }
             Finding::NothingToDelete => format!("{who} found nothing to delete"),
             Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
+            Finding::Remembered(write) => {
+                format!("{who} remembered replacing {}", self.written(*write))
+            }
             Finding::Truncated { .. } => {
                 "a shortened clock no longer showed which write came first".to_owned()
             }

@@ -137,6 +137,17 @@ impl<'a> Witness<'a> {
                     && self.has_invoked(write)?
                     && run.policies().any(|it| it.clock_limit.is_some())
             }
+            Finding::Remembered(write) => {
+                let (read, result) = (self.asked()?, run.result(self.asked()?)?);
+                let answers = run.sent(read, u32::MAX).filter(|it| it.from == self.place);
+                let own = self.copy();
+                let mut copies = answers.filter_map(|it| it.message.record()).chain(&own);
+                let dots = Vec::from_iter(run.versions(write).filter_map(|it| it.dot));
+                copies.any(|copy| dots.iter().any(|dot| copy.clock.contains(*dot)))
+                    && run.versions(write).any(|version| {
+                        !result.siblings.iter().any(|it| it.clock().descends(&version.clock()))
+                    })
+            }
             Finding::AheadOfLeader(leader) => {
                 self.has_answered()?
                     && self.on(leader).leads()?

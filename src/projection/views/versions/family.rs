@@ -1,7 +1,8 @@
 //! Picks the graph's versions, and gives each its parents, its generation and its lane.
 
+use super::entry::Entry;
 use super::lanes;
-use super::lineage::{Entry, Lineage};
+use super::lineage::Lineage;
 use crate::projection::facts::Reading;
 
 /// The items of the version graph and their parents. The versions come first, followed by the puts that haven't made a

@@ -2,8 +2,9 @@
 //! them. Sizes are in unscaled CSS pixels.
 
 use super::bracket::Bracket;
+use super::entry::Entry;
 use super::family::{Family, read_by};
-use super::lineage::{Entry, Lineage};
+use super::lineage::Lineage;
 use super::{lanes, pins, verdict};
 use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;

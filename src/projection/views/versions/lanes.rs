@@ -1,6 +1,7 @@
 //! Arranges versions in parallel lanes, as `git log --graph` does, so that no arrow passes behind a version.
 
-use super::lineage::{Entry, Lineage};
+use super::entry::Entry;
+use super::lineage::Lineage;
 
 /// Returns the indexes of each version's direct parents. A parent always comes before its child.
 pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<usize>> {

@@ -1,19 +1,20 @@
 //! The key's versions on the whole branch, and what the engine says about them at the cursor.
 
 use super::Moment;
+use super::entry::Entry;
 use super::verdict::needs_dots;
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, Relation, VectorClock};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::policy::Versioning;
-use crate::dynamo::precedence::replaces;
+use crate::dynamo::precedence::{has_replaced, replaces};
 use crate::dynamo::version::{Version, joined_clock};
 use crate::projection::clocks::{clock_entry, counters, order, time_stamp, version_clock};
 use crate::projection::facts::{Facts, Reading, stored};
 use crate::projection::live_versions::Source;
 use crate::projection::trace_index::WrittenVersion;
-use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style};
-use crate::scene::{HeldValue, Hue, Omit, Order};
+use crate::projection::views::sheet::{Sheet, Slot};
+use crate::scene::{HeldValue, Omit, Order};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::sort::Sorted;
@@ -40,7 +41,7 @@ pub(super) struct Lineage<'a> {
     /// How many of the versions in `all` have been written by the moment on screen.
     pub written: usize,
     /// The versions that are still current, each with its index in `all`.
-    live: Vec<(usize, &'a Version)>,
+    pub live: Vec<(usize, &'a Version)>,
     picked: Vec<usize>,
     /// The indexes in `all` of the two versions that a lesson's step compares.
     pub lined_up: Option<[usize; 2]>,
@@ -48,19 +49,6 @@ pub(super) struct Lineage<'a> {
     pinned: Vec<usize>,
     /// The indexes in `all` of the two compared versions, in ascending order.
     pub pair: Option<[usize; 2]>,
-}
-
-/// One version, ready to draw.
-pub(super) struct Entry<'a> {
-    /// The version's index in `Lineage::all`.
-    pub place: usize,
-    pub written: &'a WrittenVersion,
-    pub version: &'a Version,
-    pub clock: VectorClock,
-    /// Whether the version has been written by the moment on screen. If not, it isn't drawn, but still takes up space.
-    pub is_written: bool,
-    pub is_compared: bool,
-    pub fate: Fate,
 }
 
 impl<'a> Lineage<'a> {
@@ -106,11 +94,7 @@ impl<'a> Lineage<'a> {
         lineage.picked =
             picks.filter_map(|id| (0..written).find(|place| lineage.id(*place) == *id)).collect();
         let read = lineage.readings.iter().flat_map(|it| &it.versions);
-        lineage.pinned = read
-            .filter_map(|read| {
-                lineage.all[..written].iter().rposition(|(_, it)| it.version.same_as(read))
-            })
-            .collect();
+        lineage.pinned = read.filter_map(|read| lineage.place_of(read)).collect();
         lineage.lined_up = lineage.find_lined_up();
         lineage.pair = lineage.choose_pair();
         lineage
@@ -147,6 +131,9 @@ impl<'a> Lineage<'a> {
             if let Some(pair) = pairs.find(|pair| needs_dots(self, *pair)) {
                 siblings = pair.into();
             }
+        }
+        if siblings.is_empty() {
+            siblings.extend(super::verdict::remembered_pair(self).into_iter().flatten());
         }
         let wanted = self.picked.iter().chain(self.lined_up.iter().flatten());
         let mut choices = wanted.copied().chain(siblings).chain((0..self.written).rev());
@@ -245,7 +232,17 @@ impl<'a> Lineage<'a> {
         parents.len() > 1 && parents.contains(&self.all[place].0)
     }
 
-    fn is_live(&self, place: usize) -> bool {
+    /// Returns true if the clock of the live copies says that `version` was replaced.
+    pub fn is_remembered(&self, version: &Version) -> bool {
+        let whole = self.moment.live.whole().filter(|_| self.order == Order::Events);
+        whole.zip(version.dot).is_some_and(|(whole, dot)| has_replaced(whole, dot))
+    }
+
+    pub fn place_of(&self, version: &Version) -> Option<usize> {
+        self.all[..self.written].iter().rposition(|(_, it)| it.version.same_as(version))
+    }
+
+    pub fn is_live(&self, place: usize) -> bool {
         self.live.iter().any(|(live, _)| *live == place)
     }
 
@@ -299,6 +296,7 @@ impl<'a> Lineage<'a> {
             _ if self.skip_of(version).is_some() => Fate::Lost,
             _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
             _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
+            _ if self.is_remembered(version) => Fate::Replaced,
             _ if self.has_down_node(&|held| held.same_as(version)) => Fate::Stranded,
             _ => Fate::Unknown,
         };
@@ -464,37 +462,4 @@ impl<'a> Lineage<'a> {
 /// Returns when a coordinator created a request's version.
 pub(super) fn made_at(request: &OpRecord) -> SimTime {
     request.made.map_or(request.invoked_at, |(at, _)| at)
-}
-
-impl Entry<'_> {
-    pub fn hue(&self) -> Hue {
-        Hue::Version(self.written.letter)
-    }
-
-    pub fn value(&self) -> String {
-        log::value(&self.version.value)
-    }
-
-    /// Returns the value as `[full text, short text]`. The short text is the write's change if that's shorter, and
-    /// otherwise the full text.
-    pub fn values(&self) -> [String; 2] {
-        let (value, short) = (self.value(), self.written.short.to_string());
-        if short.len() < value.len() { [value, short] } else { [value.clone(), value] }
-    }
-
-    pub fn is_old(&self) -> bool {
-        matches!(self.fate, Fate::Replaced | Fate::Lost | Fate::Outdated)
-    }
-
-    pub fn fate_style(&self) -> Style {
-        let strong = Style { weight: 650, ..NOTE };
-        match self.fate {
-            Fate::Wins | Fate::Current | Fate::PartlyKept => strong.hued(Hue::Good),
-            Fate::Sibling | Fate::Diverged | Fate::Stranded | Fate::Outdated => {
-                strong.hued(Hue::Warning)
-            }
-            Fate::Lost => strong.hued(Hue::Bad),
-            Fate::Replaced | Fate::Unknown => NOTE,
-        }
-    }
 }

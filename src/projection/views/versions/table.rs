@@ -1,6 +1,7 @@
 //! Compares two versions counter by counter.
 
-use super::lineage::{Entry, Lineage};
+use super::entry::Entry;
+use super::lineage::Lineage;
 use super::verdict::{self, Comparison};
 use crate::checked::truncate;
 use crate::dynamo::clock::Actor;

@@ -1,7 +1,8 @@
 //! Draws last write wins: the writes in real order above, and in timestamp order below. Both axes have one scale,
 //! so only a wrong clock's line slants. It spaces the times evenly, because the gaps range from microseconds to hours.
 
-use super::lineage::{Entry, Lineage, made_at};
+use super::entry::Entry;
+use super::lineage::{Lineage, made_at};
 use super::verdict::{self, Comparison};
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;

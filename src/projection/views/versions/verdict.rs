@@ -1,11 +1,13 @@
 //! Says which of two versions came first, and why. The engine's precedence rules decide.
 
-use super::lineage::{Entry, Lineage};
+use super::entry::Entry;
+use super::lineage::Lineage;
 use super::times::real_time_us;
 use crate::checked::truncate;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
+use crate::projection::facts::stored;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Omit, Order, Role};
@@ -199,6 +201,12 @@ fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionR
         }
         Order::Events | Order::Clocks | Order::VersionClocks => {
             match by_clocks(lineage.versioning, one.version, other.version) {
+                (VersionRelation::Concurrent, _) if yields_to_copy(lineage, one, other) => {
+                    (VersionRelation::BeforeByCopy, false)
+                }
+                (VersionRelation::Concurrent, _) if yields_to_copy(lineage, other, one) => {
+                    (VersionRelation::BeforeByCopy, true)
+                }
                 (VersionRelation::Concurrent, _) if may_be_truncated(lineage, [one, other]) => {
                     (VersionRelation::Truncated, false)
                 }
@@ -211,6 +219,21 @@ fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionR
             }
         }
     }
+}
+
+/// Returns true if `new` is live, and the clock of the copies that hold it says that `old` was replaced.
+fn yields_to_copy(lineage: &Lineage<'_>, old: &Entry<'_>, new: &Entry<'_>) -> bool {
+    lineage.is_live(new.place) && lineage.is_remembered(old.version)
+}
+
+/// Finds the only live version, and a replaced one that a node still holds, if their clocks would make them siblings.
+pub(super) fn remembered_pair(lineage: &Lineage<'_>) -> Option<[usize; 2]> {
+    let [(new, live)] = lineage.live[..] else { return None };
+    let nodes = lineage.world.hosts().iter().map(|host| host.node.id());
+    let copies = nodes.flat_map(|node| stored::copies(lineage.world, node, lineage.moment.key.id));
+    let mut held = copies.flat_map(|copy| &copy.siblings);
+    let old = held.find(|it| lineage.is_remembered(it) && !live.clock().descends(&it.clock()))?;
+    Some([lineage.place_of(old)?, new])
 }
 
 fn may_be_truncated(lineage: &Lineage<'_>, pair: [&Entry<'_>; 2]) -> bool {
