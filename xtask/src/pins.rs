@@ -1,5 +1,5 @@
-//! Pinned versions of external tools, tested to work together. The tests below check that Cargo.lock and
-//! package.json agree with them.
+//! Pinned versions of external tools, tested to work together. The tests below check that Cargo.lock,
+//! Trunk.toml and package.json agree with them.
 
 /// The version of Trunk. Later releases need a newer compiler than this project does.
 pub const TRUNK: &str = "0.21.14";
@@ -27,7 +27,7 @@ const AXE: &str = "4.14.1";
 
 #[cfg(test)]
 mod tests {
-    use super::{AXE, PLAYWRIGHT, WASM_BINDGEN};
+    use super::{AXE, BINARYEN, PLAYWRIGHT, WASM_BINDGEN};
     use crate::workspace;
 
     fn read(path: &str) -> String {
@@ -40,6 +40,16 @@ mod tests {
         assert!(
             read("Cargo.lock").replace('\r', "").contains(&entry),
             "Cargo.lock and xtask/src/pins.rs specify different versions of wasm-bindgen"
+        );
+    }
+
+    #[test]
+    fn plain_trunk_asks_for_the_pinned_wasm_opt() {
+        let (major, _) = BINARYEN.split_once('.').expect("a version has dots");
+        let entry = format!("[tools]\nwasm_opt = \"version_{major}\"\n");
+        assert!(
+            read("Trunk.toml").replace('\r', "").contains(&entry),
+            "Trunk.toml and xtask/src/pins.rs specify different versions of Binaryen"
         );
     }
 
