@@ -166,7 +166,13 @@ const holdRelease = async () => {
 const storeWhenIdle = (program) => {
   const [script, list] = meta('offline')?.split(' ') ?? [];
   if (!script || isGuest() || !('serviceWorker' in navigator)) return;
-  const store = () => import(`./${script}`).then(({ storeRelease }) => storeRelease({ prefix: cachePrefix(), list, program })).catch(console.warn);
+  // The browser may have cached an error in its place. A failed import can be repeated only under another address.
+  const loadAgain = () => fetch(script, { cache: 'reload', mode: 'same-origin' }).then((file) => file.blob()).then(() => import(`./${script}#again`));
+  const store = () =>
+    import(`./${script}`)
+      .catch(loadAgain)
+      .then(({ storeFromApp }) => storeFromApp({ prefix: cachePrefix(), list }, program))
+      .catch(console.warn);
   // Safari has no idle callback.
   if (window.requestIdleCallback) requestIdleCallback(store, { timeout: 5_000 });
   else setTimeout(store, 1_000);
@@ -307,8 +313,9 @@ const boot = () => {
   const start = async (program) => {
     const { response, parts, hasTwoParts, stored } = await requested;
     if (!program.startInParts) return canDraw.then(() => program.default({ module_or_path: response }));
-    const isCached = stored ? stored.length > 0 : checkCache(glue.href);
-    return program.startInParts({ response, later: parts.slice(1), hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached });
+    const isStored = stored?.length > 0;
+    const isCached = stored ? isStored : checkCache(glue.href);
+    return program.startInParts({ response, later: parts.slice(1), hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached, isStored });
   };
   // The single file has the module inline (build/assemble.rs).
   const inlined = async () => {

@@ -3,7 +3,7 @@
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const { scope } = worker.registration;
-/** Starts the names of this site's caches. www/boot.js builds the same names. */
+/** Starts the names of this site's caches. www/boot.js and www/article.js build the same names. */
 const PREFIX = `quorumscope ${scope} `;
 /** Matches the paths of the site's own files. Other folders may belong to other sites. */
 const OWN_PATH = /^(lessons\/)?[^/]*$/;
@@ -15,6 +15,26 @@ const PATIENCE_MS = 2_500;
 const pathOf = (address) => address.slice(scope.length).replace(/[?#].*/, '');
 
 /**
+ * Returns the name under which a path is stored. Some hosts redirect "guide.html" to "guide", and browsers remember that.
+ * @param {string} path relative to the scope
+ * @returns {string}
+ */
+function fileOf(path) {
+  return path.includes('.') ? path : `${path || 'index'}.html`;
+}
+
+/**
+ * Returns true if a page came in place of another kind of file, as on hosts that answer a missing file with their home page.
+ * @param {string} path relative to the scope
+ * @param {Response} response
+ * @returns {Promise<boolean>}
+ */
+async function isFallbackPage(path, response) {
+  const isHtml = /^text\/html/i.test(response.headers.get('Content-Type') ?? '');
+  return isHtml && !fileOf(path).endsWith('.html') && /^\s*</.test(await response.clone().text());
+}
+
+/**
  * Returns the stored copy from the first of these caches that has one.
  * @param {string} path relative to the scope
  * @param {string[]} names
@@ -22,11 +42,23 @@ const pathOf = (address) => address.slice(scope.length).replace(/[?#].*/, '');
  */
 async function findStored(path, names) {
   for (const cacheName of names) {
-    const stored = await caches.match(scope + (path || 'index.html'), { cacheName, ignoreVary: true });
-    // A navigation refuses a response that was redirected, as on hosts that drop ".html".
-    if (stored) return stored.redirected ? new Response(stored.body, stored) : stored;
+    const stored = await caches.match(scope + fileOf(path), { cacheName, ignoreVary: true });
+    // Release 0.8.0 stored such pages.
+    if (!stored || (await isFallbackPage(path, stored))) continue;
+    // A navigation refuses a response that was redirected.
+    return stored.redirected ? new Response(stored.body, stored) : stored;
   }
   return undefined;
+}
+
+/**
+ * Returns true if the host is down, overloaded or limiting requests. Any other error, such as a demand to sign in, is its answer.
+ * @param {Response} response
+ * @returns {boolean}
+ */
+function isOutage({ type, status }) {
+  // Where other browsers reject a failed preload, Firefox resolves it to an error response with status 0.
+  return type === 'error' || status === 408 || status === 429 || status >= 500;
 }
 
 /**
@@ -49,8 +81,7 @@ async function fetchOr({ preloadResponse, request }, stored) {
     const response = (await preloadResponse) ?? (await fetch(request.url, { cache: 'no-cache', redirect: request.redirect }));
     // A network can also hang after the headers.
     await response.clone().arrayBuffer();
-    // Where other browsers reject a failed preload, Firefox resolves it to an error response with status 0.
-    return response.type !== 'error' && response.status < 500 ? response : stored;
+    return isOutage(response) || (await isFallbackPage(pathOf(request.url), response)) ? stored : response;
   };
   /** @type {Promise<Response>} */
   const timeout = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, stored));
@@ -65,7 +96,7 @@ async function fetchOr({ preloadResponse, request }, stored) {
 async function askForCache(clientId) {
   const client = await worker.clients.get(clientId);
   // Only the app answers, and not the guide.
-  if (!client || !['', 'index.html'].includes(pathOf(client.url))) return undefined;
+  if (!client || fileOf(pathOf(client.url)) !== 'index.html') return undefined;
   const { port1, port2 } = new MessageChannel();
   client.postMessage('which cache?', [port2]);
   return new Promise((resolve) => {
@@ -94,8 +125,8 @@ worker.addEventListener('activate', (event) => event.waitUntil(Promise.all([work
 worker.addEventListener('fetch', (event) => {
   const { method, url, cache, mode } = event.request;
   const path = pathOf(url);
-  // offline.js asks with "no-cache", and must hear from the host.
-  const wantsHost = cache === 'no-cache' && mode === 'same-origin';
+  // offline.js asks like this when it must hear from the host.
+  const wantsHost = (cache === 'no-cache' || cache === 'reload') && mode === 'same-origin';
   if (method !== 'GET' || wantsHost) return;
   if (url.startsWith(scope) && OWN_PATH.test(path)) event.respondWith(answer(event, path));
   // Otherwise the browser would request another site's page twice.

@@ -178,6 +178,7 @@ test('a rest that fails is reported and fetched again @split', async ({ page, pa
   pageErrors.allow(failedLoad(/rest-part-/));
   const host = await Host.start();
   host.missing = /rest-part/;
+  host.cachesMissing = true;
   await open(page, { address: host.address, early: true, calm: true });
   await says(status(page), 'boot: the second part did not load');
   await click(page, 'put-0');

@@ -3,8 +3,8 @@
 
 const RETRY_MS = 2_000;
 
-async function compilePart(address, count) {
-  const response = await fetch(address).then(count);
+async function compilePart(address, count, cache = 'default') {
+  const response = await fetch(address, { cache }).then(count);
   if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
   // Streaming needs the right type, which some hosts don't send.
   if (response.headers.get('Content-Type') === 'application/wasm') return WebAssembly.compileStreaming(response);
@@ -47,9 +47,10 @@ async function instantiateFirstPart(response, later) {
 }
 
 async function untilLoaded(address, onFailure) {
-  for (;;) {
+  // A retry skips the browser's cache, which may have kept the error.
+  for (let cache = 'default'; ; cache = 'reload') {
     try {
-      return await compilePart(address);
+      return await compilePart(address, undefined, cache);
     } catch (error) {
       console.warn(error);
       onFailure();
@@ -59,14 +60,15 @@ async function untilLoaded(address, onFailure) {
 }
 
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
-export async function startInParts({ response, later, hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached }) {
+export async function startInParts({ response, later, hasTwoParts, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached, isStored }) {
   showPoster();
   // Counting would only slow down a load from the cache.
   const counter = (total) => (isCached ? undefined : showProgress(total));
   const load = (part) => Promise.all([instantiateFirstPart(part, later), canDraw]).then(([first]) => first);
   const lesson = linkedLesson(lessonName());
   const startsEarly = hasTwoParts ? !isCached && isRehearsedLink(location.hash) : isFirstVisit() || lesson;
-  if (!startsEarly) {
+  // Stored parts are all linked first. A blocking request bypasses the service worker, so it would fail offline.
+  if (isStored || !startsEarly) {
     const count = counter(hasTwoParts ? 'two-parts-bytes' : 'parts-bytes');
     return startWhole(load(response.then(count)), later, count);
   }

@@ -102,12 +102,20 @@ pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
 
 /// Passes a value to the loader through a `<meta>` tag in the page. The loader splits list values at spaces.
 pub fn add_meta(folder: &Path, name: &str, value: &str) -> Result<()> {
-    edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{value}\">\n</head>"))
+    add_meta_to(&folder.join("index.html"), name, value)
+}
+
+/// Adds a `<meta>` tag to any built page.
+pub fn add_meta_to(page: &Path, name: &str, value: &str) -> Result<()> {
+    edit(page, "</head>", &format!("<meta name=\"{name}\" content=\"{value}\">\n</head>"))
 }
 
 fn edit_index(folder: &Path, old: &str, new: &str) -> Result<()> {
-    let index = folder.join("index.html");
-    Ok(fs::write(&index, fs::read_to_string(&index)?.replace(old, new))?)
+    edit(&folder.join("index.html"), old, new)
+}
+
+fn edit(page: &Path, old: &str, new: &str) -> Result<()> {
+    Ok(fs::write(page, fs::read_to_string(page)?.replace(old, new))?)
 }
 
 fn find(folder: &Path, start: &str, ending: &str) -> Result<String> {
