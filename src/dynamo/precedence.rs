@@ -28,8 +28,7 @@ pub fn replaces(versioning: Versioning, one: &Version, other: &Version) -> bool 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Remembered<'a> {
     pub version: &'a Version,
-    pub dot: Dot,
-    /// The node whose copy had seen `dot`, and had replaced its version.
+    /// The node whose copy had seen the version, and had replaced it.
     pub by: NodeId,
 }
 
@@ -48,7 +47,7 @@ pub(crate) fn remembered<'a>(
             return None;
         }
         let (by, _) = answers.iter().find(|(_, copy)| has_replaced(copy, dot))?;
-        Some(Remembered { version, dot, by: *by })
+        Some(Remembered { version, by: *by })
     })
 }
 

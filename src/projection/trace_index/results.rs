@@ -8,13 +8,12 @@ use crate::dynamo::message::{ClientReply, Outcome};
 use crate::dynamo::precedence::remembered;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
-use crate::projection::clocks::clock_entry;
 use crate::projection::messages::outcome;
 use crate::scene::{CardTone, Importance, RequestKind};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
+use crate::text::log;
 use crate::text::terms::Terms;
-use crate::text::{log, page};
 
 impl TraceIndex {
     pub(super) fn on_answered(
@@ -172,12 +171,7 @@ impl TraceIndex {
         });
         let answers = read.answers_among(notes);
         let left_out = remembered(self.policy.versioning, &answers, reply.record.as_ref()?)?;
-        let write = clock_entry(context.names, left_out.dot.actor, left_out.dot.counter);
-        Some(log::remembered_write(
-            &log::value(&left_out.version.value),
-            context.node(left_out.by),
-            &page::clock_entry(&write),
-        ))
+        Some(log::remembered_write(&log::value(&left_out.version.value), context.node(left_out.by)))
     }
 
     /// Describes a read's result.

@@ -68,8 +68,8 @@ pub(crate) fn conflict_despite_counters(
 }
 
 /// Explains why a read left out `value`, although its clock is concurrent with the result's.
-pub(crate) fn remembered_write(value: &str, node: &str, write: &str) -> String {
-    format!("By its clock “{value}” is a sibling, but {node} remembers replacing write {write}.")
+pub(crate) fn remembered_write(value: &str, node: &str) -> String {
+    format!("By its clock “{value}” is a sibling, but {node} remembers replacing it.")
 }
 
 pub(crate) fn conflict_of_delete(node: &str, noun: &str) -> String {

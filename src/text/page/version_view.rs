@@ -121,10 +121,8 @@ pub(crate) fn verdict(
             (first, format!("The counters don't show it, but {other} had seen write {dot}."))
         }
         VersionRelation::BeforeByCopy => (
-            "By these clocks, they would be siblings.".into(),
-            format!(
-                "But a replica's copy has its own clock, which remembers replacing write {dot}."
-            ),
+            format!("By their clocks, {one} and {other} are siblings."),
+            format!("But a replica's copy has its own clock, and remembers replacing write {dot}."),
         ),
         VersionRelation::BeforeUnseen => (
             format!("By the counters, {one} came first."),
