@@ -11,7 +11,7 @@ mod tests;
 
 pub(crate) use super::msg::HomeworkMsg;
 pub(crate) use crate::homework::assignment::Assignment;
-pub(crate) use crate::homework::gradebook::Gradebook;
+pub(crate) use crate::homework::gradebook::{Choices, Filled, Gradebook, Scale};
 pub(crate) use crate::homework::inbox::Submission;
 pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin};
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
@@ -259,13 +259,16 @@ impl Model {
             HomeworkMsg::ClearFiles => homework.marking.clear(),
             HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
                 Ok(gradebook) => {
-                    homework.grading = Some(Grading { file, gradebook, column: None });
+                    homework.grading = Some(Grading::new(file, gradebook));
                     self.notices.dismiss_errors();
                 }
                 Err(why) => self.notify(Tone::Error, why),
             },
             HomeworkMsg::ChooseColumn(column) => {
-                homework.grading.iter_mut().for_each(|it| it.column = column)
+                homework.grading.iter_mut().for_each(|it| it.choose_column(column))
+            }
+            HomeworkMsg::ChooseFilling(new) => {
+                homework.grading.iter_mut().for_each(|it| it.choices = new)
             }
             HomeworkMsg::MarkReceived => return self.mark_received(),
             HomeworkMsg::ContinueReceived => return self.continue_received(),

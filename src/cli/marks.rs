@@ -5,12 +5,12 @@ mod guard;
 use super::output::OutputFile;
 use super::source::{LoadError, Source, Why};
 use super::{CommandOutput, FAULT};
-use crate::homework::gradebook::Gradebook;
+use crate::homework::gradebook::{Choices, Filled, Gradebook, Scale};
 use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
 use crate::text::page::marks::program;
-use crate::text::program::{EXPORT_OUTPUT, unwritten, warning};
+use crate::text::program::{EXPORT_OUTPUT, output::left_alone, unwritten, warning};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs;
@@ -30,14 +30,31 @@ pub(super) struct Options {
     gradebook: Option<PathBuf>,
     #[arg(long, value_name = "NAME", requires = "gradebook", help = gradebook::program::COLUMN)]
     column: Option<String>,
+    #[arg(long, requires = "gradebook", help = gradebook::program::REPLACE)]
+    replace: bool,
+    #[arg(long, requires = "gradebook", help = gradebook::program::SCALE)]
+    scale: bool,
+    #[arg(long, requires = "gradebook", conflicts_with = "scale", help = gradebook::program::NO_SCALE)]
+    no_scale: bool,
     #[arg(short, long, value_name = "PATH", help = EXPORT_OUTPUT)]
     output: Option<PathBuf>,
+}
+
+impl Options {
+    fn choices(&self) -> Choices {
+        let scale = self.scale.then_some(Scale::ToMaximum);
+        Choices {
+            replaces: self.replace,
+            scale: scale.or(self.no_scale.then_some(Scale::AsMarked)),
+        }
+    }
 }
 
 /// The output of `marks`: the bytes of the marks table or filled-in gradebook, and a summary to print.
 struct Sheet {
     bytes: Vec<u8>,
     summary: String,
+    has_marks: bool,
 }
 
 /// All files and submissions that were found under the paths on the command line.
@@ -61,18 +78,26 @@ fn deliver(options: &Options) -> Result<ExitCode, String> {
     let mut inputs = Inputs::default();
     let sheet = match options.gradebook.as_deref().zip(options.column.as_deref()) {
         Some((path, column)) => fill_gradebook(path, column, options, &mut inputs),
-        None => marked(options, &mut inputs).map(|marking| table(&marking)),
+        None => marked(options, &mut inputs).map(|marking| table(&marking, output.is_some())),
     };
-    let Sheet { bytes, summary } = match sheet {
+    let Sheet { bytes, summary, has_marks } = match sheet {
         Ok(sheet) => sheet,
         Err(refusal) => return Ok(CommandOutput::from(refusal).print()),
     };
     let mut said = CommandOutput { diagnostics: summary + "\n", ..CommandOutput::default() };
+    if !has_marks {
+        said.diagnostics += &format!("{}\n", program::NOTHING_MARKED);
+        said.code = FAULT;
+    }
     let Some(output) = output else { return Ok(said.print_with(&bytes)) };
     if let Some(sentence) = guard::check(&output, &bytes, &inputs.files, options)? {
         said.diagnostics += &(warning(&sentence) + "\n");
     }
-    output.write(&bytes)?;
+    if has_marks {
+        output.write(&bytes)?;
+    } else {
+        said.diagnostics += &(left_alone(output.path) + "\n");
+    }
     Ok(said.print())
 }
 
@@ -92,17 +117,35 @@ fn fill_gradebook(
     let column = sheet
         .column(column)
         .ok_or_else(|| refusal("--column", gradebook::program::no_column(column, &titles)))?;
-    let marking = marked(options, inputs)?;
-    let filled = sheet.fill(column, &marking);
-    let mut lines = vec![format!("{} {}", filled.summary, marking.summary())];
-    lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
-    for (title, list) in
-        [(gradebook::UNMATCHED, filled.unmatched), (gradebook::UNMARKED, filled.unmarked)]
-    {
-        lines.extend(list.first().map(|_| format!("{title}:")));
-        lines.extend(list.iter().map(|line| format!("  {}", line.replace(char::is_control, " "))));
+    if options.scale && sheet.maximum(column).is_none() {
+        return Err(refusal("--scale", gradebook::program::NO_MAXIMUM.to_owned()));
     }
-    Ok(Sheet { bytes: filled.file, summary: lines.join("\n") })
+    let marking = marked(options, inputs)?;
+    let mut filled = sheet.fill(column, &marking, options.choices());
+    let Some(bytes) = filled.file.take() else {
+        let why = filled.maxima.map(|it| gradebook::program::choose_scale(&it.column, it.marks));
+        return Err(refusal("--column", why.unwrap_or_default()));
+    };
+    let has_marks = filled.entered > 0 || !filled.different.is_empty();
+    Ok(Sheet { bytes, summary: report(&filled, &marking, options.replace), has_marks })
+}
+
+fn report(filled: &Filled, marking: &Marking, replaces: bool) -> String {
+    let mut lines = vec![format!("{} {}", filled.summary(), marking.summary())];
+    lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
+    for (title, list) in [
+        (if replaces { gradebook::REPLACED } else { gradebook::program::KEPT }, &filled.different),
+        (gradebook::UNMATCHED, &filled.unmatched),
+        (gradebook::UNMARKED, &filled.unmarked),
+    ] {
+        lines.extend(list.first().map(|_| format!("{title}:")));
+        lines.extend(list.iter().map(|line| item(line)));
+    }
+    lines.join("\n")
+}
+
+fn item(line: &str) -> String {
+    format!("  {}", line.replace(char::is_control, " "))
 }
 
 fn marked(options: &Options, inputs: &mut Inputs) -> Result<Marking, LoadError> {
@@ -131,9 +174,17 @@ fn marked(options: &Options, inputs: &mut Inputs) -> Result<Marking, LoadError> 
     Ok(marking)
 }
 
-fn table(marking: &Marking) -> Sheet {
+/// Returns the table of marks. Without marks it never goes to a file, so the summary then has its notes.
+fn table(marking: &Marking, is_for_file: bool) -> Sheet {
     let summary = if marking.is_empty() { program::NO_FILES.to_owned() } else { marking.summary() };
-    Sheet { bytes: marking.csv().into_bytes(), summary }
+    let has_marks = marking.rows.iter().any(|row| row.total().is_some());
+    let mut lines = vec![summary];
+    if is_for_file && !has_marks {
+        let notes =
+            marking.rows.iter().map(|it| gradebook::unmatched(&it.student, &it.file, &it.note()));
+        lines.extend(notes.map(|line| item(&line)));
+    }
+    Sheet { bytes: marking.csv().into_bytes(), summary: lines.join("\n"), has_marks }
 }
 
 fn built_in(name: &str) -> Option<&'static str> {

@@ -72,7 +72,7 @@ fn failure(path: &Path, error: &io::Error) -> String {
     words::failed(path, error, advice)
 }
 
-pub(super) fn folder_of(path: &Path) -> &Path {
+fn folder_of(path: &Path) -> &Path {
     // `parent` ignores a final slash.
     if path.to_string_lossy().ends_with(is_separator) {
         return path;

@@ -1,19 +1,20 @@
 //! Fills in one column of a learning system's exported gradebook.
 
+mod fill;
 mod matching;
+mod maximum;
+mod points;
 
-use super::marking::{MarkedRow, Marking};
-use super::roster::{Heading, Issuer, Roster, is_number};
-use super::sheet::{Row, Sheet, whole};
+pub(crate) use fill::{Choices, Filled, Scale};
+
+use super::roster::{Heading, Issuer, Roster};
+use super::sheet::{Row, Sheet};
 use crate::limits::HAND_IN_BYTES_MAX;
 use crate::text::page::gradebook as words;
-use matching::{Index, Match};
+use points::Points;
 
-const MAXIMUM_COLUMN: &str = "Maximum Grade";
 /// Brightspace appends this to a column's title.
 const POINTS_SUFFIX: &str = " Points Grade";
-/// Cell texts that mean "no mark yet". Blackboard writes the three phrases for work that is waiting to be marked.
-const NO_MARK: [&str; 5] = ["", "-", "needs grading", "needs marking", "in progress"];
 
 #[derive(Debug)]
 pub(crate) struct Gradebook {
@@ -22,23 +23,6 @@ pub(crate) struct Gradebook {
     /// The index of the header's row in the sheet.
     header: usize,
     students: Vec<usize>,
-}
-
-#[derive(Debug, Default)]
-pub(crate) struct Filled {
-    pub file: Vec<u8>,
-    pub summary: String,
-    pub warnings: Vec<String>,
-    /// The submissions whose marks aren't in the file, each with the reason.
-    pub unmatched: Vec<String>,
-    /// The students whose cell is unchanged.
-    pub unmarked: Vec<String>,
-}
-
-impl Filled {
-    fn leave_out(&mut self, row: &MarkedRow, why: &str) {
-        self.unmatched.push(words::unmatched(&row.student, &row.file, why));
-    }
 }
 
 impl Gradebook {
@@ -92,117 +76,27 @@ impl Gradebook {
         None
     }
 
-    pub fn fill(&self, column: usize, marking: &Marking) -> Filled {
-        let mut filled = Filled::default();
-        let handed_in = self.assign(column, &marking.rows, &mut filled);
-        let mut numbers = Vec::new();
-        let mut replaced = Vec::new();
-        for &at in &self.students {
-            let rows = &handed_in[at];
-            let agree = |pair: &[&MarkedRow]| {
-                (0..pair[0].parts.len()).all(|part| pair[0].marks(part) == pair[1].marks(part))
-            };
-            match rows.first().and_then(|row| row.total()) {
-                Some((marks, _)) if rows.windows(2).all(agree) => {
-                    let old = self.sheet.rows[at].cell(column);
-                    if !NO_MARK.contains(&&*old.to_lowercase()) && whole(old) != marks.to_string() {
-                        replaced.push((self.student(at), old));
-                    }
-                    numbers.push((at, marks));
-                }
-                _ => {
-                    rows.iter().for_each(|row| filled.leave_out(row, words::SEVERAL));
-                    filled.unmarked.push(self.student(at));
-                }
-            }
-        }
-        let out_of = marking.rows.iter().filter_map(|row| Some(row.total()?.1)).max();
-        let scales =
-            self.maximum(column).zip(out_of).filter(|(theirs, ours)| *theirs != ours.to_string());
-        filled.warnings.extend(scales.map(|(theirs, ours)| words::other_maximum(theirs, ours)));
-        filled.warnings.extend((!replaced.is_empty()).then(|| words::replaced(&replaced)));
-        let summary = words::filled(numbers.len(), self.students.len());
-        Filled { file: self.sheet.with_numbers(column, &numbers), summary, ..filled }
-    }
-
-    /// Matches students' submissions to the sheet's rows, and returns each row's submissions. Records unmatched ones in
-    /// `filled` as left out.
-    fn assign<'a>(
-        &self,
-        column: usize,
-        rows: &'a [MarkedRow],
-        filled: &mut Filled,
-    ) -> Vec<Vec<&'a MarkedRow>> {
-        let index = Index::new(self, column, rows);
-        let mut handed_in = vec![Vec::new(); self.sheet.rows.len()];
-        let mut doubtful = Vec::new();
-        let mut unconfirmed = Vec::new();
-        for row in rows {
-            match index.find(row) {
-                _ if row.total().is_none() => filled.leave_out(row, &row.note()),
-                Match::Student(at) => handed_in[at].push(row),
-                Match::OnlyName(at) => {
-                    handed_in[at].push(row);
-                    doubtful.push((self.student(at), row.file.as_str()));
-                }
-                Match::OnlyId(at) => {
-                    handed_in[at].push(row);
-                    unconfirmed.push((self.student(at), row.file.as_str()));
-                }
-                Match::Group(members) => members.iter().for_each(|at| handed_in[*at].push(row)),
-                Match::Nobody => filled.leave_out(row, words::NOBODY),
-                Match::Namesakes => filled.leave_out(row, words::NAMESAKES),
-                Match::Conflict => filled.leave_out(row, words::CONFLICT),
-            }
-            if row.has_more_attempts() {
-                filled.warnings.push(words::unmatched(&row.student, &row.file, &row.note()));
-            }
-        }
-        if !doubtful.is_empty() {
-            filled.warnings.push(words::only_by_name(&doubtful));
-        }
-        if !unconfirmed.is_empty() {
-            filled.warnings.push(words::only_by_id(&unconfirmed));
-        }
-        handed_in
-    }
-
-    fn student(&self, at: usize) -> String {
-        let row = &self.sheet.rows[at];
-        words::student(&self.roster.name(row), row.line)
-    }
-
     fn is_moodles(&self) -> bool {
         let first = self.students.first().map(|at| &self.sheet.rows[*at]);
         first.is_some_and(|row| self.roster.issued(row, Issuer::Moodle).is_some())
     }
-
-    /// Returns the column's maximum mark, if the sheet states it. Each learning platform has its own place for the maximum,
-    /// the same in every language.
-    fn maximum(&self, column: usize) -> Option<&str> {
-        let rows = &self.sheet.rows;
-        let first = *self.students.first()?;
-        let title = rows[self.header].cell(column);
-        // Blackboard's "[Total Pts: 20 Score]", and Brightspace's "<Numeric MaxPoints:20>".
-        let in_title = title.rsplit_once(['[', '<']).and_then(|(_, details)| {
-            details.split([' ', '\u{a0}', ':', '\u{ff1a}', ']', '>']).skip(1).find_map(amount)
-        });
-        // Canvas's "Points Possible", and Google Classroom's "Points".
-        let in_row = rows[self.header + 1..first].iter().find_map(|row| amount(row.cell(column)));
-        // Moodle's "Maximum Grade", and Gradescope's "TITLE - Max Points".
-        let is_next = self.is_moodles()
-            || rows[self.header].cell(column + 1).starts_with(&format!("{title} - "));
-        let beside = self.column(MAXIMUM_COLUMN).or(is_next.then_some(column + 1));
-        let in_column = beside
-            .and_then(|beside| self.students.iter().find_map(|at| amount(rows[*at].cell(beside))));
-        in_title.or(in_row).or(in_column)
-    }
 }
 
-/// Returns the cell's text if it's a single number, dropping a fraction such as ".00".
-fn amount(cell: &str) -> Option<&str> {
-    let number = whole(cell);
-    number.splitn(2, ['.', ',']).all(is_number).then_some(number)
+/// Returns true if `old` is an earlier result of filling in `gradebook`, and `new` keeps every value that was added to it.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn is_earlier_copy(old: &[u8], gradebook: &[u8], new: &[u8]) -> bool {
+    if old == new || old == gradebook {
+        return old == new;
+    }
+    let [Some(old), Some(gradebook), Some(new)] = [old, gradebook, new].map(Sheet::read) else {
+        return false;
+    };
+    let is_kept = |(old, (given, new)): (&Row, (&Row, &Row))| {
+        let mut columns = 0..old.cells.len().max(given.cells.len());
+        columns.all(|at| [given.cell(at), new.cell(at)].contains(&old.cell(at)))
+    };
+    old.rows.len() == gradebook.rows.len()
+        && old.rows.iter().zip(gradebook.rows.iter().zip(&new.rows)).all(is_kept)
 }
 
 fn students(rows: &[Row], roster: &Roster) -> Vec<usize> {
@@ -217,7 +111,8 @@ fn students(rows: &[Row], roster: &Roster) -> Vec<usize> {
         let named = cells.filter(|(heading, cell)| heading.is_some() && !cell.is_empty()).count();
         // Above the students, systems label rows of dates and maxima in a column of names.
         let is_half_a_name = has(Heading::LastName) || !roster.name(row).contains(' ');
-        let has_maxima = has(Heading::RecordId) && row.cells.iter().any(|it| amount(it).is_some());
+        let has_maxima =
+            has(Heading::RecordId) && row.cells.iter().any(|it| Points::read(it).is_some());
         let is_label =
             *at < first_id && named == 1 && row.filled() > 1 && (is_half_a_name || has_maxima);
         named > 0 && !is_label && !roster.is_decoration(row, rows)

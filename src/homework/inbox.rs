@@ -103,11 +103,6 @@ impl Submission {
         self.content.is_work()
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn is_blank(&self) -> bool {
-        self.content.is_blank()
-    }
-
     /// Returns true if all work in `old` is in `new` too.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn keeps_work(old: &[Self], new: &[Self]) -> bool {

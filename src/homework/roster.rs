@@ -6,7 +6,7 @@ mod sender;
 mod whose;
 
 pub(super) use heading::{Heading, is_address};
-pub(super) use names::{joined_names, name_key, names_agree, words};
+pub(super) use names::{are_comparable, joined_names, may_be_called, name_key, names_agree, words};
 pub(super) use sender::{Guess, Issuer, Sender};
 
 use super::sheet::{Row, whole};

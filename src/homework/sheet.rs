@@ -115,9 +115,13 @@ impl Sheet {
         Some(Self { rows: rows(&text, separator, usize::MAX)?, text, encoding, separator })
     }
 
+    pub fn separator(&self) -> char {
+        char::from(self.separator)
+    }
+
     /// Returns the file with numbers written into `column`. Each pair in `numbers` is a row's index and its number, in
     /// ascending order of rows.
-    pub fn with_numbers(&self, column: usize, numbers: &[(usize, usize)]) -> Vec<u8> {
+    pub fn with_numbers(&self, column: usize, numbers: &[(usize, String)]) -> Vec<u8> {
         let (mut text, mut copied) = (String::new(), 0);
         for (row, number) in numbers {
             let spans = &self.rows[*row].spans;
@@ -125,10 +129,11 @@ impl Sheet {
             let span = spans.get(column).cloned().unwrap_or(end..end);
             text.push_str(&self.text[copied..span.start]);
             text.extend(std::iter::repeat_n(
-                char::from(self.separator),
+                self.separator(),
                 (column + 1).saturating_sub(spans.len()),
             ));
-            let quote = if self.text[span.clone()].starts_with('"') { "\"" } else { "" };
+            let is_quoted = self.text[span.clone()].starts_with('"');
+            let quote = if is_quoted || number.contains(self.separator()) { "\"" } else { "" };
             text.push_str(&format!("{quote}{number}{quote}"));
             copied = span.end;
         }
@@ -218,7 +223,11 @@ mod tests {
             let mut expected = cells(&bytes);
             if let Some(row) = expected.iter().rposition(|row| row.len() > 1) {
                 expected[row][1] = b"7".into();
-                assert_eq!(cells(&sheet.with_numbers(1, &[(row, 7)])), expected, "{bytes:?}");
+                assert_eq!(
+                    cells(&sheet.with_numbers(1, &[(row, "7".into())])),
+                    expected,
+                    "{bytes:?}"
+                );
             }
         }
     }

@@ -1,15 +1,15 @@
 //! Tests `quorumscope marks --gradebook`. In each sheet, `§` stands where a mark of 4 must arrive.
 
 use crate::marks::{address, hand_in, zip};
-use crate::{quorumscope, written};
+use crate::{Ended, quorumscope, written};
 use serde_json::json;
 use std::process::Command;
 
 /// A Moodle gradebook, laid out as Moodle's `mod/assign/feedback/offline/importgradeslib.php` reads it.
 const MOODLE: &str = "\u{feff}Identifier,\"Full name\",\"ID number\",Grade,\"Maximum Grade\",\"Last modified (grade)\"\n\
-    \"Participant 51\",\"Ann Lee\",52,§,100.00,\"Monday, 5 October 2026, 9:15 AM\"\n\
-    \"Participant 52\",\"Ann Lee\",51,,100.00,-\n\
-    \"Participant 54\",\"Bo Li\",53,,100.00,-\n";
+    \"Participant 51\",\"Ann Lee\",52,§,7.00,\"Monday, 5 October 2026, 9:15 AM\"\n\
+    \"Participant 52\",\"Ann Lee\",51,,7.00,-\n\
+    \"Participant 54\",\"Bo Li\",53,,7.00,-\n";
 
 /// A Canvas gradebook, laid out as Canvas's `lib/gradebook_importer.rb` reads it.
 const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (811),Week 3 (812)\r\n\
@@ -41,6 +41,7 @@ fn fill(
         .output()
         .expect("it runs");
     let said = String::from_utf8(ended.stderr).expect("a text");
+    assert_eq!(ended.status.success(), sheet.contains('§'), "{name}: {files:?}\n{said}");
     assert!(
         ended.stdout == encode(&sheet.replace('§', "4")),
         "{name}: {}\n{said}",
@@ -60,10 +61,10 @@ fn only_the_marks_change() {
         ("Bo Li_53_assignsubmission_file/a", by("Bo Li")),
     ];
     let said = fill("moodle", MOODLE, "Grade", |it| it.into(), &files);
-    assert!(["Bo Li_53", "line 3", "line 4", "100"].iter().all(|it| said.contains(it)), "{said}");
+    assert!(["Bo Li_53", "line 3", "line 4"].iter().all(|it| said.contains(it)), "{said}");
 
     let zoe = ("z.txt", by("zoe\u{308} ünal"));
-    let files = [("leeann_61_7001_a.txt", by("Bo Li")), zoe.clone()];
+    let files = [("leeann_61_7001_a.txt", by("Ann Lee")), zoe.clone()];
     assert_eq!(fill("canvas", CANVAS, "week 3", |it| it.into(), &files).lines().count(), 3);
     fill(
         "excel",
@@ -149,11 +150,11 @@ fn an_id_counts_only_where_the_names_agree() {
             "Red_8_assignsubmission_file/a",
             by("x"),
         ),
-        (moodle, "Green_8_assignsubmission_file/a", by("Ann Lee")),
+        (&moodle.replace('§', ""), "Green_8_assignsubmission_file/a", by("Ann Lee")),
         (moodle, "Red-Ann Lee_7_assignsubmission_file/a", by("x")),
         (moodle, "Osallistuja_7_assignsubmission_file/a", by("x")),
         (canvas, "cs_8_2026_hw/leeann_7_7001_a.txt", by("x")),
-        (canvas, "cs_8_2026_hw.txt", by("Ann Lee")),
+        (&canvas.replace('§', ""), "cs_8_2026_hw.txt", by("Ann Lee")),
         ("Username,Mark\nray,\nd_ray,§", "Lab_d_ray_attempt_2026-10-05-09-15-02_a", by("x")),
         (canvas, "quiz.csv", form("id,sis_id,Answer\n7,")),
         (plain, "form.csv", form("Matricola,Posta,Risposta\n9999,A@example.org")),
@@ -176,31 +177,137 @@ fn a_maximum_is_found_in_any_language_and_only_students_count() {
         "Cognome,Nome,Posta,Lab\nData,,,5.10.2026\nPunti,,,50\nLee,Ann,a@example.org,§",
         "Name,Lab Points Grade <Numeric MaxPoints:50 Weight:5>\nAnn Lee,§",
         "```\nName,Lab [Puntos totales: 50 Puntuación] |4\n(text),(points)\nAnn Lee,§\nTotal,0\n```",
+        "Name,Lab (50 points)\nAnn Lee,§",
+        "Name,Lab (out of 50)\nAnn Lee,§",
+        "Name,Lab,Max\nAnn Lee,§,50",
     ] {
-        let said = fill("maximum", sheet, "Lab", |it| it.into(), &[("a", by("Ann Lee"))]);
-        assert!(said.contains("50") && said.lines().count() == 2, "{sheet}: {said}");
+        let run = |options| fill_lab("maximum", &sheet.replace('§', ""), options);
+        let unasked = run(&[]);
+        assert!(unasked.code == 2 && unasked.output.is_empty(), "{sheet}: {unasked:?}");
+        assert!(["50", "7", "--scale"].iter().all(|it| unasked.complaints.contains(it)));
+        let unscaled = run(&["--no-scale"]);
+        assert_eq!(unscaled.output, sheet.replace('§', "4"));
+        assert_eq!((unscaled.code, unscaled.complaints.lines().count()), (0, 1), "{unscaled:?}");
+        let scaled = if sheet.contains("50,00") { "\"28,57\"" } else { "28.57" };
+        assert_eq!(run(&["--scale"]).output, sheet.replace('§', scaled));
+    }
+}
+
+/// Fills the column "Lab" of `sheet` from Ann Lee's hand-in, which scores 4 of 7.
+fn fill_lab(name: &str, sheet: &str, options: &[&str]) -> Ended {
+    let paths =
+        [written(&format!("{name}.txt"), &by("Ann Lee")), written(&format!("{name}.csv"), sheet)];
+    let [work, book] = paths.each_ref().map(|it| it.to_string_lossy());
+    quorumscope(&[&["marks", &*work, "--gradebook", &*book, "--column", "Lab"], options].concat())
+}
+
+#[test]
+fn a_scaled_mark_is_written_as_the_sheet_writes_numbers() {
+    for (sheet, mark) in [
+        ("Name,Lab,Max\nAnn Lee,§,70.00", "40"),
+        ("Name,Lab,Max\nAnn Lee,§,3.5", "2"),
+        ("Name,Lab,Max\nAnn Lee,§,\"1,000.00\"", "571.43"),
+        ("Name;Lab;Max\nAnn Lee;§;1", "0,57"),
+        ("Name;Lab;Max;Quiz\nAnn Lee;§;10;2.5", "5.71"),
+    ] {
+        let filled = fill_lab("scaled", &sheet.replace('§', ""), &["--scale"]).output;
+        assert_eq!(filled, sheet.replace('§', mark));
+        assert_eq!(fill_lab("scaled", &filled, &["--scale"]).complaints.lines().count(), 1);
+    }
+    let ended = fill_lab("scaled", "Name,Lab (812)\nAnn Lee,", &["--scale"]);
+    assert_eq!((ended.code, &*ended.output), (2, ""));
+}
+
+#[test]
+fn another_value_stays_and_is_listed_until_the_teacher_replaces_it() {
+    let sheet = |cell: &str| format!("Name,Lab\nAnn Lee,{cell}");
+    for (old, by_default, replaced) in [
+        ("Needs Grading", "4", "4"),
+        ("-", "4", "4"),
+        ("04.00", "04.00", "04.00"),
+        ("Exempt", "Exempt", "4"),
+        ("0.00", "0.00", "4"),
+        ("4.5", "4.5", "4"),
+    ] {
+        for (options, cell) in [(&[][..], by_default), (&["--replace"], replaced)] {
+            let ended = fill_lab("kept", &sheet(old), options);
+            assert_eq!((ended.code, &ended.output), (0, &sheet(cell)));
+            let is_listed =
+                ended.complaints.lines().any(|it| it.contains("Ann Lee") && it.contains(old));
+            assert_eq!(is_listed, by_default != replaced, "{ended:?}");
+        }
     }
 }
 
 #[test]
-fn work_that_waits_for_a_mark_is_no_value_to_replace() {
-    for (old, warns) in [("Needs Grading", false), ("Exempt", true)] {
-        let paths = [
-            written("waits.txt", &by("Ann")),
-            written("waits.csv", &format!("Name,Lab\nAnn,{old}")),
-        ];
-        let [work, book] = paths.each_ref().map(|it| it.to_string_lossy());
-        let ended = quorumscope(&["marks", &work, "--gradebook", &book, "--column", "Lab"]);
-        assert_eq!((&*ended.output, ended.complaints.contains(old)), ("Name,Lab\nAnn,4", warns));
+fn another_name_inside_fills_nobodys_cell_and_both_are_listed() {
+    let rest = "Name,Username,Email,SID,Group,Mark";
+    let [ann, bo] = ["Ann Lee,alee,a@x.org,1007,Red,", "Bo Li,bli,b@x.org,1008,Blue,"];
+    let moodle = format!("Identifier,{rest}\nParticipant 7,{ann}\nParticipant 8,{bo}");
+    let canvas = format!("ID,{rest}\n7,{ann}\n8,{bo}");
+    let cy = by("Cy Ray");
+    for sheet in [&moodle, &canvas, &format!("{rest}\n{ann}\n{bo}")] {
+        for (path, start) in [
+            ("Ann Lee_7_assignsubmission_file/a.txt", ""),
+            ("Red_9_assignsubmission_file/a.txt", ""),
+            ("leeann_7_7001_a.txt", ""),
+            ("Lab_alee_attempt_2026-10-05-09-15-02_a.txt", ""),
+            ("7-1 - Ann Lee - Oct 5, 2026 915 AM/a.txt", ""),
+            ("form.csv", "Name,Link\nAnn Lee,"),
+            ("form.csv", "Name,SID,Link\nAnn Lee,1007,"),
+            ("form.csv", "Posta,Risposta\na@x.org,"),
+            ("a.eml", "From: a@x.org\n\n"),
+            ("a.eml", "From: Ann Lee <a@x.org>\n\n"),
+            ("list.txt", &format!("Cy Ray: {cy}\nAnn Lee: ")),
+            ("Ann Lee.txt", ""),
+            ("week-3-ann-lee.txt", ""),
+            ("Lee, Ann/a.txt", ""),
+            ("1007.txt", ""),
+        ] {
+            for inside in ["Bo Li", "li, bo", "Bo", "1008", "b@x.org", "Bo J. Li", "Gus Moss"] {
+                let files = [(path, format!("{start}{}", by(inside)))];
+                let said = fill("inside", sheet, "Mark", |it| it.into(), &files);
+                let is_listed = said.lines().any(|it| it.contains(path) && it.contains(inside));
+                assert!(is_listed, "{path} {inside}: {said}");
+            }
+        }
+    }
+    let said =
+        fill("inside", &canvas, "Mark", |it| it.into(), &[("leeann_7_7001_a.txt", by("Bo Li"))]);
+    assert!(said.lines().any(|it| it.contains("Ann Lee") && it.contains("Bo Li")), "{said}");
+}
+
+#[test]
+fn half_a_match_fills_a_cell_only_if_nothing_contradicts_it() {
+    let sheet = "Name,SID,Email,Mark\nRobert Reed,1008,r@x.org,§\nAda Quill,1007,a@x.org,";
+    for (path, start, inside, is_filled) in [
+        ("a.csv", "Name,Link\nRobert Reed,", "Bob", true),
+        ("a.csv", "Name,SID,Link\nBob Reed,1008,", "R. Reed", true),
+        ("a.csv", "Name,SID,Link\nMax Reed,1008,", "Max Reed", false),
+        ("a.csv", "Name,SID,Link\nMax,1008,", "Max", false),
+        ("a.csv", "Name,SID,Link\nAda,1008,", "x", false),
+        ("a.csv", "Name,Email,Link\nRobert Reed,reed@x.org,", "Robert Reed", false),
+        ("a.csv", "Name,SID,Email,Link\nRobert Reed,1007,r@x.org,", "Robert Reed", false),
+        ("a.csv", "Name,Link\nGus Moss,", "Robert Reed", false),
+        ("a.csv", "Name,Link\n李波,", "Robert Reed", false),
+        ("a.eml", "From: other@y.org\n\n", "Robert Reed", false),
+        ("Gus Moss_9_assignsubmission_file/a", "", "Robert Reed", false),
+        ("mossgus_9_7001_a.txt", "", "Robert Reed", false),
+        ("Robert Reed and Ada Quill.txt", "", "Robert Reed", true),
+    ] {
+        let sheet = sheet.replace('§', if is_filled { "§" } else { "" });
+        let files = [(path, format!("{start}{}", by(inside)))];
+        let said = fill("halves", &sheet, "Mark", |it| it.into(), &files);
+        assert!(is_filled || said.contains(path), "{start}: {said}");
     }
 }
 
 #[test]
-fn a_moodle_folder_goes_to_whoever_has_its_very_name() {
+fn a_moodle_folder_needs_its_students_or_groups_very_name() {
     for (folder, first, second) in [
         ("Ann Lee_7", "Ann Lee,,§", "Ann Lee,,"),
         ("Ann Lee and Bo Li_7", "Ann Lee,Ann Lee and Bo Li,§", "Bo Li,Ann Lee and Bo Li,§"),
-        ("Mary Ann Lee_7", "Ann Lee,,", "Mary Ann Lee,,§"),
+        ("Mary Ann Lee_7", "Ann Lee,,", "Mary Ann Lee,,"),
         ("🦊_8", "Ann Lee,🦊,§", "Bo Li,🐻,"),
         ("T_8", "Ann Lee,,", "Bo Li,,"),
     ] {
@@ -225,13 +332,13 @@ fn a_student_is_found_in_other_spellings_and_any_doubt_is_told() {
         ("Name,Groups,Mark\nCy,Red,§\nDi,Red,§", team, by("x"), false),
         ("Identifier,Mark\nParticipant 8,§", team, by("x"), true),
         ("Student,ID,Mark\n\"An, Ana\",8,§", "anana_8_900_a", by("x"), false),
-        ("Student,ID,Mark\nBo Li,8,§", "cs_101_2026_a", by("Bo Li"), true),
+        ("Student,ID,Mark\nBo Li,8,", "cs_101_2026_a", by("Bo Li"), true),
         ("Student,ID,Mark\nBo Li,8,", "libo_9_900_a", by("Bo Li"), true),
-        ("Name,ID,Mark\nBo Li,20261008,§", "libo_9_900_a", by("Bo Li"), true),
+        ("Name,ID,Mark\nBo Li,20261008,§", "libo_9_900_a", by("Bo Li"), false),
         (bo, "libo_9_900_a", by("x"), false),
         (bo, "a.csv", form("SID,Link\n1008", "Bo"), false),
         (bo, "a.csv", form("SID,Link\n001008", "Bob Li"), true),
-        (bo, "a.csv", form("SID,Link\n001008", "Cy Ray"), true),
+        (not_bo, "a.csv", form("SID,Link\n001008", "Cy Ray"), true),
         (not_bo, "a.csv", form("Email,Partner,Link\nc@example.org,b@example.org", "Cy Ray"), true),
     ] {
         let said = fill("spellings", sheet, "Mark", |it| it.into(), &[(path, text)]);

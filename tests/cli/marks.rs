@@ -21,7 +21,6 @@ pub fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTree
         fs::write(path, bytes).expect("a writable file");
     }
     let ended = quorumscope(&[&["marks", &*root.to_string_lossy()], options].concat());
-    assert_eq!(ended.code, 0, "{}", ended.complaints);
     let mut table = csv::Reader::from_reader(ended.output.as_bytes());
     let names: Vec<&str> = table.headers().expect("a header").iter().collect();
     let names = names.strip_suffix(&["id", "listed_name"]).unwrap_or(&names);
@@ -29,7 +28,11 @@ pub fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTree
         names.starts_with(&["student", "file"]) && names.ends_with(&["total", "out_of", "note"])
     );
     let rows = table.deserialize::<Row>().map(|row| row.expect("a row"));
-    rows.map(|row| (row["file"][folder.len() + 1..].to_owned(), row)).collect()
+    let rows =
+        BTreeMap::from_iter(rows.map(|row| (row["file"][folder.len() + 1..].to_owned(), row)));
+    let has_marks = rows.values().any(|row| !row["total"].is_empty());
+    assert_eq!(ended.code, if has_marks { 0 } else { 2 }, "{}", ended.complaints);
+    rows
 }
 
 /// Returns a row's total and maximum, and whether it has a note.

@@ -1,4 +1,5 @@
-//! Marks random classes in mixed formats, with damaged files, namesakes, nicknames, partners and colliding ids.
+//! Marks random classes in mixed formats, with damaged files, namesakes, nicknames, partners and colliding ids. Some
+//! hand-ins have a classmate's name inside, and some cells have a mark already.
 
 use crate::marks::{address, receipt};
 use crate::zip::deflated;
@@ -53,7 +54,7 @@ enum Route {
 use Route::*;
 
 const WITH_ID: [Route; 7] = [PairWithId, Moodle, Group, Blackboard, Form, Workbook, Mailbox];
-const BY_NAME: [Route; 7] = [Pair, ForeignPair, Canvas, Brightspace, MistypedForm, Page, Word];
+const BY_NAME: [Route; 6] = [Pair, ForeignPair, Canvas, Brightspace, Page, Word];
 
 #[derive(Debug)]
 struct Student {
@@ -61,6 +62,10 @@ struct Student {
     name: &'static str,
     /// The name that the student types, both in the hand-in and in a form.
     typed: &'static str,
+    /// A classmate's name, which stands in the hand-in in place of `typed`.
+    borrowed: Option<&'static str>,
+    /// What the student's cell holds before the marking.
+    old: &'static str,
     partner: usize,
     route: Route,
     /// If the student's link is cut short, how many of its letters remain.
@@ -77,7 +82,8 @@ impl Student {
         if self.number == STUDENTS - 1 {
             lesson["puzzle"] = json!({"moves": done["solution"]});
         }
-        let work = json!({"student": self.typed, "lessons": {"quorum": lesson}});
+        let work =
+            json!({"student": self.borrowed.unwrap_or(self.typed), "lessons": {"quorum": lesson}});
         let mut link = address(
             "handin",
             &json!({"assignment": {"lessons": [{"key": "quorum"}]}, "work": work}),
@@ -104,6 +110,8 @@ impl Student {
             Workbook => "form.xlsx".into(),
             Mailbox => "class.mbox".into(),
             Page => "class.html".into(),
+            // Nothing else would tell who handed it in.
+            Word if self.borrowed.is_some() => format!("{number}/{name}.docx"),
             Word => format!("{number}.docx"),
         };
         let text = match route {
@@ -143,7 +151,7 @@ fn pack(class: &[Student]) -> Vec<u8> {
 }
 
 fn class(below: &mut dyn FnMut(usize) -> usize) -> Vec<Student> {
-    let routes = [&WITH_ID[..], &BY_NAME].concat();
+    let routes = [&WITH_ID[..], &BY_NAME, &[MistypedForm]].concat();
     let names = [(); STUDENTS].map(|()| NAMES[below(NAMES.len())]);
     let student = |number: usize| {
         let (name, nickname) = names[number];
@@ -155,13 +163,15 @@ fn class(below: &mut dyn FnMut(usize) -> usize) -> Vec<Student> {
         let partner =
             others.find(|at| route != ForeignPair || names[*at].0 != name).unwrap_or(STUDENTS);
         let cut = (below(5) == 0).then(|| 32 + below(60));
-        Student { number, name, typed, partner, route, cut }
+        let borrowed = Some(names[below(STUDENTS)].0).filter(|it| *it != name && below(3) == 0);
+        let old = ["", "", "", "", "", "0", "2.50", "EX"][below(8)];
+        Student { number, name, typed, borrowed, old, partner, route, cut }
     };
     (0..STUDENTS).map(student).collect()
 }
 
 #[test]
-fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
+fn no_mark_is_wrong_or_changed_and_everyone_has_a_mark_or_a_note() {
     for seed in effort::thinned(effort::sample(0..1_000, 10, 0), 8) {
         let mut dice = Pcg32::seed_from_u64(seed);
         let mut below = |bound: usize| dice.next_u32() as usize % bound;
@@ -171,8 +181,9 @@ fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
             "Tunniste,Nimi,Posti,Numero,Tunnus,Ryhmä,Mark\n",
         ];
         let mut book = headers[below(2)].to_owned();
-        for Student { number: n, name, .. } in &class {
-            book += &format!("Osallistuja 5{n},{name},s{n}@example.org,9000{n},s{n},Team {n},\n");
+        for Student { number: n, name, old, .. } in &class {
+            book +=
+                &format!("Osallistuja 5{n},{name},s{n}@example.org,9000{n},s{n},Team {n},{old}\n");
         }
         let book = written("mixed.csv", &book);
         let pile = written("cs_52_2026_mixed.zip", "");
@@ -186,9 +197,16 @@ fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
             let mark = line.rsplit(',').next().expect("a cell");
             let is_unique = student.typed == student.name
                 && class.iter().filter(|it| it.name == student.name).count() == 1;
-            let is_certain =
-                student.cut.is_none() && (is_unique || WITH_ID.contains(&student.route));
-            if is_certain || !mark.is_empty() {
+            let is_certain = student.cut.is_none()
+                && student.borrowed.is_none()
+                && (is_unique && BY_NAME.contains(&student.route)
+                    || WITH_ID.contains(&student.route));
+            if !student.old.is_empty() {
+                assert_eq!(mark, student.old, "{case}");
+                let is_different = student.old != student.number.to_string();
+                let place = format!("(line {}): {}", student.number + 2, student.old);
+                assert!(!is_certain || ended.complaints.contains(&place) == is_different, "{case}");
+            } else if is_certain || !mark.is_empty() {
                 assert_eq!(mark, student.number.to_string(), "{case}");
             } else {
                 let (path, _) = student.hand_in();

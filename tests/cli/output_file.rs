@@ -87,7 +87,7 @@ fn no_spelling_of_an_input_is_replaced() {
         ("export - --to log.txt", "run.json"),
         ("marks form.csv", "form.csv"),
         ("marks form.csv --gradebook book.csv --column Lab", "form.csv"),
-        ("marks form.csv --gradebook form.csv --column Link", "form.csv"),
+        ("marks form.csv --gradebook form.csv --column Link --replace", "form.csv"),
         ("marks class", "class/ada.txt"),
         ("marks class", "class/late.txt"),
         (FILL, "class/scan.pdf"),
@@ -109,13 +109,44 @@ fn a_forgotten_name_costs_no_student_their_hand_in() {
 }
 
 #[test]
+fn only_our_earlier_sheet_or_the_gradebook_is_replaced() {
+    let desk = Desk::new("others");
+    let filled = desk.succeeds(FILL).output;
+    desk.write("notes.md", "Ask Bo.");
+    desk.write("copy.csv", &desk.read("book.csv"));
+    desk.write("other-class.csv", "Name,Lab\nCy,5\n");
+    desk.write("by-hand.csv", &filled.replacen("Absent,", "Absent,6", 1));
+    desk.write("commented.csv", "student,file,ring,total,out_of,note,my comments\n");
+    for output in ["notes.md", "copy.csv", "other-class.csv", "by-hand.csv", "commented.csv"] {
+        desk.refuses("marks class", output);
+        desk.refuses(FILL, output);
+    }
+    desk.refuses("marks class form.csv", "book.csv");
+    // Bo hands in late.
+    desk.succeeds("marks class/ada.txt --gradebook book.csv --column Lab -o filled.csv");
+    desk.succeeds(&format!("{FILL} -o filled.csv"));
+    assert_eq!(desk.read("filled.csv"), filled);
+}
+
+#[test]
+fn without_a_mark_nothing_is_written() {
+    let desk = Desk::new("nothing");
+    desk.succeeds("marks class -o marks.csv");
+    desk.write("strangers.csv", "Name,Lab\nCy,\n");
+    for output in ["marks.csv", "new.csv"] {
+        assert!(desk.refuses("marks class/scan.pdf", output).contains("scan.pdf"));
+        desk.refuses("marks class --gradebook strangers.csv --column Lab", output);
+    }
+}
+
+#[test]
 fn a_refusal_says_what_to_write() {
     let desk = Desk::new("sentences");
     desk.write("set.txt", "#lesson=quorum");
     for (name, command, output) in [
         ("the scenario", LOG, "run.json"),
         ("a hand-in", "marks form.csv", "form.csv"),
-        ("a likely hand-in", "marks class/bo.txt", "class/late.txt"),
+        ("another file", "marks class/bo.txt", "class/late.txt"),
         ("the assignment", "marks class --assignment set.txt", "set.txt"),
         ("a folder", LOG, "class"),
         ("a missing folder", LOG, "slides/log.txt"),
@@ -206,6 +237,8 @@ mod unix {
                 [("book.csv", 0), ("book.csv", 1), ("linked.csv", 1), ("new", 1)]
             {
                 let limit = format!("trap '' XFSZ; ulimit -f {blocks}");
+                let command =
+                    command.replace("book.csv", if output == "new" { "book.csv" } else { output });
                 let ended = desk.shell(&format!("{limit}; \"$0\" {command} -o {output}"));
                 assert!(ended.code == 2 && ended.complaints.contains(output), "{ended:?}");
                 assert!(desk.files() == before, "{command} -o {output}");

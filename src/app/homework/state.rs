@@ -1,7 +1,7 @@
 //! The state of the pages for setting, doing, marking and printing homework.
 
 use crate::homework::assignment::Assignment;
-use crate::homework::gradebook::Gradebook;
+use crate::homework::gradebook::{Choices, Gradebook};
 use crate::homework::library::Library;
 use crate::homework::marking::Marking;
 use crate::homework::work::{Binder, HandIn};
@@ -23,12 +23,24 @@ pub(in crate::app) struct Homework {
     pub(super) paper: Paper,
 }
 
-/// The gradebook that the teacher supplied, and the column that the teacher picked in it.
+/// The gradebook that the teacher supplied, and what the teacher picked in it.
 #[derive(Debug)]
 pub(crate) struct Grading {
     pub file: String,
     pub gradebook: Gradebook,
     pub column: Option<usize>,
+    pub choices: Choices,
+}
+
+impl Grading {
+    pub(super) fn new(file: String, gradebook: Gradebook) -> Self {
+        Self { file, gradebook, column: None, choices: Choices::default() }
+    }
+
+    /// Picks a column. The choices were made for the previous one, so they start over.
+    pub(super) fn choose_column(&mut self, column: Option<usize>) {
+        (self.column, self.choices) = (column, Choices::default());
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

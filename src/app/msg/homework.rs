@@ -3,6 +3,7 @@
 use super::teach::TeachMsg;
 use crate::app::homework::state::Sheet;
 use crate::app::homework::task::Task;
+use crate::homework::gradebook::Choices;
 use crate::homework::inbox::Submission;
 use crate::scene::PracticeKind;
 
@@ -23,6 +24,7 @@ pub(crate) enum HomeworkMsg {
     /// Loads the teacher's gradebook from a file's name and bytes.
     SetGradebook(String, Vec<u8>),
     ChooseColumn(Option<usize>),
+    ChooseFilling(Choices),
     MarkReceived,
     ContinueReceived,
     Teach(TeachMsg),

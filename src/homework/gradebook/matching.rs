@@ -1,6 +1,7 @@
 //! Finds a hand-in's student in a gradebook. Where the clues disagree, it picks nobody.
 
 mod claims;
+mod objections;
 
 use super::Gradebook;
 use crate::homework::marking::MarkedRow;
@@ -14,10 +15,12 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The result of looking for a hand-in's student. Each number is the index of a row in the sheet.
 pub(super) enum Match {
     Student(usize),
-    /// The sender's name matches the gradebook row with this index, but the id or email address doesn't.
-    OnlyName(usize),
-    /// The id matches, but no name confirms it, and it could be a typo or a group's id.
+    /// The id matches, and no name confirms or contradicts it.
     OnlyId(usize),
+    /// The name matches, but an id or an address contradicts it.
+    OtherId(usize),
+    /// Something matches, but this name contradicts it.
+    OtherName(usize, String),
     Group(Vec<usize>),
     Nobody,
     Namesakes,
@@ -145,7 +148,11 @@ impl<'a> Index<'a> {
         endings.find(|rows| !rows.is_empty()).unwrap_or_default()
     }
 
-    pub fn find(&self, MarkedRow { sender, student, file, .. }: &MarkedRow) -> Match {
+    pub fn find(&self, row: &MarkedRow) -> Match {
+        self.unless_contradicted(row, self.candidate(row))
+    }
+
+    fn candidate(&self, MarkedRow { sender, student, file, .. }: &MarkedRow) -> Match {
         let issued = self.issued(sender, file);
         let is_moodles = sender.issuer == Issuer::Moodle;
         let is_group = is_moodles && !self.get(Clue::Group, &sender.name).is_empty();
@@ -167,7 +174,7 @@ impl<'a> Index<'a> {
             [] if self.issuers.contains(&sender.issuer) && sender.ids.len() == 1 => {
                 match self.by_names(sender, &[], student) {
                     Match::Student(at) if self.only_looks_like_canvas(sender, at) => {
-                        Match::OnlyName(at)
+                        Match::Student(at)
                     }
                     _ => Match::Nobody,
                 }
@@ -182,9 +189,9 @@ impl<'a> Index<'a> {
                 Match::OnlyId(only)
             }
             [only] if self.lacks_name(sender, only) => Match::Student(only),
-            // The path and the sheet give this id different names, so it doesn't count.
+            // The path and the sheet give this id different names.
             [_] => match self.by_claims(sender, student) {
-                Match::Student(at) | Match::OnlyName(at) => Match::OnlyName(at),
+                Match::Student(at) | Match::OtherId(at) => Match::OtherId(at),
                 _ => Match::Conflict,
             },
             _ => Match::Namesakes,

@@ -4,7 +4,7 @@
 use super::{Content, Submission};
 use crate::effort;
 use crate::homework::Library;
-use crate::homework::gradebook::Gradebook;
+use crate::homework::gradebook::{Choices, Gradebook, Scale};
 use crate::homework::marking::Marking;
 use crate::link;
 use crate::sim::random::{Stream, StreamPurpose};
@@ -214,7 +214,8 @@ fn fuzz_sheet_accounts_for_every_file() {
         let book = table("Identifier,Name,Email,Grade,Max\n", "Participant LINE,NAME,EMAIL,,7\n");
         if let Ok(book) = Gradebook::read(&dice.damage(&book, SHEET_TOKENS)) {
             for (column, _) in book.columns().take(2) {
-                assert!(!book.fill(column, &marking).file.is_empty());
+                let choices = Choices { replaces: true, scale: Some(Scale::ToMaximum) };
+                assert!(book.fill(column, &marking, choices).file.is_some_and(|it| !it.is_empty()));
             }
         }
     });

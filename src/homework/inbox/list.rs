@@ -67,7 +67,7 @@ pub(super) fn row(file: &str, line: Option<usize>, sender: &Sender, links: Vec<C
         let mut sender = sender.clone();
         // The name in a hand-in is surer than the words around its link.
         if sender.issuer == Issuer::List && content.student().is_some() {
-            sender.name.clear();
+            sender.label = std::mem::take(&mut sender.name);
         }
         Submission { file: file.to_owned(), line, sender, content }.into()
     })

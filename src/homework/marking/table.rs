@@ -90,13 +90,14 @@ impl Marking {
     }
 
     /// Returns true if the line is the header of our own CSV of marks, even after a spreadsheet saved it with other
-    /// separators.
+    /// separators. With a column added at the end, it's the teacher's sheet.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn has_titles(line: &[u8]) -> bool {
         let line = String::from_utf8_lossy(line);
         let cells = line.split([',', ';', '\t']);
         let titles = Vec::from_iter(cells.map(|it| it.trim_matches(['\u{feff}', '"'])));
-        titles.starts_with(&BEFORE) && AFTER.iter().all(|it| titles.contains(it))
+        titles.starts_with(&BEFORE)
+            && titles.strip_suffix(&SENDER).unwrap_or(&titles).ends_with(&AFTER)
     }
 
     /// Returns the table as CSV (RFC 4180). A cell is empty where nothing was marked.

@@ -40,6 +40,36 @@ pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
         || one.is_ascii() && agree(one, &only_ascii(other))
 }
 
+/// Returns true unless just one of the names is in Latin letters. Spelling then says nothing about who is meant.
+pub(in crate::homework) fn are_comparable(one: &str, other: &str) -> bool {
+    let is_latin = |name: &str| unaccented(name).contains(|it: char| it.is_ascii_alphabetic());
+    !one.is_empty() && is_latin(one) == is_latin(other)
+}
+
+/// Returns true if `other` is made of the words and initials of `listed`, and at most one nickname, such as "Bob" for
+/// Robert. A single letter is no name, and passes too.
+pub(in crate::homework) fn may_be_called(listed: &str, other: &str) -> bool {
+    // Persian keyboards have their own yeh and kaf.
+    let fold =
+        |name: &str| unaccented(name).replace('\u{6cc}', "\u{64a}").replace('\u{6a9}', "\u{643}");
+    let [listed, other] = [listed, other].map(|name| words(&fold(name)));
+    let is_initial = |word: &str| {
+        word.len() == 1 && (other.len() == 1 || listed.iter().any(|it| it.starts_with(word)))
+    };
+    let new = Vec::from_iter(other.iter().filter(|it| !listed.contains(it) && !is_initial(it)));
+    match new[..] {
+        [] => true,
+        [nickname] => listed.iter().any(|it| !other.contains(it) && start_alike(it, nickname)),
+        _ => false,
+    }
+}
+
+/// Returns true if the words' first three letters share a pair, as in Annie and Ann, Ted and Ed, or Bill and William.
+fn start_alike(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|word| Vec::from_iter(word.chars().take(3)));
+    one.windows(2).any(|pair| other.windows(2).any(|it| it == pair))
+}
+
 /// Returns true if `name` can be put together from `words`, using each word at most once. At least two words must be used,
 /// unless `words` has only one.
 fn spells(name: &[String], words: &[String]) -> bool {

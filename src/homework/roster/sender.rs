@@ -48,6 +48,8 @@ pub(crate) struct Sender {
     /// The entries of `ids` that may belong to someone else.
     pub(in crate::homework) guesses: Vec<Guess>,
     pub(in crate::homework) is_name_guessed: bool,
+    /// The words beside a hand-in's link in a list, which may or may not be a name.
+    pub(in crate::homework) label: String,
 }
 
 impl Sender {

@@ -8,6 +8,12 @@ pub(crate) const CHOOSE: &str = "Choose the gradebook";
 pub(crate) const COLUMN: &str = "Column for the marks";
 pub(crate) const NO_COLUMN: &str = "Pick a column";
 pub(crate) const SAVE: &str = "Save the gradebook";
+pub(crate) const SCALE: &str = "Scale of the marks";
+pub(crate) const AS_MARKED: &str = "Don't scale";
+pub(crate) const KEPT: &str = "Marks kept as they were";
+pub(crate) const REPLACED: &str = "Marks replaced";
+pub(crate) const REPLACE: &str = "Replace them";
+pub(crate) const KEEP: &str = "Keep the old marks";
 pub(crate) const UNMATCHED: &str = "Hand-ins left out";
 pub(crate) const UNMARKED: &str = "Students without a new mark";
 
@@ -39,30 +45,30 @@ pub(crate) fn filled(marked: usize, students: usize) -> String {
 }
 
 pub(crate) fn other_maximum(theirs: &str, ours: usize) -> String {
-    format!(
-        "The column's maximum is {theirs}, but these marks are out of {ours}. Set it to {ours} in your learning system, and export again."
-    )
+    format!("The column's maximum is {theirs}, but hand-ins are marked out of {ours}.")
 }
 
-/// Warns that the new marks overwrite values in the gradebook. `cells` lists them as (student, old value).
-pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
-    let each = Vec::from_iter(cells.iter().map(|(student, old)| format!("{student} had {old}")));
-    format!("This replaces another value in {}: {}.", counted(cells.len(), "cell"), each.join("; "))
+pub(crate) fn scale_to(maximum: &str) -> String {
+    format!("Scale to {maximum}")
 }
 
-/// Warns that some submissions match a student only by name. `students` lists them as (student, path of the submission).
-pub(crate) fn only_by_name(students: &[(String, &str)]) -> String {
-    format!("These match by name, but not by id or address. {}", check(students))
+pub(crate) fn different(student: &str, old: &str, new: &str) -> String {
+    format!("{student}: {old} in the gradebook, {new} for the hand-in")
 }
 
+pub(crate) fn other_id(student: &str) -> String {
+    format!("The name matches {student}, but the id or address doesn't. Enter this mark yourself.")
+}
+
+pub(crate) fn other_name(student: &str, name: &str) -> String {
+    format!("It matches {student}, but also names {name}. Check whose work it is.")
+}
+
+/// Warns that some submissions match a student only by id. `students` lists them as (student, path of the submission).
 pub(crate) fn only_by_id(students: &[(String, &str)]) -> String {
-    format!("These match by id, but not by name. {}", check(students))
-}
-
-fn check(students: &[(String, &str)]) -> String {
     let each =
         Vec::from_iter(students.iter().map(|(student, file)| format!("{student} for {file}")));
-    format!("Check them: {}.", each.join("; "))
+    format!("These match by id, with a nickname or without a name: {}.", each.join("; "))
 }
 
 pub(crate) fn file_name(original: &str) -> String {
@@ -74,6 +80,17 @@ pub(crate) mod program {
     pub(crate) const GRADEBOOK: &str =
         "A gradebook exported as CSV: print it with the marks filled in";
     pub(crate) const COLUMN: &str = "The gradebook's column for the marks";
+    pub(crate) const REPLACE: &str = "Replace different marks that the column already has";
+    pub(crate) const SCALE: &str = "Scale the marks to the column's maximum";
+    pub(crate) const NO_SCALE: &str = "Enter the marks unscaled, whatever the column's maximum";
+    pub(crate) const NO_MAXIMUM: &str = "the gradebook states no maximum for this column; end its title with one, such as (10 points)";
+    pub(crate) const KEPT: &str = "Marks kept as they were (--replace replaces them)";
+
+    pub(crate) fn choose_scale(theirs: &str, ours: usize) -> String {
+        format!(
+            "the column's maximum is {theirs}, but hand-ins are marked out of {ours}; add --scale or --no-scale"
+        )
+    }
 
     pub(crate) fn no_column(name: &str, columns: &[&str]) -> String {
         format!(

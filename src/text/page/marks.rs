@@ -223,6 +223,7 @@ pub(crate) mod program {
     pub(crate) const PATHS: &str = "Files, folders or zips";
     pub(crate) const ASSIGNMENT: &str = "What was set: the assignment's link, or one lesson's link or file [default: what most hand-ins name]";
     pub(crate) const NO_PATH: &str = "no such file or folder";
+    pub(crate) const NOTHING_MARKED: &str = "Nothing could be marked.";
     pub(crate) const NO_FILES: &str = "The folder has no files.";
     pub(crate) const NO_ASSIGNMENT: &str = "this isn't an assignment or a lesson; pass the whole link that your students got, in quotes";
 

@@ -38,8 +38,12 @@ pub(crate) fn a_hand_in(path: &Path) -> String {
     protected(path, "this is a hand-in, and the marks would replace it", "marks.csv")
 }
 
-pub(crate) fn like_a_hand_in(path: &Path) -> String {
-    protected(path, "this may be a hand-in, and the marks would replace it", "marks.csv")
+pub(crate) fn not_our_sheet(path: &Path) -> String {
+    protected(path, "the marks would replace this file's content", "new-marks.csv")
+}
+
+pub(crate) fn left_alone(path: &Path) -> String {
+    format!("{} wasn't written.", path.display())
 }
 
 pub(crate) fn among_hand_ins(path: &Path) -> String {

@@ -13,6 +13,9 @@ const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "wa
 const CORRECTED: &[(&str, &[&str])] = &[
     // The first question's answer depended on equal latencies, so it's retired and no longer graded.
     ("regions", &[".right"]),
+    // Marking succeeded although it couldn't mark anything.
+    ("marks mistakes/odd.json --assignment #lesson=quorum", &[".code"]),
+    ("marks mistakes/odd.json --assignment lessons/a-dead-replica.json", &[".code"]),
     // Paxos skipped the queues. Each of its phases is a job.
     (
         "busy-seats.json --json",

@@ -1,16 +1,17 @@
 //! Matches a student by the ids and names in a form or an email, or in a file path whose id matched nobody.
 //!
-//! 1. An id given as the student's own fills the cell, unless the name is a classmate's. Another name gets a warning.
-//! 2. A guessed column never overrules a name.
+//! 1. An id given as the student's own fills the cell, unless the name is somebody else's. A nickname gets a warning.
+//! 2. A guessed column never overrules a name. Against the name inside the hand-in alone, it cancels the match.
 //! 3. Whatever else disagrees is listed.
 
 use super::{Clue, Index, Match};
-use crate::homework::roster::{Guess, Issuer, Sender, is_address, is_number, names_agree, words};
+use crate::homework::roster::{Guess, Issuer, Sender, is_address, is_number};
+use crate::homework::roster::{may_be_called, names_agree, words};
 use crate::sim::names::unaccented;
 use crate::sort::Sorted;
 
 /// Returns true if the text can be a name. Students may type a number or an email address instead.
-fn is_name(text: &str) -> bool {
+pub(super) fn is_name(text: &str) -> bool {
     !text.is_empty() && !text.contains(|it: char| it.is_ascii_digit() || it == '@')
 }
 
@@ -29,15 +30,26 @@ impl Index<'_> {
         // A receipt has no name, so its row is named after the first id.
         let typed = if guessed.contains(&typed) { "" } else { typed };
         match self.owners(&own)[..] {
-            [] => match self.by_names(sender, &own, typed) {
-                open @ (Match::Nobody | Match::Namesakes) => {
-                    self.by_guesses(sender, &own, &guessed, typed).unwrap_or(open)
+            [] => {
+                let found = match self.by_names(sender, &own, typed) {
+                    open @ (Match::Nobody | Match::Namesakes) => {
+                        self.by_guesses(sender, &own, &guessed, typed).unwrap_or(open)
+                    }
+                    settled => settled,
+                };
+                match found {
+                    Match::Student(at) | Match::OnlyId(at)
+                        if sender.name.is_empty()
+                            && self.owners(&guessed).iter().any(|it| *it != at) =>
+                    {
+                        Match::OtherId(at)
+                    }
+                    _ => found,
                 }
-                settled => settled,
-            },
+            }
             [owner] => self.by_own_id(sender, owner, typed),
             ref owners => {
-                self.only_fit(owners, sender, typed).map_or(Match::Conflict, Match::OnlyName)
+                self.only_fit(owners, sender, typed).map_or(Match::Conflict, Match::OtherId)
             }
         }
     }
@@ -73,14 +85,11 @@ impl Index<'_> {
     }
 
     fn by_own_id(&self, sender: &Sender, owner: usize, typed: &str) -> Match {
-        let is_mail = sender.issuer == Issuer::Mail;
         let prefers_typed = sender.is_name_guessed && self.fits(typed, owner);
         let name = if prefers_typed { typed } else { given_name(sender, typed) };
         let fits = self.fits(name, owner);
-        // Partners may share one hand-in, but an email may be sent for a friend.
-        if self.is_classmates(name, owner) || (is_mail || !fits) && self.is_classmates(typed, owner)
-        {
-            return Match::Conflict;
+        if self.is_classmates(name, owner) {
+            return Match::OtherName(owner, name.to_owned());
         }
         let is_in_path = sender.issuer.is_learning_system();
         let is_named =
@@ -132,35 +141,32 @@ impl Index<'_> {
             (_, [only]) if listed.binary_search(only).is_ok() => *only,
             _ => return Match::Namesakes,
         };
-        if sender.issuer.is_learning_system() {
-            return self.named(at, own);
+        // Anyone can type a classmate's name, so the sender's own has to support it.
+        let is_unsupported = listed.is_empty()
+            && is_name(&sender.name)
+            && !self.fits(&sender.name, at)
+            && !may_be_called(&self.name(at), &sender.name);
+        if is_unsupported || self.is_classmates(&sender.name, at) {
+            return Match::OtherName(at, sender.name.clone());
         }
-        let is_doubtful = sender.is_name_guessed && is_name(typed) && !self.fits(typed, at);
-        let is_overruled = is_doubtful && {
-            let similar = self.sharing_words(typed);
-            !similar.contains(&at) && (is_full_name(typed) || !similar.is_empty())
-        };
-        if is_overruled || self.is_classmates(typed, at) || self.is_classmates(&sender.name, at) {
-            return Match::Conflict;
+        // A guessed column may name a partner, so the typed name has to confirm it.
+        if sender.is_name_guessed && is_name(typed) && !self.fits(typed, at) {
+            return Match::OtherName(at, typed.to_owned());
         }
-        match self.named(at, own) {
-            Match::Student(at) if is_doubtful => Match::OnlyName(at),
-            found => found,
-        }
+        self.named(at, own)
     }
 
     /// Decides whether a submission belongs to the student in row `at`, whose name matches the sender's. If one of the
     /// sender's `own` ids isn't in the sheet, the sender may be a namesake from another class.
     fn named(&self, at: usize, own: &[&str]) -> Match {
         let listed = self.book.roster.ids(self.row(at));
-        let rivals = |are_alike: fn(&str, &str) -> bool| {
-            let mut unknown = own.iter().filter(|id| self.get(Clue::Id, id).is_empty());
-            unknown.any(|id| listed.iter().any(|it| are_alike(id, it)))
+        let are_alike = |one: &str, other: &str| {
+            is_number(one) && is_number(other) && one.len() == other.len()
+                || is_address(one) && is_address(other)
         };
-        if rivals(|one, other| is_number(one) && is_number(other) && one.len() == other.len()) {
-            Match::Conflict
-        } else if rivals(|one, other| is_address(one) && is_address(other)) {
-            Match::OnlyName(at)
+        let mut unknown = own.iter().filter(|id| self.get(Clue::Id, id).is_empty());
+        if unknown.any(|id| listed.iter().any(|it| are_alike(id, it))) {
+            Match::OtherId(at)
         } else {
             Match::Student(at)
         }
@@ -176,7 +182,7 @@ impl Index<'_> {
     }
 
     /// Returns true if `name` is the name or id in row `at`, another spelling of that name, or one word of it.
-    fn fits(&self, name: &str, at: usize) -> bool {
+    pub(super) fn fits(&self, name: &str, at: usize) -> bool {
         self.is_called(name, at)
             || self.get(Clue::Word, name).binary_search(&at).is_ok()
             || names_agree(name, &self.name(at))
@@ -189,7 +195,7 @@ impl Index<'_> {
     }
 
     /// Returns true if `name` belongs to a student other than the one in row `at`, allowing for a missing middle name.
-    fn is_classmates(&self, name: &str, at: usize) -> bool {
+    pub(super) fn is_classmates(&self, name: &str, at: usize) -> bool {
         if !self.called(name).is_empty() {
             return !self.is_called(name, at);
         }

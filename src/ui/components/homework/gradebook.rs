@@ -2,8 +2,9 @@
 
 use super::files::{FileButton, dropped_files, sends_files};
 use super::save;
-use crate::app::homework::{Grading, HomeworkMsg, Marking};
+use crate::app::homework::{Choices, Filled, Grading, HomeworkMsg, Marking, Scale};
 use crate::text::page::gradebook as words;
+use crate::ui::attributes::aria_bool;
 use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
@@ -44,25 +45,63 @@ fn columns(grading: &Grading, link: &AppLink) -> Html {
 }
 
 fn result(grading: &Grading, marking: &Marking, link: &AppLink) -> Option<Html> {
-    let filled = grading.gradebook.fill(grading.column?, marking);
-    let (name, file, sender) = (words::file_name(&grading.file), filled.file, link.clone());
-    let list = |name: &'static str, title: &str, lines: &[String]| {
+    let mut filled = grading.gradebook.fill(grading.column?, marking, grading.choices);
+    let bar = filled.file.take().map(|file| {
+        let (name, sender) = (words::file_name(&grading.file), link.clone());
         html! {
-            <div hidden={lines.is_empty()} data-testid={name}>
-                <b>{ title }</b>
-                <ul>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            <div class="homework-bar">
+                <span role="status">{ filled.summary() }</span>
+                <button class="button is-primary" data-testid="gradebook-save" onclick={move |_| save(&name, &file, &sender)}>{ words::SAVE }</button>
             </div>
+        }
+    });
+    let choices = grading.choices;
+    let (title, label) = if choices.replaces {
+        (words::REPLACED, words::KEEP)
+    } else {
+        (words::KEPT, words::REPLACE)
+    };
+    let onclick =
+        link.sends(HomeworkMsg::ChooseFilling(Choices { replaces: !choices.replaces, ..choices }));
+    let replace = html! { <button class="button" data-testid="gradebook-replace" {onclick}>{ label }</button> };
+    Some(html! {
+        <>
+            { scale(&filled, choices, link) }
+            { bar }
+            { for filled.warnings.iter().map(|text| html! { <p class="homework-warning">{ text }</p> }) }
+            { list("gradebook-different", title, &filled.different, Some(replace)) }
+            { list("gradebook-unmatched", words::UNMATCHED, &filled.unmatched, None) }
+            { list("gradebook-unmarked", words::UNMARKED, &filled.unmarked, None) }
+        </>
+    })
+}
+
+fn scale(filled: &Filled, choices: Choices, link: &AppLink) -> Option<Html> {
+    let maxima = filled.maxima.as_ref()?;
+    let segment = |name: &'static str, label: &str, scale: Scale| {
+        // Another scale gives other marks, which the teacher hasn't agreed to replace.
+        let chosen = Choices { scale: Some(scale), replaces: false };
+        html! {
+            <button class="segment" aria-pressed={aria_bool(choices.scale == Some(scale))} data-testid={name}
+                onclick={link.sends(HomeworkMsg::ChooseFilling(chosen))}>{ label }</button>
         }
     };
     Some(html! {
-        <>
-            <div class="homework-bar">
-                <span role="status">{ filled.summary }</span>
-                <button class="button is-primary" data-testid="gradebook-save" onclick={move |_| save(&name, &file, &sender)}>{ words::SAVE }</button>
+        <div class={classes!("homework-bar", "gradebook-scale", choices.scale.is_none().then_some("homework-warning"))}>
+            <span>{ words::other_maximum(&maxima.column, maxima.marks) }</span>
+            <div class="segments" role="group" aria-label={words::SCALE}>
+                { segment("gradebook-scale", &words::scale_to(&maxima.column), Scale::ToMaximum) }
+                { segment("gradebook-unscaled", words::AS_MARKED, Scale::AsMarked) }
             </div>
-            { for filled.warnings.iter().map(|text| html! { <p class="homework-warning">{ text }</p> }) }
-            { list("gradebook-unmatched", words::UNMATCHED, &filled.unmatched) }
-            { list("gradebook-unmarked", words::UNMARKED, &filled.unmarked) }
-        </>
+        </div>
     })
+}
+
+fn list(name: &'static str, title: &str, lines: &[String], button: Option<Html>) -> Html {
+    html! {
+        <div hidden={lines.is_empty()} data-testid={name}>
+            <div class="row"><b>{ title }</b>{ button }</div>
+            <ul>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+        </div>
+    }
 }

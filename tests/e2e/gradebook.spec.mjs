@@ -1,0 +1,39 @@
+// The gradebook changes scale or loses an old mark only when the teacher says so.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
+
+const HAND_INS = ['mixed', 'right'].map((name) => new URL(`../released/5fffe91d/homework/hand-ins/${name}.txt`, import.meta.url));
+
+/** @type {(bo: string, zoe: string) => string} */
+const sheet = (bo, zoe) => `Name,Lab (72 points),Quiz (72 points)\nBo Li,${bo},\nZoë Ünal,${zoe},\n`;
+
+/** @type {(name: string, text: string) => { name: string, mimeType: string, buffer: Buffer }} */
+const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+test('another maximum waits for a choice, and an old mark stays until a press', async ({ page }) => {
+  const saved = async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('gradebook-save').click()]);
+    return readFileSync(await download.path(), 'utf8');
+  };
+  await open(page, { fragment: 'marks' });
+  await page.getByTestId('drop-zone').locator('input[type=file]').first().setInputFiles(HAND_INS.map((url, at) => file(`${at}.txt`, readFileSync(url, 'utf8'))));
+  await page.getByTestId('gradebook').locator('input[type=file]').setInputFiles(file('class.csv', sheet('50', '')));
+  await page.getByTestId('gradebook-column').selectOption('Lab (72 points)');
+  await expect(page.getByTestId('gradebook-scale')).toBeVisible();
+  await expect(page.getByTestId('gradebook-save')).toHaveCount(0);
+  await axe(page);
+
+  await page.getByTestId('gradebook-unscaled').click();
+  expect(await saved()).toBe(sheet('50', '36'));
+  await page.getByTestId('gradebook-scale').click();
+  await expect(page.getByTestId('gradebook-different')).toContainText(/Bo Li.*50.*42/);
+  expect(await saved()).toBe(sheet('50', '72'));
+  await page.getByTestId('gradebook-replace').click();
+  expect(await saved()).toBe(sheet('42', '72'));
+  await axe(page);
+
+  await page.getByTestId('gradebook-column').selectOption('Quiz (72 points)');
+  await expect(page.getByTestId('gradebook-save'), 'the choices were for the other column').toHaveCount(0);
+});
