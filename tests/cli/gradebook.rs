@@ -246,32 +246,40 @@ fn another_name_inside_fills_nobodys_cell_and_both_are_listed() {
     let moodle = format!("Identifier,{rest}\nParticipant 7,{ann}\nParticipant 8,{bo}");
     let canvas = format!("ID,{rest}\n7,{ann}\n8,{bo}");
     let cy = by("Cy Ray");
+    let list = format!("Cy Ray: {cy}\nAnn Lee: ");
+    let layouts = [
+        ("Ann Lee_7_assignsubmission_file/a.txt", ""),
+        ("Red_9_assignsubmission_file/a.txt", ""),
+        ("leeann_7_7001_a.txt", ""),
+        ("Lab_alee_attempt_2026-10-05-09-15-02_a.txt", ""),
+        ("7-1 - Ann Lee - Oct 5, 2026 915 AM/a.txt", ""),
+        ("form.csv", "Name,Link\nAnn Lee,"),
+        ("form.csv", "Name,SID,Link\nAnn Lee,1007,"),
+        ("form.csv", "Posta,Risposta\na@x.org,"),
+        ("a.eml", "From: a@x.org\n\n"),
+        ("a.eml", "From: Ann Lee <a@x.org>\n\n"),
+        ("list.txt", list.as_str()),
+        ("Ann Lee.txt", ""),
+        ("week-3-ann-lee.txt", ""),
+        ("Lee, Ann/a.txt", ""),
+        ("1007.txt", ""),
+    ];
+    let paths =
+        Vec::from_iter(layouts.iter().enumerate().map(|(at, it)| format!("f{at}/{}", it.0)));
     for sheet in [&moodle, &canvas, &format!("{rest}\n{ann}\n{bo}")] {
-        for (path, start) in [
-            ("Ann Lee_7_assignsubmission_file/a.txt", ""),
-            ("Red_9_assignsubmission_file/a.txt", ""),
-            ("leeann_7_7001_a.txt", ""),
-            ("Lab_alee_attempt_2026-10-05-09-15-02_a.txt", ""),
-            ("7-1 - Ann Lee - Oct 5, 2026 915 AM/a.txt", ""),
-            ("form.csv", "Name,Link\nAnn Lee,"),
-            ("form.csv", "Name,SID,Link\nAnn Lee,1007,"),
-            ("form.csv", "Posta,Risposta\na@x.org,"),
-            ("a.eml", "From: a@x.org\n\n"),
-            ("a.eml", "From: Ann Lee <a@x.org>\n\n"),
-            ("list.txt", &format!("Cy Ray: {cy}\nAnn Lee: ")),
-            ("Ann Lee.txt", ""),
-            ("week-3-ann-lee.txt", ""),
-            ("Lee, Ann/a.txt", ""),
-            ("1007.txt", ""),
-        ] {
-            for inside in ["Bo Li", "li, bo", "Bo", "1008", "b@x.org", "Bo J. Li", "Gus Moss"] {
-                let files = [(path, format!("{start}{}", by(inside)))];
-                let said = fill("inside", sheet, "Mark", |it| it.into(), &files);
+        for inside in ["Bo Li", "li, bo", "Bo", "1008", "b@x.org", "Bo J. Li", "Gus Moss"] {
+            let link = by(inside);
+            let texts = layouts.iter().map(|(_, start)| format!("{start}{link}"));
+            let files = Vec::from_iter(paths.iter().map(String::as_str).zip(texts));
+            let said = fill("inside", sheet, "Mark", |it| it.into(), &files);
+            for path in &paths {
                 let is_listed = said.lines().any(|it| it.contains(path) && it.contains(inside));
                 assert!(is_listed, "{path} {inside}: {said}");
             }
         }
     }
+    let both = [("leeann_7_7001_a.txt", by("Bo Li")), ("leeann_7_7002_b.txt", cy)];
+    fill("inside", &canvas, "Mark", |it| it.into(), &both);
     let said =
         fill("inside", &canvas, "Mark", |it| it.into(), &[("leeann_7_7001_a.txt", by("Bo Li"))]);
     assert!(said.lines().any(|it| it.contains("Ann Lee") && it.contains("Bo Li")), "{said}");
@@ -282,6 +290,7 @@ fn half_a_match_fills_a_cell_only_if_nothing_contradicts_it() {
     let sheet = "Name,SID,Email,Mark\nRobert Reed,1008,r@x.org,§\nAda Quill,1007,a@x.org,";
     for (path, start, inside, is_filled) in [
         ("a.csv", "Name,Link\nRobert Reed,", "Bob", true),
+        ("a.csv", "Name,Link\nRobert Reed,", "Sunny", true),
         ("a.csv", "Name,SID,Link\nBob Reed,1008,", "R. Reed", true),
         ("a.csv", "Name,SID,Link\nMax Reed,1008,", "Max Reed", false),
         ("a.csv", "Name,SID,Link\nMax,1008,", "Max", false),

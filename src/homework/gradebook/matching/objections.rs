@@ -24,8 +24,10 @@ impl Index<'_> {
         // A name in a path was already compared with its id's row.
         let is_settled = self.issued(sender, &row.file) == [at];
         let listed = Some(&*sender.name).filter(|_| !is_settled && !sender.is_name_guessed);
-        let mut names = typed(row).into_iter().chain(listed);
-        names.find(|name| self.is_anothers(name, at)).or_else(|| self.other_label(row, at))
+        let inside = typed(row).filter(|name| self.is_signed_by_another(name, at));
+        inside
+            .or_else(|| listed.filter(|name| self.is_anothers(name, at)))
+            .or_else(|| self.other_label(row, at))
     }
 
     /// Returns the words beside the link, or the name of its file or folder, if they name a classmate. Such texts may say
@@ -34,7 +36,9 @@ impl Index<'_> {
         let mut path = row.file.rsplit('/').filter(|_| row.sender.issuer == Issuer::List);
         let stem = path.next().map(|it| it.rsplit_once('.').map_or(it, |it| it.0));
         let folder = path.next().filter(|it| self.is_classmates(it, at));
-        let labels = [Some(&*row.sender.label), stem, folder].into_iter().flatten();
+        // Canvas's name is no longer the sender's if all its files have other names inside.
+        let start = stem.and_then(|it| it.split('_').next());
+        let labels = [Some(&*row.sender.label), stem, start, folder].into_iter().flatten();
         labels
             .filter(|it| !is_number(it) || it.len() >= ID_DIGITS_MIN)
             .find(|it| self.points_to_classmate(it, at))
@@ -46,9 +50,19 @@ impl Index<'_> {
         let known = members.iter().map(|at| self.name(*at)).chain([row.sender.name.clone()]);
         let known = Vec::from_iter(known.flat_map(|it| words(&it)));
         let is_unrelated = !words(name).iter().any(|it| known.contains(it));
-        members
-            .iter()
-            .all(|at| self.is_classmates(name, *at) || is_unrelated && self.is_anothers(name, *at))
+        members.iter().all(|at| {
+            self.is_classmates(name, *at) || is_unrelated && self.is_signed_by_another(name, *at)
+        })
+    }
+
+    /// Returns true if the `name` inside a hand-in is somebody else's. Students may type any word there, so a single one
+    /// counts only if it's a classmate's.
+    fn is_signed_by_another(&self, name: &str, at: usize) -> bool {
+        if words(name).len() > 1 {
+            self.is_anothers(name, at)
+        } else {
+            self.points_to_classmate(name, at)
+        }
     }
 
     /// Returns true if `name` is a classmate's or a stranger's, and can't be a nickname of the student in row `at`.
