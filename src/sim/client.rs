@@ -3,6 +3,7 @@
 //! detects a dead coordinator by timing out.
 
 use super::random::{Stream, StreamPurpose};
+use crate::checked::saturate;
 use crate::dynamo::clock::{Dot, Entry, VectorClock};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::failure_detector::Beliefs;
@@ -113,6 +114,8 @@ pub struct Client {
     /// timestamps its own writes, as Cassandra's drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
     drift: Drift,
+    /// The timestamp that the client's next one must exceed, if its timestamps only rise.
+    last_timestamp_us: Option<i64>,
     /// A `Node` without data that acts as the client's own coordinator when the client contacts the replicas directly.
     /// `None` until the client first does so.
     pub(super) coordinator: Option<Rc<Node>>,
@@ -134,6 +137,7 @@ impl Client {
             connection: None,
             skew_us: 0,
             drift: Drift::default(),
+            last_timestamp_us: None,
             coordinator: None,
             stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
         }
@@ -257,6 +261,27 @@ impl Client {
     /// Returns a client-side timestamp if the client's clock is skewed or drifts.
     pub fn stamp_us(&self, now: SimTime) -> Option<i64> {
         (!self.clock().is_correct()).then(|| self.wall_clock_us(now))
+    }
+
+    /// Works like [`Self::stamp_us`], but stays above the client's earlier timestamps even if its clock was set back, as
+    /// the drivers' `AtomicMonotonicTimestampGenerator` does.
+    pub(super) fn rising_stamp_us(&mut self, now: SimTime) -> Option<i64> {
+        let shown = self.wall_clock_us(now);
+        if self.clock().is_correct() && self.last_timestamp_us <= Some(shown) {
+            return None;
+        }
+        let stamp = self.last_timestamp_us.map_or(shown, |last| shown.max(last.saturating_add(1)));
+        self.last_timestamp_us = Some(stamp);
+        Some(stamp)
+    }
+
+    /// Keeps later timestamps above that of a write which a correct clock has stamped, at some time before `now`.
+    pub(super) fn end_write(&mut self, request: &ClientRequest, now: SimTime) {
+        if let RequestBody::Put { timestamp_us, .. } = request.ask
+            && (timestamp_us.is_none() || self.clock().is_correct())
+        {
+            self.last_timestamp_us = self.last_timestamp_us.max(Some(saturate(now.as_us())));
+        }
     }
 
     /// Handles a reply. Returns false if it is ignored because the request has ended or it reports the

@@ -16,6 +16,7 @@ mod handle;
 mod handovers;
 mod initial;
 mod jobs;
+mod log_streams;
 mod manual;
 mod membership;
 mod placement;
@@ -50,6 +51,7 @@ use crate::dynamo::membership::{ChangeRequest, MembershipView};
 use crate::dynamo::node::{Cluster, Node, Timer};
 use crate::dynamo::store::Hint;
 use crate::time::{SimDuration, SimTime};
+use log_streams::LogStreams;
 use placement::BeforeChange;
 use queue::Queue;
 use std::collections::BTreeMap;
@@ -147,6 +149,7 @@ pub struct World {
     client_links: Vec<Rc<Links>>,
     queue: Queue,
     held: BTreeMap<FlightId, Rc<Flight>>,
+    log_streams: LogStreams,
     /// The most recently started membership change.
     begun: ChangeRequest,
     before_change: Option<Rc<BeforeChange>>,
@@ -194,6 +197,7 @@ impl World {
             client_links: vec![Rc::default(); usize::from(clients)],
             queue: Queue::default(),
             held: BTreeMap::new(),
+            log_streams: LogStreams::default(),
             begun: ChangeRequest::default(),
             before_change: None,
             begun_changes: Rc::default(),
@@ -309,7 +313,7 @@ impl World {
         self.held.values()
     }
 
-    /// Returns all outstanding messages: in flight, held, unread at a paused node, or in a queue.
+    /// Returns all outstanding messages: in flight, held, unread, or in a queue.
     pub fn messages(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.flights().chain(self.held()).chain(self.stalled()).chain(self.queued())
     }

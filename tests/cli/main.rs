@@ -14,6 +14,7 @@ mod files;
 mod gradebook;
 mod history;
 mod lectures;
+mod log_causes;
 mod long_texts;
 mod marks;
 mod mistakes;

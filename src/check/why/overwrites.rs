@@ -3,6 +3,7 @@
 use super::candidates::Candidates;
 use super::{Change, Fact, Finding, Rule};
 use crate::check::lost_updates::{LostUpdate, lost_updates_of, recent_lost_updates};
+use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
@@ -10,9 +11,21 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::dynamo::wall_clock::WallClock;
 use crate::sim::command::{ClientOp, Command};
-use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sim::trace::TraceKind;
 use std::rc::Rc;
+
+/// Returns the write at which a client's clock set the timestamp of `write`. That's an earlier one if the clock was
+/// fast then, and the client has only counted up since.
+fn first_with_timestamp_of<'w>(ledger: &'w Ledger, write: &'w OpRecord) -> &'w OpRecord {
+    let stamp = |write: &OpRecord| Some(write.written.as_ref()?.timestamp_us);
+    let own = ledger.before(write.op).rev().filter(|it| it.client == write.client);
+    own.fold(write, |later, earlier| {
+        let is_ahead = stamp(later) > Some(saturate(later.invoked_at.as_us()));
+        let counts_up = stamp(earlier).map(|us| us.saturating_add(1)) == stamp(later);
+        if is_ahead && counts_up { earlier } else { later }
+    })
+}
 
 impl Candidates<'_> {
     pub fn explain_lost_update(&mut self, update: &LostUpdate) {
@@ -169,6 +182,8 @@ impl Candidates<'_> {
             && self.sent(write).is_some_and(|request| {
                 matches!(request.ask, RequestBody::Put { timestamp_us: Some(_), .. })
             });
+        let write =
+            if is_from_client { first_with_timestamp_of(self.ledger, write) } else { write };
         let clock =
             if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::from) };
         let stamped = if is_from_client { write.invoked_event } else { write.made_event() };

@@ -4,7 +4,7 @@
 //! MySQL streams its log over one TCP connection. Here each write is a message that can be lost or overtaken.
 //! It therefore names the last earlier write that the follower hasn't acknowledged, and the follower neither
 //! applies nor acknowledges it until that one is applied. Earlier writes to the same key needn't be named,
-//! because a copy includes them.
+//! because a copy includes them. The network keeps a copy from overtaking those (`sim/world/log_streams.rs`).
 //!
 //! The leader names only writes that it can still send. If it loses its log in a wipe or a restore, followers
 //! don't wait forever.

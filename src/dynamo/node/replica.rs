@@ -8,7 +8,7 @@ use crate::dynamo::ids::{Endpoint, Key, KeyId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::merkle::object_hash;
 use crate::dynamo::message::{CellNames, Message, Part, Purpose};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::term::Term;
@@ -209,6 +209,9 @@ impl Node {
             return self.refuse_old(from, Some(op), key, replica, effects);
         }
         let record = self.read(env, key, replica, cells, clock_us);
+        if record.is_none() && self.hides_tombstone(env, key, replica, cells) {
+            effects.because(Reason::TombstoneExpired);
+        }
         if is_own && self.store.unacknowledged().withholds(key.id) {
             effects.note(Note::Withholds { op, key: key.id });
         }
@@ -219,6 +222,19 @@ impl Node {
             Message::ReplicaGetDone { op, key, replica, record, part }
         };
         effects.send(self.id, from, answer);
+    }
+
+    /// Returns true if a read that found nothing would have found a tombstone, had that not expired.
+    fn hides_tombstone(
+        &self,
+        env: Env<'_>,
+        key: Key,
+        replica: Replica,
+        cells: Option<&CellNames>,
+    ) -> bool {
+        let copy = self.store.shown(key.id, replica);
+        env.cluster.policy.tombstones_expire
+            && copy.is_some_and(|copy| cells.is_none_or(|names| copy.of_cells(names).is_some()))
     }
 
     /// Returns the visible copy as of the coordinator's clock, limited to the requested cells.

@@ -12,6 +12,8 @@ pub(crate) enum Reason {
     Heard(RollCall),
     /// A message was lost because this node crashed.
     Down(NodeId),
+    /// A replica answers this read with nothing, because it has only tombstones that have expired.
+    TombstoneExpired,
 }
 
 /// The nodes that were available to a request for some `goal` (`present`), and those that weren't (`absent`). Both lists

@@ -14,10 +14,13 @@ pub struct Offers {
     /// Add-wins sets.
     pub(crate) sets: bool,
     pub(crate) counters: Option<CounterRule>,
+    /// Puts from a driver whose timestamps only rise.
+    pub(crate) rising_timestamps: bool,
 }
 
 impl Offers {
-    pub(crate) const NONE: Self = Self { paxos: false, sets: false, counters: None };
+    pub(crate) const NONE: Self =
+        Self { paxos: false, sets: false, counters: None, rising_timestamps: false };
 }
 
 /// Prints nothing, because the kinds of request that a system supports don't affect a run that doesn't use them.
@@ -53,6 +56,11 @@ impl Policy {
             && self.versioning == Versioning::LastWriteWins
             && self.topology == Topology::Masterless
             && !self.uses_stand_ins()
+    }
+
+    /// Returns true if a client's timestamps keep rising when its clock is set back, as with Cassandra's drivers.
+    pub(crate) fn has_rising_client_timestamps(&self) -> bool {
+        self.offers.rising_timestamps && self.versioning == Versioning::LastWriteWins
     }
 
     pub(crate) fn checks_conditions(&self) -> bool {

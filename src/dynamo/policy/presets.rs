@@ -109,7 +109,12 @@ const CASSANDRA: Policy = Policy {
     keeps_moved_keys: true,
     joiner_timeout: Some(JOINER_TIMEOUT),
     streams_leaves: true,
-    offers: Offers { paxos: true, counters: Some(CounterRule::HigherVersion), ..Offers::NONE },
+    offers: Offers {
+        paxos: true,
+        rising_timestamps: true,
+        counters: Some(CounterRule::HigherVersion),
+        ..Offers::NONE
+    },
     ..DYNAMO
 };
 

@@ -2,12 +2,13 @@
 
 use super::{EventContext, TraceIndex};
 use crate::checked::narrow;
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Part;
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scene::{Importance, RequestKind};
+use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
 
@@ -39,26 +40,57 @@ impl TraceIndex {
             Note::DigestsDiffer { op } => self.on_differing(context, node, *op),
             Note::Repairs { op, replicas, current, is_extra } => {
                 self.begin_repair(*op, *current);
-                let Some(named) = self.attach_event(context, *op) else { return };
-                let mut empty = Vec::new();
-                let mut stale = Vec::new();
-                for replica in replicas {
-                    if !is_extra && self.had_no_copy(context, *op, *replica) {
-                        empty.push(log::holder(context.names, *replica));
-                    } else {
-                        stale.push(log::copy_on(context.names, *replica));
-                    }
-                }
-                let (node, ask) = (context.node(node), named.ask);
-                let text = match is_extra {
-                    true => log::repairs_more(node, ask, &stale),
-                    false if empty.is_empty() => log::repairs(node, ask, &stale),
-                    false => log::repairs_missing(node, ask, &empty, &stale),
-                };
-                self.push_line(context, Importance::Step, text);
+                self.on_repairs(context, node, *op, replicas, *is_extra);
             }
             _ => {}
         }
+    }
+
+    fn on_repairs(
+        &mut self,
+        context: &EventContext<'_>,
+        node: NodeId,
+        op: OpId,
+        replicas: &[Replica],
+        is_extra: bool,
+    ) {
+        let Some(named) = self.attach_event(context, op) else { return };
+        let (mut expired, mut empty, mut stale) = (Vec::new(), Vec::new(), Vec::new());
+        for replica in replicas.iter().copied() {
+            if is_extra || !self.had_no_copy(context, op, replica) {
+                stale.push(log::copy_on(context.names, replica));
+            } else if self.had_expired_tombstone(op, replica) {
+                expired.push(log::holder(context.names, replica));
+            } else {
+                empty.push(log::holder(context.names, replica));
+            }
+        }
+        let (node, ask) = (context.node(node), named.ask);
+        let text = if is_extra {
+            log::repairs_more(node, ask, &stale)
+        } else if !expired.is_empty() {
+            log::repairs_past_tombstones(node, ask, &expired, &[empty, stale].concat())
+        } else if empty.is_empty() {
+            log::repairs(node, ask, &stale)
+        } else {
+            log::repairs_missing(node, ask, &empty, &stale)
+        };
+        self.push_line(context, Importance::Step, text);
+    }
+
+    /// Records it if the read that has just arrived found only expired tombstones.
+    pub(super) fn note_expired_tombstone(&mut self, context: &EventContext<'_>, flight: &Flight) {
+        if context.of().reason.as_deref() == Some(&Reason::TombstoneExpired)
+            && let Endpoint::Node(replica) = flight.envelope.to
+            && let Some(read) = flight.envelope.message.op()
+            && let Some(operation) = self.operations.get_mut(&read)
+        {
+            operation.expired_on.push(replica);
+        }
+    }
+
+    fn had_expired_tombstone(&self, read: OpId, replica: Replica) -> bool {
+        self.operations.get(&read).is_some_and(|it| it.expired_on.contains(&replica.holder))
     }
 
     /// Returns true if the replica's last answer to a read was empty.
@@ -92,7 +124,11 @@ impl TraceIndex {
         }
         let siblings = record.map(|record| narrow::<u32>(record.siblings.len()));
         let (node, holder) = (context.node(node), context.node(replica.holder));
-        let text = log::replica_answered(node, holder, named.ask, siblings, named.tally);
+        let text = if record.is_none() && self.had_expired_tombstone(op, replica) {
+            log::answers_past_tombstone(node, holder, named.ask, named.tally)
+        } else {
+            log::replica_answered(node, holder, named.ask, siblings, named.tally)
+        };
         self.push_line(context, Importance::Detail, text);
     }
 

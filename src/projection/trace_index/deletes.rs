@@ -5,10 +5,13 @@ use super::{EventContext, TraceIndex};
 use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Part;
+use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
 use crate::scene::Importance;
-use crate::text::log;
+use crate::sim::trace::{TraceKind, find};
+use crate::text::log::{self, ReadBack};
 
 impl TraceIndex {
     /// Logs the start of a delete's read, before or after its write.
@@ -71,7 +74,7 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, text);
     }
 
-    /// Logs whether the tombstone reached every replica.
+    /// Logs what a delete found when it read its tombstone back.
     pub(super) fn on_has_read_back(
         &mut self,
         context: &EventContext<'_>,
@@ -80,7 +83,40 @@ impl TraceIndex {
         is_everywhere: bool,
     ) {
         let Some(named) = self.attach_event(context, op) else { return };
-        let text = log::has_read_back(context.node(node), named.ask, is_everywhere);
+        let found =
+            if is_everywhere { ReadBack::Everywhere } else { self.read_back(context, node, op) };
+        let text = log::has_read_back(context.node(node), named.ask, found);
         self.push_line(context, Importance::Step, text);
+    }
+
+    /// Works out from the answers to a delete's read-back why `node` can't purge the tombstone.
+    fn read_back(&self, context: &EventContext<'_>, node: NodeId, op: OpId) -> ReadBack {
+        let events = self.operations.get(&op).into_iter().flat_map(|it| it.events.iter().rev());
+        let (mut answers, mut primaries) = (Vec::new(), 0);
+        for event in events.filter_map(|event| find(context.read, *event)) {
+            match &event.kind {
+                TraceKind::Noted(
+                    by,
+                    Note::Answered { part: Part::ReadsBack, replica, record, .. },
+                ) if *by == node => {
+                    answers.extend(record.as_ref().map(|record| (*replica, record)));
+                }
+                TraceKind::Noted(by, Note::Coordinates { primaries: all, .. }) if *by == node => {
+                    primaries = all.len();
+                    break;
+                }
+                _ => {}
+            }
+        }
+        let has_tombstone = |copy: &Record| copy.siblings.iter().any(|it| it.origin == op);
+        let copies = answers.iter().map(|(_, copy)| *copy);
+        let merged = reconcile::of_answers(self.policy.versioning_of_copies(), copies);
+        let holders = answers.iter().filter(|(at, copy)| !at.is_stand_in() && has_tombstone(copy));
+        match merged {
+            Some(merged) if !has_tombstone(&merged) => ReadBack::Replaced,
+            Some(merged) if !merged.is_deleted() => ReadBack::LiveSibling,
+            Some(_) if holders.count() == primaries => ReadBack::CopiesDiffer,
+            _ => ReadBack::Unconfirmed,
+        }
     }
 }

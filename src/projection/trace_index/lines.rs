@@ -45,6 +45,7 @@ impl TraceIndex {
             }
             TraceKind::Delivered(flight) => {
                 self.follow_request(context, flight);
+                self.note_expired_tombstone(context, flight);
                 self.end_track(context, flight, End::Arrived);
             }
             TraceKind::Lost(flight, loss) => self.on_lost(context, flight, *loss),
@@ -110,6 +111,7 @@ impl TraceIndex {
             final_tally: None,
             met_tally: None,
             counting: None,
+            expired_on: Vec::new(),
             events: Vec::new(),
         };
         self.operations.insert(op, operation);

@@ -50,6 +50,8 @@ pub struct RequestRecord {
     pub events: Vec<u32>,
     /// The consistency level that the request's last coordinator applied, if there are several data centers.
     pub(crate) counting: Option<Counting>,
+    /// The replicas that answered with nothing, because their tombstones had expired.
+    pub(super) expired_on: Vec<NodeId>,
 }
 
 impl RequestRecord {

@@ -4,10 +4,12 @@ use super::{EventContext, TraceIndex};
 use crate::check::findings::{Finding, check_read};
 use crate::check::staleness::{Missed, missed_by};
 use crate::dynamo::ids::{OpId, by_number};
+use crate::dynamo::version::Version;
 use crate::scene::{Importance, LandmarkKind, RequestKind};
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::text::why::Wording;
+use std::rc::Rc;
 
 /// A read that missed an acknowledged write.
 #[derive(Clone, Copy, Debug)]
@@ -38,15 +40,21 @@ impl TraceIndex {
                 && other.is_acknowledged()
                 && other.op > write.op
         };
-        // A node can have a write and still not return it, for example once its tombstone has expired.
-        let is_simple = !answered().any(|node| write.was_stored_on(node, read.invoked_event))
-            && !self.ledger.before(op).any(is_newer);
+        // A node can get a write and still not return it, for example once its tombstone has expired.
+        let got_write = |node| {
+            write.was_stored_on(node, read.invoked_event)
+                || write.told_by.iter().any(|replica| replica.holder == node)
+        };
+        let is_simple = !answered().any(got_write) && !self.ledger.before(op).any(is_newer);
         let (what, names) =
             (self.missed(context.names, missed), context.nodes(&by_number(answered().collect())));
         let words = Wording { names: context.names, ledger: &self.ledger };
         let mut returned = read.record.iter().flat_map(|record| &record.siblings);
-        let cause = match returned.find_map(|it| words.lost_tie(write.op, it.origin)) {
-            Some(tie) => tie,
+        let lost_to = |kept: &Rc<Version>| {
+            words.lost_tie(write.op, kept.origin).or_else(|| words.lost_as_older(write.op, kept))
+        };
+        let cause = match returned.find_map(lost_to) {
+            Some(lost) => lost,
             None if is_simple => log::lacked_write(&names, &what, missed.before),
             None => log::missed_write(&what, missed.before),
         };

@@ -64,8 +64,9 @@ impl Runner<'_> {
         let name = |end: Endpoint| world.names().endpoint(end).to_string();
         if let Some(flight) = world.stalled().find(|flight| flight.id == id) {
             let to = name(flight.envelope.to);
+            let after = if world.waits_in_stream(id) { "an earlier write" } else { "resuming" };
             return format!(
-                "message {number} already reached \"{to}\", which will read it after resuming"
+                "message {number} already reached \"{to}\", which will read it after {after}"
             );
         }
         if let Some(flight) = world.queued().find(|flight| flight.id == id) {

@@ -4,7 +4,7 @@
 use super::{Event, World};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::node::Timer;
-use crate::sim::flight::{Flight, Loss};
+use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::Connection;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -85,11 +85,18 @@ impl World {
         is_down.then_some(Loss::Down)
     }
 
-    /// Returns the unread messages at paused nodes.
+    /// Returns the unread messages: those at paused nodes, and log entries that wait for an earlier one.
     pub fn stalled(&self) -> impl Iterator<Item = &Rc<Flight>> {
-        self.hosts.iter().flat_map(|host| host.backlog.iter()).filter_map(|event| match event {
+        let backlogs = self.hosts.iter().flat_map(|host| host.backlog.iter());
+        let unread = backlogs.filter_map(|event| match event {
             Event::Flight(flight) => Some(flight),
             _ => None,
-        })
+        });
+        unread.chain(self.log_streams.waiting())
+    }
+
+    /// Returns true if the message is a log entry that waits at its follower for an earlier one.
+    pub(crate) fn waits_in_stream(&self, id: FlightId) -> bool {
+        self.log_streams.waiting().any(|flight| flight.id == id)
     }
 }

@@ -258,6 +258,7 @@ impl World {
             self.flights().filter(|flight| touches(flight)).cloned().collect();
         let held = self.held.values().filter(|flight| touches(flight));
         lost.extend(held.cloned());
+        lost.extend(self.log_streams.take_waiting(touches));
         for event in backlog {
             if let Event::Flight(flight) = event {
                 lost.push(Rc::clone(flight));

@@ -34,6 +34,11 @@ impl World {
                 Rc::make_mut(&mut host.backlog).push(Event::Flight(Rc::clone(flight)));
             }
             Health::Up => {
+                if self.wait_in_stream(flight) {
+                    return;
+                }
+                self.leave_stream(flight);
+                let host = &self.hosts[usize::from(node.0)];
                 // A queue that outlasts its capacity keeps its order.
                 if (self.cluster.capacity_of(node).is_some() || !host.jobs.is_empty())
                     && let Some(kind) = host.jobs.kind_of(&flight.envelope.message)
@@ -74,7 +79,11 @@ impl World {
         cause: u32,
         trace: &mut Trace,
     ) {
+        let now = self.now;
         let Some(state) = self.client_mut(client) else { return };
+        if let Some(request) = state.pending.get(&reply.op).map(|it| Rc::clone(&it.request)) {
+            state.end_write(&request, now);
+        }
         let asked = is_shopper(client).then(|| Some(state.pending.get(&reply.op)?.asked));
         let awaited = state.take(reply);
         let kind = TraceKind::Answered(client, Rc::clone(reply), awaited);
@@ -91,6 +100,7 @@ impl World {
     }
 
     pub(super) fn lose(&mut self, flight: &Rc<Flight>, loss: Loss, trace: &mut Trace) {
+        self.leave_stream(flight);
         #[cfg(test)]
         if crate::dynamo::planted::Fault::HidesLostMessages.is_planted() {
             return;

@@ -32,8 +32,15 @@ impl World {
         let Invocation { client, key, via, fails_over, operation, needed } = invocation;
         let key = self.key(key);
         let Some(state) = self.clients.get(usize::from(client.0)) else { return };
-        let (op, body) = (OpId(self.next_op), ask(operation, state, key, self.now));
+        let (op, mut body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
+        if self.cluster.policy.has_rising_client_timestamps()
+            && matches!(operation, ClientOp::Put { timestamp_us: None, .. } | ClientOp::Merge(_))
+            && let RequestBody::Put { timestamp_us, .. } = &mut body
+        {
+            let state = Rc::make_mut(&mut self.clients[usize::from(client.0)]);
+            *timestamp_us = state.rising_stamp_us(self.now);
+        }
         let policy = &self.cluster.policy;
         let target = match *via {
             _ if policy.client_coordinates(operation.is_read()) => {
@@ -340,6 +347,7 @@ impl World {
         let Some(state) = self.client_mut(client) else { return };
         let Some(pending) = state.pending.remove(&op) else { return };
         let outcome = pending.outcome_without_answer();
+        state.end_write(&pending.request, now);
         state.failure_detector.suspect(pending.asked, now, Some(again));
         state.ended = Some(Ended { op, kind: pending.kind, key: pending.key, outcome });
         let cause = self.record(Some(cause), TraceKind::GaveUp(client, op, outcome), trace);
@@ -361,11 +369,8 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> Request
                 WriteContext::Given(clock) => clock.clone(),
             };
             let timestamp_us = timestamp_us.or_else(|| client.stamp_us(now));
-            let knows_none = *named == WriteContext::Last && context.is_empty();
-            let reads_first = match value.is_tombstone() && knows_none {
-                true => ReadsFirst::Yes,
-                false => ReadsFirst::No,
-            };
+            let is_blind_delete = value.is_tombstone() && context.is_empty();
+            let reads_first = if is_blind_delete { ReadsFirst::Yes } else { ReadsFirst::No };
             let (value, ttl) = (value.clone(), *ttl);
             RequestBody::Put { value, context, timestamp_us, ttl, reads_first }
         }

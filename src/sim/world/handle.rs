@@ -68,6 +68,7 @@ impl World {
         let (id, event) = (FlightId(self.next_flight), self.next_event);
         let copy = Rc::new(Flight { id, event, ..(**flight).clone() });
         self.next_flight += 1;
+        self.log_streams.add(&copy);
         self.record(Some(cause), TraceKind::Sent(Rc::clone(&copy)), trace);
         self.put_back(copy);
     }

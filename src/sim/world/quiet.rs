@@ -103,7 +103,8 @@ impl World {
         let id = node.id();
         let leadership = node.leadership();
         let takes_hints = |peer: &Node| {
-            self.cluster.policy.topology != Topology::SingleLeader || peer.leadership().follows(id)
+            self.cluster.policy.topology != Topology::SingleLeader
+                || (peer.leadership().follows(id) && !self.is_log_held(id, peer.id()))
         };
         let has_copies = |peer: &Node| {
             let theirs = peer.leadership();

@@ -22,6 +22,9 @@ enum Dispatch {
 
 impl World {
     pub(super) fn send(&mut self, envelope: Envelope, cause: u32, trace: &mut Trace) {
+        if self.log_streams.is_redundant(&envelope) {
+            return;
+        }
         match self.dispatch(&envelope) {
             Dispatch::Waits => self.launch(envelope, None, None, cause, trace),
             Dispatch::Flies(after, drop_reason, again) => {
@@ -53,6 +56,7 @@ impl World {
             event: self.next_event,
         });
         self.next_flight += 1;
+        self.log_streams.add(&flight);
         self.record(Some(cause), TraceKind::Sent(Rc::clone(&flight)), trace);
         match after {
             Some(after) => self.queue.insert(self.now + after, Event::Flight(flight)),

@@ -41,6 +41,8 @@ const KEY_LETTERS_MAX: usize = 3;
 pub(crate) enum Incident {
     ReadRepair,
     Handoff,
+    /// A follower got a write that it had missed from this leader's log.
+    FromLog(NodeId),
     AntiEntropy,
     /// A copy arrived late: a whole request began and ended while it was on its way.
     Late,
@@ -84,6 +86,7 @@ pub(crate) enum Intervention {
     Suspect(NodeId),
     Trust(NodeId),
     HandOff(NodeId),
+    SendLog(NodeId),
     Compare(NodeId),
     Follow(NodeId),
     Promote,
@@ -113,6 +116,7 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
     match incident {
         Incident::ReadRepair => "read repair".to_owned(),
         Incident::Handoff => "handoff".to_owned(),
+        Incident::FromLog(leader) => format!("from {}'s log", names.node(leader)),
         Incident::AntiEntropy => "anti-entropy".to_owned(),
         Incident::Late => "arrives late".to_owned(),
         Incident::OlderTimestamp => "ignored as older".to_owned(),
@@ -147,6 +151,7 @@ fn intervention(what: Intervention, names: &Names) -> String {
         Intervention::Suspect(node) => format!("suspects {}", names.node(node)),
         Intervention::Trust(node) => format!("trusts {}", names.node(node)),
         Intervention::HandOff(node) => format!("hands off to {}", names.node(node)),
+        Intervention::SendLog(node) => format!("sends its log to {}", names.node(node)),
         Intervention::Compare(node) => format!("compares with {}", names.node(node)),
         Intervention::Follow(node) => format!("told to follow {}", names.node(node)),
         Intervention::Promote => "promoted".to_owned(),

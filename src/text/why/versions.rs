@@ -194,6 +194,27 @@ impl Wording<'_> {
         })
     }
 
+    /// Says that replicas ignore `write`, if the version that they keep has a later timestamp for any of its cells.
+    pub(crate) fn lost_as_older(self, write: OpId, kept: &Version) -> Option<String> {
+        let lost = self.ledger.get(write)?;
+        let (own, high) = (lost.written.as_ref()?, kept.timestamp_us);
+        let (cells, others) = (own.row.as_ref()?.cells(), kept.row.as_ref()?.cells());
+        let competes = own.value.is_tombstone()
+            || cells.keys().any(|name| others.contains_key(name))
+            || replaces(Versioning::LastWriteWins, kept, own);
+        let is_older = lost.resolution == Some(Resolution::Timestamp)
+            && lost.update().is_none()
+            && own.timestamp_us < high;
+        (is_older && competes).then(|| {
+            format!(
+                "Replicas ignore {}, because its timestamp is older: {} against {}.",
+                self.written(write),
+                time_stamp(own.timestamp_us),
+                time_stamp(high)
+            )
+        })
+    }
+
     pub(super) fn outranked(self, who: &str, write: OpId, winner: OpId) -> String {
         let (loser, kept) = (self.written(write), self.written(winner));
         match (self.timestamp(winner), self.timestamp(write)) {

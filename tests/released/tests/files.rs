@@ -17,6 +17,8 @@ const CORRECTED: &[(&str, &[usize])] = &[
     ("a-node-joins-its-rack-or-the-smallest.json", &[5]),
     // Cassandra reports success when a write at ANY times out with hints.
     ("any-is-not-met-by-a-hint-that-comes-with-the-time-out.json", &[3]),
+    // Riak reads first whenever a delete has no clock, so the tombstone is no sibling.
+    ("a-delete-by-hand-that-is-not-everywhere.json", &[18, 19, 21]),
 ];
 
 const FOLDERS: [&str; 7] = [

@@ -77,7 +77,7 @@ impl Witness<'_> {
                 roll.present.iter().all(|node| self.has_heard(roll.op, (*node).into()))
             }
             Some(Reason::Down(node)) => self.on(*node).is(Health::Down),
-            None => true,
+            Some(Reason::TombstoneExpired) | None => true,
         }
     }
 

@@ -69,6 +69,9 @@ impl Reader {
             Command::Drift(of, rate) => self.tell_of(moment, *of, Incident::Drift(*rate)),
             Command::Suspect(node, peer) => tell(&[*node], Intervention::Suspect(*peer)),
             Command::Trust(node, peer) => tell(&[*node], Intervention::Trust(*peer)),
+            Command::HandOff(node, peer) if moment.index.has_log() => {
+                tell(&[*node], Intervention::SendLog(*peer));
+            }
             Command::HandOff(node, peer) => tell(&[*node], Intervention::HandOff(*peer)),
             Command::AntiEntropy(node, peer) => tell(&[*node], Intervention::Compare(*peer)),
             Command::Follow(node, leader) => tell(&[*node], Intervention::Follow(*leader)),

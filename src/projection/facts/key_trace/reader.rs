@@ -446,7 +446,12 @@ impl Reader {
             _ if !has_effect => None,
             MessageKind::Put if self.latest_ended? > flight.event => Some(Incident::Late),
             MessageKind::Repair => Some(Incident::ReadRepair),
-            MessageKind::Handoff => Some(Incident::Handoff),
+            MessageKind::Handoff => Some(match flight.envelope.from {
+                Endpoint::Node(leader) if self.world.cluster().policy.has_leaders() => {
+                    Incident::FromLog(leader)
+                }
+                _ => Incident::Handoff,
+            }),
             kind => kind.is_anti_entropy().then_some(Incident::AntiEntropy),
         }
     }

@@ -94,7 +94,7 @@ impl DiagramContext<'_> {
     pub const fn tells(self, incident: Incident) -> bool {
         !self.moment.omitted.has(match incident {
             Incident::ReadRepair | Incident::AntiEntropy | Incident::Purged => Omit::Repair,
-            Incident::Handoff => Omit::Handoff,
+            Incident::Handoff | Incident::FromLog(_) => Omit::Handoff,
             Incident::NoReplyFrom(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
             Incident::HintExpired

@@ -284,7 +284,13 @@ impl DiagramContext<'_> {
     const fn is_on_band(self, incident: Incident) -> bool {
         self.excerpt.is_some()
             && self.tells(incident)
-            && matches!(incident, Incident::ReadRepair | Incident::Handoff | Incident::AntiEntropy)
+            && matches!(
+                incident,
+                Incident::ReadRepair
+                    | Incident::Handoff
+                    | Incident::FromLog(_)
+                    | Incident::AntiEntropy
+            )
     }
 
     /// Returns the label on a request's bar in the sequence diagram. In an excerpt the label is only the request's verb,
