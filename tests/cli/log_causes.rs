@@ -59,6 +59,8 @@ fn a_follower_catches_up_from_the_log_and_not_by_handoff() {
         let still = Still::of(&story, "--view sequence");
         let has = |word| still.texts.iter().any(|text| text.words.contains(word));
         assert!(has("'s log") && !has("handoff"), "{preset}: {:?}", still.texts);
+        let svg = piped(&["export", "-", "--to", "stage.svg", "--view", "sequence"], &story).output;
+        assert!(svg.contains("log entry") && !svg.contains("hinted"), "{preset}: {svg}");
     }
 }
 

@@ -89,7 +89,7 @@ struct Clock {
     offset_us: i64,
     since_us: i64,
     seconds_a_day: i64,
-    /// A node's last timestamp, which its next one must exceed.
+    /// The timestamp that the node's or the client's next one must exceed.
     last_us: Option<i64>,
 }
 
@@ -128,9 +128,13 @@ fn random_script(seed: u64) -> (Vec<Value>, Vec<(i64, String)>) {
             _ => {
                 let (client, node) = (3 + end % 2, below(3) as usize);
                 let own = clocks[client];
-                let stamp_us = if own.offset_us != 0 || own.seconds_a_day != 0 {
-                    now_us + own.offset_us(now_us)
+                let is_wrong = own.offset_us != 0 || own.seconds_a_day != 0;
+                let stamp_us = if is_wrong || own.last_us > Some(now_us) {
+                    let least_us = own.last_us.map_or(i64::MIN, |it| it + 1);
+                    *clocks[client].last_us.insert(least_us.max(now_us + own.offset_us(now_us)))
                 } else {
+                    // The client's later timestamps exceed the time of this put's reply.
+                    clocks[client].last_us = Some(now_us + 4 * HOP_US);
                     let (clock, arrival_us) = (&mut clocks[node], now_us + HOP_US);
                     let least_us = clock.last_us.map_or(i64::MIN, |it| it + 1);
                     *clock.last_us.insert(least_us.max(arrival_us + clock.offset_us(arrival_us)))

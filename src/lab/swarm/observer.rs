@@ -403,7 +403,7 @@ impl Observer {
         Err(Violation::new("kept", detail))
     }
 
-    /// Checks that every outstanding message is in the network or queued at a paused node.
+    /// Checks that every outstanding message is in the network, at a paused node, or behind an earlier log entry.
     pub fn check_messages(&self, world: &World) -> CheckResult {
         let mut there: BTreeSet<FlightId> = BTreeSet::new();
         for flight in world.flights().chain(world.held()).chain(world.queued()) {
@@ -418,8 +418,12 @@ impl Observer {
             let host = world.hosts().get(usize::from(node.0));
             host.is_some_and(|host| host.health == Health::Paused)
         };
-        let waits =
-            |flight: &Flight| matches!(flight.envelope.to, Endpoint::Node(to) if stalls(to));
+        let link = |flight: &Flight| (flight.envelope.from, flight.envelope.to);
+        let waits = |flight: &Flight| {
+            let mut earlier = self.open.range(..flight.id).map(|(_, it)| link(it));
+            matches!(flight.envelope.to, Endpoint::Node(to) if stalls(to))
+                || (world.waits_in_stream(flight.id) && earlier.any(|it| it == link(flight)))
+        };
         match self.open.values().find(|flight| !there.contains(&flight.id) && !waits(flight)) {
             Some(flight) => Err(Violation::new("messages", format!("{flight:?} is missing"))),
             None => Ok(()),

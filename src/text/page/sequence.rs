@@ -11,6 +11,7 @@ use crate::scene::{NodeState, QuorumResult};
 use crate::sim::flight::Loss;
 use crate::sim::names::Names;
 use crate::text::log;
+use crate::text::terms::Terms;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -302,6 +303,7 @@ pub(crate) fn holds(node: &str, now: NodeState, versions: &[String]) -> String {
 
 pub(crate) fn ends(
     names: &Names,
+    terms: &Terms,
     envelope: &Envelope,
     loss: Option<Loss>,
     has_counted: bool,
@@ -313,7 +315,7 @@ pub(crate) fn ends(
         Some(_) => "is lost",
     };
     let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
-    format!("The {} from {from} to {to} {fate}.", log::message(envelope.message.kind()))
+    format!("The {} from {from} to {to} {fate}.", terms.message(envelope.message.kind()))
 }
 
 pub(crate) fn splits(sides: &[Vec<Rc<str>>]) -> String {

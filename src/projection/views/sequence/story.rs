@@ -9,6 +9,7 @@ use crate::projection::facts::key_trace::Entry;
 use crate::scene::End;
 use crate::text::page;
 use crate::text::page::{pieces, sequence as words};
+use crate::text::terms::Terms;
 use std::rc::Rc;
 
 impl Painter<'_> {
@@ -82,7 +83,8 @@ impl Painter<'_> {
             Entry::Incident(_, incident) if !context.tells(incident) => return None,
             Entry::Ends(at) if self.has_mattered(&key_trace.flights[at]) => {
                 let told = &key_trace.flights[at];
-                words::ends(names, &told.flight.envelope, told.loss, told.has_counted)
+                let terms = Terms::of_policy(&context.moment.history.world().cluster().policy);
+                words::ends(names, terms, &told.flight.envelope, told.loss, told.has_counted)
             }
             Entry::Appears(_) | Entry::Ends(_) => return None,
             Entry::Splits(at) => {
