@@ -61,6 +61,8 @@ pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 #[cfg(target_arch = "wasm32")]
+pub(crate) use lessons::EarlierAttempt;
+#[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
@@ -136,6 +138,7 @@ pub enum Request {
 
 impl Request {
     pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(Keep::Homework);
+    pub(crate) const KEEP_MARKING: Self = Self::Internal(Keep::Marking);
     pub(crate) const KEEP_DRAFTS: Self = Self::Internal(Keep::Drafts);
     pub(crate) const KEEP_ANSWERS: Self = Self::Internal(Keep::Answers);
 }
@@ -145,6 +148,8 @@ pub(crate) enum Keep {
     /// The student's homework. Before saving it, the page merges in the previously stored homework with
     /// `HomeworkMsg::Recall`.
     Homework,
+    /// The hand-ins and the gradebook on the marking page. Only the tab keeps them.
+    Marking,
     Drafts,
     Answers,
 }

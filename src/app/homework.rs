@@ -2,6 +2,7 @@
 //! marking recomputes every score. This file switches between its pages and the teacher's.
 
 mod checklist;
+mod kept_marking;
 mod paper;
 mod received;
 pub(super) mod state;
@@ -14,10 +15,12 @@ pub(crate) use crate::homework::assignment::Assignment;
 pub(crate) use crate::homework::gradebook::{Choices, Filled, Gradebook, Scale};
 pub(crate) use crate::homework::inbox::Submission;
 pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin};
+pub(crate) use crate::homework::work::Binder;
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
 pub(crate) use crate::link::TeachingPage;
 pub(crate) use checklist::{Checklist, ChecklistItem, TaskStatus};
 pub(crate) use received::HandInReceipt;
+pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 
 use crate::app::lectures::plan::LecturePlan;
@@ -72,13 +75,22 @@ impl Homework {
         }
     }
 
+    /// Adds a lesson to the assignment, in the course's order, or removes it.
+    fn toggle(&mut self, key: &str, catalog: &Catalog) {
+        if let Catalog::There(listed) = catalog {
+            self.assignment.toggle(key, &Vec::from_iter(listed.iter().map(|it| &*it.name)));
+        }
+    }
+
     fn link(&self, desk: &Desk) -> Option<String> {
         Some(match self.page? {
             page @ (Page::Revision | Page::Teach) => page.link(""),
             Page::Draft => Page::Draft.link(&desk.open.as_ref()?.0.to_string()),
             Page::HandIn => self.received.as_ref()?.link(),
             Page::Marks => {
-                Page::Marks.link(&self.marking.given().map(Assignment::code).unwrap_or_default())
+                let code = self.marking.given().map(Assignment::code).unwrap_or_default();
+                let row = self.marking.opened.map(|at| format!("&part={}", at + 1));
+                Page::Marks.link(&code) + &row.unwrap_or_default()
             }
             page => page.link(&self.assignment.code()),
         })
@@ -135,12 +147,18 @@ impl Model {
         })
     }
 
-    /// Serializes the homework of all students on this computer, for the browser's storage.
-    pub(crate) fn stored_homework(&self) -> String {
-        self.homework.binder.write()
+    /// Returns the homework of all students on this computer, for the browser's storage.
+    pub(crate) fn binder(&self) -> &Binder {
+        &self.homework.binder
     }
 
-    pub(in crate::app) fn open_homework(&mut self, TeachingLink { page, code, .. }: &TeachingLink) {
+    /// Serializes the marking page's input, for the tab's storage.
+    pub(crate) fn kept_marking(&self) -> String {
+        self.homework.write_marking()
+    }
+
+    pub(in crate::app) fn open_homework(&mut self, link: &TeachingLink) {
+        let TeachingLink { page, code, part } = link;
         let homework = &mut self.homework;
         let assignment = Assignment::read(code);
         let is_optional = !matches!(page, Page::Assignment | Page::Print) && code.is_empty();
@@ -170,6 +188,9 @@ impl Model {
                 return self.notify(Tone::Error, words::DAMAGED_ASSIGNMENT);
             }
         }
+        if *page == Page::Marks {
+            self.homework.marking.opened = part.and_then(|row| row.checked_sub(1));
+        }
         self.show_page(*page);
     }
 
@@ -178,10 +199,13 @@ impl Model {
         self.show_homework();
     }
 
-    /// Returns how many presses of the browser's Back button lead from this page to the checklist or the Teach page.
+    /// Returns how many presses of the browser's Back button lead from this page to the checklist, the table of marks or
+    /// the Teach page.
     pub(crate) fn page_depth(&self) -> u8 {
         let page = self.homework.page.filter(|_| self.lessons.current.slot.is_none());
-        page.map_or(0, |page| u8::from(page == Page::Draft) + u8::from(self.is_in_lesson()))
+        let shows_row = page == Some(Page::Marks) && self.homework.marking.opened.is_some();
+        let is_below = page == Some(Page::Draft) || shows_row;
+        page.map_or(0, |_| u8::from(is_below) + u8::from(self.is_in_lesson()))
     }
 
     /// Goes back to the homework page that the user left for a lesson or the workbench. Returns false if there is no
@@ -233,16 +257,13 @@ impl Model {
 
     pub(super) fn update_homework(&mut self, msg: HomeworkMsg) {
         let link = self.homework.link(&self.desk);
+        if msg.changes_marking() {
+            self.requests.push(Request::KEEP_MARKING);
+        }
         let homework = &mut self.homework;
         match msg {
             HomeworkMsg::TypeTitle(title) => homework.assignment.title = title,
-            HomeworkMsg::ToggleLesson(key) => {
-                if let Catalog::There(listed) = &self.lessons.catalog {
-                    homework
-                        .assignment
-                        .toggle(&key, &Vec::from_iter(listed.iter().map(|it| &*it.name)));
-                }
-            }
+            HomeworkMsg::ToggleLesson(key) => homework.toggle(&key, &self.lessons.catalog),
             HomeworkMsg::AddOwnLesson(bytes) => {
                 if let Err(why) = homework.assignment.add_own(&bytes) {
                     self.notify(Tone::Error, words::not_added(&why));
@@ -255,10 +276,14 @@ impl Model {
             }
             HomeworkMsg::OpenTask(task) => self.open_task(task),
             HomeworkMsg::Recall(text) => homework.binder.merge(&text),
+            HomeworkMsg::RecallStudent(text) => homework.binder.recall_present(&text),
+            HomeworkMsg::ForgetStudent => homework.binder.forget_present(),
+            HomeworkMsg::RecallMarking(text) => self.recall_marking(&text),
             HomeworkMsg::AddFiles(files) => homework.marking.add_new(files),
             HomeworkMsg::ClearFiles => homework.marking.clear(),
             HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
                 Ok(gradebook) => {
+                    homework.gradebook_file = Some((file.clone(), bytes));
                     homework.grading = Some(Grading::new(file, gradebook));
                     self.notices.dismiss_errors();
                 }

@@ -28,6 +28,8 @@ mod step;
 mod why;
 
 pub use catalog::Listed;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use state::kept::EarlierAttempt;
 pub use state::offer::Offer;
 
 use super::{LessonMsg, Model, Request, Tone};
@@ -203,6 +205,9 @@ impl Model {
             if !self.is_in_lesson() {
                 self.return_to_lesson();
             }
+            if step <= 1 {
+                self.lessons.start_afresh();
+            }
             return self.begin_at(step);
         }
         self.close_lesson();
@@ -375,11 +380,17 @@ impl Model {
         }
     }
 
-    /// Adopts the answers that other tabs have stored, but keeps this tab's answers for the lesson that was answered
-    /// last.
+    /// Returns the answers to lessons, for the browser's storage.
     #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn merge_answers(&mut self, stored: &str) {
-        self.lessons.kept.merge(stored);
+    pub(crate) fn kept_answers(&mut self) -> &mut state::kept::KeptAnswers {
+        &mut self.lessons.kept
+    }
+
+    /// Lists the attempts from other tabs that the learner may claim. A class mustn't see its teacher's rehearsal.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn earlier_attempts(&self) -> Vec<EarlierAttempt> {
+        let open = self.shown_lesson().filter(|_| self.lessons.current.slot.is_none());
+        open.map(|open| self.lessons.kept.offered(open)).unwrap_or_default()
     }
 
     /// Returns the link at which a new tab resumes the course: the link to the open lesson, or to the lesson list. Either
@@ -393,16 +404,6 @@ impl Model {
         let is_own =
             open.keeps_answers() && !open.name.is_empty() && self.lessons.current.slot.is_none();
         if is_own { self.lesson_link() } else { None }
-    }
-
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn stored_answers(&self) -> String {
-        self.lessons.kept.write()
-    }
-
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn recall_answers(&mut self, stored: &str) {
-        self.lessons.kept = state::kept::KeptAnswers::read(stored);
     }
 
     /// Returns the quorum mode (strict or sloppy) to show next to a lesson's R and W, or `None` if the lesson shows none.

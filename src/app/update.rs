@@ -422,6 +422,12 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         }
         FileMsg::LinkCopied => model.notify(Tone::Information, log::copied()),
         FileMsg::LocalLinkCopied => model.notify(Tone::Warning, crate::text::link::COPIED_LOCAL),
+        FileMsg::FragmentCopied => {
+            model.notify(
+                Tone::Warning,
+                format!("{} {}", log::copied(), crate::text::link::FROM_FILE),
+            );
+        }
         FileMsg::BrowserFailed(failure) => model.browser_failed(failure),
     }
     Vec::new()

@@ -27,6 +27,7 @@ use crate::limits::{ARCHIVE_DEPTH_MAX, HAND_IN_BYTES_MAX, PACKED_BYTES_MAX};
 use archive::Budget;
 use found::Found;
 use links::LinkReader;
+use serde::{Deserialize, Serialize};
 
 const PICTURES: [&str; 12] =
     ["jpg", "jpeg", "png", "heic", "heif", "gif", "webp", "tif", "tiff", "bmp", "mp4", "mov"];
@@ -36,7 +37,7 @@ const OTHER_FORMATS: [&[u8]; 2] = [b"%PDF", b"\xd0\xcf\x11\xe0"];
 const PATH_LETTERS_MAX: usize = 1_000;
 
 /// One piece of handed-in input (a file, a part of an email, a row or a link) and what was found in it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Submission {
     /// The submission's path, starting with the file, folder or zip that the teacher gave.
     pub(super) file: String,
@@ -46,11 +47,11 @@ pub(crate) struct Submission {
     pub(super) content: Content,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Content {
     /// A student's hand-ins. There is more than one if the student made several attempts.
     HandIns(Vec<HandIn>),
-    Receipts(Vec<Receipt>),
+    Receipts(#[serde(with = "super::receipt::whole")] Vec<Receipt>),
     Unread(Cause),
     /// Something that only accompanies work, such as an email's greeting. It's counted, but gets no row.
     SideFile,

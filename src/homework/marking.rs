@@ -98,6 +98,11 @@ impl Marking {
         self.pile.listed.is_empty() && self.pile.skipped.is_empty()
     }
 
+    /// Returns everything that the teacher gave, including what is skipped.
+    pub(crate) fn submissions(&self) -> impl Iterator<Item = &Submission> {
+        self.pile.listed.iter().chain(&self.pile.skipped)
+    }
+
     /// Returns the number of files to mark, which is also how many rows the finished table has.
     pub(crate) fn files(&self) -> usize {
         self.pile.listed.len()

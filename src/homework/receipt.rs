@@ -91,6 +91,33 @@ impl Receipt {
     }
 }
 
+/// Serializes receipts together with what their links leave out, so that they get the same marks when they're read again.
+pub(super) mod whole {
+    use super::{Answer, Receipt, Value};
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    type Whole = (Value, usize, Vec<Answer>, bool);
+
+    pub fn serialize<S: Serializer>(all: &[Receipt], to: S) -> Result<S::Ok, S::Error> {
+        let whole =
+            all.iter().map(|it| (it, it.written_edition, &it.retired, it.has_retired_solution));
+        to.collect_seq(whole)
+    }
+
+    pub fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Vec<Receipt>, D::Error> {
+        let read = |(linked, written_edition, retired, has_retired_solution): Whole| {
+            let mut receipt =
+                Receipt::parse(&linked.to_string()).ok_or(D::Error::missing_field("lesson"))?;
+            receipt.written_edition = written_edition;
+            receipt.retired.extend(retired);
+            receipt.has_retired_solution |= has_retired_solution;
+            Ok(receipt)
+        };
+        Vec::<Whole>::deserialize(from)?.into_iter().map(read).collect()
+    }
+}
+
 /// Deserializes a field, returning `None` if it is missing or invalid.
 fn part<T: DeserializeOwned>(written: Option<&Value>) -> Option<T> {
     serde_json::from_value(written?.clone()).ok()

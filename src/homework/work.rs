@@ -58,8 +58,11 @@ pub(crate) struct HandIn {
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Binder {
-    /// Maps each assignment's id to the student who is working on it.
+    /// Maps each assignment's id to the student who last worked on it, in any tab. The page only offers that name.
     students: BTreeMap<String, String>,
+    /// Maps each assignment's id to the student who gave their name in this tab. Only they get its answers.
+    #[serde(skip)]
+    present: BTreeMap<String, String>,
     /// Each student's work on each assignment, by the assignment's id and the student's name.
     works: BTreeMap<String, Work>,
 }
@@ -87,7 +90,7 @@ pub(crate) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
 }
 
 /// Parses JSON into a `Value` first, and then into `T`, as is done for a receipt's answers.
-fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
+pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_value(serde_json::from_str(text).ok()?).ok()
 }
 
@@ -159,11 +162,34 @@ impl Binder {
         json::or_panic(json::compact(self))
     }
 
+    #[cfg(target_arch = "wasm32")]
+    pub fn is_empty(&self) -> bool {
+        self.works.is_empty()
+    }
+
+    /// Serializes who is working in this tab, which a reload keeps.
+    pub fn write_present(&self) -> String {
+        json::or_panic(json::compact(&self.present))
+    }
+
+    pub fn recall_present(&mut self, kept: &str) {
+        self.present = parse(kept).unwrap_or_default();
+    }
+
+    /// Forgets who is working in this tab, because someone else may have sat down.
+    pub fn forget_present(&mut self) {
+        self.present.clear();
+    }
+
+    /// Returns the name of the student who last worked on `assignment` in this browser.
+    pub fn last_student(&self, assignment: &Assignment) -> Option<&str> {
+        Some(&self.works.get(&key(&self.students, assignment)?)?.student)
+    }
+
     pub fn merge(&mut self, stored: &str) {
         let stored: Self = parse(stored).unwrap_or_default();
-        for (assignment, student) in stored.students {
-            self.students.entry(assignment).or_insert(student);
-        }
+        self.students.extend(stored.students);
+        self.students.extend(self.present.clone());
         for (key, work) in stored.works {
             self.works.entry(key).or_default().merge(work);
         }
@@ -194,7 +220,8 @@ impl Binder {
     fn set_spelling(&mut self, assignment: &Assignment, name: &str) {
         let name: String = tidy(name).chars().take(STUDENT_LETTERS_MAX).collect();
         self.students.insert(assignment.id(), seed_name(&name));
-        if let Some(key) = self.key(assignment) {
+        self.present.insert(assignment.id(), seed_name(&name));
+        if let Some(key) = key(&self.present, assignment) {
             let work = self.works.entry(key).or_default();
             work.student = name;
             // An untouched lesson needs its edition too, to be marked out of the same total later.
@@ -204,21 +231,21 @@ impl Binder {
         }
     }
 
-    fn key(&self, assignment: &Assignment) -> Option<String> {
-        let id = assignment.id();
-        let student = self.students.get(&id).filter(|student| !student.is_empty())?;
-        Some(format!("{id} {student}"))
-    }
-
-    /// Returns the current student's work, or `None` until a name is typed.
+    /// Returns the work of this tab's student, or `None` until they have given their name.
     pub fn work(&self, assignment: &Assignment) -> Option<&Work> {
-        self.works.get(&self.key(assignment)?)
+        self.works.get(&key(&self.present, assignment)?)
     }
 
     pub fn work_mut(&mut self, assignment: &Assignment) -> Option<&mut Work> {
-        let key = self.key(assignment)?;
-        self.works.get_mut(&key)
+        self.works.get_mut(&key(&self.present, assignment)?)
     }
+}
+
+/// Returns the key under which a binder has the work of the one of `students` who is on `assignment`.
+fn key(students: &BTreeMap<String, String>, assignment: &Assignment) -> Option<String> {
+    let id = assignment.id();
+    let student = students.get(&id).filter(|student| !student.is_empty())?;
+    Some(format!("{id} {student}"))
 }
 
 #[cfg(test)]

@@ -14,6 +14,8 @@ pub(crate) const PRACTICE_SEED: &str = "Write seed= once, with up to nine digits
 pub(crate) const TOO_MANY: &str = "The link has too many parts.";
 pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \
     To share links, host the page. A run can go as a file.";
+pub(crate) const FROM_FILE: &str = "This page is a file on your computer, so the link has only the part from the #. \
+    To open it, paste it at the end of any Quorumscope page's address.";
 pub(crate) const NOT_COPIED_IN_FRAME: &str =
     "Couldn't copy the link. Show its QR code and copy the link from there.";
 

@@ -41,6 +41,7 @@ mod shortcuts;
 mod show;
 mod timeline;
 mod view;
+mod work;
 mod workbench;
 
 /// The storage key for the run.
@@ -102,6 +103,8 @@ pub(crate) enum PageMsg {
     Said,
     /// The fragment changed. Holds the new URL.
     LinkFollowed(String),
+    /// Someone followed an assignment's link, even if it's the one that is open. Holds its fragment.
+    AssignmentFollowed(String),
 }
 
 pub(crate) struct App {
@@ -141,8 +144,7 @@ pub(crate) struct App {
     unsaved: Option<(Rc<Snapshot>, Timeout)>,
     earlier_runs: EarlierRuns,
     storage_failed: bool,
-    /// Whether the user was told that a lesson's answers can't be stored.
-    answers_unstored: bool,
+    work_storage: work::WorkStorage,
     /// Set while navigating back after leaving the lessons, so that the resulting `hashchange` is ignored.
     goes_back: bool,
     _listeners: Vec<EventListener>,
@@ -182,7 +184,7 @@ impl Component for App {
             unsaved: None,
             earlier_runs: EarlierRuns::default(),
             storage_failed: false,
-            answers_unstored: false,
+            work_storage: work::WorkStorage::default(),
             goes_back: false,
             _listeners: listeners::listen(context, &keyboard),
             keyboard,
@@ -193,7 +195,7 @@ impl Component for App {
         if let Some(progress) = browser::stored(requests::PROGRESS) {
             app.apply(LessonMsg::RecallProgress(progress), context);
         }
-        app.recall_answers();
+        app.recall_work();
         app.recall_earlier_runs();
         app.begin(context);
         if present::was_on_before_reload() {
@@ -267,6 +269,10 @@ impl Component for App {
             }
             PageMsg::LinkFollowed(_) if std::mem::take(&mut self.goes_back) => return false,
             PageMsg::LinkFollowed(address) => self.follow_link(&address, context),
+            PageMsg::AssignmentFollowed(fragment) => {
+                app::update(&mut self.model, app::homework::HomeworkMsg::ForgetStudent);
+                self.open(fragment, context);
+            }
         }
         true
     }

@@ -6,8 +6,8 @@ mod defer;
 mod fullscreen;
 
 pub(crate) use address::{
-    enter_depth, enter_place, forget_fragment, fragment, fragment_of, leave_place, set_fragment,
-    whole_link,
+    enter_depth, enter_place, forget_fragment, fragment, fragment_of, is_local_file, is_new_entry,
+    leave_place, set_fragment, whole_link,
 };
 pub(crate) use defer::{after_event, after_render};
 pub(crate) use fullscreen::set_fullscreen;
@@ -103,6 +103,30 @@ pub(crate) fn keep_in_tab(name: &str, text: &str) {
     if let Some(storage) = tab_storage() {
         let _ = storage.set_item(name, text);
     }
+}
+
+pub(crate) fn forget_in_tab(name: &str) {
+    if let Some(storage) = tab_storage() {
+        let _ = storage.remove_item(name);
+    }
+}
+
+/// Asks the browser not to delete the page's storage when it needs room. It may refuse, or lack the means.
+pub(crate) fn ask_to_persist() {
+    let Some(window) = window() else { return };
+    let asked = call(&get(&window.navigator(), "storage"), "persist", &Array::new());
+    if let Ok(promise) = asked.dyn_into::<Promise>() {
+        wasm_bindgen_futures::spawn_local(async { drop(JsFuture::from(promise).await) });
+    }
+}
+
+/// Returns the date and time, as the user's language writes them.
+pub(crate) fn now() -> String {
+    let style = js_sys::JSON::parse(
+        r#"{"month":"short","day":"numeric","hour":"numeric","minute":"2-digit"}"#,
+    );
+    let arguments = Array::of2(&JsValue::UNDEFINED, &style.unwrap_or_default());
+    call(&js_sys::Date::new_0(), "toLocaleString", &arguments).as_string().unwrap_or_default()
 }
 
 pub(crate) fn was_reloaded() -> bool {

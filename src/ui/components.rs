@@ -104,7 +104,7 @@ pub(crate) use replicas::ReplicasCard;
 pub(crate) use request::RequestCard;
 pub(crate) use risks::{RISKS_TITLE, Risks};
 pub(crate) use setup::{SETUP_TITLE, Setup};
-pub(crate) use share::{ShareDialog, Shared};
+pub(crate) use share::{ShareDialog, Shared, link_copied};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{Exit, FoldButtons, Side};
 pub(crate) use steps::{ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps, StoryText};

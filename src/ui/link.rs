@@ -68,6 +68,12 @@ impl AppLink {
         self.sender().reform(move |_| msg.clone())
     }
 
+    /// Works like `sends`, but ignores the rest of a double click, which would land on whatever the first click brought up.
+    pub(crate) fn sends_once(&self, msg: impl Into<Msg>) -> Callback<MouseEvent> {
+        let msg = msg.into();
+        self.reads(move |event: MouseEvent| (event.detail() <= 1).then(|| msg.clone()))
+    }
+
     /// Returns a callback that sends the selection message `msg` and shows the selection's panel.
     pub(crate) fn inspects<E: 'static>(&self, msg: impl Into<Msg>) -> Callback<E> {
         let msg = msg.into();

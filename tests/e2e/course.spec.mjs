@@ -69,6 +69,7 @@ test('a new tab resumes at a puzzle that buttons alone have solved', async ({ pa
   await axe(page);
   const other = await context.newPage();
   await other.goto('');
+  await other.getByTestId('earlier-attempt').click();
   await expect(other.getByTestId('puzzle-solved')).toBeVisible();
 });
 

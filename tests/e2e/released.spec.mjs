@@ -102,6 +102,7 @@ test('a displaced run is still offered', async ({ page }) => {
 test('a lesson that was under way resumes with its solution', async ({ page }) => {
   await store(page, JSON.parse(read('lesson-under-way.json')));
   await open(page, { bare: true });
+  await page.getByTestId('earlier-attempt').click();
   await expect(page.getByTestId('puzzle-solved')).toBeVisible();
 });
 

@@ -23,6 +23,7 @@ test('stored homework resumes for both students, and earns the marks of their ha
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('hand-in').click()]);
     await download.saveAs(info.outputPath(name));
   };
+  await page.getByTestId('last-student').click();
   await expect(page.getByTestId('student')).toHaveText('Bo Li');
   await handIn('mixed.txt');
   await page.getByTestId('change-student').click();

@@ -101,6 +101,7 @@ test("an older tab hands in the other's answer, and a dropped gradebook gets its
   await page.keyboard.press('Enter');
   const other = await context.newPage();
   await open(other, { fragment });
+  await other.getByTestId('last-student').click();
   await other.getByTestId('task').getByRole('button').click();
   await other.getByTestId('answer').filter({ hasText: /^[^/|]*milk, eggs$/ }).first().click();
   await expect(other.getByTestId('lesson-speak').or(other.getByTestId('lesson-votes'))).toHaveCount(0);

@@ -14,8 +14,10 @@ use crate::text::log;
 use crate::text::page::homework as words;
 
 /// The homework information on an open task's card.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TaskStatus {
+    /// The name of the student who gets the answer.
+    pub student: String,
     /// The text that says whether an answer to this step still counts for the marks.
     pub hint: &'static str,
     /// A warning about the marks that the student would lose by pressing the main button again.
@@ -28,6 +30,8 @@ pub(crate) struct Checklist<'a> {
     pub assignment: &'a Assignment,
     /// The student's name. Empty until they have typed it.
     pub student: &'a str,
+    /// The student who last worked on the assignment in this browser, and may be back.
+    pub last_student: Option<&'a str>,
     pub items: Vec<ChecklistItem>,
     /// The link that the student hands in to the teacher.
     pub hand_in: String,
@@ -98,6 +102,7 @@ impl Homework {
         Checklist {
             assignment,
             student: self.work().map_or("", |work| &work.student),
+            last_student: self.binder.last_student(assignment),
             items: lessons.chain(practice).collect(),
             hand_in: HandIn { assignment: assignment.outline(), work }.link(),
         }
@@ -183,7 +188,8 @@ impl Model {
             Part::Step(step) if is_question(step) => Some(words::NO_ANSWER_COSTS),
             _ => None,
         };
-        Some(TaskStatus { hint, warning, is_last })
+        let student = homework.work().map(|work| work.student.clone()).unwrap_or_default();
+        Some(TaskStatus { student, hint, warning, is_last })
     }
 
     /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. During

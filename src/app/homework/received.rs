@@ -1,6 +1,7 @@
 //! A hand-in that was opened as a link. It shows what was recorded, and no marks.
 
 use crate::app::{Listed, Model, Request, Tone};
+use crate::homework::inbox::Submission;
 use crate::homework::work::{Answers, Attempt, HandIn};
 use crate::link::TeachingPage as Page;
 use crate::text::page::homework as words;
@@ -38,6 +39,13 @@ impl<'a> HandInReceipt<'a> {
             parts: lessons.chain(practice).collect(),
         }
     }
+}
+
+/// Returns the link in `text` if that is a hand-in's file. A damaged one gives a link without a code.
+pub(in crate::app) fn hand_in_link(text: &str) -> Option<String> {
+    let bare = Page::HandIn.link("");
+    let is_meant = text.contains(&format!("#{bare}=")) && !text.trim_start().starts_with('{');
+    is_meant.then(|| Submission::hand_in(text).map_or(bare, |it| it.link()))
 }
 
 impl Model {

@@ -18,6 +18,8 @@ pub(in crate::app) struct Homework {
     pub(super) binder: Binder,
     pub(super) marking: Marking,
     pub(super) grading: Option<Grading>,
+    /// The name and the bytes of the gradebook's file, from which a reload reads it again.
+    pub(super) gradebook_file: Option<(String, Vec<u8>)>,
     /// The hand-in that was opened as a link.
     pub(super) received: Option<HandIn>,
     pub(super) paper: Paper,

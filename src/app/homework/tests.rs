@@ -2,6 +2,7 @@
 
 mod course;
 mod parts;
+mod sharing;
 mod teaching;
 
 use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};
@@ -34,6 +35,10 @@ struct Browser {
     drafts: String,
     answers: String,
     address: String,
+    /// What only this tab keeps: its number, its student and the marking page's input.
+    tab: u32,
+    student: String,
+    marking: String,
 }
 
 impl Browser {
@@ -44,6 +49,9 @@ impl Browser {
             drafts: String::new(),
             answers: String::new(),
             address: link.into(),
+            tab: 1,
+            student: String::new(),
+            marking: String::new(),
         };
         browser.reload();
         browser
@@ -51,7 +59,10 @@ impl Browser {
 
     fn reload(&mut self) {
         self.model = Model::new();
-        self.model.recall_answers(&self.answers);
+        self.model.kept_answers().recall(&self.answers);
+        self.model.kept_answers().tab = self.tab;
+        self.send(HomeworkMsg::RecallStudent(self.student.clone()));
+        self.send(HomeworkMsg::RecallMarking(self.marking.clone()));
         self.send(FileMsg::OpenText(self.address.clone()));
     }
 
@@ -71,12 +82,14 @@ impl Browser {
                 }
                 Request::KEEP_HOMEWORK => {
                     self.send(HomeworkMsg::Recall(self.stored.clone()));
-                    self.stored = self.model.stored_homework();
+                    self.stored = self.model.binder().write();
+                    self.student = self.model.binder().write_present();
                 }
+                Request::KEEP_MARKING => self.marking = self.model.kept_marking(),
                 Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
                 Request::KEEP_ANSWERS => {
-                    self.model.merge_answers(&self.answers);
-                    self.answers = self.model.stored_answers();
+                    self.model.kept_answers().merge(&self.answers, "");
+                    self.answers = self.model.kept_answers().write();
                 }
                 Request::ShowAddress(address) => self.address = address,
                 _ => {}

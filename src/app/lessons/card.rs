@@ -40,7 +40,8 @@ impl OpenLesson {
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
             Part::End if self.phase.has_recap() => (None, recap.map(|it| fill(&it.title))),
             Part::End => {
-                (Some(words::ended(self.counted_from()).into()), self.lesson.point().map(fill))
+                let ended = words::ended(self.counted_from(), lessons.is_puzzle_left(self));
+                (Some(ended.into()), self.lesson.point().map(fill))
             }
         };
         let note = if self.is_speaking { lessons.note(history, *time) } else { None };

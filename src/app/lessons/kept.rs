@@ -1,4 +1,4 @@
-//! Keeps a learner's answers and puzzle solution, so that a lesson resumes with them in any tab.
+//! Keeps a learner's answers and puzzle solution, so that a lesson resumes with them.
 
 use super::state::Lessons;
 use super::state::open::{Answered, Part};
@@ -31,6 +31,22 @@ impl Lessons {
             at: played.ended_at,
             operations: open.operations.clone(),
         })
+    }
+
+    /// Takes the answers out of the open lesson. They stay in the browser's storage.
+    pub(super) fn start_afresh(&mut self) {
+        if let Some(open) = self.open_mut().filter(|open| open.keeps_answers()) {
+            open.answers.clear();
+            open.solution = None;
+        }
+    }
+
+    /// Continues the open lesson with an attempt from another tab. Returns the index of the open part.
+    pub(super) fn claim(&mut self, id: u32, requests: &mut Vec<Request>) -> Option<usize> {
+        let open = self.current.open.as_mut()?;
+        self.kept.claim(id, open);
+        requests.push(Request::KEEP_ANSWERS);
+        Some(open.at)
     }
 
     pub(super) fn keep_answers(&mut self, requests: &mut Vec<Request>) {

@@ -34,6 +34,12 @@ impl Model {
                     self.resume_part();
                 }
             }
+            LessonMsg::Steps(StepsMsg::Claim(id)) => {
+                if let Some(at) = self.lessons.claim(id, &mut self.requests) {
+                    self.begin_part(at);
+                    self.resume_part();
+                }
+            }
             LessonMsg::CopyReceipt => {
                 self.requests.extend(self.lessons.receipt_link().map(Request::CopyLink))
             }

@@ -37,6 +37,8 @@ pub enum FileMsg {
     LinkCopied,
     /// A link was copied, but it only works on this computer.
     LocalLinkCopied,
+    /// Only a link's fragment was copied, because the page is a local file.
+    FragmentCopied,
     BrowserFailed(BrowserFailure),
     /// Sets the text in the form where users describe a ring of their own.
     TypeRing(String),

@@ -19,6 +19,12 @@ pub(crate) enum HomeworkMsg {
     OpenTask(Task),
     /// Merges the work that this or another tab has stored.
     Recall(String),
+    /// Brings back who was working in this tab before a reload.
+    RecallStudent(String),
+    /// Someone followed an assignment's link in this tab, and may not be the student who was working there.
+    ForgetStudent,
+    /// Brings back the hand-ins and the gradebook that this tab had before a reload.
+    RecallMarking(String),
     AddFiles(Vec<Submission>),
     ClearFiles,
     /// Loads the teacher's gradebook from a file's name and bytes.

@@ -64,11 +64,13 @@ pub enum LessonMsg {
     Steps(StepsMsg),
 }
 
-/// An action on a lesson's progress bar.
+/// An action that returns to a learner's earlier work in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum StepsMsg {
     /// Opens the part with this index, if the learner has seen it.
     Revisit(usize),
+    /// Continues with the attempt that has this id, which the learner says is theirs.
+    Claim(u32),
 }
 
 /// A user action on a practice question.

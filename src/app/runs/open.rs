@@ -2,6 +2,7 @@
 
 use super::hand_written::{ReadLink, read_link, read_story, with_values};
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
+use crate::app::homework::hand_in_link;
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lectures::state::Slot;
 use crate::app::model::Model;
@@ -94,10 +95,14 @@ impl Model {
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
     }
 
-    /// Opens a file containing a run, a story, a lesson or a URL fragment.
+    /// Opens a file containing a run, a story, a lesson, a hand-in or a URL fragment.
     pub(in crate::app) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
         self.notices.dismiss_errors();
-        match scenario::text_of(bytes) {
+        let text = scenario::text_of(bytes);
+        if let Some(link) = text.as_deref().ok().and_then(hand_in_link) {
+            return self.open_text(&link);
+        }
+        match text {
             Ok(text) if link::is_meant(&text) => return self.open_text(&text),
             Ok(text) if notation::is_meant(&text) => {
                 return self.open_link(read_story("", text.into_owned()));

@@ -254,7 +254,7 @@ fn time_stops_at_each_reply_and_a_solved_puzzle_resumes_solved() {
     assert!(requests.contains(&Request::KeepProgress(r#"{"stale-read":0}"#.to_owned())));
 
     let mut other = Model::new();
-    other.recall_answers(&model.stored_answers());
+    other.kept_answers().recall(&model.kept_answers().write());
     assert!(puzzle(&open_in(other, "stale-read", 7, &file("stale-read"))).is_solved);
 }
 
@@ -265,11 +265,11 @@ fn two_tabs_keep_each_others_answers() {
         let mut model = open(name, 2);
         update(&mut model, LessonMsg::Choose(1));
         let mut model = super::focus::played(model);
-        model.merge_answers(&stored);
-        stored = model.stored_answers();
+        model.kept_answers().merge(&stored, "");
+        stored = model.kept_answers().write();
     }
     let mut third = Model::new();
-    third.recall_answers(&stored);
+    third.kept_answers().recall(&stored);
     let card = card(&open_in(third, "quorum", 2, &file("quorum")));
     assert!(
         matches!(&card.part, LessonPart::Asks(AnswerForm::Choice(options)) if options[1].is_chosen)
@@ -342,9 +342,9 @@ fn an_answer_in_an_old_tab_keeps_the_other_tabs_solution() {
     for node in [1, 4] {
         play(&mut new, ClusterMsg::Leave(node));
     }
-    old.recall_answers(&new.stored_answers());
+    old.kept_answers().recall(&new.kept_answers().write());
     let mut third = Model::new();
-    third.recall_answers(&super::focus::played(old).stored_answers());
+    third.kept_answers().recall(&super::focus::played(old).kept_answers().write());
     assert!(puzzle(&open_in(third, "ring", 7, &file("ring"))).is_solved);
 }
 

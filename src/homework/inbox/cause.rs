@@ -1,6 +1,7 @@
 //! The reasons why a handed-in file or link couldn't be read.
 
 use crate::text::page::marks::notes;
+use serde::{Deserialize, Serialize};
 
 /// Links without answers, which students send by mistake.
 const WRONG_LINKS: [(&str, Cause); 3] = [
@@ -9,7 +10,7 @@ const WRONG_LINKS: [(&str, Cause); 3] = [
     ("fp=", Cause::RunLink),
 ];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::homework) enum Cause {
     Empty,
     NoLink,

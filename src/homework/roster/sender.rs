@@ -2,6 +2,7 @@
 
 use super::is_number;
 use crate::homework::sheet::Encoding;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 const BLACKBOARD_DATE: &str = "YYYY-MM-DD-hh-mm-ss";
@@ -12,7 +13,7 @@ pub(super) const IDS_MAX: usize = 8;
 
 /// The source of a student's name and ids, such as Moodle or a form. The same id can mean different people in different
 /// systems.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(in crate::homework) enum Issuer {
     Moodle,
     Canvas,
@@ -32,14 +33,14 @@ impl Issuer {
 }
 
 /// An id from a form that may not be the student's own, because its column's title doesn't say whose it is.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::homework) struct Guess {
     pub title: Rc<str>,
     pub id: String,
 }
 
 /// Who handed something in. The name and the ids may be empty.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Sender {
     pub name: String,
     /// The sender's ids, starting with the learning system's own.

@@ -2,7 +2,7 @@
 
 use super::practice;
 use crate::scene::PracticeKind;
-use crate::sim::names::without_overrides;
+use crate::sim::names::{isolated, without_overrides};
 
 pub(crate) const HOMEWORK: &str = "Homework";
 pub(crate) const ENTRY: &str = "Set it with one link, print it, and mark the class at once.";
@@ -35,6 +35,8 @@ pub(crate) const NOT_STORED: &str =
     "This browser can't store your work. Hand it in before you reload or close the page.";
 
 pub(crate) const STUDENT: &str = "Your name or student number";
+pub(crate) const OTHER_STUDENT: &str = "Someone else? Your name or student number";
+pub(crate) const OPEN_HAND_IN: &str = "Continue from your saved file…";
 pub(crate) const START: &str = "Start";
 pub(crate) const CONTINUE: &str = "Continue";
 pub(crate) const AGAIN: &str = "Look again";
@@ -71,6 +73,13 @@ pub(crate) const DAMAGED_HAND_IN: &str =
 pub(crate) const NEEDS_ASSIGNMENT: &str =
     "Your answers are on this device now. Open your teacher's link to continue.";
 pub(crate) const PUZZLE_KEPT: &str = "Your result is recorded.";
+
+pub(crate) const MARKING_NOT_KEPT: &str =
+    "This browser can't keep these hand-ins. Save the marks before you reload.";
+
+pub(crate) fn continue_as(student: &str) -> String {
+    format!("Continue as {}", isolated(student))
+}
 
 pub(crate) fn not_added(why: &str) -> String {
     format!("Can't add this lesson: {why}")
@@ -123,7 +132,10 @@ pub(crate) fn file_name(title: &str, last: &str, extension: &str) -> String {
 
 pub(crate) fn hand_in_file(title: &str, student: &str, link: &str) -> String {
     let title = self::title(title);
-    format!("{title}\n{student}\n\nHand in this file. The link holds your answers.\n\n{link}\n")
+    format!(
+        "{title}\n{student}\n\nHand in this file. The link holds your answers.\n\
+         To continue, choose this file under Open a file in Quorumscope.\n\n{link}\n"
+    )
 }
 
 pub(crate) fn receipt(student: &str) -> String {

@@ -106,6 +106,11 @@ pub const SOLVED: &str = "Solved! Any solution counts.";
 pub const SOLUTION_SHOWN: &str = "That's one solution. Try again to find your own.";
 
 pub const ENDED: &str = "Done!";
+pub(crate) const PUZZLE_LEFT: &str = "Solve the puzzle yourself to finish.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const WHOSE_ANSWERS: &str = "Were you here before? Continue with your answers:";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NOT_MINE: &str = "Not mine";
 pub const RECEIPT: &str = "Copy a link to your results";
 pub const RECEIPT_OPEN: &str = "receipt";
 pub const RECEIPT_TIP: &str =
@@ -305,11 +310,20 @@ pub(crate) fn test(number: usize, of: usize, title: Option<&str>) -> String {
     format!("{test}: {}", isolated(title.unwrap_or("Watch how your moves hold up.")))
 }
 
-pub(crate) fn ended(counted_from: Option<usize>) -> String {
+pub(crate) fn ended(counted_from: Option<usize>, is_puzzle_left: bool) -> String {
+    let ended = if is_puzzle_left { PUZZLE_LEFT } else { ENDED };
     counted_from.map_or_else(
-        || ENDED.to_owned(),
-        |step| format!("{ENDED} Your score counts from step {step}, where this page was loaded."),
+        || ended.to_owned(),
+        |step| format!("{ended} Your score counts from step {step}, where this page was loaded."),
     )
+}
+
+/// Describes an earlier attempt at a lesson, so that a learner can tell if it's theirs. `when` may be empty.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn attempt(answers: usize, has_solution: bool, when: &str) -> String {
+    let answers = (answers > 0).then(|| super::homework::counted(answers, "answer"));
+    let parts = [answers.as_deref(), has_solution.then_some("puzzle solved"), Some(when)];
+    Vec::from_iter(parts.into_iter().flatten().filter(|it| !it.is_empty())).join(" · ")
 }
 
 pub(crate) fn met(count: usize, of: usize) -> String {

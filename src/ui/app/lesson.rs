@@ -34,6 +34,7 @@ impl App {
             .lesson_slot()
             .filter(|_| lesson.card.step == 1)
             .and_then(|slot| slot.question.clone());
+        let earlier = if self.presents { Vec::new() } else { self.model.earlier_attempts() };
         let may_heal = !has_table && !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" ~style={overflow} data-lesson={part_name(&lesson.card.part)}
@@ -42,7 +43,7 @@ impl App {
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} {task} {lead} note={self.note_on_page(&lesson.card)}>
+                    <LessonCard card={lesson.card.clone()} task={task.clone()} {earlier} {lead} note={self.note_on_page(&lesson.card)}>
                         if lesson.pad.is_none() { { for self.anti_entropy(scene, lesson) } }
                     </LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>

@@ -1,6 +1,6 @@
 //! Turns the window's events into the root component's messages.
 
-use super::{App, PageMsg};
+use super::{App, PageMsg, work};
 use crate::ui::keyboard::Keyboard;
 use crate::ui::{browser, screen};
 use gloo_events::EventListener;
@@ -22,6 +22,13 @@ pub(super) fn listen(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<Eve
         // Use the event's URL, since the page may have changed the location again.
         if let Some(event) = event.dyn_ref::<HashChangeEvent>() {
             scope.send_message(PageMsg::LinkFollowed(event.new_url()));
+        }
+    }));
+    // Unlike `hashchange`, this also fires for a link to the address that is already open.
+    let scope = context.link().clone();
+    listeners.push(EventListener::new(&window, "popstate", move |_| {
+        if let Some(fragment) = work::followed_assignment() {
+            scope.send_message(PageMsg::AssignmentFollowed(fragment));
         }
     }));
     let scope = context.link().clone();

@@ -1,11 +1,8 @@
 //! Performs the model's browser requests and reports the results.
 
 use super::{App, PageMsg, RUN};
-use crate::app::homework::HomeworkMsg;
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
-use crate::text::page::{homework, lesson, teach};
-use crate::ui::components::Shared;
-use crate::ui::components::homework::HOMEWORK;
+use crate::ui::components::{Shared, link_copied};
 use crate::ui::settings::Settings;
 use crate::ui::{browser, crash};
 use gloo_timers::callback::Timeout;
@@ -57,12 +54,6 @@ pub(super) fn remembered_run() -> Option<String> {
 /// The storage key for lesson progress.
 pub(super) const PROGRESS: &str = "quorumscope.lessons";
 
-/// The storage key for the answers in lessons. It's per tab, so the next student at a lab's computer starts afresh.
-pub(super) const ANSWERS: &str = "quorumscope.answers";
-
-/// The storage key for a teacher's lectures and lessons.
-const DRAFTS: &str = "quorumscope.drafts";
-
 /// Fetches a lesson file relative to the page.
 fn fetch(file: LessonFile, context: &Context<App>) {
     let path = match &file {
@@ -76,13 +67,6 @@ fn fetch(file: LessonFile, context: &Context<App>) {
 }
 
 impl App {
-    pub(super) fn recall_answers(&mut self) {
-        // Earlier releases kept them in the tab.
-        if let Some(answers) = browser::stored(ANSWERS).or(browser::kept_in_tab(ANSWERS)) {
-            self.model.recall_answers(&answers);
-        }
-    }
-
     fn show_address(&mut self, fragment: &str) {
         if fragment.is_empty() {
             self.goes_back = browser::leave_place();
@@ -126,36 +110,7 @@ impl App {
                 let stored = browser::stored(PROGRESS).unwrap_or_default();
                 browser::store(PROGRESS, &app::merged_progress(&stored, &text));
             }
-            Request::KEEP_HOMEWORK => {
-                let stored = browser::stored(HOMEWORK).unwrap_or_default();
-                app::update(&mut self.model, HomeworkMsg::Recall(stored));
-                if !browser::store(HOMEWORK, &self.model.stored_homework()) {
-                    app::update(&mut self.model, HomeworkMsg::NotStored(homework::NOT_STORED));
-                }
-            }
-            Request::KEEP_ANSWERS => {
-                self.model.merge_answers(&browser::stored(ANSWERS).unwrap_or_default());
-                let is_stored = browser::store(ANSWERS, &self.model.stored_answers());
-                if !is_stored && !self.answers_unstored {
-                    self.answers_unstored = true;
-                    app::update(&mut self.model, HomeworkMsg::NotStored(lesson::NOT_STORED));
-                }
-            }
-            Request::KEEP_DRAFTS => {
-                let drafts = self.model.desk().write();
-                if browser::store(DRAFTS, &drafts) {
-                    self.model.recall_drafts(drafts);
-                } else {
-                    app::update(&mut self.model, HomeworkMsg::NotStored(teach::NOT_STORED));
-                }
-            }
-        }
-    }
-
-    /// Reloads the teacher's draft lectures and lessons from storage, because another tab may have changed them.
-    pub(super) fn recall_drafts(&mut self) {
-        if let Some(stored) = browser::stored(DRAFTS) {
-            self.model.recall_drafts(stored);
+            Request::Internal(work) => self.keep(work),
         }
     }
 
@@ -174,8 +129,7 @@ impl App {
     /// Tells the user whether the link was copied.
     pub(super) fn copied(&mut self, is_copied: bool, context: &Context<Self>) {
         let msg = match is_copied {
-            true if browser::is_localhost() => FileMsg::LocalLinkCopied,
-            true => FileMsg::LinkCopied,
+            true => link_copied(),
             false if browser::is_framed() => {
                 FileMsg::BrowserFailed(BrowserFailure::ClipboardInFrame)
             }

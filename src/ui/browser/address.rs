@@ -19,20 +19,36 @@ pub(crate) fn fragment_of(address: &str) -> Option<String> {
     (!plain.is_empty()).then_some(plain)
 }
 
-/// Returns the page's URL with this fragment, percent-encoded so that chat and mail clients don't cut it
-/// short.
-pub(crate) fn whole_link(fragment: &str) -> Option<String> {
-    let mut link = plain_address()?;
-    link.push('#');
-    link.push_str(&String::from(js_sys::encode_uri(fragment.trim_start_matches('#'))));
-    Some(link)
+/// Returns true if the page wasn't served, so that its address is a path on the user's device.
+pub(crate) fn is_local_file() -> bool {
+    !plain_address().is_some_and(|address| address.starts_with("http"))
 }
 
-/// Sets the fragment without adding a history entry, and returns the full URL.
+/// Returns the link to give to others: the page's URL with this fragment. From a local file it's only the fragment,
+/// because the file's path usually shows the user's name.
+pub(crate) fn whole_link(fragment: &str) -> Option<String> {
+    if is_local_file() { Some(encoded(fragment)) } else { address_with(fragment) }
+}
+
+/// Returns the fragment with its `#`, percent-encoded so that chat and mail clients don't cut it short.
+fn encoded(fragment: &str) -> String {
+    format!("#{}", String::from(js_sys::encode_uri(fragment.trim_start_matches('#'))))
+}
+
+fn address_with(fragment: &str) -> Option<String> {
+    Some(plain_address()? + &encoded(fragment))
+}
+
+/// Sets the fragment without adding a history entry, and returns the link to give to others.
 pub(crate) fn set_fragment(fragment: &str) -> Option<String> {
-    let link = whole_link(fragment)?;
-    show_address(&link);
-    Some(link)
+    show_address(&address_with(fragment)?);
+    whole_link(fragment)
+}
+
+/// Returns true if the user has just reached this address by a link, and not by Back or Forward. Once the page has shown
+/// a lesson's or homework's address, that history entry has a state.
+pub(crate) fn is_new_entry() -> bool {
+    history().is_some_and(|history| history.state().is_ok_and(|state| state.is_null()))
 }
 
 pub(crate) fn forget_fragment() {
@@ -67,7 +83,7 @@ fn history() -> Option<History> {
 
 /// Pushes a browser history entry with this URL fragment, so that Back returns to the workbench.
 pub(crate) fn enter_place(fragment: &str) {
-    if let (Some(history), Some(link)) = (history(), whole_link(fragment)) {
+    if let (Some(history), Some(link)) = (history(), address_with(fragment)) {
         let _ = history.push_state_with_url(&JsValue::from(FROM_WORKBENCH), "", Some(&link));
     }
 }
@@ -88,10 +104,12 @@ pub(crate) fn leave_place() -> bool {
 /// Sets the URL fragment for a page that is `depth` levels below a checklist or the Teach page. Going to a deeper level
 /// pushes a browser history entry, so that Back returns to the level above.
 pub(crate) fn enter_depth(depth: u8, fragment: &str) {
-    let (Some(history), Some(link)) = (history(), whole_link(fragment)) else { return };
+    let (Some(history), Some(link)) = (history(), address_with(fragment)) else { return };
     let reached = history.state().ok().and_then(|state| state.as_f64()).unwrap_or(0.0);
     if reached < f64::from(depth) && self::fragment().as_deref() != Some(fragment) {
         let _ = history.push_state_with_url(&depth.into(), "", Some(&link));
+    } else if is_new_entry() {
+        let _ = history.replace_state_with_url(&0.into(), "", Some(&link));
     } else {
         show_address(&link);
     }

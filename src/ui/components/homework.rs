@@ -86,12 +86,15 @@ pub(crate) fn TextField(props: &TextFieldProps) -> Html {
 }
 
 /// Renders the status bar above a lesson or question that is part of an assignment.
-pub(crate) fn task_bar(status: TaskStatus, link: &AppLink) -> Html {
+pub(crate) fn task_bar(status: &TaskStatus, link: &AppLink) -> Html {
     html! {
         <div class="lesson-place task-bar">
             <button class="button is-small" data-testid="to-checklist"
                 onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ words::CHECKLIST }</button>
-            <span data-testid="task-hint">{ status.hint }</span>
+            <p>
+                <b dir="auto" data-testid="task-student">{ &status.student }</b>
+                <span data-testid="task-hint">{ status.hint }</span>
+            </p>
         </div>
     }
 }
@@ -146,19 +149,24 @@ fn link_field(label: &'static str, address: String, is_primary: bool, link: &App
                 Some(promise) => JsFuture::from(promise).await.is_ok(),
                 None => false,
             };
-            link.send(match is_copied {
-                true if browser::is_localhost() => FileMsg::LocalLinkCopied.into(),
-                true => FileMsg::LinkCopied.into(),
-                false => Msg::from(HomeworkMsg::NotCopied),
+            link.send(if is_copied {
+                Msg::from(super::link_copied())
+            } else {
+                HomeworkMsg::NotCopied.into()
             });
         });
     };
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
-        <div class="homework-link">
-            <input class="field" readonly=true aria-label={label} value={address} data-testid="homework-link" {onfocus} />
-            <button class={classes!("button", is_primary.then_some("is-primary"))} {onclick}>{ words::COPY }</button>
-        </div>
+        <>
+            <div class="homework-link">
+                <input class="field" readonly=true aria-label={label} value={address} data-testid="homework-link" {onfocus} />
+                <button class={classes!("button", is_primary.then_some("is-primary"))} {onclick}>{ words::COPY }</button>
+            </div>
+            if browser::is_local_file() {
+                <p class="muted" data-testid="link-advice">{ crate::text::link::FROM_FILE }</p>
+            }
+        </>
     }
 }
 

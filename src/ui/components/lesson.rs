@@ -2,6 +2,7 @@
 
 mod answer;
 mod cut;
+mod earlier;
 mod ending;
 mod list;
 mod practice;
@@ -14,14 +15,15 @@ mod review;
 use super::data::variant;
 use super::homework::task_bar;
 use super::icons::{Icon, icon};
-use crate::app::LessonMsg;
 use crate::app::homework::TaskStatus;
+use crate::app::{EarlierAttempt, LessonMsg};
 use crate::scene::{LessonCard as Card, LessonPart, Onward, TaskCard};
 use crate::text::page::{homework, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
 pub(crate) use cut::CutRow;
+use earlier::EarlierAttempts;
 use ending::ending;
 pub(crate) use list::Lessons;
 use progress::progress;
@@ -40,6 +42,8 @@ pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
     /// Set if the lesson is part of an assignment.
     pub task: Option<TaskStatus>,
+    /// The attempts from other tabs that the learner may claim.
+    pub earlier: Vec<EarlierAttempt>,
     /// The question that a lecture poses for this lesson. It's shown above the narration.
     pub lead: Option<Rc<str>>,
     /// Buttons for moves that the stage doesn't show.
@@ -67,12 +71,15 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     html! {
         <section ref={element} class="lesson-card" tabindex="0" aria-label={words::CARD} data-testid="lesson"
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
-            { props.task.map(|status| task_bar(status, &link)) }
-            { match (card.practice, props.task) {
+            { props.task.as_ref().map(|status| task_bar(status, &link)) }
+            { match (card.practice, &props.task) {
                 (None, _) => progress(card, &link),
                 (Some(it), None) => practice::head(it, &card.title, &link),
                 (Some(_), Some(_)) => html! { <h2 class="lesson-step" dir="auto">{ card.title.clone() }</h2> },
             } }
+            if !props.earlier.is_empty() {
+                <EarlierAttempts attempts={props.earlier.clone()} />
+            }
             { props.lead.clone().map(|lead| html! { <p class="lesson-asks" dir="auto" data-testid="lesson-lead">{ lead }</p> }) }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
                 data-testid="lesson-say" dir="auto">{ card.say.as_deref().map(words::unbroken) }</p>
@@ -89,7 +96,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             }
             <div class="lesson-moves">{ props.children.clone() }</div>
             <div class="lesson-part">{ part(card, props.task.is_some(), &link) }</div>
-            if let (Some((name, title)), None) = (&card.see, props.task) {
+            if let (Some((name, title)), None) = (&card.see, &props.task) {
                 <a class="text-button lesson-see" href={words::address(name)} data-testid="see-lesson">{ words::see(title) }</a>
             }
             { for props.note.clone() }
@@ -164,18 +171,19 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         _ if has_next => words::NEXT_LESSON,
         _ => onward,
     };
-    let is_last = props.task.is_some_and(|task| task.is_last);
+    let is_last = props.task.as_ref().is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { props.onward.unwrap_or(onward) };
     let onward = card.invitation.as_ref().map_or(onward, |it| &it.button);
     // In a puzzle, the next move matters more than playing on.
     let is_primary = card.is_ready
         && !matches!(&card.part, LessonPart::Puzzles(state) if card.onward != Onward::Next && !state.is_solved);
-    let nudge = props.task.and_then(|task| task.warning).unwrap_or(nudge);
+    let nudge = props.task.as_ref().and_then(|task| task.warning).unwrap_or(nudge);
     html! {
         <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
             <button id={ONWARD} class={classes!("button", "lesson-onward", is_primary.then_some("is-primary"))}
-                data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends(LessonMsg::Onward)}>
+                data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends_once(LessonMsg::Onward)}
+                onkeydown={ignore_held_enter}>
                 { onward }
             </button>
             <div class="lesson-tools">
@@ -194,6 +202,13 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
                 { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
             </div>
         </nav>
+    }
+}
+
+/// Keeps an Enter key that is held down from pressing a button again and again.
+fn ignore_held_enter(event: KeyboardEvent) {
+    if event.repeat() && event.key() == "Enter" {
+        event.prevent_default();
     }
 }
 

@@ -32,6 +32,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
         move || drop(opening)
     });
     let picture = use_memo(props.link.clone(), |link| qr(link));
+    let note = super::share::local_note(link_code::ONLY_HERE);
     html! {
         <dialog id={DIALOG} class="link-code" aria-labelledby="link-code-title" data-testid="link-code"
             onclose={props.on_close.reform(|_| ())} onkeydown={on_key}>
@@ -39,7 +40,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
             <div class="link-code-words">
                 <h2 id="link-code-title" class="link-code-title" dir="auto">{ &props.title }</h2>
                 <p>{ if picture.is_some() { link_code::SCAN } else { link_code::TOO_LONG } }</p>
-                <p hidden={!browser::is_localhost()}>{ link_code::ONLY_HERE }</p>
+                <p hidden={note.is_none()}>{ note }</p>
                 <a class="link-code-link" href={props.link.clone()} target="_blank" rel="noopener"
                     data-testid="link-code-link" translate="no">{ &props.link }</a>
                 <Actions link={props.link.clone()} has_file={props.has_file} />

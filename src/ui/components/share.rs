@@ -77,11 +77,28 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     }
 }
 
+/// Returns the message that tells the user that a link was copied, and who can open it.
+pub(crate) fn link_copied() -> FileMsg {
+    if browser::is_local_file() {
+        FileMsg::FragmentCopied
+    } else if browser::is_localhost() {
+        FileMsg::LocalLinkCopied
+    } else {
+        FileMsg::LinkCopied
+    }
+}
+
+/// Returns what to say beside a link that others can't just open. `on_localhost` is for a page that is served locally.
+pub(super) fn local_note(on_localhost: &'static str) -> Option<&'static str> {
+    if browser::is_local_file() {
+        Some(crate::text::link::FROM_FILE)
+    } else {
+        browser::is_localhost().then_some(on_localhost)
+    }
+}
+
 fn embedding(code: String, status: &UseStateHandle<Option<AttrValue>>) -> Html {
-    let note = status
-        .as_deref()
-        .or(browser::is_localhost().then_some(export::ONLY_HERE))
-        .unwrap_or_default();
+    let note = status.as_deref().or(local_note(export::ONLY_HERE)).unwrap_or_default();
     let (preview, status) = (text_preview(code.clone(), "is-code"), status.setter());
     let copy = Callback::from(move |_| {
         report_copy(browser::copy(&code), export::NOT_COPIED, status.clone())

@@ -18,6 +18,13 @@ impl Lessons {
         self.catalog.after(&open.name).filter(|_| is_in_course)
     }
 
+    /// Returns true if the list doesn't count the lesson as done, because the learner hasn't solved its puzzle.
+    pub fn is_puzzle_left(&self, open: &OpenLesson) -> bool {
+        let is_in_course = open.keeps_answers() && self.current.slot.is_none();
+        let is_unsolved = open.lesson.puzzle().is_some() && open.solution.is_none();
+        is_in_course && is_unsolved && self.progress.of(&open.name) != LessonProgress::Done
+    }
+
     /// Returns the index of the furthest part that the learner has seen.
     fn furthest(&self, open: &OpenLesson) -> usize {
         let stored = match self.progress.of(&open.name) {

@@ -1,6 +1,8 @@
 //! A student's checklist, and handing in.
 
+use super::files::{FileButton, sends_files};
 use super::{HOMEWORK, button, head, link_field, save};
+use crate::app::FileMsg;
 use crate::app::homework::{Checklist, ChecklistItem, HandInReceipt, HomeworkMsg, TeachingPage};
 use crate::text::page::homework as words;
 use crate::ui::browser;
@@ -22,7 +24,7 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
                 { own_tab(list) }
             }
             if list.student.is_empty() {
-                { name_form(link) }
+                { name_form(list.last_student, link) }
             } else {
                 <div class="homework-bar">
                     <b data-testid="student" dir="auto">{ list.student }</b>
@@ -57,20 +59,32 @@ fn own_tab(list: &Checklist<'_>) -> Html {
     }
 }
 
-fn name_form(link: &AppLink) -> Html {
+/// Asks who is here. The last student's name is only offered, because others may share the browser.
+fn name_form(last: Option<&str>, link: &AppLink) -> Html {
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
         Some(HomeworkMsg::SetStudent(browser::taken_from_form(&event)?).into())
     });
+    let on_files = sends_files(|_, bytes| FileMsg::OpenFile(bytes).into(), link);
+    let primary = (!browser::is_framed()).then_some("is-primary");
     html! {
-        <form class="card" {onsubmit}>
-            <h3><label for="student-name">{ words::STUDENT }</label></h3>
-            <div class="homework-link">
-                <input id="student-name" dir="auto" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
-                <button class={classes!("button", (!browser::is_framed()).then_some("is-primary"))}>{ words::START }</button>
-            </div>
-            <p class="muted">{ words::STUDENT_ABOUT }</p>
-        </form>
+        <>
+            if let Some(last) = last {
+                <div class="row">
+                    <button class={classes!("button", "last-student", primary)} data-testid="last-student"
+                        onclick={link.sends(HomeworkMsg::SetStudent(last.to_owned()))}>{ words::continue_as(last) }</button>
+                </div>
+            }
+            <form class="card" {onsubmit}>
+                <h3><label for="student-name">{ if last.is_some() { words::OTHER_STUDENT } else { words::STUDENT } }</label></h3>
+                <div class="homework-link">
+                    <input id="student-name" dir="auto" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
+                    <button class={classes!("button", primary.filter(|_| last.is_none()))}>{ words::START }</button>
+                </div>
+                <p class="muted">{ words::STUDENT_ABOUT }</p>
+            </form>
+            <div class="row"><FileButton name="open-hand-in" label={words::OPEN_HAND_IN} {on_files} /></div>
+        </>
     }
 }
 

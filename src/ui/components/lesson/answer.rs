@@ -49,7 +49,11 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
 /// Renders one option of a multiple-choice question, with its audience votes.
 fn option(place: u8, option: &AnswerOption, submits: bool, link: &AppLink) -> Html {
     let sender = link.clone();
-    let onclick = move |_| {
+    let onclick = move |event: MouseEvent| {
+        // The rest of a double click was meant for the button that opened this question.
+        if event.detail() > 1 {
+            return;
+        }
         sender.send(LessonMsg::Choose(place));
         if submits {
             sender.send(LessonMsg::Onward);
