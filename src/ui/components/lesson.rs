@@ -178,11 +178,15 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
     let is_primary = card.is_ready
         && !matches!(&card.part, LessonPart::Puzzles(state) if card.onward != Onward::Next && !state.is_solved);
     let nudge = props.task.as_ref().and_then(|task| task.warning).unwrap_or(nudge);
+    // Here a press too many costs a mark or a worked answer. A plain lesson lets the learner hurry, and go back.
+    let is_marked = props.task.is_some() || card.practice.is_some();
+    let onclick =
+        if is_marked { link.sends_once(LessonMsg::Onward) } else { link.sends(LessonMsg::Onward) };
     html! {
         <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
             <button id={ONWARD} class={classes!("button", "lesson-onward", is_primary.then_some("is-primary"))}
-                data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends_once(LessonMsg::Onward)}
+                data-testid="lesson-onward" data-does={variant(card.onward)} {onclick}
                 onkeydown={ignore_held_enter}>
                 { onward }
             </button>
