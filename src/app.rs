@@ -61,6 +61,8 @@ pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 #[cfg(target_arch = "wasm32")]
+pub(crate) use lectures::state::{Bookmark, DemoPanel, DemoState, Slot};
+#[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::EarlierAttempt;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::catalog::merged_progress;
@@ -85,18 +87,13 @@ pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::{keeps_workbench, opens_lessons};
-pub(crate) use teach::record::StepEdit;
-// The released name.
-#[cfg(target_arch = "wasm32")]
-pub(crate) use lectures::state::{Bookmark, DemoPanel, DemoState, Slot};
-#[doc(hidden)]
-pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 pub(crate) use state::export::{ExportMsg, ExportPreview, ExportSettings};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
+pub(crate) use teach::record::StepEdit;
 pub use update::{update, update_lazily};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use visit::WatchedVisit;
@@ -113,7 +110,6 @@ pub enum Request {
     /// Previews a file and offers to download it.
     ShowExport(Rc<ExportedFile>),
     /// Opens or updates the export dialog.
-    #[expect(private_interfaces, reason = "new requests are no promise")]
     Exports(ExportPreview),
     /// Shows the HTML that embeds the link with this fragment.
     ShowEmbed(String),
@@ -132,7 +128,6 @@ pub enum Request {
     /// Stores the learner's progress.
     KeepProgress(String),
     /// Stores the student's homework or answers, or the teacher's drafts.
-    #[expect(private_interfaces, reason = "new requests are no promise")]
     Internal(Keep),
 }
 

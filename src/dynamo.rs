@@ -10,32 +10,25 @@ pub mod cell;
 pub mod clock;
 pub mod crdt;
 pub(crate) mod data_centers;
-#[doc(hidden)]
 pub mod failure_detector;
-#[doc(hidden)]
 pub mod hash;
 pub mod ids;
-#[doc(hidden)]
 pub mod intent;
-#[doc(hidden)]
 pub mod membership;
 pub mod merkle;
 pub mod message;
 pub mod node;
 pub mod note;
 pub(crate) mod op_set;
-#[doc(hidden)]
 pub mod paxos;
 #[cfg(test)]
 pub(crate) mod planted;
 pub mod policy;
-#[doc(hidden)]
 pub mod precedence;
 pub mod quorum;
 pub mod reconcile;
 pub mod ring;
 pub mod store;
-#[doc(hidden)]
 pub mod term;
 pub mod token;
 pub mod value;

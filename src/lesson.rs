@@ -45,8 +45,6 @@ pub use puzzle::{Judgment, Missing};
 pub(crate) use puzzle::{Rule, TestCase, move_of};
 pub(crate) use recap::Recap;
 pub use run::LessonRun;
-/// A backward-compatible alias for [`LessonRun`].
-pub use run::LessonRun as Stand;
 pub(crate) use stop::DecidingMessage;
 pub use text::Text;
 

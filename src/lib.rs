@@ -82,48 +82,53 @@
 )]
 // The page sorts through `sort`. clippy.toml lists the methods.
 #![cfg_attr(all(target_arch = "wasm32", not(test)), warn(clippy::disallowed_methods))]
+// The page and the program each use only a part of the crate. `cargo xtask test` reports what neither uses.
+#![allow(dead_code)]
 
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
-#[doc(hidden)]
-pub mod app;
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod app;
 pub mod check;
 mod checked;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
+#[warn(dead_code)]
 pub mod cli;
 pub mod dynamo;
-#[cfg(test)]
-#[path = "../tests/shared/effort.rs"]
-mod effort;
-#[doc(hidden)]
-pub mod export;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod export;
 mod homework;
-#[doc(hidden)]
-pub mod lab;
-#[doc(hidden)]
-pub mod lesson;
-pub mod limits;
+mod lesson;
+mod limits;
 pub mod link;
 mod notation;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
-#[doc(hidden)]
-pub mod projection;
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod projection;
 mod run;
 pub mod scenario;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
-#[doc(hidden)]
-pub mod scene;
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod scene;
 pub mod sim;
 mod sort;
 mod stage_view;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
-#[doc(hidden)]
-pub mod text;
+#[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
+mod text;
 pub mod time;
-
 #[cfg(target_arch = "wasm32")]
-#[doc(hidden)]
+#[warn(dead_code)]
 pub mod ui;
+
+// The files in `tests/shared` also compile outside the crate.
+#[cfg(test)]
+extern crate self as quorumscope;
+#[cfg(test)]
+#[path = "../tests/shared/effort.rs"]
+mod effort;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+#[path = "../tests/lab/mod.rs"]
+#[warn(dead_code)]
+mod lab;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+#[path = "../tests/inside.rs"]
+#[warn(dead_code)]
+mod tests;
 
 pub use run::{Reply, Run, Sibling};

@@ -56,16 +56,13 @@ mod ways;
 pub(crate) mod why;
 
 pub use cache::{SceneCache, scene, whole_log};
-pub(crate) use headline::Headlines;
-// The released name.
-#[doc(hidden)]
-pub use cache::whole_log as whole_account;
 pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;
 #[expect(deprecated, reason = "a released path")]
 #[doc(hidden)]
 pub use flights::pill_width;
+pub(crate) use headline::Headlines;
 pub use messages::role;
 pub(crate) use network::panel as network_panel;
 pub(crate) use overlap::caveat;

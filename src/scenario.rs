@@ -34,7 +34,6 @@ mod words;
 mod written;
 
 /// A backward-compatible alias for [`blank_from`].
-pub use blank::blank_from as anew;
 pub use blank::{Changes, blank_from};
 pub(crate) use blank::{blank_on_ring, blank_on_system};
 pub(crate) use compile::{
@@ -61,7 +60,7 @@ pub(crate) use read::read_as;
 pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
 pub(crate) use save::{CommandLog, action_under};
-pub use save::{save, saved, try_save, try_written_for_people, written_for_people};
+pub use save::{save, saved, written_for_people};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub(crate) use setting::Setting;

@@ -161,9 +161,7 @@ pub struct Scene {
     /// The text above the stage. `None` until something happens.
     pub headline: Option<Headline>,
     /// The latest lines of the run's log, newest last.
-    #[doc(alias = "log")]
     pub account: Rc<Vec<LogLine>>,
     /// The chart of shopper traffic under the cluster's picture. `None` unless the branch has traffic.
-    #[doc(alias = "traffic_chart")]
     pub strip: Option<Rc<Strip>>,
 }

@@ -10,7 +10,6 @@ pub(crate) mod notation;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
-mod released;
 pub(crate) mod run;
 pub mod serve;
 pub(crate) mod short_names;

@@ -14,9 +14,6 @@ pub struct Example {
 
 /// The empty scenario that the page starts with.
 pub(crate) const WORKBENCH: &str = crate::scenario::WORKBENCH;
-/// The old name of `WORKBENCH`, kept because it has been released.
-#[doc(hidden)]
-pub const SANDBOX: &str = WORKBENCH;
 
 /// The examples that aren't lecture scenes.
 pub const EXAMPLES: [Example; 1] = [Example {
@@ -79,7 +76,6 @@ pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
 
 /// A prepared run for a lecture, also called a demo. Playback waits for the lecturer at each of its cues. It's unrelated to
 /// [`Scene`](crate::scene::Scene), which is everything that one frame draws.
-#[doc(alias = "Demo")]
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
     pub example: Example,
@@ -107,14 +103,8 @@ impl LectureScene {
     }
 }
 
-/// The first six scenes of [`LECTURE`]. Kept for compatibility.
-#[doc(alias = "DEMOS")]
-pub static SCENES: [LectureScene; 6] = *IN_ORDER.first_chunk().expect("six demos");
-
 /// The scenes (prepared runs) in lecture order. URLs use their numbers, so a new scene goes last.
-pub static LECTURE: &[LectureScene] = IN_ORDER;
-
-const IN_ORDER: &[LectureScene] = &[
+pub static LECTURE: &[LectureScene] = &[
     demo("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
     demo("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),
     demo("write-all", include_str!("../../runs/write-all.json"), words::WRITE_ALL, &[100]),

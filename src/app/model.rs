@@ -121,7 +121,7 @@ impl Model {
             scroll: None,
             picked: None,
             editions: Editions::default(),
-            steps: Steps::new(),
+            steps: Steps::default(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
@@ -308,7 +308,7 @@ impl Model {
         self.history = history;
         self.editions = Editions::default();
         self.note_script();
-        self.steps.reset();
+        self.steps = Default::default();
         self.playback.reset();
         self.undone.clear();
         self.name_first_branch();

@@ -57,22 +57,14 @@ pub enum Msg {
     Visit(VisitMsg),
     Replay(ReplayMsg),
     Shop(ShopMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     History(super::HistoryMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Sequence(super::sequence::SequenceMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Change(super::change::ChangeMsg),
     /// Chooses whether clients write carts or numbers.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Values(crate::scene::ValueKind),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Wait(WaitMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Loading(super::runs::open::StopLoading),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Story(super::story::StoryMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Risk(super::risks::ShowRisk),
 }
 

@@ -91,22 +91,6 @@ impl From<TextMsg> for Msg {
 }
 
 impl Model {
-    /// Makes the user's actions, such as a put or a kill, insert steps into the list of steps. Until this is called, an
-    /// action in the past creates a branch instead. Users of the released API expect that.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn follow_list_rules(&mut self) {
-        self.steps.is_on = true;
-    }
-
-    /// Returns a model that behaves as it does for users of the released API. Acting in the past then creates a branch
-    /// instead of inserting a step.
-    #[cfg(test)]
-    pub(crate) fn as_released() -> Self {
-        let mut model = Self::new();
-        model.steps.is_on = false;
-        model
-    }
-
     /// Returns true if nothing has happened in this run, on any branch.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn is_blank(&self) -> bool {
@@ -148,7 +132,7 @@ impl Model {
     /// Returns true if the user's actions, such as a put or a kill, add steps to the list of steps. In an unedited lecture
     /// scene, an action starts a what-if run instead.
     pub(in crate::app) fn adds_steps(&self) -> bool {
-        self.steps.is_on && !self.is_scene_as_opened() && self.can_edit()
+        !self.is_scene_as_opened() && self.can_edit()
     }
 
     /// Handles a message about the list of steps or the setup. Returns true if the run changed.

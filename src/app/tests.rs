@@ -372,9 +372,8 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(8), is_page in any::<bool>()) {
+    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(8)) {
         let mut model = Model::new();
-        model.steps.is_on = is_page;
         for msg in all {
             send(&mut model, msg);
             let kept = model.step_list().rows;

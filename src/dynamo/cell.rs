@@ -227,7 +227,6 @@ impl Row {
     }
 
     /// Returns true if this row keeps part of `other`: one of its cells, or its row deletion if that is still in effect.
-    #[doc(alias = "retains_part_of")]
     pub fn holds_of(&self, other: &Self) -> bool {
         let is_here = |(name, cell): (&Rc<str>, &Cell)| {
             self.cells.get(name).is_some_and(|kept| kept.same_as(cell))
@@ -311,7 +310,6 @@ impl Row {
     }
 
     /// Returns the surviving writes: each operation whose change is still at least partly in effect.
-    #[doc(alias = "surviving_writes")]
     pub fn standing(&self) -> Vec<OpId> {
         let cells = self.cells.values().map(Cell::stamp);
         let stamps = cells.chain(self.deletion_in_force());

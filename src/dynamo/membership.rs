@@ -239,7 +239,6 @@ impl MembershipView {
 
     /// Returns the pending replicas: the nodes that gain or lose the key during a change. A write goes to them
     /// as well as to the key's replicas.
-    #[doc(alias = "pending_replicas")]
     pub fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let read = self.ring.primaries(key, n);

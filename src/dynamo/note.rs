@@ -175,7 +175,6 @@ pub enum Note {
         is_extra: bool,
     },
     /// A replica acknowledged a blocking repair.
-    #[doc(alias = "RepairAcknowledged")]
     Mended {
         op: OpId,
         replica: Replica,

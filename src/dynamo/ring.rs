@@ -251,11 +251,6 @@ impl Ring {
         peers.into_iter().collect()
     }
 
-    /// Calls [`Self::replica_peers`]. Kept for compatibility.
-    pub fn fellows(&self, node: NodeId, n: u8) -> Vec<NodeId> {
-        self.replica_peers(node, n)
-    }
-
     /// Returns each node's share of the ring in thousandths, indexed by node id.
     pub fn shares_thousandths(&self, nodes: u16) -> Vec<u32> {
         let mut owned = vec![0_u128; usize::from(nodes)];

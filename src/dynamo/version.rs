@@ -66,7 +66,6 @@ impl Version {
     }
 
     /// Returns the surviving writes: each operation whose change is still at least partly in effect.
-    #[doc(alias = "surviving_writes")]
     pub fn standing(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.standing())
     }
@@ -80,7 +79,6 @@ impl Version {
     }
 
     /// Returns true if any part of `written` is still in effect in this version.
-    #[doc(alias = "retains_part_of")]
     pub fn holds_of(&self, written: &Self) -> bool {
         match (&self.row, &written.row) {
             (Some(row), Some(other)) => row.holds_of(other),
@@ -250,7 +248,6 @@ impl Record {
 
     /// Sets the list of writes that this record has applied. The list has the writes in `before`, then the record's own,
     /// then `ops`. Keeps only the last [`TAKEN_MAX`].
-    #[doc(alias = "remember_applied_writes")]
     pub fn take_besides(&mut self, before: Option<&Self>, ops: impl IntoIterator<Item = OpId>) {
         let mut taken: Vec<OpId> = Vec::new();
         let known = before.into_iter().chain([&*self]);

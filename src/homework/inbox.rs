@@ -8,6 +8,7 @@ mod cause;
 mod document;
 mod found;
 #[cfg(all(test, not(target_arch = "wasm32")))]
+#[path = "../../tests/fuzz_inbox.rs"]
 mod fuzz;
 mod links;
 mod list;

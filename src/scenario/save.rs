@@ -10,7 +10,6 @@ mod update;
 pub(crate) use step::action_under;
 
 use super::compiled::Scenario;
-use super::error::Problem;
 use super::format::story::digest;
 use super::format::{Action, File, RunUntil, Step, Story, Until};
 use super::json;
@@ -23,41 +22,19 @@ use operations::Operations;
 use std::rc::Rc;
 
 /// Serializes the run's current branch, up to its live edge, as scenario JSON.
-///
-/// # Errors
-/// If serializing fails, which is a bug.
-pub fn try_save(scenario: &Scenario, history: &History) -> Result<String, Problem> {
-    json::compact(&saved(scenario, history))
-}
-
-/// Calls [`try_save`] and unwraps the result.
-///
-/// # Panics
-/// If serializing fails, which is a bug.
 pub fn save(scenario: &Scenario, history: &History) -> String {
-    json::or_panic(try_save(scenario, history))
+    json::or_panic(json::compact(&saved(scenario, history)))
 }
 
 /// Pretty-prints a file with one field per line.
-///
-/// # Errors
-/// If serializing fails, which is a bug.
-pub fn try_written_for_people(file: &File) -> Result<String, Problem> {
-    let compact = json::compact(file)?;
+pub fn written_for_people(file: &File) -> String {
+    let compact = json::or_panic(json::compact(file));
     let mut lines = Vec::new();
     let mut reader = serde_json::Deserializer::from_str(&compact);
     let copied =
         serde_transcode::transcode(&mut reader, &mut serde_json::Serializer::pretty(&mut lines));
     // Fall back to compact JSON if the file is nested too deeply to parse.
-    Ok(copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact))
-}
-
-/// Calls [`try_written_for_people`] and unwraps the result.
-///
-/// # Panics
-/// If serializing fails, which is a bug.
-pub fn written_for_people(file: &File) -> String {
-    json::or_panic(try_written_for_people(file))
+    copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact)
 }
 
 /// Converts the run's whole current branch to a scenario file. If the run is unchanged, the file keeps its story (the

@@ -74,7 +74,6 @@ pub struct NetworkPanel {
     /// Links with fault rules.
     pub links: Vec<LinkRow>,
     /// Whether the network holds every message until the user delivers or drops it.
-    #[doc(alias = "holds_all")]
     pub is_yours: bool,
 }
 
@@ -117,7 +116,6 @@ pub struct LinkMark {
 pub struct RouteRow {
     pub route: Route,
     /// The distribution that these links' latencies are drawn from.
-    #[doc(alias = "distribution")]
     pub law: LatencyKind,
     /// The available distributions.
     pub laws: Vec<LatencyKind>,

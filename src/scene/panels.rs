@@ -326,7 +326,6 @@ pub enum RequestEnding {
     /// The client couldn't connect to any node.
     NoConnection,
     /// Paxos or a row lock left the outcome open.
-    #[expect(private_interfaces, reason = "new endings are no promise")]
     Internal(super::conditions::Undecided),
 }
 
@@ -389,10 +388,8 @@ pub enum AskedPart {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaAnswer {
     /// A vote in Paxos.
-    #[expect(private_interfaces, reason = "new answers are no promise")]
     Internal(super::conditions::Vote),
     /// The coordinator stopped working on the request before an answer came.
-    #[expect(private_interfaces, reason = "new answers are no promise")]
     Unheard(super::pieces::Unheard),
     Awaited,
     Stored(u64),

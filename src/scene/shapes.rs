@@ -125,9 +125,7 @@ pub enum StageAction {
     AddNode,
     AtPlace(PlaceAction),
     /// Plays the run again with a change.
-    #[expect(private_interfaces, reason = "new actions are no promise")]
     Internal(RerunAction),
-    #[expect(private_interfaces, reason = "new actions are no promise")]
     History(super::HistoryAction),
 }
 

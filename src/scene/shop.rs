@@ -6,7 +6,6 @@ use std::rc::Rc;
 /// The chart of the shop's visits, with one bar a second.
 ///
 /// Opaque to library users, who get the same numbers from the report.
-#[doc(alias = "TrafficChart")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
     /// How many one-second bars fit on the traffic chart.

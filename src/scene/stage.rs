@@ -30,7 +30,6 @@ pub struct Stage {
     /// Whether messages cover the text inside the ring. Always false, because messages are routed around that text.
     pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
-    #[doc(alias = "font_size")]
     pub letters: i32,
     /// The nodes on the stage, indexed by node ID.
     pub nodes: Rc<[Rc<NodeGlyph>]>,
@@ -229,7 +228,6 @@ pub enum RequestKind {
     /// Writes a tombstone.
     Delete,
     /// An update of a set or a counter.
-    #[expect(private_interfaces, reason = "new kinds are no promise")]
     Internal(UpdateKind),
 }
 

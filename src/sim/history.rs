@@ -113,7 +113,6 @@ impl History {
     }
 
     /// Returns the latest world of the current branch (its live edge), even if the cursor is in the past.
-    #[doc(alias = "latest_world")]
     pub fn edge_world(&self) -> &Rc<World> {
         self.branch().edge.as_ref().unwrap_or(&self.here)
     }

@@ -31,22 +31,12 @@ pub enum LatencyKind {
     Table,
 }
 
-/// Another name for [`LatencyKind`], which earlier releases made public.
-#[doc(hidden)]
-pub use LatencyKind as LatencyLaw;
-
 impl LatencyKind {
     /// The distributions defined by one or two durations.
     pub const PLAIN: [Self; 3] = [Self::Fixed, Self::Uniform, Self::Exponential];
 }
 
 impl Latency {
-    /// Returns the same as [`Self::kind`], under the name that earlier releases made public.
-    #[doc(hidden)]
-    pub fn law(&self) -> LatencyKind {
-        self.kind()
-    }
-
     /// Returns the type of this distribution.
     pub fn kind(&self) -> LatencyKind {
         match self {

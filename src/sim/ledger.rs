@@ -81,7 +81,6 @@ pub struct OpRecord {
     /// The replicas that answered the coordinator, in order of arrival.
     pub answered: Vec<Replica>,
     /// The replicas that had answered when the coordinator replied. The reply is based only on these.
-    #[doc(alias = "reply_replicas")]
     pub told_by: Vec<Replica>,
     /// The replies received by all coordinators, as (coordinator, replica).
     heard: Vec<(NodeId, Replica)>,

@@ -257,12 +257,6 @@ impl World {
         self.network.as_deref()
     }
 
-    /// An older name for [`Self::is_manual`], kept because it was released.
-    #[doc(hidden)]
-    pub fn is_by_hand(&self) -> bool {
-        self.is_manual()
-    }
-
     /// Returns true if the run uses manual delivery: it has no network, and a script delivers each message.
     pub fn is_manual(&self) -> bool {
         self.network.is_none()

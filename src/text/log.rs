@@ -29,8 +29,6 @@ mod updates;
 mod waits;
 
 pub use actions::*;
-// Alias kept for API compatibility.
-pub use actions::command_name as deed;
 pub use answers::*;
 pub use cells::*;
 pub use comparison::*;

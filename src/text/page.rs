@@ -83,9 +83,7 @@ pub use branches::*;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use knobs::with_mode;
 pub(crate) use knobs::{badge, levels, quorum_mode};
-pub use knobs::{
-    count_choice, knob, knob_value, level, preset, quorum_count_name, system_badge, usual,
-};
+pub use knobs::{count_choice, knob, knob_value, level, preset, quorum_count_name, usual};
 pub use members::*;
 pub use messages::*;
 pub use network::*;
@@ -94,8 +92,6 @@ pub use requests::*;
 pub use stage::*;
 pub use trees::*;
 pub use versions::*;
-
-pub use crate::text::released::first_step;
 
 pub const fn no_title() -> &'static str {
     "Run"
@@ -312,11 +308,6 @@ pub const LEADER: &str = "leader";
 /// The result shown for a request whose client couldn't connect.
 pub(crate) const NOT_SENT: &str = "not sent";
 pub(crate) const HIDDEN_VALUE: &str = "?";
-
-/// Lists hint targets. Kept for API compatibility; the page doesn't use it.
-pub fn hint_for(primaries: &[Rc<str>]) -> String {
-    format!("hint for {}", primaries.join(", "))
-}
 
 pub fn suspected_by(nodes: &[std::rc::Rc<str>]) -> String {
     format!("suspected by {}", nodes.join(", "))

@@ -189,7 +189,6 @@ impl Component for App {
             _listeners: listeners::listen(context, &keyboard),
             keyboard,
         };
-        app.model.follow_list_rules();
         app.show_settings(settings);
         crash::note_run(Rc::new(app.model.snapshot()));
         if let Some(progress) = browser::stored(requests::PROGRESS) {

@@ -1,14 +1,14 @@
 //! Lost writes, and deleted values that come back.
 
-use proptest::prelude::*;
-use quorumscope::check::VersionOrder::{self, Causal, LastWriteWins};
-use quorumscope::check::{
+use crate::check::VersionOrder::{self, Causal, LastWriteWins};
+use crate::check::{
     KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
     lost_acknowledged_writes, resurrected_deletes,
 };
+use proptest::prelude::*;
 use std::collections::BTreeSet;
 
-use crate::notation::{history, ids, moment};
+use crate::tests::checkers::notation::{history, ids, moment};
 
 const INITIAL: u32 = OperationId::INITIAL.0;
 

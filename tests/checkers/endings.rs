@@ -1,9 +1,9 @@
 //! The combined verdict and the convergence check.
 
-use quorumscope::check::{Counts, Ending, OperationId, VersionOrder, converged, verdict};
+use crate::check::{Counts, Ending, OperationId, VersionOrder, converged, verdict};
 use std::collections::BTreeSet;
 
-use crate::notation::history;
+use crate::tests::checkers::notation::history;
 
 fn have_converged(held: &[&[u32]]) -> bool {
     let copies: Vec<BTreeSet<u32>> =

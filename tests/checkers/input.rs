@@ -1,9 +1,9 @@
 //! Validation of histories.
 
-use quorumscope::check::{HistoryError, KeyHistory, Moment, OperationId};
-use quorumscope::time::SimTime;
+use crate::check::{HistoryError, KeyHistory, Moment, OperationId};
+use crate::time::SimTime;
 
-use crate::notation::operations;
+use crate::tests::checkers::notation::operations;
 
 const NAMED: fn(u32) -> OperationId = OperationId;
 

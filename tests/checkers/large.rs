@@ -1,13 +1,13 @@
 //! Long histories that are linearizable by construction, then broken in one place.
 
-use quorumscope::check::{
+use crate::check::{
     Ending, Judgement, KeyHistory, Operation, OperationId, OperationKind, OperationOutcome,
     ValueId, VersionOrder, linearizable, verdict,
 };
 use std::collections::BTreeSet;
 
-use crate::notation::moment;
-use crate::oracle::is_legal_order;
+use crate::tests::checkers::notation::moment;
+use crate::tests::checkers::oracle::is_legal_order;
 
 /// A small deterministic random number generator.
 struct Numbers(u64);
@@ -96,6 +96,6 @@ fn a_long_history_is_judged_by_everything() {
         let judged = verdict(&history, &ending);
         assert!(judged.linearizability.holds());
         assert!(judged.regularity.holds());
-        assert_eq!(judged.counts(), quorumscope::check::Counts::default());
+        assert_eq!(judged.counts(), crate::check::Counts::default());
     }
 }

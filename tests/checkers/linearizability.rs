@@ -1,15 +1,15 @@
 //! Linearizability of published, handwritten and small random histories.
 
-use proptest::prelude::*;
-use quorumscope::check::{
+use crate::check::{
     Judgement, KeyHistory, Moment, Operation, OperationId, OperationKind, OperationOutcome,
     ValueId, linearizable, linearizable_within,
 };
+use proptest::prelude::*;
 use serde_json::Value;
 use std::fmt::Write;
 
-use crate::notation::{history, ids, moment};
-use crate::oracle::{first_violation, histories, is_legal_order};
+use crate::tests::checkers::notation::{history, ids, moment};
+use crate::tests::checkers::oracle::{first_violation, histories, is_legal_order};
 
 #[test]
 fn published_histories() {

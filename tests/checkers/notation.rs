@@ -7,10 +7,10 @@
 
 use std::collections::BTreeSet;
 
-use quorumscope::check::{
+use crate::check::{
     KeyHistory, Moment, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
 };
-use quorumscope::time::SimTime;
+use crate::time::SimTime;
 
 /// Parses a history whose key starts with the value `initial`.
 pub fn history(initial: Option<u32>, text: &str) -> KeyHistory {

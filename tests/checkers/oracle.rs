@@ -1,13 +1,11 @@
 //! Brute-force oracles that try every order of a few operations. They are slow and simple, and give the fast
 //! checkers an independent reference.
 
+use crate::check::{KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId};
 use proptest::prelude::*;
-use quorumscope::check::{
-    KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
-};
 use std::collections::BTreeSet;
 
-use crate::notation::moment;
+use crate::tests::checkers::notation::moment;
 
 /// Whether an order must, may or must not include an operation.
 #[derive(Clone, Copy, PartialEq, Eq)]

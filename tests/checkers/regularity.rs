@@ -1,12 +1,10 @@
 //! Regularity and stale reads.
 
+use crate::check::{IrregularRead, Irregularity, OperationId, StaleRead, regular, stale_reads};
 use proptest::prelude::*;
-use quorumscope::check::{
-    IrregularRead, Irregularity, OperationId, StaleRead, regular, stale_reads,
-};
 
-use crate::notation::history;
-use crate::oracle::{first_violation, histories, irregular_reads};
+use crate::tests::checkers::notation::history;
+use crate::tests::checkers::oracle::{first_violation, histories, irregular_reads};
 
 use Irregularity::{NeverWritten, Overwritten, Siblings};
 

@@ -1,9 +1,9 @@
 //! The four session guarantees.
 
-use quorumscope::check::VersionOrder::{self, Causal, LastWriteWins};
-use quorumscope::check::session_guarantees;
+use crate::check::VersionOrder::{self, Causal, LastWriteWins};
+use crate::check::session_guarantees;
 
-use crate::notation::history;
+use crate::tests::checkers::notation::history;
 
 /// The violations, as pairs. Each is either (write, read) or (earlier read, later read).
 type Pairs = &'static [(u32, u32)];
@@ -278,7 +278,7 @@ fn check(case: &Case, order: VersionOrder) {
     let monotonic_reads: Vec<(u32, u32)> =
         found.monotonic_reads.iter().map(|one| (one.earlier.0, one.later.0)).collect();
     assert_eq!(monotonic_reads, case.monotonic_reads, "{name} ({order:?})");
-    let detached = |list: &[quorumscope::check::DetachedWrite]| -> Vec<(u32, u32, u32)> {
+    let detached = |list: &[crate::check::DetachedWrite]| -> Vec<(u32, u32, u32)> {
         list.iter().map(|one| (one.before.0, one.write.0, one.read.0)).collect()
     };
     assert_eq!(detached(&found.monotonic_writes), case.monotonic_writes, "{name} ({order:?})");

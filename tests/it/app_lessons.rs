@@ -1,16 +1,14 @@
 //! Lessons in the app model: navigation, right and wrong answers, and links.
 
-use crate::clusters;
-use crate::effort;
-use crate::scenarios::{files_of, read};
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
     RecordField, RecordMsg, Request, Tab, TimeMsg, Tone, update,
 };
-use quorumscope::scene::{
-    AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal,
-};
-use quorumscope::{lesson, link};
+use crate::effort;
+use crate::scene::{AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal};
+use crate::tests::it::clusters;
+use crate::tests::scenarios::{files_of, read};
+use crate::{lesson, link};
 use std::rc::Rc;
 
 /// The frame limit for a lesson, at 100 ms per frame.
@@ -142,12 +140,12 @@ fn go_through(name: &str, is_right: bool) {
                 }
                 update(&mut model, LessonMsg::Why);
                 while model.has_forks_to_run() {
-                    update(&mut model, quorumscope::app::WhyMsg::Work);
+                    update(&mut model, crate::app::WhyMsg::Work);
                 }
                 let why = model.why().expect("an explanation");
                 let lines = why.light.causes.iter().map(|cause| &*cause.text);
                 let text = Vec::from_iter([&*why.asked.text].into_iter().chain(lines)).join("\n");
-                crate::snapshot::sentence(
+                crate::tests::snapshot::sentence(
                     &format!("why-lessons: {name}, step {}", before.step),
                     &text,
                     &[],
@@ -454,7 +452,7 @@ fn a_lesson_shows_its_key_before_the_first_put() {
         let mut model = Model::new();
         open(&mut model, &format!("lesson={}", name_of(&path)));
         // These lessons store numbered carts.
-        use quorumscope::scene::StageView::{Keys, Repair};
+        use crate::scene::StageView::{Keys, Repair};
         if matches!(model.page_view(), Keys | Repair) || model.drafts().is_empty() {
             continue;
         }

@@ -1,13 +1,13 @@
 //! Opening and sharing runs as text. A failed open leaves the current run unchanged.
 
-use crate::playing::play;
-use crate::snapshot;
-use quorumscope::app::examples::EXAMPLES;
-use quorumscope::app::{
+use crate::app::examples::EXAMPLES;
+use crate::app::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, Playback,
     Request, Theme, TimeMsg, Tone, ViewMsg, update,
 };
-use quorumscope::time::SimTime;
+use crate::tests::it::playing::play;
+use crate::tests::snapshot;
+use crate::time::SimTime;
 
 fn notice(model: &Model) -> (Tone, String) {
     let notice = model.notices().last().expect("a notice");

@@ -2,10 +2,10 @@
 //! clients conflict, and one merges. The page state is pinned in `story.txt`; its sentences are in the
 //! snapshot.
 
-use crate::playing::{play, walk_both_ways};
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, update};
-use quorumscope::scene::Scene;
+use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, update};
+use crate::scene::Scene;
+use crate::tests::it::playing::{play, walk_both_ways};
+use crate::tests::snapshot;
 use std::fmt::Write;
 
 fn run(model: &mut Model, msg: Msg) {

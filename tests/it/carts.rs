@@ -1,11 +1,9 @@
 //! The carts on cards, messages and exports: their values, colors and clocks.
 
-use crate::stage_boxes::{STAGES, texts};
-use quorumscope::app::{
-    ClientMsg, ExportChoice, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update,
-};
-use quorumscope::export::{Content, FORMATS, Figure, Look, Picture};
-use quorumscope::scene::{FlightLabel, FlightRole, StageView};
+use crate::app::{ClientMsg, ExportChoice, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update};
+use crate::export::{Content, FORMATS, Figure, Look, Picture};
+use crate::scene::{FlightLabel, FlightRole, StageView};
+use crate::tests::it::stage_boxes::{STAGES, texts};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn opened(link: &str) -> Model {
@@ -163,7 +161,7 @@ fn an_exported_stage_has_the_whole_headline_and_the_quorum() {
             lines.join(" ").contains(&*headline) && picture.title.contains(&*headline),
             "{lines:?}"
         );
-        assert!(lines.contains(&quorumscope::text::page::lesson::quorum(model.system().quorum)));
+        assert!(lines.contains(&crate::text::page::lesson::quorum(model.system().quorum)));
     }
 }
 

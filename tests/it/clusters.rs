@@ -1,6 +1,6 @@
 //! Builds clusters of different sizes the same way the settings form does.
 
-use quorumscope::app::{ClusterDraft, FileMsg};
+use crate::app::{ClusterDraft, FileMsg};
 
 /// Returns the message that starts a new run with `count` nodes and otherwise the same settings.
 pub fn of_nodes(count: u16) -> FileMsg {

@@ -1,9 +1,9 @@
 //! When there are too many messages to read, the stage draws them as dots without routes or labels.
 
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{FlightShape, FlightStatus, Stage};
-use quorumscope::sim::history::Cursor;
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{FlightShape, FlightStatus, Stage};
+use crate::sim::history::Cursor;
 
 /// Puts that each fan out to eleven nodes, on a lossy network.
 const BUSY: &str = r#"{

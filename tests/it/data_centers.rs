@@ -1,15 +1,15 @@
 //! Racks and data centers: the file format, the messages between data centers, and the page's actions.
 
-use crate::playing::{named, opened};
-use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::dynamo::ids::Endpoint;
-use quorumscope::dynamo::message::MessageKind;
-use quorumscope::dynamo::policy::{Knob, KnobValue};
-use quorumscope::scenario::{self, ProblemKind};
-use quorumscope::scene::{QuorumVerdict, StageView, Tolerance};
-use quorumscope::sim::history::History;
-use quorumscope::sim::network_preset::NetworkPreset;
-use quorumscope::sim::trace::TraceKind;
+use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::dynamo::ids::Endpoint;
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::policy::{Knob, KnobValue};
+use crate::scenario::{self, ProblemKind};
+use crate::scene::{QuorumVerdict, StageView, Tolerance};
+use crate::sim::history::History;
+use crate::sim::network_preset::NetworkPreset;
+use crate::sim::trace::TraceKind;
+use crate::tests::it::playing::{named, opened};
 use serde_json::{Value, json};
 
 /// Two data centers of three nodes, with local quorums. Bob uses west.

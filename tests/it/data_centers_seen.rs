@@ -1,21 +1,21 @@
 //! What the page says about racks and data centers: the Quorum view, the failures that a level survives,
 //! headlines and explanations.
 
-use crate::playing::named;
-use crate::quorum_view::{bands, each_step, selection, selections, stage};
-use crate::snapshot;
-use crate::stage_boxes::{faults, texts};
-use quorumscope::check::why::{Change, Fact, Inquiry, Obstacle, Question};
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::message::Outcome;
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::projection::{Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{Scene, Stage};
-use quorumscope::sim::history::History;
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::text::why::Wording;
-use quorumscope::time::SimDuration;
+use crate::check::why::{Change, Fact, Inquiry, Obstacle, Question};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::level::Level;
+use crate::projection::{Selection, View, scene};
+use crate::scenario;
+use crate::scene::{Scene, Stage};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::tests::it::playing::named;
+use crate::tests::it::quorum_view::{bands, each_step, selection, selections, stage};
+use crate::tests::it::stage_boxes::{faults, texts};
+use crate::tests::snapshot;
+use crate::text::why::Wording;
+use crate::time::SimDuration;
 use serde_json::{Value, json};
 
 const LEVELS: [&str; 5] = ["local_one", "local_quorum", "quorum", "each_quorum", "all"];

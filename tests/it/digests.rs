@@ -1,6 +1,6 @@
 //! Message counts for Cassandra's digest reads with automatic delivery, with and without a digest mismatch.
 
-use quorumscope::scenario;
+use crate::scenario;
 use std::collections::BTreeMap;
 
 const SEEDS: &str = r#"{"seed": {"key": "x", "value": "old", "timestamp": 1}},"#;

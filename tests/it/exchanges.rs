@@ -1,7 +1,7 @@
 //! The cost of an anti-entropy exchange, in the message counts that `replay` prints.
 
-use crate::playing::named;
-use quorumscope::scenario;
+use crate::scenario;
+use crate::tests::it::playing::named;
 use serde_json::Value;
 
 /// Runs a test scenario and returns the message count for each of `kinds`.

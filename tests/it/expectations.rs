@@ -1,8 +1,8 @@
 //! The messages that failed expectations report.
 
-use crate::snapshot;
-use crate::wording::hold_values;
-use quorumscope::scenario;
+use crate::scenario;
+use crate::tests::it::wording::hold_values;
+use crate::tests::snapshot;
 
 /// Runs a script on a small cluster with 4 ms latency. Returns, for each expectation, whether it held and its message.
 fn found(cluster: &str, steps: &str) -> Vec<(bool, String)> {

@@ -1,10 +1,10 @@
 //! Injecting disk, clock and partition faults from the page, and partly healing partitions.
 
-use crate::playing::{opened, play, walk_both_ways};
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, ClusterMsg, Model, Msg, PartitionDraft, Tone, update};
-use quorumscope::scene::{End, NodeGlyph, PartitionPanel, PartitionProblem, Scene};
-use quorumscope::text::{log, page};
+use crate::app::{ClientMsg, ClusterMsg, Model, Msg, PartitionDraft, Tone, update};
+use crate::scene::{End, NodeGlyph, PartitionPanel, PartitionProblem, Scene};
+use crate::tests::it::playing::{opened, play, walk_both_ways};
+use crate::tests::snapshot;
+use crate::text::{log, page};
 use std::rc::Rc;
 
 fn partition(groups: &[&[u16]], clients: &[u16], one_way: bool) -> Msg {
@@ -16,7 +16,7 @@ fn partition(groups: &[&[u16]], clients: &[u16], one_way: bool) -> Msg {
 
 /// Lists each group with its members and the directions that are cut.
 fn standing(panel: &PartitionPanel) -> Vec<String> {
-    let group = |group: &quorumscope::scene::StandingGroup| {
+    let group = |group: &crate::scene::StandingGroup| {
         let names: Vec<&str> = group.members.iter().map(|member| &*member.name).collect();
         let cut = match group.cannot_reach.is_empty() {
             true => format!("from {:?}", group.cannot_hear),
@@ -190,7 +190,7 @@ fn a_saved_run_of_faults_by_hand_opens_as_the_same_run() {
     let other = opened(&model.saved_run());
     assert!(other.notices().is_empty(), "{:?}", other.notices());
     let mut other = other;
-    update(&mut other, quorumscope::app::TimeMsg::JumpToEnd);
+    update(&mut other, crate::app::TimeMsg::JumpToEnd);
     assert_eq!(other.scene().partition, model.scene().partition);
     assert_eq!(other.scene().account, model.scene().account);
 }

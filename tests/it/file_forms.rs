@@ -1,13 +1,14 @@
 //! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
 //! to the right place in the original text. `docs/reference/scenarios.md` lists the variants.
 
+use crate::app::{FileMsg, Model, Tone, update};
 use crate::effort;
-use crate::file_tokens::{self as tokens, Token};
-use crate::schema::Checked;
-use crate::{composed, snapshot};
-use quorumscope::app::{FileMsg, Model, Tone, update};
-use quorumscope::lesson;
-use quorumscope::scenario::{self, ProblemKind};
+use crate::lesson;
+use crate::scenario::{self, ProblemKind};
+use crate::tests::it::composed;
+use crate::tests::it::file_tokens::{self as tokens, Token};
+use crate::tests::it::schema::Checked;
+use crate::tests::snapshot;
 use serde_json::Value;
 
 const FILES: [(&str, &str); 5] = [

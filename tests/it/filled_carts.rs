@@ -1,10 +1,10 @@
 //! Filled carts are real keys: they are placed, read, moved, lost and repaired like any other.
 
+use crate::dynamo::policy::PRESETS;
+use crate::scenario::{self, Played};
+use crate::sim::history::Cursor;
+use crate::sim::world::World;
 use md5::{Digest, Md5};
-use quorumscope::dynamo::policy::PRESETS;
-use quorumscope::scenario::{self, Played};
-use quorumscope::sim::history::Cursor;
-use quorumscope::sim::world::World;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -84,8 +84,7 @@ fn carts_end_up_on_exactly_their_replicas() {
         let members = &world.cluster().view.members;
         let is_gone = |node: u16| {
             let host = &world.hosts()[usize::from(node)];
-            host.health == quorumscope::sim::world::Health::Down
-                && !members.contains(&host.node.id())
+            host.health == crate::sim::world::Health::Down && !members.contains(&host.node.id())
         };
         stored.values_mut().for_each(|nodes| nodes.retain(|node| !is_gone(*node)));
         assert_eq!(stored, placed(world, 300), "{script}");

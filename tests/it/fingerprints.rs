@@ -1,6 +1,6 @@
 //! The same scenario gives the same fingerprint everywhere; `tests/browser` reads the same file.
 
-use crate::snapshot;
+use crate::tests::snapshot;
 
 #[path = "../shared/fingerprints.rs"]
 mod shared;

@@ -1,7 +1,7 @@
 //! Every beat of the intro describes the run correctly, whichever replica the visitor kills.
 
-use quorumscope::app::{ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update};
-use quorumscope::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
+use crate::app::{ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update};
+use crate::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
 use std::rc::Rc;
 
 const FRAME_US: u64 = 20_000;

@@ -1,6 +1,6 @@
 //! `Run` gives what the same steps give in a file, and a wrong call changes nothing.
 
-use quorumscope::{Run, scenario};
+use crate::{Run, scenario};
 use serde_json::{Value, json};
 use std::time::Duration;
 

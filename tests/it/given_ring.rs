@@ -1,8 +1,8 @@
 //! Rings with given positions. The expected preference lists are worked out by hand or from the numbers.
 
-use quorumscope::dynamo::token::murmur3;
-use quorumscope::scenario::format::Nodes;
-use quorumscope::scenario::{self, Changes, Scenario};
+use crate::dynamo::token::murmur3;
+use crate::scenario::format::Nodes;
+use crate::scenario::{self, Changes, Scenario};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

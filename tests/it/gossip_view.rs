@@ -1,15 +1,15 @@
 //! The Gossip view in the page: its counts, its pace and its switches. `projection/news/tests.rs` checks what
 //! it reads from the run.
 
-use crate::app_lessons::{onward, open};
-use crate::stage_boxes::{STAGES, faults, stages, texts};
-use crate::stage_data::is_inside;
-use quorumscope::app::{ClusterMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::dynamo::policy::PRESETS;
-use quorumscope::projection::{self, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{FlightShape, Hue, Point, Size, StageAction, StageNeeds, StageView};
-use quorumscope::time::SimTime;
+use crate::app::{ClusterMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::dynamo::policy::PRESETS;
+use crate::projection::{self, Selection, View};
+use crate::scenario;
+use crate::scene::{FlightShape, Hue, Point, Size, StageAction, StageNeeds, StageView};
+use crate::tests::it::app_lessons::{onward, open};
+use crate::tests::it::stage_boxes::{STAGES, faults, stages, texts};
+use crate::tests::it::stage_data::is_inside;
+use crate::time::SimTime;
 
 const FRAME_US: u64 = 50_000;
 

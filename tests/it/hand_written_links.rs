@@ -1,11 +1,9 @@
 //! Links that people write by hand open what they meant, or one notice says what wasn't understood.
 
+use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update};
 use crate::effort;
-use crate::snapshot;
-use quorumscope::app::{
-    FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update,
-};
-use quorumscope::scenario;
+use crate::scenario;
+use crate::tests::snapshot;
 
 /// Test cases. Each has a link, the cluster that the link must open (written as `preset nodes N/R/W`), and the texts that
 /// the page's notice must contain.
@@ -197,6 +195,6 @@ fn any_mix_of_parts_gives_at_most_one_short_notice() {
 fn a_link_loses_the_direction_controls_around_it_and_keeps_those_of_its_prose() {
     let title = "\u{202b}A עגלה\u{202c}";
     let link = format!("\u{202a}run={{\"version\":1,\"title\":\"{title}\"}}\u{202c}");
-    let model = crate::playing::opened(&link);
+    let model = crate::tests::it::playing::opened(&link);
     assert!(model.saved_run().contains(title), "{}", model.saved_run());
 }

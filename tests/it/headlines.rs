@@ -1,11 +1,9 @@
 //! The headline names the cause of an outcome.
 
-use crate::snapshot;
-use crate::stage_boxes::faults;
-use quorumscope::app::{
-    ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg, update,
-};
-use quorumscope::scene::{End, Size};
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg, update};
+use crate::scene::{End, Size};
+use crate::tests::it::stage_boxes::faults;
+use crate::tests::snapshot;
 
 /// Runs each action to completion. In the default cluster, B, C and D are the cart's replicas.
 fn after(actions: &[Msg]) -> Model {

@@ -1,16 +1,16 @@
 //! Moving back and forth in a run gives the same world, and acting in the past keeps the old branch.
 
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::value::Value;
+use crate::scenario;
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::history::{BranchId, Cursor, History};
+use crate::sim::setup::Setup;
+use crate::sim::trace::{TraceKind, fingerprint};
+use crate::sim::world::World;
+use crate::time::SimTime;
 use proptest::prelude::*;
-use quorumscope::dynamo::ids::{ClientId, Endpoint, NodeId};
-use quorumscope::dynamo::quorum::level::Needed;
-use quorumscope::dynamo::value::Value;
-use quorumscope::scenario;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::history::{BranchId, Cursor, History};
-use quorumscope::sim::setup::Setup;
-use quorumscope::sim::trace::{TraceKind, fingerprint};
-use quorumscope::sim::world::World;
-use quorumscope::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Typed histories on the stage, and practice on them. The solver here shares no code with the checker.
 
+use crate::app::{FileMsg, Model, ViewMsg, update};
 use crate::effort;
-use crate::practice::assert_agrees;
-use crate::stage_boxes::{STAGES, faults};
-use quorumscope::app::{FileMsg, Model, ViewMsg, update};
+use crate::tests::it::practice::assert_agrees;
+use crate::tests::it::stage_boxes::{STAGES, faults};
 use rand_core::{RngCore, SeedableRng};
 use rand_pcg::Pcg64;
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! The node and message inspectors match the engine's state.
 
-use crate::playing::{opened, play};
-use quorumscope::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{FlightLabel, MemberStatus, MessageEnd};
-use quorumscope::sim::flight::Loss;
+use crate::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::scene::{FlightLabel, MemberStatus, MessageEnd};
+use crate::sim::flight::Loss;
+use crate::tests::it::playing::{opened, play};
 
 /// A node crashes, and the others notice its missing heartbeats.
 const SILENCE: &str = r#"{

@@ -1,14 +1,14 @@
 //! The Keys view shows what the nodes store, and a preview shows what doing it for real gives.
 
-use crate::stage_boxes::{STAGES, faults};
+use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Request, TimeMsg, ViewMsg, update};
+use crate::dynamo::ids::NodeId;
+use crate::projection::{Selection, View, scene};
+use crate::scenario;
+use crate::scene::{CardTone, Copies, Drawing, KeysChoice, StageView};
+use crate::sim::history::History;
+use crate::tests::it::stage_boxes::{STAGES, faults};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use quorumscope::app::{BranchMsg, ClusterMsg, FileMsg, Model, Request, TimeMsg, ViewMsg, update};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::projection::{Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{CardTone, Copies, Drawing, KeysChoice, StageView};
-use quorumscope::sim::history::History;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

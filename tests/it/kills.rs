@@ -1,9 +1,9 @@
 //! A kill and a crash differ only in the messages that the node has sent, and the headline says when they do.
 
-use crate::snapshot;
-use quorumscope::Run;
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::text::log;
+use crate::Run;
+use crate::projection::{SceneCache, Selection, View};
+use crate::tests::snapshot;
+use crate::text::log;
 use serde_json::{Value, json};
 
 const VIEWS: [&str; 9] =

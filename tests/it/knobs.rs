@@ -1,10 +1,10 @@
 //! Every cluster rule can be set in a file. Rules that can change at run time can also be set by a step,
 //! which survives saving.
 
-use crate::{scenarios, snapshot};
-use quorumscope::check::judge::has_converged;
-use quorumscope::dynamo::policy::{Knob, Policy};
-use quorumscope::scenario::{self, Changes, Scenario};
+use crate::check::judge::has_converged;
+use crate::dynamo::policy::{Knob, Policy};
+use crate::scenario::{self, Changes, Scenario};
+use crate::tests::{scenarios, snapshot};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -167,7 +167,7 @@ fn led(preset: &str, policy: &Policy, script: &Value) -> Scenario {
     let cluster = json!({"preset": preset, "nodes": ["A", "B", "C"]});
     let usual = read(&json!({"version": 1, "clients": ["Ann"], "cluster": cluster}));
     let changes = Changes { policy: Some(policy), ..Changes::default() };
-    let blank = scenario::anew(&usual, changes).expect("a scenario");
+    let blank = scenario::blank_from(&usual, changes).expect("a scenario");
     let saved = scenario::save(&blank, &scenario::play(&blank).history);
     let mut file: Value = serde_json::from_str(&saved).expect("a saved run");
     file["script"] = script.clone();

@@ -1,8 +1,8 @@
 //! Labels that are built from several parts.
 
-use crate::snapshot;
-use quorumscope::scene::{MemberStatus, NodeState};
-use quorumscope::text::page;
+use crate::scene::{MemberStatus, NodeState};
+use crate::tests::snapshot;
+use crate::text::page;
 
 #[test]
 fn a_node_button_says_what_the_marks_say() {

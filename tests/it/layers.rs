@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 23] = [
+const LAYERS: [(&str, &[&str]); 22] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -18,7 +18,6 @@ const LAYERS: [(&str, &[&str]); 23] = [
     ("sim", &["time", "limits", "dynamo"]),
     ("check", &["time", "limits", "dynamo", "sim"]),
     ("scenario", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
-    ("lab", &["time", "limits", "dynamo", "sim", "check", "scenario"]),
     ("lesson", &["time", "limits", "stage_view", "dynamo", "sim", "check", "scenario"]),
     ("scene", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
@@ -100,11 +99,10 @@ const LAYERS: [(&str, &[&str]); 23] = [
 ];
 
 /// The crates and types that ARCHITECTURE.md forbids in each layer.
-const NEVER: [(&str, &[&str]); 5] = [
+const NEVER: [(&str, &[&str]); 4] = [
     ("dynamo", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
     ("sim", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
     ("check", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
-    ("lab", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
     ("app", &["yew", "web_sys"]),
 ];
 
@@ -119,9 +117,6 @@ const NAMES_IN_FILES: [&str; 3] =
 /// The placeholder for a group or glob import at the crate's root, such as `crate::*`, which names no module. It's worded
 /// as advice for the failure message.
 const UNNAMED: &str = "the crate's root; write `crate::module::...`";
-
-/// The only source line that is exempt from the layer rules. It keeps the released path `sim::pbs` working.
-const RELEASED_PATH: &str = "pub use crate::lab::pbs;";
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).expect("a folder of the sources");
@@ -167,8 +162,7 @@ fn faults(file: &Path, text: &str) -> Vec<String> {
     let Some((_, may_use)) = LAYERS.iter().find(|(name, _)| *name == layer) else {
         return vec![format!("{}: no layer of the table", file.display())];
     };
-    let text = text.replace(RELEASED_PATH, "");
-    let words = words(&text);
+    let words = words(text);
     let modules = used(&words, file.iter().count()).into_iter();
     let modules = modules
         .filter(|module| *module != layer && !SHARED.contains(module) && !may_use.contains(module));

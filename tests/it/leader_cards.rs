@@ -1,11 +1,11 @@
 //! Clusters with leaders have a log. Their cards show no siblings, vector clocks, contexts or hints.
 
 use crate::effort;
-use crate::scenarios::{files, files_of, read};
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{FlightLabel, NodeStatus, Order, Scene, VersionClock};
-use quorumscope::sim::history::Cursor;
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{FlightLabel, NodeStatus, Order, Scene, VersionClock};
+use crate::sim::history::Cursor;
+use crate::tests::scenarios::{files, files_of, read};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! Each of the lecture scenes demonstrates its point and pauses while the result is visible.
 
+use crate::app::examples::LECTURE;
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::effort;
-use crate::stage_boxes::faults;
-use quorumscope::app::examples::LECTURE;
-use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use quorumscope::scenario;
-use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
+use crate::scenario;
+use crate::scene::CardTone::{self, Bad, Idle, Warning};
+use crate::tests::it::stage_boxes::faults;
 
 /// The expected tone of the headline after each cue (the part that one press plays), for each scene of the lecture.
 const TONES: [&[CardTone]; LECTURE.len()] = [

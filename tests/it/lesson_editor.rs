@@ -1,11 +1,11 @@
 //! Every entry in the editor's menus produces a valid lesson.
 
-use crate::app_lessons::{record, watch};
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, FileMsg, LessonMsg, Model, Msg, RecordField, RecordMsg, Request, Tab, update,
 };
-use quorumscope::lesson::{self, Act};
-use quorumscope::scene::{LessonList, RecordingPanel};
+use crate::lesson::{self, Act};
+use crate::scene::{LessonList, RecordingPanel};
+use crate::tests::it::app_lessons::{record, watch};
 use std::rc::Rc;
 
 fn panel(model: &Model) -> Rc<RecordingPanel> {

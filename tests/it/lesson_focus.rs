@@ -1,11 +1,11 @@
 //! Every lesson step has a single visual focus.
 
-use crate::app_lessons::onward;
+use crate::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::effort;
-use crate::scenarios::{files_of, read};
-use crate::stage_boxes::{stages, texts};
-use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
+use crate::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
+use crate::tests::it::app_lessons::onward;
+use crate::tests::it::stage_boxes::{stages, texts};
+use crate::tests::scenarios::{files_of, read};
 
 #[test]
 fn answers_are_highlighted_and_panels_stay_put_within_a_step() {

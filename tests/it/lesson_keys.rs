@@ -1,8 +1,8 @@
 //! Lessons about many keys: their texts, answers and expectations agree with arithmetic.
 
-use crate::app_lessons::{card, onward, open, reveal};
-use quorumscope::app::{LessonMsg, Model};
-use quorumscope::{lesson, scenario};
+use crate::app::{LessonMsg, Model};
+use crate::tests::it::app_lessons::{card, onward, open, reveal};
+use crate::{lesson, scenario};
 use serde_json::{Value, json};
 
 /// Returns a lesson file with these `steps` and four keys. A is the first replica of three of the keys, and C of the
@@ -20,7 +20,7 @@ fn file(steps: Value) -> Value {
 fn asked(step: &Value) -> [String; 2] {
     let mut model = Model::new();
     open(&mut model, &file(json!([step])).to_string());
-    quorumscope::app::update(&mut model, LessonMsg::Onward);
+    crate::app::update(&mut model, LessonMsg::Onward);
     onward(&mut model);
     let told = reveal(&model);
     assert!(!told.has_why);

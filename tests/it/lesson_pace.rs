@@ -1,10 +1,10 @@
 //! Lessons skip idle time within two seconds, and the page says how much they skipped.
 
-use crate::app_lessons::{card, open};
+use crate::app::{LessonMsg, Model, TimeMsg, update};
 use crate::effort;
-use crate::scenarios::files_of;
-use quorumscope::app::{LessonMsg, Model, TimeMsg, update};
-use quorumscope::scene::{LessonPart, StageView};
+use crate::scene::{LessonPart, StageView};
+use crate::tests::it::app_lessons::{card, open};
+use crate::tests::scenarios::files_of;
 
 const FRAME_US: u64 = 20_000;
 /// The longest real time allowed without a visible change.

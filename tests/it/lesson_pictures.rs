@@ -3,16 +3,16 @@
 //! `lesson_pictures.json` selects the step and positions the parts. Their contents and the arrows between
 //! them come from the run. Colors use the page's design tokens, inherited through `<use>`.
 
-use crate::app_lessons::{card, open};
-use crate::scenarios::{files_of, read};
-use crate::snapshot;
-use crate::stage_boxes::{cart_stack, is_disc};
-use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::scenario;
-use quorumscope::scene::{
+use crate::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::scenario;
+use crate::scene::{
     Area, FlightRole, Hue, Label, Mark, NodeColor, NodeGlyph, NodeState, Onward, Point, Scene,
     Size, Stage, StageView, VersionsPanel, point_attr, px,
 };
+use crate::tests::it::app_lessons::{card, open};
+use crate::tests::it::stage_boxes::{cart_stack, is_disc};
+use crate::tests::scenarios::{files_of, read};
+use crate::tests::snapshot;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

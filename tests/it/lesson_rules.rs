@@ -1,16 +1,14 @@
 //! Behavior common to all lessons: they open on the clients, grade puzzles promptly, wait after a task, and
 //! end with a receipt.
 
-use crate::app_lessons::{card, onward, open, puzzle};
-use crate::effort;
-use crate::scenarios::files_of;
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, ClusterMsg, LessonMsg, MergeChoice, Model, Msg, Panel, Request, Tab, TimeMsg,
     ViewMsg, update,
 };
-use quorumscope::scene::{
-    Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
-};
+use crate::effort;
+use crate::scene::{Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview};
+use crate::tests::it::app_lessons::{card, onward, open, puzzle};
+use crate::tests::scenarios::files_of;
 
 /// Returns, for each panel other than the lesson's, the `ViewMsg`s that open it.
 fn elsewhere() -> Vec<Vec<ViewMsg>> {
@@ -137,7 +135,7 @@ fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
     for path in effort::thinned(files_of("lessons"), 15) {
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         let text = std::fs::read_to_string(&path).expect("a file");
-        let lesson = quorumscope::lesson::parse(&text).expect("a lesson");
+        let lesson = crate::lesson::parse(&text).expect("a lesson");
         let Some(_) = lesson.puzzle() else { continue };
         puzzles += 1;
         let at = lesson.steps().len() + 1;

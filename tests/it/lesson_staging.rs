@@ -1,13 +1,13 @@
 //! Files choose the stage's view, and lessons offer only the moves and terms that they have introduced.
 
-use crate::app_lessons::{card, onward, open, puzzle, record, watch};
-use crate::scenarios::{files_of, read};
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, RecordMsg, Tab,
     ViewMsg, update,
 };
-use quorumscope::lesson;
-use quorumscope::scene::{LessonPart, NodeState, StageView};
+use crate::lesson;
+use crate::scene::{LessonPart, NodeState, StageView};
+use crate::tests::it::app_lessons::{card, onward, open, puzzle, record, watch};
+use crate::tests::scenarios::{files_of, read};
 use serde_json::{Value, json};
 
 use StageView::{Quorum, Ring, Versions};

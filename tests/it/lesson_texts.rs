@@ -1,9 +1,9 @@
 //! Checks that lesson text fits the layout, and detects changes to questions.
 
 use crate::effort;
-use crate::scenarios::{files_of, read};
-use crate::snapshot;
-use quorumscope::lesson::{self, Act, Lesson, Look};
+use crate::lesson::{self, Act, Lesson, Look};
+use crate::tests::scenarios::{files_of, read};
+use crate::tests::snapshot;
 
 /// Character limit for questions, tasks and goals, which are set in large type.
 const HEADLINE_MAX: usize = 110;

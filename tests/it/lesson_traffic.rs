@@ -1,8 +1,8 @@
 //! Expectations, answers and placeholders about traffic, on networks whose results are known in advance.
 
-use crate::app_lessons::{onward, open, reveal};
-use quorumscope::app::{LessonMsg, Model, update};
-use quorumscope::{lesson, scenario};
+use crate::app::{LessonMsg, Model, update};
+use crate::tests::it::app_lessons::{onward, open, reveal};
+use crate::{lesson, scenario};
 use serde_json::{Value, json};
 
 /// Returns a file with three nodes, 10 ms apart and 1 ms from the shoppers. A request takes 2 ms if one

@@ -2,11 +2,11 @@
 //! successful and failed attempts at its puzzle.
 
 use crate::effort;
-use crate::scenarios::{files_of, read};
-use quorumscope::lesson::{self, Act, Lesson, LessonRun};
-use quorumscope::scenario::Problem;
-use quorumscope::sim::history::History;
-use quorumscope::time::SimTime;
+use crate::lesson::{self, Act, Lesson, LessonRun};
+use crate::scenario::Problem;
+use crate::sim::history::History;
+use crate::tests::scenarios::{files_of, read};
+use crate::time::SimTime;
 use std::path::{Path, PathBuf};
 
 /// The number of seeds to try in addition to the lesson's own.
@@ -79,11 +79,11 @@ fn a_link_to_a_step_matches_playing_up_to_it() {
 /// and the IDs of the operations so far.
 fn shown(
     lesson: &Lesson,
-    script: &quorumscope::scenario::Script,
+    script: &crate::scenario::Script,
     history: &mut History,
     at: SimTime,
-    operations: &[quorumscope::dynamo::ids::OpId],
-) -> (SimTime, Vec<quorumscope::dynamo::ids::OpId>) {
+    operations: &[crate::dynamo::ids::OpId],
+) -> (SimTime, Vec<crate::dynamo::ids::OpId>) {
     let mut performance = lesson.perform(script, history, at, operations);
     let mut frame = at;
     while !performance.go_on(history, frame) {

@@ -1,24 +1,24 @@
 //! Mostly idle runs that last hours or days. Events with no effect are thinned out of the history, and
 //! nothing else changes as a result.
 
-use crate::scenarios::{files_of, read};
-use crate::snapshot;
-use crate::wording::count_lines;
-use quorumscope::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, update};
-use quorumscope::dynamo::ids::{ClientId, NodeId};
-use quorumscope::dynamo::node::Timer;
-use quorumscope::dynamo::quorum::level::Needed;
-use quorumscope::dynamo::value::Value;
-use quorumscope::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_log};
-use quorumscope::scenario::{self, Player, Scenario};
-use quorumscope::scene::{RequestKind, RequestOutcome};
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::trace::{Trace, TraceKind, find, fingerprint};
-use quorumscope::sim::world::World;
-use quorumscope::text::log;
-use quorumscope::time::SimTime;
+use crate::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, update};
+use crate::dynamo::ids::{ClientId, NodeId};
+use crate::dynamo::node::Timer;
+use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::value::Value;
+use crate::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_log};
+use crate::scenario::{self, Player, Scenario};
+use crate::scene::{RequestKind, RequestOutcome};
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::history::{Cursor, History};
+use crate::sim::ledger::Ledger;
+use crate::sim::trace::{Trace, TraceKind, find, fingerprint};
+use crate::sim::world::World;
+use crate::tests::it::wording::count_lines;
+use crate::tests::scenarios::{files_of, read};
+use crate::tests::snapshot;
+use crate::text::log;
+use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -227,7 +227,7 @@ fn acting_in_a_thinned_stretch_matches_a_fresh_run() {
     assert_eq!(history.summary().sent(), straight.summary().sent());
     let saved = parsed(&scenario::save(&scenario, &history));
     assert_eq!(scenario::play(&saved).history.fingerprint(), history.fingerprint());
-    history.switch(quorumscope::sim::history::BranchId(0));
+    history.switch(crate::sim::history::BranchId(0));
     assert_eq!(history.fingerprint(), before, "the other branch is unchanged");
 }
 
@@ -246,7 +246,7 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     for (at, command) in commands(2_000) {
         history.act(at, command);
         look(&history);
-        run_to(&mut history, at + quorumscope::time::SimDuration::from_s(60));
+        run_to(&mut history, at + crate::time::SimDuration::from_s(60));
         look(&history);
     }
     run_to(&mut history, at_s(2_000));

@@ -1,8 +1,8 @@
 //! Malformed scenarios are rejected with the location of the error.
 
-use crate::snapshot;
-use crate::wording::place;
-use quorumscope::scenario;
+use crate::scenario;
+use crate::tests::it::wording::place;
+use crate::tests::snapshot;
 
 /// Malformed scenario files, each as a description and the file's text. `malformed.txt` records where their errors must be
 /// reported.

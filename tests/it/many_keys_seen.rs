@@ -1,10 +1,10 @@
 //! The page stays calm with many keys: a short log, counts on the cards, and a transfer that ends soon.
 
-use crate::playing::opened;
-use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scenario;
-use quorumscope::scene::FlightRole;
-use quorumscope::text::log;
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::scenario;
+use crate::scene::FlightRole;
+use crate::tests::it::playing::opened;
+use crate::text::log;
 
 fn filled(carts: u16) -> Model {
     let mut model = Model::new();

@@ -1,9 +1,9 @@
 //! How membership changes appear in the ring and in each node's status.
 
-use crate::clusters;
-use crate::playing::{opened, play, walk_both_ways};
-use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{FlightShape, MemberStatus, Scene};
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::scene::{FlightShape, MemberStatus, Scene};
+use crate::tests::it::clusters;
+use crate::tests::it::playing::{opened, play, walk_both_ways};
 use std::rc::Rc;
 
 fn owners(scene: &Scene) -> Vec<Rc<str>> {
@@ -62,7 +62,7 @@ fn impossible_changes_are_refused_with_a_notice() {
     let mut model = Model::new();
     update(&mut model, clusters::of_nodes(3));
     assert_eq!(update(&mut model, ClusterMsg::Leave(0)), []);
-    update(&mut model, clusters::of_nodes(quorumscope::limits::NODES_MAX));
+    update(&mut model, clusters::of_nodes(crate::limits::NODES_MAX));
     assert_eq!(update(&mut model, ClusterMsg::AddNode), []);
     assert_eq!(model.notices().len(), 2);
 }

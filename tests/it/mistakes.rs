@@ -1,12 +1,12 @@
 //! Common mistakes in files. `mistakes.txt` pins each problem's location and severity. Each message says
 //! where the mistake is and how to fix it, in the file's terms.
 
-use crate::mistakes_of_expectations::OF_EXPECTATIONS;
-use crate::mistakes_of_habit::{OF_OTHER_FILES, OF_OTHER_SCRIPTS, OF_OTHER_SYSTEMS};
-use crate::schema::Checked;
-use crate::snapshot;
-use crate::wording::{hold_problems, place};
-use quorumscope::scenario::{self, Problem};
+use crate::scenario::{self, Problem};
+use crate::tests::it::mistakes_of_expectations::OF_EXPECTATIONS;
+use crate::tests::it::mistakes_of_habit::{OF_OTHER_FILES, OF_OTHER_SCRIPTS, OF_OTHER_SYSTEMS};
+use crate::tests::it::schema::Checked;
+use crate::tests::it::wording::{hold_problems, place};
+use crate::tests::snapshot;
 
 /// Mistakes in encoding, syntax or a single token.
 const OF_THE_TEXT: &[(&str, &[u8])] = &[

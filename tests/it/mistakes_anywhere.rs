@@ -2,10 +2,10 @@
 //! normalized, and errors must give a line and use the file's terms.
 
 use crate::effort;
-use crate::mistakes::unplain;
-use crate::schema::{Checked, files};
-use quorumscope::lesson;
-use quorumscope::scenario::{self, ProblemKind};
+use crate::lesson;
+use crate::scenario::{self, ProblemKind};
+use crate::tests::it::mistakes::unplain;
+use crate::tests::it::schema::{Checked, files};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

@@ -175,7 +175,7 @@ fn short_forms_that_nest_too_deep_get_the_same_error_as_deep_text() {
     let refusal = |depth: usize| {
         let form = r#"{"all":"#.repeat(depth) + r#"{"converged":"k"}"# + &"}".repeat(depth);
         let text = format!(r#"{{"version":1,"script":[{{"expect":{form}}}]}}"#);
-        quorumscope::scenario::parse(&text).expect_err("too deep").sentence().to_owned()
+        crate::scenario::parse(&text).expect_err("too deep").sentence().to_owned()
     };
     assert_eq!(refusal(70), refusal(200));
 }
@@ -185,7 +185,7 @@ fn the_deepest_expectations_play_without_optimization() {
     for (open, close, depth) in [(r#"{"all":["#, "]}", 60), (r#"{"not":"#, "}", 120)] {
         let form = open.repeat(depth) + r#"{"nodes_down":0}"# + &close.repeat(depth);
         let text = format!(r#"{{"version":1,"script":[{{"expect":{form}}}]}}"#);
-        let scenario = quorumscope::scenario::parse(&text).expect("a scenario");
-        assert!(quorumscope::scenario::play(&scenario).held());
+        let scenario = crate::scenario::parse(&text).expect("a scenario");
+        assert!(crate::scenario::play(&scenario).held());
     }
 }

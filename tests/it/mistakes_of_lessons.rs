@@ -1,8 +1,8 @@
 //! Invalid lessons, made by editing the example for authors. Each error must name the mistake.
 
-use crate::snapshot;
-use crate::wording::hold_problems;
-use quorumscope::lesson;
+use crate::lesson;
+use crate::tests::it::wording::hold_problems;
+use crate::tests::snapshot;
 
 // Parts of the example.
 const CLUSTER: &str = r#""preference""#;

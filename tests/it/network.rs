@@ -1,14 +1,14 @@
 //! The network panel: presets, latency, loss and invalid input.
 
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
-use quorumscope::scenario;
-use quorumscope::scene::{Chance, End, LinkChange, NetworkPanel, Route};
-use quorumscope::sim::latency::LatencyKind;
-use quorumscope::sim::network_preset::NetworkPreset;
-use quorumscope::sim::setup::Probability;
-use quorumscope::text::log;
-use quorumscope::time::SimDuration;
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
+use crate::scenario;
+use crate::scene::{Chance, End, LinkChange, NetworkPanel, Route};
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
+use crate::sim::setup::Probability;
+use crate::tests::snapshot;
+use crate::text::log;
+use crate::time::SimDuration;
 
 fn panel(model: &Model) -> NetworkPanel {
     NetworkPanel::clone(&model.scene().network)
@@ -41,7 +41,7 @@ fn plays_again(model: &Model) {
     assert_eq!(lines(&opened), lines(model));
 }
 
-fn network_of(model: &Model) -> quorumscope::sim::setup::Network {
+fn network_of(model: &Model) -> crate::sim::setup::Network {
     let saved = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");
     let history = scenario::play(&saved).history;
     history.edge_world().network().expect("it travels by itself").clone()
@@ -150,7 +150,7 @@ fn change_link(model: &mut Model, change: LinkChange, text: &str) {
 }
 
 fn links(model: &Model) -> Vec<String> {
-    let row = |row: &quorumscope::scene::LinkRow| {
+    let row = |row: &crate::scene::LinkRow| {
         format!("{} {}: {}", row.from.name, row.to.name, row.effects.join("; "))
     };
     panel(model).links.iter().map(row).collect()

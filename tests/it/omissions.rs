@@ -1,6 +1,6 @@
 //! What a file leaves out or spells out: parts of a quorum, and counts as words.
 
-use quorumscope::scenario::{self, ProblemKind};
+use crate::scenario::{self, ProblemKind};
 use serde_json::{Value, json};
 
 /// Returns the quorum after these `set` steps, as a saved run has it.

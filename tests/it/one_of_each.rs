@@ -1,9 +1,9 @@
 //! Different parts of the program agree on what a merge writes and on whether replicas have converged.
 
-use crate::playing::{opened, play};
-use quorumscope::app::{ClientMsg, MergeChoice, Msg, TimeMsg, update};
-use quorumscope::scenario;
-use quorumscope::scene::Agreement;
+use crate::app::{ClientMsg, MergeChoice, Msg, TimeMsg, update};
+use crate::scenario;
+use crate::scene::Agreement;
+use crate::tests::it::playing::{opened, play};
 
 #[test]
 fn a_merge_of_texts_leaves_the_panel_with_what_it_wrote() {

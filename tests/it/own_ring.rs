@@ -1,6 +1,6 @@
 //! Two exam questions (Wisconsin CS 544, fall 2023 and spring 2024), typed into the page.
 
-use quorumscope::app::{
+use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, PageView, Request, TimeMsg, ViewMsg,
     update,
 };

@@ -1,15 +1,15 @@
 //! The page describes runs accurately, and starting over leaves no old state behind.
 
-use crate::snapshot;
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, Model, Msg, PartitionDraft, TimeMsg, Tone, update,
 };
-use quorumscope::check::judge;
-use quorumscope::dynamo::policy::{Placement, Policy};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::scenario;
-use quorumscope::scene::{Agreement, End, Importance, MemberStatus, NodeState};
-use quorumscope::time::SimDuration;
+use crate::check::judge;
+use crate::dynamo::policy::{Placement, Policy};
+use crate::dynamo::quorum::plan::Replica;
+use crate::scenario;
+use crate::scene::{Agreement, End, Importance, MemberStatus, NodeState};
+use crate::tests::snapshot;
+use crate::time::SimDuration;
 
 /// Opens a file and jumps to its end.
 fn opened(text: &str) -> Model {
@@ -28,7 +28,7 @@ fn put(model: &mut Model, client: u16) {
 fn holders(model: &Model) -> (Vec<u16>, Vec<u16>) {
     let nodes = model.scene().stage.nodes.clone();
     let (holds, lacks): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| !node.holds.is_empty());
-    let ids = |nodes: Vec<&std::rc::Rc<quorumscope::scene::NodeGlyph>>| {
+    let ids = |nodes: Vec<&std::rc::Rc<crate::scene::NodeGlyph>>| {
         nodes.iter().map(|node| node.id).collect()
     };
     (ids(holds), ids(lacks))

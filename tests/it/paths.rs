@@ -2,8 +2,8 @@
 //! make a request fail.
 
 use crate::effort;
-use quorumscope::scenario;
-use quorumscope::sim::trace::TraceKind;
+use crate::scenario;
+use crate::sim::trace::TraceKind;
 use serde_json::{Value, json};
 
 /// The presets that need no manual failover.

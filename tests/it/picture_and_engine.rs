@@ -1,27 +1,27 @@
 //! The scene matches the engine at every step of every file: coordinators, quorum progress, contacted
 //! replicas, deadlines and messages.
 
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{self, Message, Part};
+use crate::dynamo::node::{Coordination, Node, RequestInFlight};
+use crate::dynamo::note::Note;
+use crate::dynamo::quorum::put;
 use crate::effort;
-use crate::traced_files;
-use crate::wording::count_lines;
-use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
-use quorumscope::dynamo::message::{self, Message, Part};
-use quorumscope::dynamo::node::{Coordination, Node, RequestInFlight};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::quorum::put;
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scene::{
+use crate::projection::{SceneCache, Selection, View};
+use crate::scene::{
     AskedPart, CoordinationPanel, FlightStatus, HopEnd, LogLine, ReplicaAnswer, ReplicaProgress,
     RequestKind, RequestOutcome, RequestPanel, Scene, Wait,
 };
-use quorumscope::sim::flight::FlightId;
-use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::job::JobStep;
-use quorumscope::sim::ledger::{Ledger, OpRecord};
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::{Host, World};
-use quorumscope::text::log;
-use quorumscope::{limits, scenario};
+use crate::sim::flight::FlightId;
+use crate::sim::history::{Cursor, History};
+use crate::sim::job::JobStep;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{Host, World};
+use crate::tests::it::traced_files;
+use crate::tests::it::wording::count_lines;
+use crate::text::log;
+use crate::{limits, scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;

@@ -1,17 +1,15 @@
 //! Racks and data centers in the page: choosing them, their picture, and one action on a whole place.
 
-use crate::playing::{opened, play};
-use crate::stage_boxes::{STAGES, faults, faults_of_run, stages};
-use quorumscope::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, ShopMsg, ViewMsg, update,
-};
-use quorumscope::dynamo::policy::QuorumCount;
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::scenario;
-use quorumscope::scene::Place::{DataCenter, Rack};
-use quorumscope::scene::PlaceAction::{self, CutOff, Kill, Reconnect, Restart};
-use quorumscope::scene::{Area, NodeState, NodeStatus, Places, RequestOutcome, Route, StageAction};
-use quorumscope::sim::traffic::Traffic;
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, ShopMsg, ViewMsg, update};
+use crate::dynamo::policy::QuorumCount;
+use crate::dynamo::quorum::level::Level;
+use crate::scenario;
+use crate::scene::Place::{DataCenter, Rack};
+use crate::scene::PlaceAction::{self, CutOff, Kill, Reconnect, Restart};
+use crate::scene::{Area, NodeState, NodeStatus, Places, RequestOutcome, Route, StageAction};
+use crate::sim::traffic::Traffic;
+use crate::tests::it::playing::{opened, play};
+use crate::tests::it::stage_boxes::{STAGES, faults, faults_of_run, stages};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -134,7 +132,7 @@ fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
         }
         assert!(
             model.scene().stage.nodes.iter().all(|node| node.replica.is_none()
-                || crate::stage_boxes::texts(&node.marks).any(|it| &*it.text == "milk")),
+                || crate::tests::it::stage_boxes::texts(&node.marks).any(|it| &*it.text == "milk")),
             "values show on {size:?}"
         );
         let places = (0..6).map(Rack).chain([DataCenter(0), DataCenter(1)]);

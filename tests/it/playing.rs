@@ -1,7 +1,7 @@
 //! Helpers for playing and rewinding runs in the app model.
 
-use crate::scenarios;
-use quorumscope::app::{FileMsg, Model, TimeMsg, update};
+use crate::app::{FileMsg, Model, TimeMsg, update};
+use crate::tests::scenarios;
 use std::path::Path;
 
 /// Reads a scenario from `tests/scenarios`.

@@ -1,16 +1,16 @@
 //! Practice questions. The solvers here read only a question's text, and share no code with the engine.
 
-use crate::app_lessons::reveal;
-use crate::effort;
-use crate::stage_boxes::texts;
-use quorumscope::app::{
+use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, PracticeMsg, Request, update,
 };
-use quorumscope::scene::{
+use crate::effort;
+use crate::scene::{
     AnswerForm, ArcPart, Hue, LessonPanel, LessonPart, NodeState, PracticeKind, RequestOutcome,
     Stage,
 };
-use quorumscope::text::page::lesson as words;
+use crate::tests::it::app_lessons::reveal;
+use crate::tests::it::stage_boxes::texts;
+use crate::text::page::lesson as words;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const KINDS: [&str; 7] =
@@ -73,7 +73,7 @@ fn solve_ring(say: &str, ask: &str) -> (String, Vec<String>) {
     ];
     let features = features.iter().filter(|(has, _)| *has).map(|(_, name)| (*name).to_owned());
     let nodes: Vec<&str> = nodes.into_iter().collect();
-    (quorumscope::text::log::list(&nodes), features.chain([format!("N = {n}")]).collect())
+    (crate::text::log::list(&nodes), features.chain([format!("N = {n}")]).collect())
 }
 
 fn solve_clocks(say: &str, _: &str) -> (String, Vec<String>) {
@@ -144,7 +144,9 @@ fn a_clock_answer_compares_the_counters_of_its_question() {
         let counter = |clock: &str, node| clock.split_once(node).map_or(0, |it| numbers(it.1)[0]);
         let pairs = ["A:", "B:", "C:", "D:"].map(|node| [0, 1].map(|at| counter(clocks[at], node)));
         look_up(&mut model);
-        let shown = numbers(crate::app_lessons::reveal(&model).after.as_deref().expect("a text"));
+        let shown = numbers(
+            crate::tests::it::app_lessons::reveal(&model).after.as_deref().expect("a text"),
+        );
         assert!(shown.len() >= 6 && pairs.as_flattened().starts_with(&shown), "{say} {shown:?}");
     }
 }
@@ -210,7 +212,7 @@ fn an_open_ring_has_no_walk_and_no_colored_arc() {
         let stage = &scene.stage;
         assert!(stage.band.arcs.iter().all(|arc| arc.part == ArcPart::Outside));
         assert!(stage.key.as_ref().is_some_and(|key| key.walk.is_empty()));
-        let is_arc = |shape: &&quorumscope::scene::Shape| format!("{shape:?}").contains("Faint");
+        let is_arc = |shape: &&crate::scene::Shape| format!("{shape:?}").contains("Faint");
         assert!(stage.drawing.below.iter().filter(is_arc).all(|arc| arc.hue == Hue::Neutral));
     }
 }

@@ -1,9 +1,9 @@
 //! Questions on partitions, Merkle trees and last write wins, against solvers that read only their text.
 
-use crate::app_lessons::reveal;
-use crate::practice::{KINDS, assert_agrees, look_up, numbers, question, text};
-use quorumscope::app::{LessonMsg, update};
-use quorumscope::scene::{AnswerForm, LessonPart};
+use crate::app::{LessonMsg, update};
+use crate::scene::{AnswerForm, LessonPart};
+use crate::tests::it::app_lessons::reveal;
+use crate::tests::it::practice::{KINDS, assert_agrees, look_up, numbers, question, text};
 
 /// Returns the node names in a text. They're single capitals up to J.
 fn nodes(text: &str) -> Vec<&str> {

@@ -1,10 +1,10 @@
 //! A put never drops a sibling without asking, and a merge task isn't done while an item is missing.
 
-use crate::app_lessons::{card, open, watch};
-use crate::scenarios::{files_of, read};
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, FileMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update};
-use quorumscope::scene::LessonPart;
+use crate::app::{ClientMsg, FileMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update};
+use crate::scene::LessonPart;
+use crate::tests::it::app_lessons::{card, open, watch};
+use crate::tests::scenarios::{files_of, read};
+use crate::tests::snapshot;
 use std::rc::Rc;
 
 const ALICE: u16 = 0;

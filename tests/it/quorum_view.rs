@@ -1,16 +1,16 @@
 //! The Quorum view: its bands hold the nodes that the engine counted, and it fits every stage.
 
+use crate::dynamo::note::Note;
 use crate::effort;
-use crate::scenarios::{files, files_of, read};
-use crate::stage_boxes::{STAGES, faults, texts};
-use quorumscope::dynamo::note::Note;
-use quorumscope::projection::{SceneCache, Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{Area, Hue, Mark, Shape, Size, Stage, StageNeeds, StageView};
-use quorumscope::sim::client::OpKind;
-use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::ledger::{Ledger, OpRecord};
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
+use crate::projection::{SceneCache, Selection, View, scene};
+use crate::scenario;
+use crate::scene::{Area, Hue, Mark, Shape, Size, Stage, StageNeeds, StageView};
+use crate::sim::client::OpKind;
+use crate::sim::history::{Cursor, History};
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::tests::it::stage_boxes::{STAGES, faults, texts};
+use crate::tests::scenarios::{files, files_of, read};
 use std::collections::BTreeSet;
 
 fn play(text: &str) -> History {

@@ -1,9 +1,9 @@
 //! Receipts that were submitted before a lesson changed, or that come from another version.
 
-use crate::app_lessons::{card, onward, open, reveal};
-use quorumscope::app::{LessonMsg, Model, Request, update};
-use quorumscope::link;
-use quorumscope::scene::{AnswerForm, LessonPart, LessonReview};
+use crate::app::{LessonMsg, Model, Request, update};
+use crate::link;
+use crate::scene::{AnswerForm, LessonPart, LessonReview};
+use crate::tests::it::app_lessons::{card, onward, open, reveal};
 use serde_json::{Value, json};
 
 /// A lesson with one question of each kind (choice, nodes, number, clock) and a text-only step.

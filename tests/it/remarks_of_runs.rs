@@ -1,9 +1,9 @@
 //! Run-time diagnostics: the actual values behind failed expectations, and warnings about steps that couldn't
 //! run as written.
 
-use crate::mistakes::script;
-use crate::wording::hold_values;
-use quorumscope::scenario::{self, Problem};
+use crate::scenario::{self, Problem};
+use crate::tests::it::mistakes::script;
+use crate::tests::it::wording::hold_values;
 
 /// Plays a script with these steps. Returns the messages of the failed expectations, and the run's warnings.
 fn told(steps: &str) -> (Vec<String>, Vec<Problem>) {

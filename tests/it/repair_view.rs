@@ -1,20 +1,20 @@
 //! The Repair view draws what the engine's messages say, and its controls reach the exercises of courses.
 
-use crate::app_lessons::{onward, open, reveal};
+use crate::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::merkle::{Answer, TreeQuestion};
+use crate::dynamo::message::{ExchangeStep, Message};
+use crate::dynamo::policy::{Knob, KnobValue};
 use crate::effort;
-use crate::playing::{opened, play, walk_both_ways};
-use crate::stage_boxes::{STAGES, faults, texts};
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{Hue, Size, SpotTarget, Stage, StageView, TreePlace};
+use crate::sim::history::{Cursor, History};
+use crate::sim::trace::TraceKind;
+use crate::tests::it::app_lessons::{onward, open, reveal};
+use crate::tests::it::playing::{opened, play, walk_both_ways};
+use crate::tests::it::stage_boxes::{STAGES, faults, texts};
 use proptest::prelude::*;
-use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::dynamo::ids::{Endpoint, NodeId};
-use quorumscope::dynamo::merkle::{Answer, TreeQuestion};
-use quorumscope::dynamo::message::{ExchangeStep, Message};
-use quorumscope::dynamo::policy::{Knob, KnobValue};
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{Hue, Size, SpotTarget, Stage, StageView, TreePlace};
-use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::trace::TraceKind;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,9 +1,9 @@
 //! Replacing dead nodes and restoring old disks from the page.
 
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use quorumscope::scenario;
-use quorumscope::text::log;
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::scenario;
+use crate::tests::snapshot;
+use crate::text::log;
 
 fn finish(model: &mut Model) {
     update(model, TimeMsg::JumpToEnd);

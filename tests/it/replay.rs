@@ -1,9 +1,9 @@
 //! The bundled runs, lesson scripts and test schedules all run and meet their expectations.
 
 use crate::effort;
-use crate::scenarios::{FOLDERS, SCHEDULES, files, files_of, read};
-use crate::snapshot;
-use quorumscope::scenario;
+use crate::scenario;
+use crate::tests::scenarios::{FOLDERS, SCHEDULES, files, files_of, read};
+use crate::tests::snapshot;
 use std::path::Path;
 
 /// Runs a scenario file and returns its failures.

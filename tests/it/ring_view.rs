@@ -1,11 +1,11 @@
 //! The Ring view shows the engine's walk, the leader's picture its logs, and a partition a gap.
 
 use crate::effort;
-use crate::scenarios::{files, read};
-use crate::stage_data::is_inside;
-use quorumscope::projection::{self, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{Area, Mark, Point, SpotTarget, Stage};
+use crate::projection::{self, Selection, View};
+use crate::scenario;
+use crate::scene::{Area, Mark, Point, SpotTarget, Stage};
+use crate::tests::it::stage_data::is_inside;
+use crate::tests::scenarios::{files, read};
 use std::f64::consts::TAU;
 
 fn stage_at_end(text: &str) -> Stage {

@@ -1,11 +1,11 @@
 //! Displaying and saving rows whose cells come from different writes.
 
-use crate::playing::{named, opened};
-use crate::snapshot;
-use crate::wording::count_lines;
-use quorumscope::app::{TimeMsg, update};
-use quorumscope::scenario;
-use quorumscope::text::log;
+use crate::app::{TimeMsg, update};
+use crate::scenario;
+use crate::tests::it::playing::{named, opened};
+use crate::tests::it::wording::count_lines;
+use crate::tests::snapshot;
+use crate::text::log;
 
 #[test]
 fn a_row_that_nobody_wrote_is_shown_as_one() {

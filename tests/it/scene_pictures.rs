@@ -1,11 +1,11 @@
 //! Scene values, and a byte-exact snapshot of the exported stage.
 
-use crate::clusters;
-use crate::snapshot;
-use quorumscope::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, update};
-use quorumscope::export::svg;
-use quorumscope::scene::{FlightStatus, Point, QuorumVerdict, Scene};
-use quorumscope::time::SimTime;
+use crate::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, update};
+use crate::export::svg;
+use crate::scene::{FlightStatus, Point, QuorumVerdict, Scene};
+use crate::tests::it::clusters;
+use crate::tests::snapshot;
+use crate::time::SimTime;
 
 #[test]
 fn a_hundred_nodes_do_not_break_the_picture() {

@@ -1,9 +1,9 @@
 //! The JSON schema for editors agrees with the parser. It accepts every file in the repository, covers every
 //! field and step, and rejects the same invalid files.
 
-use crate::scenarios;
+use crate::scenario::{parse, schema};
+use crate::tests::scenarios;
 use boon::{Compiler, SchemaIndex, Schemas};
-use quorumscope::scenario::{parse, schema};
 use serde_json::Value;
 use std::path::PathBuf;
 

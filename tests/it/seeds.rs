@@ -1,6 +1,6 @@
 //! Seeded values are older than every write, under any versioning rule.
 
-use quorumscope::scenario;
+use crate::scenario;
 use serde_json::{Value, json};
 
 /// Returns a put step for a script. If the preset uses contexts, the put's context is the seeded version's clock.

@@ -1,14 +1,14 @@
 //! With dots, siblings are always concurrent. No copy or reply contains both a version and one that
 //! supersedes it.
 
+use crate::dynamo::clock::Relation;
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::version::Record;
 use crate::effort;
-use crate::traced_files;
-use quorumscope::dynamo::clock::Relation;
-use quorumscope::dynamo::policy::Versioning;
-use quorumscope::dynamo::version::Record;
-use quorumscope::scenario::{self, Played};
-use quorumscope::sim::trace::{Trace, TraceKind, fingerprint};
-use quorumscope::sim::world::World;
+use crate::scenario::{self, Played};
+use crate::sim::trace::{Trace, TraceKind, fingerprint};
+use crate::sim::world::World;
+use crate::tests::it::traced_files;
 use std::rc::Rc;
 
 /// Describes the record's first violation, if any.

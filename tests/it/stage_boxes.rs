@@ -1,19 +1,19 @@
 //! Nothing on the stage overlaps, and no text overflows its box. Checks every step of every scenario and
 //! lesson in every view, at every stage size.
 
+use crate::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use crate::effort;
 use crate::effort::sample;
-use crate::practice::{KINDS, look_up};
-use crate::scenarios::{files_of, read};
-use crate::traced_files;
-use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{
     Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage, StageNeeds,
     StageView,
 };
-use quorumscope::sim::history::{Cursor, History};
+use crate::sim::history::{Cursor, History};
+use crate::tests::it::practice::{KINDS, look_up};
+use crate::tests::it::traced_files;
+use crate::tests::scenarios::{files_of, read};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -373,7 +373,7 @@ fn the_shop_has_room_above_its_strip() {
         let scenario = scenario::parse(&file.to_string()).expect("a well-formed file");
         let mut history = scenario::play(&scenario).history;
         for ms in [0, 1_100, 2_100, 2_900, 4_000] {
-            let time = quorumscope::time::SimTime(ms * 1_000);
+            let time = crate::time::SimTime(ms * 1_000);
             history.seek_time(time);
             for ((stage, is_large, needs), view) in stages(|row| vec![row.above_strip])
                 .into_iter()
@@ -453,7 +453,7 @@ fn every_number_of_nodes_and_clients_has_room() {
     for (turn, (&(size, is_large, needs), view)) in effort::thinned(pictures.enumerate(), 31) {
         for nodes in sample((1..=20).chain([24, 32, 48, 64]), 5, turn) {
             let mut model = Model::new();
-            update(&mut model, crate::clusters::of_nodes(nodes));
+            update(&mut model, crate::tests::it::clusters::of_nodes(nodes));
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             update(&mut model, ViewMsg::ShowView(view));
@@ -469,10 +469,10 @@ fn every_number_of_nodes_and_clients_has_room() {
 
 #[test]
 fn eighteen_discs_on_a_desktop_and_the_replicas_of_twelve_on_a_phone_are_large_enough_to_press() {
-    let holds = |node: &quorumscope::scene::NodeGlyph, least: i32| node.area.height >= least;
+    let holds = |node: &crate::scene::NodeGlyph, least: i32| node.area.height >= least;
     for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 340), (STAGES[2], 12, 340)] {
         let mut model = Model::new();
-        update(&mut model, crate::clusters::of_nodes(nodes));
+        update(&mut model, crate::tests::it::clusters::of_nodes(nodes));
         update(&mut model, ViewMsg::FitStage(stage, needs));
         let scene = model.scene();
         assert!(

@@ -1,9 +1,9 @@
 //! What the cards and messages on the stage show.
 
-use crate::stage_boxes::{STAGES, texts};
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::export;
-use quorumscope::scene::{CardTone, End, Mark, Scene};
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::export;
+use crate::scene::{CardTone, End, Mark, Scene};
+use crate::tests::it::stage_boxes::{STAGES, texts};
 use std::collections::BTreeSet;
 
 fn put(model: &mut Model, client: u16) {

@@ -1,16 +1,14 @@
 //! The data goes last. On small and odd stages, every lesson and scene keeps readable text, and what it's about.
 
+use crate::app::examples::LECTURE;
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::effort;
-use crate::scenarios::{files_of, read};
-use crate::stage_boxes::{STAGES, VIEWS, faults, stages, texts};
-use quorumscope::app::examples::LECTURE;
-use quorumscope::app::{
-    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update,
-};
-use quorumscope::scene::{
+use crate::scene::{
     End, Label, LessonPart, Mark, NodeGlyph, NodeState, Point, Scene, Size, Stage, StageNeeds,
     StageView,
 };
+use crate::tests::it::stage_boxes::{STAGES, VIEWS, faults, stages, texts};
+use crate::tests::scenarios::{files_of, read};
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 use std::collections::BTreeMap;
@@ -235,7 +233,7 @@ fn a_cornered_sibling_keeps_its_items() {
 fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
     let (mut dice, mut found) = (Pcg32::new(69, 2), BTreeMap::new());
     for name in effort::thinned(LECTURE.iter().map(|scene| scene.example.name), 20) {
-        let mut model = crate::playing::opened(&format!("example={name}"));
+        let mut model = crate::tests::it::playing::opened(&format!("example={name}"));
         loop {
             let (own, has_strip) = (model.scene().stage.view, model.scene().strip.is_some());
             let rooms =
@@ -275,7 +273,8 @@ fn replicas_keep_their_carts_in_any_system_of_any_size() {
         ("mysql", 4),
         ("dynamo", 64),
     ] {
-        let mut model = crate::playing::opened(&format!("preset={preset}&nodes={nodes}"));
+        let mut model =
+            crate::tests::it::playing::opened(&format!("preset={preset}&nodes={nodes}"));
         for message in [
             ClientMsg::AddItem("marmalade".into()),
             ClientMsg::AddItem("tea".into()),
@@ -329,7 +328,7 @@ fn on_a_phone_a_cart_wraps_and_a_long_one_counts_the_rest() {
 
 #[test]
 fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_partition() {
-    let mut model = crate::playing::opened("example=partition");
+    let mut model = crate::tests::it::playing::opened("example=partition");
     resize(&mut model, STAGES[2]);
     let columns = |model: &Model| {
         let stage = &model.scene().stage;
@@ -401,7 +400,7 @@ fn every_view_shows_any_two_sides_on_their_grounds() {
 
 #[test]
 fn no_message_gets_across_a_partition() {
-    let mut model = crate::playing::opened("example=regions");
+    let mut model = crate::tests::it::playing::opened("example=regions");
     let side = |nodes: std::ops::Range<u16>, client| {
         nodes.map(End::Node).chain([End::Client(client)]).collect()
     };

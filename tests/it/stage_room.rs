@@ -1,8 +1,8 @@
 //! The picture gets the room: the ring is wider than any node's card, and a partition is one clean cut.
 
-use crate::stage_boxes::{STAGES, faults, stages, texts};
-use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{Area, End, Size, Stage, StageNeeds};
+use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::scene::{Area, End, Size, Stage, StageNeeds};
+use crate::tests::it::stage_boxes::{STAGES, faults, stages, texts};
 
 /// Returns the stage (the cluster's picture) after the first cue of a lecture scene. A cue is the part that one press
 /// plays.

@@ -1,10 +1,10 @@
 //! The reads marked stale on completion are exactly those in the final verdict, in every scenario.
 
+use crate::check::judge;
 use crate::effort;
-use crate::scenarios::files;
-use quorumscope::check::judge;
-use quorumscope::lab::swarm::stale::compare;
-use quorumscope::scenario;
+use crate::lab::swarm::stale::compare;
+use crate::scenario;
+use crate::tests::scenarios::files;
 
 #[test]
 fn reads_are_stale_as_they_end_if_and_only_if_the_verdict_says_so() {

@@ -1,14 +1,14 @@
 //! Cluster settings on the page: presets, rules, names and starting over.
 
-use crate::effort;
-use crate::snapshot;
-use quorumscope::app::{
+use crate::app::{
     ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Request, TimeMsg, Tone, update,
 };
-use quorumscope::dynamo::policy::{Knob, PRESETS};
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::scenario;
-use quorumscope::text::{log, page};
+use crate::dynamo::policy::{Knob, PRESETS};
+use crate::dynamo::quorum::level::Level;
+use crate::effort;
+use crate::scenario;
+use crate::tests::snapshot;
+use crate::text::{log, page};
 
 fn played(model: &Model) -> u64 {
     let scenario = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");

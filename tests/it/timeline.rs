@@ -1,12 +1,12 @@
 //! What the timeline draws for any time range, and how its window moves.
 
-use crate::playing::opened;
-use quorumscope::app::{TimeMsg, ViewMsg, WindowMove, update};
-use quorumscope::projection::{SceneCache, Selection, TimeWindow, View, Zoom, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{LandmarkKind, Timeline};
-use quorumscope::sim::history::History;
-use quorumscope::time::SimTime;
+use crate::app::{TimeMsg, ViewMsg, WindowMove, update};
+use crate::projection::{SceneCache, Selection, TimeWindow, View, Zoom, scene};
+use crate::scenario;
+use crate::scene::{LandmarkKind, Timeline};
+use crate::sim::history::History;
+use crate::tests::it::playing::opened;
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// Returns a run in which Alice writes and Bob reads in turn, `every_ms` apart. Operation 41 is a conflicting

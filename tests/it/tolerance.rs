@@ -1,11 +1,11 @@
 //! Compares the fault tolerance that the page claims with the engine's behavior.
 
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::dynamo::policy::QuorumCount;
+use crate::dynamo::quorum::level::Level;
 use crate::effort;
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use quorumscope::dynamo::policy::QuorumCount;
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::scene::{LeaderRisk, QuorumVerdict, RequestOutcome};
-use quorumscope::time::SimDuration;
+use crate::scene::{LeaderRisk, QuorumVerdict, RequestOutcome};
+use crate::time::SimDuration;
 
 /// Returns a model of a six-node cluster that stores one cart, with N = 3 and both R and W set to `count`.
 fn cluster(preset: &'static str, count: u8, is_sloppy: bool) -> Model {

@@ -1,14 +1,14 @@
 //! The verdicts card agrees with the full checkers, and follows the cursor.
 
+use crate::app::examples::quorum_limit;
+use crate::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::check::findings::{Finding, Findings};
+use crate::check::judge::{initial, judge};
 use crate::effort;
-use crate::scenarios;
-use quorumscope::app::examples::quorum_limit;
-use quorumscope::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
-use quorumscope::check::findings::{Finding, Findings};
-use quorumscope::check::judge::{initial, judge};
-use quorumscope::scenario;
-use quorumscope::scene::QuorumVerdict;
-use quorumscope::sim::ledger::Ledger;
+use crate::scenario;
+use crate::scene::QuorumVerdict;
+use crate::sim::ledger::Ledger;
+use crate::tests::scenarios;
 use std::collections::BTreeSet;
 
 fn kinds(model: &Model) -> Vec<&'static str> {

@@ -3,32 +3,32 @@
 
 mod graph;
 
+use crate::check::judge;
+use crate::check::staleness::missed_by;
+use crate::dynamo::clock::{Dot, VectorClock};
+use crate::dynamo::ids::{Key, NodeId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::{Record, Version};
 use crate::effort;
-use crate::traced_files;
-use quorumscope::check::judge;
-use quorumscope::check::staleness::missed_by;
-use quorumscope::dynamo::clock::{Dot, VectorClock};
-use quorumscope::dynamo::ids::{Key, NodeId, OpId};
-use quorumscope::dynamo::message::Outcome;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::Versioning;
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::reconcile;
-use quorumscope::dynamo::value::Value;
-use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario;
-use quorumscope::scene::{
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{
     Activity, Agreement, ClockEntry, NodeState, Replaces, Scene, Sibling, VersionClock,
     VersionGlyph,
 };
-use quorumscope::sim::client::OpKind;
-use quorumscope::sim::command::Command;
-use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::names::Names;
-use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::world::{Health, World};
+use crate::sim::client::OpKind;
+use crate::sim::command::Command;
+use crate::sim::history::{Cursor, History};
+use crate::sim::ledger::Ledger;
+use crate::sim::names::Names;
+use crate::sim::trace::TraceKind;
+use crate::sim::world::{Health, World};
+use crate::tests::it::traced_files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -317,21 +317,17 @@ impl Moment<'_> {
 
 /// Returns an actor's name as the page shows it. Files call the writers of initial data "seed" and "fill", but the page has
 /// one name for both.
-fn shown_name(names: &Names, actor: quorumscope::dynamo::clock::Actor) -> Rc<str> {
+fn shown_name(names: &Names, actor: crate::dynamo::clock::Actor) -> Rc<str> {
     let name = names.actor(actor);
-    if ["seed", "fill"].contains(&&*name) {
-        quorumscope::text::log::seed_author().into()
-    } else {
-        name
-    }
+    if ["seed", "fill"].contains(&&*name) { crate::text::log::seed_author().into() } else { name }
 }
 
 fn entries(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     let shown = clock.entries().iter().map(|entry| ClockEntry {
         actor: shown_name(names, entry.actor),
         color: match entry.actor {
-            quorumscope::dynamo::clock::Actor::Node(node, _) => {
-                Some(quorumscope::scene::NodeColor(u8::try_from(node.0 % 8).unwrap_or(0)))
+            crate::dynamo::clock::Actor::Node(node, _) => {
+                Some(crate::scene::NodeColor(u8::try_from(node.0 % 8).unwrap_or(0)))
             }
             _ => None,
         },

@@ -1,14 +1,14 @@
 //! The Versions view fits every stage, stays still, and compares the versions that the user picks.
 
-use crate::app_lessons::{onward, open, watch};
+use crate::app::Model;
 use crate::effort;
-use crate::scenarios::{files, files_of, read};
-use crate::stage_boxes::{STAGES, faults, texts};
-use quorumscope::app::Model;
-use quorumscope::projection::{SceneCache, Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{Label, Size, Stage, StageAction, StageNeeds, StageView};
-use quorumscope::sim::history::{Cursor, History};
+use crate::projection::{SceneCache, Selection, View, scene};
+use crate::scenario;
+use crate::scene::{Label, Size, Stage, StageAction, StageNeeds, StageView};
+use crate::sim::history::{Cursor, History};
+use crate::tests::it::app_lessons::{onward, open, watch};
+use crate::tests::it::stage_boxes::{STAGES, faults, texts};
+use crate::tests::scenarios::{files, files_of, read};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::Path;

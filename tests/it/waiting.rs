@@ -1,9 +1,9 @@
 //! Letting idle time pass on the page.
 
-use crate::wording::count_lines;
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Playback, TimeMsg, update};
-use quorumscope::text::log;
-use quorumscope::time::{SimDuration, SimTime};
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Playback, TimeMsg, update};
+use crate::tests::it::wording::count_lines;
+use crate::text::log;
+use crate::time::{SimDuration, SimTime};
 
 const MINUTE: SimDuration = SimDuration::from_s(60);
 const HOUR: SimDuration = SimDuration::from_s(3_600);

@@ -1,14 +1,14 @@
 //! Runs with one cause planted in them. Each case in `why/` names the step that a fork must confirm.
 
-use crate::snapshot;
-use quorumscope::check::durability::lost_writes;
-use quorumscope::check::why::{Fact, Inquiry, Question, Step};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::scenario::{self, Played};
-use quorumscope::sim::history::History;
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::names::Names;
-use quorumscope::text::why::Wording;
+use crate::check::durability::lost_writes;
+use crate::check::why::{Fact, Inquiry, Question, Step};
+use crate::dynamo::ids::NodeId;
+use crate::scenario::{self, Played};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::names::Names;
+use crate::tests::snapshot;
+use crate::text::why::Wording;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -158,7 +158,7 @@ fn durations_name_their_longest_wait() {
 #[test]
 fn a_client_hears_about_what_it_expected() {
     let mut wrong = Vec::new();
-    for path in crate::scenarios::files_of("tests/explained") {
+    for path in crate::tests::scenarios::files_of("tests/explained") {
         let text = std::fs::read_to_string(&path).unwrap();
         let played = scenario::play(&scenario::parse(&text).unwrap());
         let last = Ledger::of(played.history.trace()).iter().next_back().unwrap().op;

@@ -1,8 +1,8 @@
 //! Helpers for checking messages without depending on their wording.
 
-use crate::snapshot;
-use quorumscope::scenario::Problem;
-use quorumscope::scene::LogLine;
+use crate::scenario::Problem;
+use crate::scene::LogLine;
+use crate::tests::snapshot;
 
 /// Counts the lines that match `template`: a sentence from `text`, with `*` for any name.
 pub fn count_lines(lines: &[LogLine], template: &str) -> usize {
@@ -49,8 +49,8 @@ fn a_count_of_one_has_a_singular_noun() {
         ["steps", "days", "nodes", "replicas", "answers", "visits", "keys", "copies"];
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/sentences");
     let files = folder.read_dir().expect("a folder").flatten();
-    let recorded = files.map(|file| crate::scenarios::read(&file.path()));
-    for text in recorded.chain([quorumscope::text::program::run_ended("0 s", 1, 0)]) {
+    let recorded = files.map(|file| crate::tests::scenarios::read(&file.path()));
+    for text in recorded.chain([crate::text::program::run_ended("0 s", 1, 0)]) {
         for line in text.lines() {
             // In "W = 1 nodes", the number belongs to the letter.
             let line = line.replace("= 1", "");

@@ -1,21 +1,21 @@
 //! Explores every interleaving of a small run, depth first.
 
-use quorumscope::check::judge;
-use quorumscope::dynamo::clock::VectorClock;
-use quorumscope::dynamo::ids::{ClientId, NodeId, OpId};
-use quorumscope::dynamo::message::{Message, Outcome};
-use quorumscope::dynamo::node::Node;
-use quorumscope::dynamo::quorum::level::{Level, Needed};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::value::Value;
-use quorumscope::lab::swarm::{Observer, Violation};
-use quorumscope::scenario;
-use quorumscope::sim::client::Client;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::flight::{Flight, FlightId};
-use quorumscope::sim::trace::Trace;
-use quorumscope::sim::world::{Health, World};
-use quorumscope::time::SimTime;
+use crate::check::judge;
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{ClientId, NodeId, OpId};
+use crate::dynamo::message::{Message, Outcome};
+use crate::dynamo::node::Node;
+use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
+use crate::lab::swarm::{Observer, Violation};
+use crate::scenario;
+use crate::sim::client::Client;
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::flight::{Flight, FlightId};
+use crate::sim::trace::Trace;
+use crate::sim::world::{Health, World};
+use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hasher};

@@ -8,17 +8,17 @@
 //! If messages beat all time-outs, one replica may crash, or pause and resume, at any point. The put must
 //! then be acknowledged, unless the node that accepted it is the one that failed.
 
-use crate::explore::hash;
-use quorumscope::dynamo::ids::{ClientId, NodeId};
-use quorumscope::dynamo::message::Outcome;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::quorum::level::Needed;
-use quorumscope::dynamo::value::Value;
-use quorumscope::scenario;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::trace::{Trace, TraceKind};
-use quorumscope::sim::world::{Health, World};
-use quorumscope::time::SimTime;
+use crate::dynamo::ids::{ClientId, NodeId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::value::Value;
+use crate::scenario;
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::trace::{Trace, TraceKind};
+use crate::sim::world::{Health, World};
+use crate::tests::small_scope::explore::hash;
+use crate::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -1,10 +1,10 @@
 //! Tests events' secondary causes, using runs with known causes and invariants that hold for every seed.
 
+use crate::dynamo::note::Note;
 use crate::effort;
-use quorumscope::dynamo::note::Note;
-use quorumscope::lab::swarm;
-use quorumscope::scenario;
-use quorumscope::sim::trace::{TraceEvent, TraceKind, find};
+use crate::lab::swarm;
+use crate::scenario;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
 use serde_json::{Value, json};
 
 /// Plays a script on three replicas. The trace calls them n0, n1 and n2.

@@ -1,14 +1,14 @@
 //! A put replaces what its client has seen, and nothing else. The oracle keeps sets of writes, and reads no clock.
 
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::version::Record;
 use crate::effort;
-use crate::stale_reads::{CLIENTS, Dice, NODES};
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::message::Outcome;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::version::Record;
-use quorumscope::scenario;
-use quorumscope::sim::ledger::{Ledger, OpRecord};
-use quorumscope::sim::trace::TraceKind;
+use crate::scenario;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::TraceKind;
+use crate::tests::swarm::stale_reads::{CLIENTS, Dice, NODES};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

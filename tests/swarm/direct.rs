@@ -1,16 +1,16 @@
 //! Clients that ask the replicas themselves, judged from the messages alone.
 
+use crate::dynamo::ids::Endpoint;
+use crate::dynamo::message::{MessageKind, Outcome};
 use crate::effort;
-use quorumscope::dynamo::ids::Endpoint;
-use quorumscope::dynamo::message::{MessageKind, Outcome};
-use quorumscope::lab::swarm;
-use quorumscope::projection::{SceneCache, Selection, View};
-use quorumscope::scenario::{self, Played};
-use quorumscope::scene::StageView;
-use quorumscope::sim::history::Cursor;
-use quorumscope::sim::ledger::{Ledger, OpRecord};
-use quorumscope::sim::random::{Stream, StreamPurpose};
-use quorumscope::sim::trace::TraceKind;
+use crate::lab::swarm;
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario::{self, Played};
+use crate::scene::StageView;
+use crate::sim::history::Cursor;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::trace::TraceKind;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -1,12 +1,12 @@
 //! Clocks that drift, checked against plain arithmetic.
 
+use crate::dynamo::note::Note;
 use crate::effort;
-use quorumscope::dynamo::note::Note;
-use quorumscope::scenario::{self, Played};
-use quorumscope::sim::history::Cursor;
-use quorumscope::sim::random::{Stream, StreamPurpose};
-use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::world::World;
+use crate::scenario::{self, Played};
+use crate::sim::history::Cursor;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::trace::TraceKind;
+use crate::sim::world::World;
 use serde_json::{Value, json};
 
 const DAY_US: i64 = 86_400_000_000;
@@ -38,7 +38,7 @@ fn put(client: &str, via: &str, value: &str) -> Value {
 fn stored(world: &World) -> Option<(String, i64)> {
     let (_, copy) = world.hosts()[0].node.store().own().next()?;
     let version = copy.siblings.first()?;
-    Some((quorumscope::text::log::value(&version.value), version.timestamp_us))
+    Some((crate::text::log::value(&version.value), version.timestamp_us))
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Single-leader rules that need longer waits, more writes or more servers than the swarm generates.
 
-use quorumscope::scenario;
+use crate::scenario;
 use serde_json::{Value, json};
 
 fn file(nodes: u8, w: u8, script: &[Value]) -> String {

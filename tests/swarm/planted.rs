@@ -1,12 +1,12 @@
 //! Puts one random action or setting into a random script. If the script ends differently without it, the
 //! explanation must name it. Both scripts are played in full, so the judgment doesn't rely on forks.
 
-use quorumscope::check::why::{Answer, Fact, Inquiry, Obstacle, Question, Step};
-use quorumscope::dynamo::policy::PRESETS;
-use quorumscope::scenario::{self, Played};
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::random::{Stream, StreamPurpose};
-use quorumscope::text::why::Wording;
+use crate::check::why::{Answer, Fact, Inquiry, Obstacle, Question, Step};
+use crate::dynamo::policy::PRESETS;
+use crate::scenario::{self, Played};
+use crate::sim::ledger::Ledger;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::text::why::Wording;
 use serde_json::{Value, json};
 
 const SEEDS: u64 = 5_000;
@@ -165,7 +165,7 @@ fn differs(answer: &Answer, other: &Answer) -> bool {
 #[test]
 fn an_action_that_changes_the_answer_is_named() {
     let (mut wrong, mut played_count, mut decisive) = (Vec::new(), 0, 0);
-    let seeds = crate::how_many(SEEDS).max(20);
+    let seeds = crate::tests::swarm::how_many(SEEDS).max(20);
     for seed in 0..seeds {
         let (without, with, part) = files(seed);
         let (Some((_, _, usual)), Some((run, question, answer))) = (play(&without), play(&with))
@@ -185,7 +185,9 @@ fn an_action_that_changes_the_answer_is_named() {
         for step in steps {
             let trial = step.proof.as_ref().map(|proof| inquiry.trial(proof).unwrap());
             if is_refuted(step, steps)
-                || trial.is_some_and(|it| !differs(&answer, &crate::why::replay(&run.history, it)))
+                || trial.is_some_and(|it| {
+                    !differs(&answer, &crate::tests::swarm::why::replay(&run.history, it))
+                })
             {
                 wrong.push(format!("seed {seed} blames “{}”:\n{text}\n{with}", words.step(step)));
             }

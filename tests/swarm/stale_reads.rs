@@ -1,7 +1,7 @@
 //! Stale reads in random workloads, against two rules that need no checker.
 
 use crate::effort;
-use quorumscope::scenario;
+use crate::scenario;
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 use serde_json::{Value, json};

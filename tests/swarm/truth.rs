@@ -7,14 +7,14 @@ mod headlines;
 pub use facts::check_explanation;
 pub use headlines::check_headlines;
 
-use quorumscope::dynamo::ids::{NodeId, OpId};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{Policy, Topology};
-use quorumscope::dynamo::value::Value;
-use quorumscope::dynamo::version::Record;
-use quorumscope::sim::command::{ClientOp, Command};
-use quorumscope::sim::history::History;
-use quorumscope::sim::trace::TraceKind;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Policy, Topology};
+use crate::dynamo::value::Value;
+use crate::dynamo::version::Record;
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::history::History;
+use crate::sim::trace::TraceKind;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]

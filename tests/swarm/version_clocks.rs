@@ -1,15 +1,15 @@
 //! With a clock per version, a replica keeps exactly the versions that no other one it received outranks. The oracle
 //! numbers the writes itself, and compares plain arrays.
 
+use crate::dynamo::clock::{Actor, VectorClock};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{Message, RequestBody};
+use crate::dynamo::note::Note;
+use crate::dynamo::version::Record;
 use crate::effort;
-use crate::stale_reads::{CLIENTS, Dice, NODES};
-use quorumscope::dynamo::clock::{Actor, VectorClock};
-use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
-use quorumscope::dynamo::message::{Message, RequestBody};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::version::Record;
-use quorumscope::scenario;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
+use crate::scenario;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::tests::swarm::stale_reads::{CLIENTS, Dice, NODES};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

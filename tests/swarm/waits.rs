@@ -1,13 +1,13 @@
 //! A `wait` ends where an `advance` does, in far fewer events.
 
+use crate::check::why::{Inquiry, Question};
+use crate::dynamo::ids::OpId;
 use crate::effort;
-use quorumscope::check::why::{Inquiry, Question};
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::scenario::{self, Played, Scenario};
-use quorumscope::sim::random::{Stream, StreamPurpose};
-use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::world::World;
-use quorumscope::time::SimDuration;
+use crate::scenario::{self, Played, Scenario};
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::trace::TraceKind;
+use crate::sim::world::World;
+use crate::time::SimDuration;
 use serde_json::{Value, json};
 
 const PRESETS: [&str; 5] = ["dynamo", "riak", "cassandra", "dynamodb", "mysql"];
@@ -68,7 +68,7 @@ fn random_run(preset: &str, seed: u64, pass: &str) -> String {
 /// Lists each node's values, its hints, the members that it knows, and the peers that it has given up on.
 fn state(world: &World) -> Vec<Value> {
     let nodes = || world.hosts().iter().map(|host| &host.node);
-    let of_node = |node: &std::rc::Rc<quorumscope::dynamo::node::Node>| {
+    let of_node = |node: &std::rc::Rc<crate::dynamo::node::Node>| {
         let store = node.store();
         let values =
             store.own().map(|(key, copy)| format!("{key:?} {:?}", Vec::from_iter(copy.values())));

@@ -1,17 +1,18 @@
 //! Every answer has a short explanation, and taking away any of its causes changes the answer.
 //! Each proof is replayed from the start in a plain world, without the fork's shortcuts.
 
+use crate::check::durability::lost_writes;
+use crate::check::why::{Answer, Change, Fact, Inquiry, Question, Trial};
 use crate::effort;
-use crate::{scenarios, truth};
-use quorumscope::check::durability::lost_writes;
-use quorumscope::check::why::{Answer, Change, Fact, Inquiry, Question, Trial};
-use quorumscope::lab::swarm;
-use quorumscope::scenario;
-use quorumscope::sim::history::History;
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::trace::Trace;
-use quorumscope::sim::world::World;
-use quorumscope::text::why::Wording;
+use crate::lab::swarm;
+use crate::scenario;
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::trace::Trace;
+use crate::sim::world::World;
+use crate::tests::scenarios;
+use crate::tests::swarm::truth;
+use crate::text::why::Wording;
 
 #[derive(Debug, Default)]
 struct Tally {
@@ -125,7 +126,7 @@ fn every_answer_of_every_file_is_explained() {
 #[test]
 fn every_answer_of_every_seed_is_explained() {
     let mut tally = Tally::default();
-    for seed in 0..crate::how_many(300) {
+    for seed in 0..crate::tests::swarm::how_many(300) {
         check(&format!("seed {seed}"), &swarm::history_of(seed), 8, &mut tally);
         if seed % 500 == 499 {
             println!("{} seeds passed: {tally:?}", seed + 1);

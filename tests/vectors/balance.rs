@@ -3,12 +3,12 @@
 //! Keys are uniform, so a node's load is the total length of the arcs it replicates. Efficiency is mean load
 //! divided by maximum load. The engine builds the rings from seeds.
 
-use quorumscope::dynamo::ids::{Key, KeyId, Position};
-use quorumscope::dynamo::policy::{Placement, Policy};
-use quorumscope::dynamo::ring::{Ring, placement};
-use quorumscope::sim::random::{Stream, StreamPurpose};
+use crate::dynamo::ids::{Key, KeyId, Position};
+use crate::dynamo::policy::{Placement, Policy};
+use crate::dynamo::ring::{Ring, placement};
+use crate::sim::random::{Stream, StreamPurpose};
 
-use crate::data::{Case, each, number};
+use crate::tests::vectors::data::{Case, each, number};
 use serde_json::Value;
 
 /// The number of nodes in the cluster of the paper's figure 8, unless a test case overrides it. That cluster has three

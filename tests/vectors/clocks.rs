@@ -1,11 +1,11 @@
 //! Voldemort's vector clocks.
 
-use quorumscope::dynamo::clock::{Actor, Relation, VectorClock};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::time::SimTime;
+use crate::dynamo::clock::{Actor, Relation, VectorClock};
+use crate::dynamo::ids::NodeId;
+use crate::time::SimTime;
 use serde_json::Value;
 
-use crate::data::{each, list, small_or_zero};
+use crate::tests::vectors::data::{each, list, small_or_zero};
 
 /// Builds the engine's clock from a list of increments.
 fn engine_clock(changes: &Value) -> VectorClock {

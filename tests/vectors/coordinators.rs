@@ -2,19 +2,23 @@
 //! published vectors validate. They must agree after every answer, for every N up to 4 and every quorum,
 //! setting and order of answers.
 
-use crate::oracles::riak_get_core::{GetAnswer, GetCore, GetDecision, GetFailure, GetTally};
-use crate::oracles::riak_put_core::{PutAnswer, PutCore, PutDecision, PutFailure, PutNeeds};
-use crate::oracles::riak_ring::Role;
-use quorumscope::dynamo::clock::VectorClock;
-use quorumscope::dynamo::ids::{NodeId, OpId};
-use quorumscope::dynamo::policy::{Policy, Quorum, QuorumMode};
-use quorumscope::dynamo::quorum::get::{Decision, GetQuorum};
-use quorumscope::dynamo::quorum::level::{Level, Needed, Required, Shortfall};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::quorum::put::PutQuorum;
-use quorumscope::dynamo::value::Value;
-use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::time::SimTime;
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::policy::{Policy, Quorum, QuorumMode};
+use crate::dynamo::quorum::get::{Decision, GetQuorum};
+use crate::dynamo::quorum::level::{Level, Needed, Required, Shortfall};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::quorum::put::PutQuorum;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::{Record, Version};
+use crate::tests::vectors::oracles::riak_get_core::{
+    GetAnswer, GetCore, GetDecision, GetFailure, GetTally,
+};
+use crate::tests::vectors::oracles::riak_put_core::{
+    PutAnswer, PutCore, PutDecision, PutFailure, PutNeeds,
+};
+use crate::tests::vectors::oracles::riak_ring::Role;
+use crate::time::SimTime;
 use std::rc::Rc;
 
 const N_MAX: u8 = 4;

@@ -1,13 +1,15 @@
 //! When a Riak coordinator has enough answers to reply.
 
-use crate::oracles::riak_get_core::{ExpectedVersion, GetDecision, GetFailure, GetTally};
-use crate::oracles::riak_put_core::{
+use crate::tests::vectors::oracles::riak_get_core::{
+    ExpectedVersion, GetDecision, GetFailure, GetTally,
+};
+use crate::tests::vectors::oracles::riak_put_core::{
     PutAnswer, PutCore, PutDecision, PutFailure, PutNeeds, PutTally,
 };
-use crate::oracles::riak_ring::Role;
+use crate::tests::vectors::oracles::riak_ring::Role;
 use serde_json::{Value, json};
 
-use crate::data::{Case, each, has_only, small_or_zero, text};
+use crate::tests::vectors::data::{Case, each, has_only, small_or_zero, text};
 
 /// Reads the optional number `field` from a test vector's `state`.
 fn limit(state: &Value, field: &str) -> Option<u16> {

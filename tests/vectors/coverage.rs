@@ -1,6 +1,6 @@
 //! Every suite in `vectors.json` has a test.
 
-use crate::data::{list, suites, text};
+use crate::tests::vectors::data::{list, suites, text};
 
 /// The source code of the test files that run the test vectors.
 const TESTS: [&str; 10] = [

@@ -1,11 +1,11 @@
 //! Builds clusters with racks and data centers from scenario files, and compares the engine with the oracles.
 
-use crate::oracles::consistency_level::ConsistencyLevel;
-use crate::oracles::network_topology::{Location, TokenRing};
+use crate::dynamo::policy::Quorum;
+use crate::scenario::{self, Scenario};
+use crate::tests::vectors::oracles::consistency_level::ConsistencyLevel;
+use crate::tests::vectors::oracles::network_topology::{Location, TokenRing};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
-use quorumscope::dynamo::policy::Quorum;
-use quorumscope::scenario::{self, Scenario};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -1,14 +1,14 @@
 //! Runs the published cases for consistency levels and Riak puts against the engine. Skips those that need
 //! transactions or a count of distinct machines.
 
-use crate::data::{cases, small_or_zero, smalls, text};
-use crate::engine_centers;
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::dynamo::policy::{Policy, Quorum};
-use quorumscope::dynamo::quorum::level::{Level, Needed, Required, Shortfall};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::quorum::put::PutQuorum;
-use quorumscope::time::SimTime;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::{Policy, Quorum};
+use crate::dynamo::quorum::level::{Level, Needed, Required, Shortfall};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::quorum::put::PutQuorum;
+use crate::tests::vectors::data::{cases, small_or_zero, smalls, text};
+use crate::tests::vectors::engine_centers;
+use crate::time::SimTime;
 use serde_json::Value;
 use std::cell::Cell;
 

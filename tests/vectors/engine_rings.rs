@@ -1,11 +1,11 @@
 //! Converts the rings in published cases to engine rings, so that the cases test the engine too.
 
-use quorumscope::dynamo::ids::{Key, KeyId, NodeId, Position};
-use quorumscope::dynamo::policy::{Boundary, Repeats};
-use quorumscope::dynamo::quorum::plan::{Replica, plan};
-use quorumscope::dynamo::ring::{Ring, Token};
+use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
+use crate::dynamo::policy::{Boundary, Repeats};
+use crate::dynamo::quorum::plan::{Replica, plan};
+use crate::dynamo::ring::{Ring, Token};
 
-use crate::oracles::position_160::Position160;
+use crate::tests::vectors::oracles::position_160::Position160;
 
 /// Builds a Riak ring of equal partitions from their owners.
 pub fn of_partitions(owners: &[u16]) -> Ring {

@@ -4,18 +4,18 @@
 //! `vectors.json` leaves out the cases that the engine can't match. It has no values without a dot, and, like
 //! Riak, it discards a copy whose clock is dominated.
 
-use quorumscope::dynamo::clock::{Actor, Dot, Entry, VectorClock};
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::policy::Versioning;
-use quorumscope::dynamo::reconcile::{self, ClientWrite};
-use quorumscope::dynamo::value::Value as Stored;
-use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::time::SimTime;
+use crate::dynamo::clock::{Actor, Dot, Entry, VectorClock};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::reconcile::{self, ClientWrite};
+use crate::dynamo::value::Value as Stored;
+use crate::dynamo::version::{Record, Version};
+use crate::time::SimTime;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::data::{Case, each, list, number, text};
+use crate::tests::vectors::data::{Case, each, list, number, text};
 
 const DOTS: Versioning = Versioning::DottedVersionVector;
 

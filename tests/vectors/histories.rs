@@ -1,13 +1,13 @@
 //! Published histories of one register, and whether they are linearizable.
 
-use quorumscope::check::{
+use crate::check::{
     KeyHistory, Moment, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
     linearizable,
 };
-use quorumscope::time::SimTime;
+use crate::time::SimTime;
 use serde_json::Value;
 
-use crate::data::{Case, each, number, text};
+use crate::tests::vectors::data::{Case, each, number, text};
 
 /// Interns values as ids.
 #[derive(Default)]

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::oracles::network_topology::{Location, TokenRing};
-use crate::oracles::position_160::Position160;
-use crate::oracles::riak_ring::{RiakRing, Role};
-use quorumscope::dynamo::token::murmur3;
-use quorumscope::dynamo::token::riak;
+use crate::dynamo::token::murmur3;
+use crate::dynamo::token::riak;
+use crate::tests::vectors::oracles::network_topology::{Location, TokenRing};
+use crate::tests::vectors::oracles::position_160::Position160;
+use crate::tests::vectors::oracles::riak_ring::{RiakRing, Role};
 use serde_json::Value;
 
-use crate::data::{Case, each, list, number, small_or_zero, text, texts};
-use crate::{engine_centers, engine_rings};
-use quorumscope::dynamo::ids::NodeId;
+use crate::dynamo::ids::NodeId;
+use crate::tests::vectors::data::{Case, each, list, number, small_or_zero, text, texts};
+use crate::tests::vectors::{engine_centers, engine_rings};
 
 #[test]
 fn murmur3_token() {

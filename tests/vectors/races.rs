@@ -1,22 +1,22 @@
 //! Runs the races from `staleness` through the full engine, with clients, a coordinator and replicas. The
 //! model in `staleness` only compares delays.
 
-use quorumscope::dynamo::ids::{ClientId, NodeId, OpId};
-use quorumscope::dynamo::policy::{Policy, Quorum, ReadContacts, ReadRepair, Versioning};
-use quorumscope::dynamo::quorum::level::Needed;
-use quorumscope::dynamo::value::Value;
-use quorumscope::lab::pbs::LatencyFit;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::latency::Latency;
-use quorumscope::sim::names::Names;
-use quorumscope::sim::setup::{Network, Probability, Setup};
-use quorumscope::sim::trace::Trace;
-use quorumscope::sim::world::World;
-use quorumscope::time::SimDuration;
+use crate::dynamo::ids::{ClientId, NodeId, OpId};
+use crate::dynamo::policy::{Policy, Quorum, ReadContacts, ReadRepair, Versioning};
+use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::value::Value;
+use crate::lab::pbs::LatencyFit;
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::latency::Latency;
+use crate::sim::names::Names;
+use crate::sim::setup::{Network, Probability, Setup};
+use crate::sim::trace::Trace;
+use crate::sim::world::World;
+use crate::time::SimDuration;
 use std::rc::Rc;
 
-use crate::data::cases;
-use crate::staleness::Latencies;
+use crate::tests::vectors::data::cases;
+use crate::tests::vectors::staleness::Latencies;
 
 /// Enough races to keep the sampling error in the share of fresh reads below half a percent.
 const RACES: u32 = 2_000;

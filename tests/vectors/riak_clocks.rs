@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use quorumscope::dynamo::clock::{Actor, Entry, VectorClock};
-use quorumscope::dynamo::ids::{NodeId, OpId};
-use quorumscope::dynamo::policy::Versioning;
-use quorumscope::dynamo::reconcile::{self, ClientWrite};
-use quorumscope::dynamo::value::Value as Stored;
-use quorumscope::dynamo::version::Record;
-use quorumscope::time::{SimDuration, SimTime};
+use crate::dynamo::clock::{Actor, Entry, VectorClock};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::reconcile::{self, ClientWrite};
+use crate::dynamo::value::Value as Stored;
+use crate::dynamo::version::Record;
+use crate::time::{SimDuration, SimTime};
 use serde_json::{Value, json};
 
-use crate::data::{Case, each, list, number, text};
+use crate::tests::vectors::data::{Case, each, list, number, text};
 
 /// Maps a name of one or two letters to an actor, preserving order.
 fn actor(name: &Value) -> Actor {

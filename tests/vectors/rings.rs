@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::oracles::network_topology::TokenRing;
-use crate::oracles::position_160::Position160;
-use crate::oracles::riak_ring::RiakRing;
+use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
+use crate::dynamo::policy::{Boundary, KeyHash, Placement, Policy, Repeats};
+use crate::dynamo::quorum::plan::{Replica, plan};
+use crate::dynamo::ring::{Ring, Token, claim, placement, position_of, position_of_token};
+use crate::dynamo::token::{murmur3, riak};
+use crate::scenario;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::tests::vectors::oracles::network_topology::TokenRing;
+use crate::tests::vectors::oracles::position_160::Position160;
+use crate::tests::vectors::oracles::riak_ring::RiakRing;
 use proptest::prelude::*;
-use quorumscope::dynamo::ids::{Key, KeyId, NodeId, Position};
-use quorumscope::dynamo::policy::{Boundary, KeyHash, Placement, Policy, Repeats};
-use quorumscope::dynamo::quorum::plan::{Replica, plan};
-use quorumscope::dynamo::ring::{Ring, Token, claim, placement, position_of, position_of_token};
-use quorumscope::dynamo::token::{murmur3, riak};
-use quorumscope::scenario;
-use quorumscope::sim::random::{Stream, StreamPurpose};
 
 fn preset(name: &str) -> Policy {
     Policy::named(name).unwrap()

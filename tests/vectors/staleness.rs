@@ -4,17 +4,17 @@
 //! latency comes from its directed link's random stream. The paper's fits are converted to tables of whole
 //! microseconds ([`LatencyFit::table`]). Cases with the same distributions share samples.
 
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::dynamo::policy::Policy;
-use quorumscope::lab::pbs::{LatencyFit, Legs, ONE, Runners, within_versions};
-use quorumscope::sim::latency::Latency;
-use quorumscope::sim::names::Names;
-use quorumscope::sim::random::{Stream, StreamPurpose};
-use quorumscope::sim::setup::Setup;
-use quorumscope::time::SimDuration;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::Policy;
+use crate::lab::pbs::{LatencyFit, Legs, ONE, Runners, within_versions};
+use crate::sim::latency::Latency;
+use crate::sim::names::Names;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::setup::Setup;
+use crate::time::SimDuration;
 use std::rc::Rc;
 
-use crate::data::{Case, cases, each, suites};
+use crate::tests::vectors::data::{Case, cases, each, suites};
 
 #[test]
 fn pbs_k() {

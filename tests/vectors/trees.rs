@@ -1,12 +1,12 @@
 //! Merkle trees.
 
-use quorumscope::dynamo::ids::{Key, KeyId};
-use quorumscope::dynamo::merkle::{Difference, Exchange, MerkleTree, Shape};
-use quorumscope::dynamo::policy::KeyHash;
-use quorumscope::dynamo::ring::position_of;
+use crate::dynamo::ids::{Key, KeyId};
+use crate::dynamo::merkle::{Difference, Exchange, MerkleTree, Shape};
+use crate::dynamo::policy::KeyHash;
+use crate::dynamo::ring::position_of;
 use serde_json::{Value, json};
 
-use crate::data::{each, text};
+use crate::tests::vectors::data::{each, text};
 
 /// Riak's shape: 1024 * 1024 leaves in three levels of hashes.
 const RIAK: Shape = Shape::new(1024, 3).unwrap();

@@ -1,15 +1,15 @@
 //! Conflict resolution, failure detection and consistency levels.
 
-use crate::oracles::consistency_level::{ConsistencyLevel, overlaps};
-use quorumscope::dynamo::cell::{Cell, Content};
-use quorumscope::dynamo::failure_detector::phi::{ArrivalWindow, convict_after};
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::value::Value as Stored;
-use quorumscope::time::{SimDuration, SimTime};
+use crate::dynamo::cell::{Cell, Content};
+use crate::dynamo::failure_detector::phi::{ArrivalWindow, convict_after};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::value::Value as Stored;
+use crate::tests::vectors::oracles::consistency_level::{ConsistencyLevel, overlaps};
+use crate::time::{SimDuration, SimTime};
 use serde_json::Value;
 use std::rc::Rc;
 
-use crate::data::{each, has_only, number, smalls, text};
+use crate::tests::vectors::data::{each, has_only, number, smalls, text};
 
 /// Converts a cell of a published test case to the engine's `Cell`. A live cell gets a local write time of zero, because
 /// the published rule ignores that time.

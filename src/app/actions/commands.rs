@@ -422,7 +422,7 @@ impl Model {
             // Cassandra's N may exceed the number of nodes.
             _ => n.clamp(1, nodes.max(now.n).clamp(1, REPLICAS_MAX)),
         };
-        let names_levels = self.steps.is_on && self.has_levels() && n != now.n;
+        let names_levels = self.has_levels() && n != now.n;
         // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
         let level = |level: Level, number: u8| {
             let level = if names_levels { page::setup::named_level(level, now.n) } else { level };

@@ -223,7 +223,7 @@ impl Model {
         let is_deserted = changes.clients.is_none() && self.history.world().clients().is_empty();
         let usual = is_deserted.then(|| ["Alice", "Bob"].map(str::to_owned).into());
         let changes = Changes { clients: changes.clients.or(usual), ..changes };
-        match scenario::anew(source, changes) {
+        match scenario::blank_from(source, changes) {
             Err(problem) => {
                 self.notify(Tone::Error, refusal(&problem));
                 false

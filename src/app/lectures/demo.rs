@@ -136,7 +136,6 @@ impl Model {
     }
 
     /// Returns the card of a built-in demo.
-    #[doc(alias = "demo_card")]
     pub fn lecture(&self) -> Option<LectureCard> {
         let demo = self.open_demo.as_ref()?;
         let labels = demo.slot.built_in()?.labels;

@@ -51,7 +51,7 @@ impl Model {
         let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
         let is_due =
             own.last().is_some_and(is_rule) && own.iter().all(|it| it.command.request().is_none());
-        if is_due && self.steps.is_on && self.vary_demo() {
+        if is_due && self.vary_demo() {
             self.remember();
         }
     }

@@ -29,7 +29,6 @@ use std::rc::Rc;
 pub enum Tab {
     /// The workbench, where users play freely outside any lesson.
     #[default]
-    #[doc(alias = "Workbench")]
     Sandbox,
     /// The open lesson or the lesson list.
     Lessons,

@@ -26,7 +26,6 @@ pub enum ClientMsg {
     /// sent.
     AnswerPut(PutAnswer),
     /// A private message, such as one for a put's condition, a serial read, or an update of a set or a counter.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(IntentMsg),
 }
 

@@ -11,7 +11,6 @@ use crate::sim::network_preset::NetworkPreset;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
     /// An action that isn't part of the public API, such as a cleanup, a restart of all nodes, or a crash in the past.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(NodeMsg),
     /// Kills the node: memory and timers are lost, stored data stays. In a lesson, its messages in flight are lost too.
     Crash(u16),
@@ -62,16 +61,13 @@ pub enum ClusterMsg {
         one_way: bool,
     },
     /// Replaces all network partitions with one partition into these sides.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Sides(Sides),
     HealPartitions,
     /// Reconnects these endpoints and leaves other partitions in place.
     HealEnds(Vec<End>),
     /// Applies a network preset.
-    #[doc(alias = "ChooseNetworkPreset")]
     ChooseWeather(NetworkPreset),
     /// Switches the latency distribution, keeping its minimum and mean.
-    #[doc(alias = "ChooseLatencyDistribution")]
     ChooseLaw(Route, LatencyKind),
     /// Sets one latency parameter from user input.
     TypeLatency {
@@ -120,7 +116,6 @@ pub enum ClusterMsg {
         /// The number of acknowledgments that a put waits for.
         w: u8,
     },
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Classic(Classic),
     /// Sets one quorum count. `None` removes the requirement.
     SetCount(QuorumCount, Option<Level>),

@@ -28,7 +28,6 @@ pub enum FileMsg {
     /// Opens the export dialog with the previous choice.
     Export,
     ChooseExport(ExportChoice),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Exports(ExportMsg),
     /// Shows the HTML that embeds the share link.
     Embed,
@@ -45,7 +44,6 @@ pub enum FileMsg {
     /// Starts a new run with the ring that was typed in the form.
     UseRing,
     /// An action in the form where users type vector clocks to compare.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(ClocksMsg),
 }
 

@@ -26,7 +26,6 @@ pub enum LessonMsg {
     Again,
     SkipTwist,
     /// Continues in the workbench with a copy of the lesson's run. The lesson stays as it is.
-    #[doc(alias = "ContinueInWorkbench")]
     GoFreely,
     /// Turns speaker mode (notes and audience votes) on or off.
     Speak(bool),
@@ -58,9 +57,7 @@ pub enum LessonMsg {
     Record(RecordMsg),
     Practice(PracticeMsg),
     /// A user action on homework.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(HomeworkMsg),
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Steps(StepsMsg),
 }
 

@@ -9,7 +9,6 @@ pub enum ShopMsg {
     Open(Traffic),
     Close,
     /// An action of the Load view.
-    #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(LoadMsg),
 }
 

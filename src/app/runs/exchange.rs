@@ -23,7 +23,7 @@ impl Model {
         swap(&mut self.selection, &mut inactive.selection);
         swap(&mut self.undone, &mut inactive.undone);
         swap(&mut self.editions, &mut inactive.editions);
-        self.steps.reset();
+        self.steps = Default::default();
         swap(&mut self.open_demo, &mut inactive.open_demo);
         // Layout and display options belong to the page, not the run.
         let left = &inactive.selection;

@@ -168,9 +168,6 @@ pub(in crate::app) struct KnownSetup {
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Steps {
-    /// Whether a user's action in the past inserts a step into the list. While this is off, such an action creates a branch
-    /// instead, as programs that use the released API expect.
-    pub is_on: bool,
     pub open: Option<StepId>,
     /// The point at which a newly inserted step ends. `None` unless such a step is playing.
     pub until: Option<Stop>,
@@ -191,19 +188,8 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
-    /// Returns an empty step list. `is_on` starts as false, except in this crate's tests, and the page turns it on. Other
-    /// programs leave it off, so that acting at an earlier point of the run starts a branch instead of inserting a step.
-    pub fn new() -> Self {
-        Self { is_on: cfg!(test), ..Self::default() }
-    }
-
     /// Clears the cached rows, verdicts and side-by-side comparison, which were built from the trace.
     pub fn forget_rows(&mut self) {
         (self.sides, self.rows, self.verdicts) = Default::default();
-    }
-
-    /// Clears all state that belongs to the current run. Only `is_on` is kept.
-    pub fn reset(&mut self) {
-        *self = Self { is_on: self.is_on, ..Self::default() };
     }
 }

@@ -51,7 +51,7 @@ impl Model {
     pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
-            || self.steps.is_on && !run.commands().is_empty()
+            || !run.commands().is_empty()
             || self.header.part.is_some();
         let is_scripted =
             self.is_in_lesson() || self.is_in_first_minute() || run.beginning().is_manual();
@@ -89,7 +89,7 @@ impl Model {
         header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));
         self.header = Rc::new(header);
         self.editions.opened = Some(KeptStory::new(Rc::new(played), self.history.commands()));
-        self.steps.reset();
+        self.steps = Default::default();
         Some(())
     }
 }

@@ -166,9 +166,7 @@ impl Model {
         } else if self.has_finished_step() {
             self.finish_step();
         }
-        if !self.steps.is_on
-            || self.history.is_at_edge() && self.steps.followed.is_none_or(|it| !it.1)
-        {
+        if self.history.is_at_edge() && self.steps.followed.is_none_or(|it| !it.1) {
             return;
         }
         let before = self.steps.followed;

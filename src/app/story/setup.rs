@@ -213,7 +213,6 @@ impl Model {
         }
         let first = Rc::clone(&empty.header);
         empty.begin_drafts();
-        empty.steps.is_on = self.steps.is_on;
         dispatch(&mut empty, msg);
         for notice in empty.notices().iter().filter(|it| it.tone != Tone::Information) {
             self.notify(notice.tone, Rc::clone(&notice.text));

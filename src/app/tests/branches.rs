@@ -51,6 +51,14 @@ fn branch_logs(model: &mut Model) -> Vec<BranchLog> {
     all.into_iter().map(branch_log).collect()
 }
 
+/// Returns a run whose steps can't be edited, whatever is undone. Acting in its past creates a branch.
+fn read_only() -> Model {
+    let file = r#"{"version": 1, "cluster": {"nodes": 6}, "network": "manual", "clients": ["Alice", "Bob"]}"#;
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(file.to_owned()));
+    model
+}
+
 fn acts() -> impl Strategy<Value = Vec<Msg>> {
     let any = prop_oneof![
         3 => time_messages().prop_map(Msg::Time),
@@ -87,8 +95,8 @@ proptest! {
     }
 
     #[test]
-    fn as_released_redo_returns_to_the_playhead(all in acts(), times in 1_usize..7) {
-        let mut model = Model::as_released();
+    fn in_a_read_only_run_redo_returns_to_the_playhead(all in acts(), times in 1_usize..7) {
+        let mut model = read_only();
         for msg in all {
             update(&mut model, msg);
         }
@@ -118,8 +126,8 @@ proptest! {
     }
 
     #[test]
-    fn as_released_no_future_is_lost_unless_its_branch_is_deleted(all in acts()) {
-        let mut model = Model::as_released();
+    fn in_a_read_only_run_no_future_is_lost_unless_its_branch_is_deleted(all in acts()) {
+        let mut model = read_only();
         let mut seen = Vec::new();
         for msg in all {
             update(&mut model, msg);
@@ -174,9 +182,10 @@ fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
 }
 
 #[test]
-fn as_released_undo_removes_the_last_command_before_the_playhead() {
+fn in_a_read_only_run_undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
-    model.steps.is_on = false;
+    // Holding all messages makes the run read-only.
+    update(&mut model, ClusterMsg::HoldAll(true));
     let kill = model.history.commands()[1].clone();
     assert!(matches!(*kill.command, Command::Kill(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));
@@ -188,7 +197,7 @@ fn as_released_undo_removes_the_last_command_before_the_playhead() {
     assert_eq!(state_of(&model, 2), NodeState::Up);
     assert_eq!(model.history.commands().len(), 1, "later commands stay on the old branch");
     update(&mut model, BranchMsg::Redo);
-    assert_eq!(model.history.commands().len(), 3);
+    assert_eq!(model.history.commands().len(), 4);
 }
 
 #[test]

@@ -75,8 +75,11 @@ fn ending_manual_delivery_releases_held_messages() {
 }
 
 #[test]
-fn as_released_dropping_a_past_message_creates_a_branch() {
-    let mut model = Model::as_released();
+fn in_a_read_only_run_dropping_a_past_message_creates_a_branch() {
+    let mut model = Model::new();
+    for holds in [true, false] {
+        update(&mut model, ClusterMsg::HoldAll(holds));
+    }
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
     let (end, events) = (model.time, model.history.whole_trace().len());
@@ -90,7 +93,7 @@ fn as_released_dropping_a_past_message_creates_a_branch() {
     let branches = model.branches().branches;
     let is_named = log::branch_without("*").split('*').all(|part| branches[1].name.contains(part));
     assert!(branches[1].is_shown && is_named, "{branches:?}");
-    assert_eq!(model.history.commands().len(), 2, "the put, and the loss");
+    assert_eq!(model.history.commands().len(), 4, "the hold, its end, the put and the loss");
     update(&mut model, BranchMsg::Switch(0));
     assert_eq!(model.history.whole_trace().len(), events);
 }

@@ -55,8 +55,7 @@ impl Model {
         let world = self.history.world();
         let Some(since) = self.history.done().last().map(|it| it.at) else { return };
         let limit = since + RECOVERY_MAX;
-        if self.steps.is_on
-            && self.time < limit
+        if self.time < limit
             && world.next_lapse(self.time).is_some()
             && world.is_quiet()
             && !self.is_in_lesson()

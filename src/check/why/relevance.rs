@@ -56,7 +56,6 @@ impl Fact {
             | Self::Ignored
             | Self::Purged
             | Self::Survived
-            | Self::Expired
             | Self::Unacknowledged(_)
             | Self::LateHints
             | Self::PromotedWithout(_)

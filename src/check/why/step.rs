@@ -311,8 +311,6 @@ pub enum Fact {
     Purged,
     /// The nodes in this step of the explanation answered a read with a value that had been deleted.
     Survived,
-    /// The value's TTL ran out. No longer produced, but kept because it's part of a released API.
-    Expired,
     Suspected(NodeId),
     /// A fault, an operator's action or an initial value.
     Commanded(Rc<Command>),

@@ -122,7 +122,6 @@ impl MessageKind {
     }
 
     /// The old name of `is_immediate_if_manual`, kept because it was released.
-    #[doc(hidden)]
     pub const fn is_at_once_by_hand(self) -> bool {
         self.is_immediate_if_manual()
     }

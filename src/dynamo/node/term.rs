@@ -30,7 +30,6 @@ use std::rc::Rc;
 
 impl Node {
     /// Returns this node's leadership state for each key.
-    #[doc(alias = "leaderships")]
     pub fn seats(&self) -> &Seats {
         &self.volatile.tenures
     }

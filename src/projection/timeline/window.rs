@@ -39,7 +39,6 @@ pub enum TimeWindow {
     /// The range between two times, in either order, plus a margin. It's fitted to whatever width the timeline has.
     Around(SimTime, SimTime),
     /// A time range that starts between two deliveries with the same simulated time, so a time alone can't give its start.
-    #[expect(private_interfaces, reason = "new windows are no promise")]
     Steps(StepWindow),
 }
 

@@ -5,8 +5,6 @@ use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{RequestKind, RequestOutcome};
 use crate::time::SimDuration;
 
-pub use crate::text::released::too_few_up;
-
 #[derive(Clone, Copy, Debug)]
 pub enum ReadResult<'a> {
     Nothing,

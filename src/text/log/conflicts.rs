@@ -3,8 +3,6 @@
 use super::{RequestSubject, list};
 use std::rc::Rc;
 
-pub use crate::text::released::{conflict_born, conflict_with_delete};
-
 /// Why a node has to keep a version next to another.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ConflictCause<'a> {

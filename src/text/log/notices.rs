@@ -4,8 +4,6 @@ use super::length;
 use crate::text::page;
 use crate::time::{SimDuration, SimTime};
 
-pub use crate::text::released::no_example;
-
 pub fn not_begun(why: &str) -> String {
     format!("Couldn't start a new run: {why}")
 }

@@ -7,8 +7,6 @@ use crate::text::log::{length, many};
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
-pub use crate::text::released::system_badge;
-
 /// Returns a protocol setting's label and description.
 #[allow(clippy::too_many_lines, reason = "one table, one row per rule")]
 pub const fn knob(knob: Knob) -> (&'static str, &'static str) {

@@ -1,12 +1,5 @@
 //! Static labels. A `_TIP` constant is a tooltip, and an `_EMPTY` constant is an empty state.
 
-#[expect(deprecated, reason = "keeps released paths")]
-pub use crate::text::released::{
-    ACCOUNT, ACCOUNT_DETAILS, ACCOUNT_EMPTY, ACCOUNT_TAB, BOTH, CLIENTS_TAB, DISPLAY, DISPLAY_TIP,
-    HAS_SEEN, HELP_TIP, IN_PAST_MORE, INSPECT, LEFT_TABS, NETWORK_BY_HAND, OWN_WEATHER, PRESET_TIP,
-    REPLAY_TIP, START_OVER_TIP, WEATHER, WRITTEN,
-};
-
 pub const PRODUCT: &str = "Quorumscope";
 pub const SHARE: &str = "Share";
 pub const SHARE_TIP: &str = "Copy a link to this point in the run";

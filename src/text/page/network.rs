@@ -8,8 +8,6 @@ use crate::sim::setup::Probability;
 use crate::text::log;
 use crate::time::SimDuration;
 
-pub use crate::text::released::law_of;
-
 /// The durations and labels of the Wait menu.
 pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(1), "1 s"),
@@ -164,17 +162,6 @@ pub fn share_field(share: Probability) -> String {
         (whole, part) if part % 10 == 0 => format!("{whole}.{} %", part / 10),
         (whole, part) => format!("{whole}.{part:02} %"),
     }
-}
-
-// Released names.
-#[doc(hidden)]
-pub const fn weather(preset: NetworkPreset) -> (&'static str, &'static str) {
-    network_preset(preset)
-}
-
-#[doc(hidden)]
-pub const fn law(kind: LatencyKind) -> &'static str {
-    latency_kind(kind)
 }
 
 #[cfg(test)]

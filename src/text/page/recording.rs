@@ -1,7 +1,5 @@
 //! Labels for the editor that turns a run into a lesson.
 
-pub use crate::text::released::{WRONG_OUTCOME, WRONG_VALUES};
-
 pub const BEGIN: &str = "Turn your run into a lesson";
 pub const BEGIN_MEANING: &str = "Your actions in the workbench become the steps. You add the text.";
 pub const HEADING: &str = "Your lesson";

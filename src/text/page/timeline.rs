@@ -10,11 +10,6 @@ use crate::text::width::{Weight, width};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-pub use crate::text::released::{
-    BY_EVENT, BY_TIME, CLEAR, HIDE_STAGE, HINT, ORDER, SELECT, SHOW_STAGE, SPAN_EMPTY, span,
-    traffic,
-};
-
 pub const WINDOW: &str = "Visible time range";
 pub const MESSAGES: &str = "Visible messages";
 pub const TOOLS: &str = "Zoom";

@@ -12,10 +12,6 @@ use crate::time::SimDuration;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-pub use crate::text::released::{
-    but_not, unseen, versions_astray, versions_left_out, versions_meaning, versions_tag,
-};
-
 pub fn live_versions(live: u32) -> Cow<'static, str> {
     match live {
         0 => Cow::Borrowed("none yet"),

@@ -9,8 +9,6 @@ use crate::sim::world::World;
 use crate::text::log;
 use crate::text::why::{Wording, moment};
 
-pub use crate::text::released::{CANNOT_FIT, EXPLAIN_MISFIT, INTERVALS_HELP, READ_RULE};
-
 pub const FIRST_STEP: &str = "Put a cart, or kill a node.";
 pub const MORE: &str = "More";
 pub const DETAILS: &str = "Details";

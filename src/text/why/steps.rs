@@ -62,7 +62,6 @@ impl Wording<'_> {
             Fact::TtlRanOut { write, ref cells } => {
                 of(write, &|write| self.ttl_ran_out(write, cells))
             }
-            Fact::Expired => format!("The value's TTL ran out on {who}."),
             Fact::OlderTimestamp { write, winner } => self.outranked(who, write, winner),
             Fact::Overwritten { write, winner } => self.overwritten(who, write, winner),
             Fact::OwnTimestamp(op) => self.own_timestamp(op),

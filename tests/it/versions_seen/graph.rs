@@ -1,13 +1,11 @@
 //! The version graph of a key: live, superseded and lost versions.
 
 use super::{Moment, assert_clock, shows};
-use quorumscope::check::judge;
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::precedence::replaces;
-use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::scene::{
-    ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel,
-};
+use crate::check::judge;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::precedence::replaces;
+use crate::dynamo::version::{Record, Version};
+use crate::scene::{ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! An explanation's words, and its line about the key's replicas. `lab::tests::truth` checks its steps.
 
 use super::Claims;
-use quorumscope::check::why::{Inquiry, Question, Setting};
-use quorumscope::dynamo::ids::Endpoint;
-use quorumscope::sim::history::History;
-use quorumscope::sim::world::{Health, World};
-use quorumscope::text::why::Wording;
+use crate::check::why::{Inquiry, Question, Setting};
+use crate::dynamo::ids::Endpoint;
+use crate::sim::history::History;
+use crate::sim::world::{Health, World};
+use crate::text::why::Wording;
 
 pub fn check_explanation(place: &str, history: &History, inquiry: &Inquiry, claims: &mut Claims) {
     let words = Wording { names: history.world().names(), ledger: inquiry.ledger() };

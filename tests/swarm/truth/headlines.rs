@@ -1,13 +1,13 @@
 //! The claims of a headline, read from its text.
 
 use super::{Claims, check_explanation, has_answered, has_stored, holds};
-use quorumscope::check::why::{Answer, Inquiry, Question};
-use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
-use quorumscope::projection::{SceneCache, Selection, View, whole_log};
-use quorumscope::scene::{Headline, Importance, Scene};
-use quorumscope::sim::history::History;
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::world::{Health, World};
+use crate::check::why::{Answer, Inquiry, Question};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::projection::{SceneCache, Selection, View, whole_log};
+use crate::scene::{Headline, Importance, Scene};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::world::{Health, World};
 use std::collections::BTreeSet;
 
 pub(super) const KINDS: [&str; 6] =

@@ -10,7 +10,7 @@
 //! safer than Riak.
 
 use super::position_160::Position160;
-use quorumscope::dynamo::ring::claim::LARGEST_RING;
+use crate::dynamo::ring::claim::LARGEST_RING;
 
 /// Whether a replica owns its partition or is a stand-in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -139,7 +139,7 @@ fn the_first_edit_turns_a_long_gap_into_a_wait() {
 }
 
 #[test]
-fn a_released_link_opens_as_before_and_lists_its_steps() {
+fn a_released_link_lists_its_steps() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
     let releases = std::fs::read_dir(&root).expect("the folder").flatten().map(|it| it.path());
     let files = releases
@@ -150,19 +150,10 @@ fn a_released_link_opens_as_before_and_lists_its_steps() {
         files.flat_map(|it| serde_json::from_str::<Vec<serde_json::Value>>(&it).expect("a list"))
     {
         let Some(link) = entry["link"].as_str() else { continue };
-        let [plain, page] = [false, true].map(|is_page| {
-            let mut model = Model::new();
-            model.steps.is_on = is_page;
-            update(&mut model, FileMsg::OpenText(link.to_owned()));
-            model
-        });
+        let mut page = Model::new();
+        update(&mut page, FileMsg::OpenText(link.to_owned()));
         let commands = page.history.commands().iter().filter(|it| it.command.is_numbered()).count();
         assert_eq!(rows(&page).iter().filter_map(|it| it.number).count(), commands, "{link}");
-        assert_eq!(
-            (page.saved_run(), page.position()),
-            (plain.saved_run(), plain.position()),
-            "{link}"
-        );
         steps += commands;
     }
     assert!(steps > 20, "only {steps} steps");

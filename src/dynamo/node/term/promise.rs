@@ -38,7 +38,6 @@ pub enum TermPhase {
 /// A node's tenure as the leader of one key. Lost in a crash.
 ///
 /// The name means a leader's office. It's unrelated to the seats that clients book with conditional puts.
-#[doc(alias = "Tenure")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
     pub key: Key,
@@ -56,7 +55,6 @@ pub struct Seat {
 }
 
 /// A node's leadership state for each key.
-#[doc(alias = "Tenures")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seats(BTreeMap<KeyId, Seat>);
 

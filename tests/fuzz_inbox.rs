@@ -12,7 +12,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use serde_json::json;
 use std::sync::LazyLock;
 
-#[path = "../../../tests/shared/zip.rs"]
+#[path = "shared/zip.rs"]
 mod zip;
 
 const NAMES: [&str; 4] = ["Ann Lee", "Bo Li", "Cy Ray", "Zoë Ünal"];

@@ -4,23 +4,18 @@ mod causes;
 mod contexts;
 mod direct;
 mod drift;
-#[path = "../shared/effort.rs"]
-mod effort;
 mod one_leader;
 mod planted;
-#[path = "../shared/scenarios.rs"]
-mod scenarios;
-#[expect(dead_code, reason = "the swarm checks no sentences")]
-#[path = "../shared/snapshot.rs"]
-mod snapshot;
 mod stale_reads;
 mod truth;
 mod version_clocks;
 mod waits;
 mod why;
 
-use quorumscope::lab::swarm::{self, Failure};
-use quorumscope::sim::trace::fingerprint;
+use super::snapshot;
+use crate::effort;
+use crate::lab::swarm::{self, Failure};
+use crate::sim::trace::fingerprint;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 

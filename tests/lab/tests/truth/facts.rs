@@ -82,7 +82,6 @@ impl<'a> Witness<'a> {
                     )
             }
             Fact::TtlRanOut { write, .. } => self.has_expired(write)?,
-            Fact::Expired => false,
             Fact::CellsCombined => {
                 let shown = self.asked().and_then(|op| run.result(op)).into_iter();
                 shown

@@ -11,8 +11,6 @@ mod crowds;
 mod data_centers;
 mod data_centers_seen;
 mod digests;
-#[path = "../shared/effort.rs"]
-mod effort;
 mod exchanges;
 mod expectations;
 mod faults_by_hand;
@@ -75,14 +73,10 @@ mod replaced;
 mod replay;
 mod ring_view;
 mod rows;
-#[path = "../shared/scenarios.rs"]
-mod scenarios;
 mod scene_pictures;
 mod schema;
 mod seeds;
 mod siblings;
-#[path = "../shared/snapshot.rs"]
-mod snapshot;
 mod stage_boxes;
 mod stage_cards;
 mod stage_data;
@@ -92,13 +86,14 @@ mod styles;
 mod system;
 mod timeline;
 mod tolerance;
-mod tree_inspector;
 mod verdicts;
 mod versions_seen;
 mod versions_view;
 mod waiting;
 mod why_cases;
 mod wording;
+
+use super::scenarios;
 
 /// Returns the scenario files without shop traffic. Only for these files do the trace and the stage hold every message and
 /// version.

@@ -15,7 +15,7 @@ mod latency;
 mod wars;
 
 pub use latency::LatencyFit;
-pub use wars::{Legs, Race, Runners};
+pub use wars::{Legs, Runners};
 
 /// Probability 1 in fixed point.
 pub const ONE: u64 = 1_000_000_000_000_000_000;

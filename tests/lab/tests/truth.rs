@@ -47,8 +47,7 @@ fn kind(fact: &Fact) -> String {
     format!("{group}/{name}")
 }
 
-/// Lists the names of all kinds of fact that **Why?** can produce. `Fact::Expired` is left out, because it's no longer
-/// produced.
+/// Lists the names of all kinds of fact that **Why?** can produce.
 fn kinds() -> Vec<String> {
     let groups = [
         ("fact", Fact::VARIANTS),
@@ -59,10 +58,7 @@ fn kinds() -> Vec<String> {
     ];
     let all = groups.iter().flat_map(|(group, names)| names.iter().map(move |name| (group, name)));
     let leaves = all.filter(|(_, name)| groups.iter().all(|it| it.0 != **name));
-    leaves
-        .map(|(group, name)| format!("{group}/{name}"))
-        .filter(|it| *it != kind(&Fact::Expired))
-        .collect()
+    leaves.map(|(group, name)| format!("{group}/{name}")).collect()
 }
 
 fn questions(history: &History) -> Vec<Question> {

@@ -1,0 +1,12 @@
+//! The tests that use the crate's private items. `src/lib.rs` compiles them as its unit tests, so that the library needs
+//! no public path for their sake. Select them by folder, as in `cargo test --lib swarm::`.
+
+mod checkers;
+mod it;
+#[path = "shared/scenarios.rs"]
+mod scenarios;
+mod small_scope;
+#[path = "shared/snapshot.rs"]
+mod snapshot;
+mod swarm;
+mod vectors;
