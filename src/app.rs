@@ -74,7 +74,7 @@ pub use msg::{
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ReplayMsg,
     ShopMsg, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-pub(crate) use msg::{ClocksMsg, IntentMsg, LoadMsg, NodeMsg, StepsMsg, TeachMsg, WaitMsg};
+pub(crate) use msg::{ClocksMsg, LoadMsg, StepsMsg, TeachMsg, WaitMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub(crate) use own_history::HistoryMsg;
@@ -128,14 +128,7 @@ pub enum Request {
     /// Stores the learner's progress.
     KeepProgress(String),
     /// Stores the student's homework or answers, or the teacher's drafts.
-    Internal(Keep),
-}
-
-impl Request {
-    pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(Keep::Homework);
-    pub(crate) const KEEP_MARKING: Self = Self::Internal(Keep::Marking);
-    pub(crate) const KEEP_DRAFTS: Self = Self::Internal(Keep::Drafts);
-    pub(crate) const KEEP_ANSWERS: Self = Self::Internal(Keep::Answers);
+    Keep(Keep),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

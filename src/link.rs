@@ -22,7 +22,7 @@
 
 mod teaching;
 
-pub(crate) use teaching::{TeachingLink, TeachingPage};
+pub use teaching::{TeachingLink, TeachingPage};
 
 use crate::checked::ExpectOrDefault;
 use crate::limits::{LINK_PACKED_MAX, SCENARIO_BYTES_MAX};
@@ -107,14 +107,7 @@ pub enum Opens {
     /// The link opens nothing new, so the page shows the user's run as it was left.
     Nothing,
     /// A lecture, or a page of homework or of the teacher's tools.
-    #[expect(private_interfaces, reason = "homework's links are no promise to libraries")]
-    Internal(TeachingLink),
-}
-
-impl Opens {
-    pub(crate) const fn teaching(link: TeachingLink) -> Self {
-        Self::Internal(link)
-    }
+    Teaching(TeachingLink),
 }
 
 /// The page's color scheme.
@@ -398,7 +391,7 @@ impl PartReader {
             }
             WORKBENCH => set(&mut self.workbench, value.is_empty().then_some(())),
             "part" => match &mut self.opens {
-                Some(Opens::Internal(link)) => set(&mut link.part, value.parse().ok()),
+                Some(Opens::Teaching(link)) => set(&mut link.part, value.parse().ok()),
                 _ => false,
             },
             "step" => set(&mut self.step, Some(value.to_owned())),
@@ -421,7 +414,7 @@ impl PartReader {
                     let code = value.trim_end_matches(['.', ',', ')']).to_owned();
                     set(
                         &mut self.opens,
-                        Some(Opens::teaching(TeachingLink { page, code, part: None })),
+                        Some(Opens::Teaching(TeachingLink { page, code, part: None })),
                     )
                 }
                 Err(_) => part.is_empty(),
@@ -438,7 +431,7 @@ impl PartReader {
         let written = self.step.take()?;
         match (&mut self.opens, written.parse()) {
             (Some(Opens::Lesson { step, .. }), Ok(number @ 1..)) => *step = number,
-            (Some(Opens::Run(_) | Opens::Internal(_)), Ok(number @ 1..)) => return Some(number),
+            (Some(Opens::Run(_) | Opens::Teaching(_)), Ok(number @ 1..)) => return Some(number),
             _ => self.leave_out(&format!("step={written}")),
         }
         None

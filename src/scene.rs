@@ -75,7 +75,6 @@ pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
 pub(crate) use sequence::{OldArrival, Sequence, SequenceArrow, SequenceBand, SequenceFocus};
-pub(crate) use shapes::RerunAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
 };

@@ -23,6 +23,7 @@ pub(crate) use received::HandInReceipt;
 pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 
+use crate::app::Keep;
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
 use crate::app::teach::desk::{Desk, Form};
@@ -223,7 +224,7 @@ impl Model {
         self.fetch_list();
         self.show_homework_address();
         if self.homework.page == Some(Page::Assignment) {
-            self.requests.push(Request::KEEP_HOMEWORK);
+            self.requests.push(Request::Keep(Keep::Homework));
         }
         self.fetch_for_homework();
     }
@@ -258,7 +259,7 @@ impl Model {
     pub(super) fn update_homework(&mut self, msg: HomeworkMsg) {
         let link = self.homework.link(&self.desk);
         if msg.changes_marking() {
-            self.requests.push(Request::KEEP_MARKING);
+            self.requests.push(Request::Keep(Keep::Marking));
         }
         let homework = &mut self.homework;
         match msg {
@@ -272,7 +273,7 @@ impl Model {
             HomeworkMsg::SetPractice(kind, count) => homework.assignment.set_practice(kind, count),
             HomeworkMsg::SetStudent(name) => {
                 homework.binder.set_student(&homework.assignment, &name);
-                self.requests.push(Request::KEEP_HOMEWORK);
+                self.requests.push(Request::Keep(Keep::Homework));
             }
             HomeworkMsg::OpenTask(task) => self.open_task(task),
             HomeworkMsg::Recall(text) => homework.binder.merge(&text),

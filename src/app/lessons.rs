@@ -127,7 +127,7 @@ impl Model {
             LessonMsg::GoFreely => self.continue_in_workbench(),
             LessonMsg::Record(msg) => self.update_recording(msg),
             LessonMsg::Practice(msg) => self.update_practice(msg),
-            LessonMsg::Internal(homework) => self.update_homework(homework),
+            LessonMsg::Homework(homework) => self.update_homework(homework),
             other => self.update_step(other),
         }
         if self.shows_list() {

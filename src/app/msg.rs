@@ -12,14 +12,11 @@ mod replay;
 mod shop;
 mod teach;
 mod time;
-mod topics;
 mod view;
 mod visit;
 mod why;
 
-pub(crate) use client::IntentMsg;
 pub use client::{ClientMsg, MergeChoice};
-pub(crate) use cluster::NodeMsg;
 pub use cluster::{ClusterMsg, MessageMsg};
 pub use compare::CompareMsg;
 pub(crate) use file::ClocksMsg;
@@ -70,7 +67,7 @@ pub enum Msg {
 
 impl From<ClocksMsg> for Msg {
     fn from(msg: ClocksMsg) -> Self {
-        FileMsg::clocks(msg).into()
+        FileMsg::Clocks(msg).into()
     }
 }
 
@@ -118,7 +115,7 @@ impl From<FirstMinuteMsg> for Msg {
 
 impl From<HomeworkMsg> for Msg {
     fn from(msg: HomeworkMsg) -> Self {
-        LessonMsg::homework(msg).into()
+        LessonMsg::Homework(msg).into()
     }
 }
 

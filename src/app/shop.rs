@@ -41,7 +41,7 @@ impl Model {
     pub(in crate::app) fn run_shop(&mut self, msg: ShopMsg) -> bool {
         match msg {
             ShopMsg::Open(traffic) => self.open_shop(traffic),
-            ShopMsg::Internal(load) => self.update_load(load),
+            ShopMsg::Load(load) => self.update_load(load),
             ShopMsg::Close => self.is_shop_open() && self.act(Command::Traffic(None)),
         }
     }

@@ -4,6 +4,7 @@ pub(crate) mod desk;
 mod part;
 pub(super) mod record;
 
+use crate::app::Keep;
 use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::state::header::Reader;
@@ -24,12 +25,12 @@ use serde_json::value::RawValue;
 impl Msg {
     pub(crate) fn uses_drafts(&self) -> bool {
         match self {
-            Self::Lesson(LessonMsg::Record(_) | LessonMsg::Internal(HomeworkMsg::Teach(_))) => true,
+            Self::Lesson(LessonMsg::Record(_) | LessonMsg::Homework(HomeworkMsg::Teach(_))) => true,
             Self::File(FileMsg::OpenText(text)) => {
                 let opens = link::read(text).map(|link| link.opens);
                 matches!(
                     opens,
-                    Ok(Opens::Internal(TeachingLink {
+                    Ok(Opens::Teaching(TeachingLink {
                         page: TeachingPage::Teach | TeachingPage::Draft,
                         ..
                     }))
@@ -69,7 +70,7 @@ impl Model {
             }
             TeachMsg::Remove(id) => {
                 desk.remove(id);
-                self.requests.push(Request::KEEP_DRAFTS);
+                self.requests.push(Request::Keep(Keep::Drafts));
                 self.show_page(TeachingPage::Teach);
             }
             TeachMsg::RemovePart(at) => desk.remove_part(at),
@@ -140,7 +141,7 @@ impl Model {
 
     pub(super) fn keep_draft(&mut self) {
         if self.desk.keep() {
-            self.requests.push(Request::KEEP_DRAFTS);
+            self.requests.push(Request::Keep(Keep::Drafts));
         }
     }
 
@@ -201,7 +202,7 @@ impl Model {
             Ok(Opens::Run(text.to_owned()))
         };
         let form = match opens {
-            Ok(Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, .. })) => {
+            Ok(Opens::Teaching(TeachingLink { page: TeachingPage::Lecture, code, .. })) => {
                 LecturePlan::from_code(&code).map(Form::Lecture)
             }
             Ok(Opens::Run(file)) if LecturePlan::is_meant(&file) => {

@@ -6,8 +6,8 @@ use super::sequence::Scroll;
 use super::state::notices::Topic;
 use super::story::{StoryMsg, TextMsg};
 use super::{
-    BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, IntentMsg, LessonMsg, Msg,
-    NodeMsg, Request, Snapshot, TimeMsg, Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg,
+    Request, Snapshot, TimeMsg, Tone, ViewMsg,
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
@@ -250,14 +250,14 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
-        ClientMsg::Internal(IntentMsg::SetConditional(is_on)) => {
+        ClientMsg::SetConditional(is_on) => {
             model.set_conditional(client, is_on)
         }
-        ClientMsg::Internal(IntentMsg::SetBlind(is_on)) => model.set_blind(client, is_on),
-        ClientMsg::PUT_PROPOSED => return model.put_proposed(client),
-        ClientMsg::TRY_AGAIN => return model.put_again(client),
-        ClientMsg::SERIAL_GET => return model.serial_get(client),
-        ClientMsg::Internal(IntentMsg::Update(msg)) => {
+        ClientMsg::SetBlind(is_on) => model.set_blind(client, is_on),
+        ClientMsg::PutProposed => return model.put_proposed(client),
+        ClientMsg::TryAgain => return model.put_again(client),
+        ClientMsg::SerialGet => return model.serial_get(client),
+        ClientMsg::Update(msg) => {
             return model.change_merging(client, msg);
         }
     }
@@ -277,13 +277,13 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::ResumeNode(node) => {
             model.set_health(node, Command::Resume, |is| is == Health::Paused)
         }
-        ClusterMsg::Internal(NodeMsg::CleanUp(node)) => {
+        ClusterMsg::CleanUp(node) => {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
-        ClusterMsg::Internal(NodeMsg::CrashAt(crash)) => model.crash_at(crash),
-        ClusterMsg::Internal(NodeMsg::TypeDrift(of, text)) => model.type_drift(of, &text),
-        ClusterMsg::RESTART_ALL => model.restart_all(),
-        ClusterMsg::SPLIT => model.split(),
+        ClusterMsg::CrashAt(crash) => model.crash_at(crash),
+        ClusterMsg::TypeDrift(of, text) => model.type_drift(of, &text),
+        ClusterMsg::RestartAll => model.restart_all(),
+        ClusterMsg::Split => model.split(),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
@@ -397,9 +397,9 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::ChoosePlaces(places) => remember_if(model, |model| model.choose_places(places)),
         FileMsg::TypeRing(text) => model.ring_form.type_text(text),
         FileMsg::UseRing => remember_if(model, Model::use_ring),
-        FileMsg::Internal(ClocksMsg::Type(text)) => model.clocks_form.type_text(text),
-        FileMsg::Internal(ClocksMsg::Compare) => model.clocks_form.compare(),
-        FileMsg::Internal(ClocksMsg::Share) => {
+        FileMsg::Clocks(ClocksMsg::Type(text)) => model.clocks_form.type_text(text),
+        FileMsg::Clocks(ClocksMsg::Compare) => model.clocks_form.compare(),
+        FileMsg::Clocks(ClocksMsg::Share) => {
             return vec![Request::CopyLink(model.clocks_form.link())];
         }
         FileMsg::StartOver if model.is_in_lesson() => model.update_lesson(LessonMsg::Again),

@@ -89,7 +89,7 @@ pub(super) fn line(
 ) -> VerdictLine {
     let (title, text) = words::finding(op, finding, wording, world);
     let (question, intervals) = match finding {
-        Finding::Internal(fault) if fault.is_loss() => (Question::LostWrite(op), Vec::new()),
+        Finding::Merging(fault) if fault.is_loss() => (Question::LostWrite(op), Vec::new()),
         Finding::LostWrite => (Question::LostWrite(op), Vec::new()),
         Finding::LostUpdate { write, .. } => (Question::LostUpdate(*write), Vec::new()),
         Finding::ImpossibleOrder(ops) => (Question::Reply(op), intervals(ops, op, wording, world)),

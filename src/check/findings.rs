@@ -50,15 +50,8 @@ pub enum Finding {
         items: Vec<Rc<str>>,
     },
     /// A fault in a set or a counter.
-    #[expect(private_interfaces, reason = "new findings are no promise")]
     #[strum(transparent)]
-    Internal(Fault),
-}
-
-impl Finding {
-    pub(crate) const fn of_merging(fault: Fault) -> Self {
-        Self::Internal(fault)
-    }
+    Merging(Fault),
 }
 
 /// The problems found in one run's recent replies, such as stale reads.
@@ -90,7 +83,7 @@ impl Findings {
         let lost = if faults.is_empty() { lost } else { &faulty };
         let loss = |op: OpId| {
             let fault = faults.iter().rfind(|(of, _)| *of == op);
-            fault.map_or(Finding::LostWrite, |(_, fault)| Finding::of_merging(fault.clone()))
+            fault.map_or(Finding::LostWrite, |(_, fault)| Finding::Merging(fault.clone()))
         };
         let updates = recent_lost_updates(ledger, key, 0..history.world().trace_length());
         let updates: Vec<_> = updates.take(FINDINGS_MAX).collect();

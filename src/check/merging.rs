@@ -27,7 +27,7 @@ use std::rc::Rc;
 /// What is wrong with an update, judged by the merge of every copy that the cluster still holds.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Fault {
+pub enum Fault {
     MissingAdd,
     /// The update removed an item, but the item is in the set again.
     ItemBack,

@@ -126,7 +126,7 @@ impl Source {
         let link = LecturePlan::parse(&self.text).and_then(|plan| plan.link());
         let link = link.map_err(|why| self.refusal(why))?;
         Ok(match self.link.as_ref().map(|read| &read.link.opens) {
-            Some(Opens::Internal(TeachingLink { part: Some(part), .. })) => {
+            Some(Opens::Teaching(TeachingLink { part: Some(part), .. })) => {
                 format!("{link}&part={part}")
             }
             _ => link,
@@ -189,10 +189,10 @@ impl Source {
             Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
-            Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, .. }) => {
+            Opens::Teaching(TeachingLink { page: TeachingPage::Lecture, code, .. }) => {
                 LecturePlan::from_code(code).map_err(refuse)?.text()
             }
-            Opens::Internal(TeachingLink { .. }) => {
+            Opens::Teaching(TeachingLink { .. }) => {
                 return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned()));
             }
             Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => {

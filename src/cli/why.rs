@@ -199,6 +199,9 @@ impl Report {
             Step {
                 kind: match &step.fact {
                     Fact::Unreached { obstacle, .. } => obstacle.into(),
+                    // The report doesn't tell these apart from their plainer forms.
+                    Fact::OverlappingActions(_) => "overlapping-faults",
+                    Fact::FromCurrentFollower => "from-follower",
                     fact => fact.into(),
                 },
                 places: step.places.iter().map(|end| Rc::clone(names.endpoint(*end))).collect(),

@@ -3,7 +3,7 @@
 /// A link to a lecture, homework or a teacher's tool: the page, and the code with its data. An empty code means no
 /// data.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TeachingLink {
+pub struct TeachingLink {
     pub page: TeachingPage,
     pub code: String,
     /// A part of a lecture or an assignment, counted from 1.
@@ -12,7 +12,7 @@ pub(crate) struct TeachingLink {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum TeachingPage {
+pub enum TeachingPage {
     /// The form in which a teacher creates an assignment.
     Homework,
     /// A student's checklist.

@@ -35,9 +35,9 @@ pub const fn request_kind(kind: OpKind) -> RequestKind {
         OpKind::Get => RequestKind::Get,
         OpKind::Put => RequestKind::Put,
         OpKind::Delete => RequestKind::Delete,
-        OpKind::Add => RequestKind::ADD,
-        OpKind::Remove => RequestKind::REMOVE,
-        OpKind::Increment => RequestKind::INCREMENT,
+        OpKind::Add => RequestKind::Add,
+        OpKind::Remove => RequestKind::Remove,
+        OpKind::Increment => RequestKind::Increment,
     }
 }
 

@@ -291,7 +291,7 @@ impl<'a> RequestView<'a> {
             (RequestOutcome::Unknown, true) => RequestEnding::NoAnswer,
             (RequestOutcome::Unknown, false) if self.found_no_leader => RequestEnding::NoLeader,
             (RequestOutcome::Unknown, false) if self.undecided.is_some() => {
-                self.undecided.map_or(RequestEnding::TooFew, RequestEnding::undecided)
+                self.undecided.map_or(RequestEnding::TooFew, RequestEnding::Undecided)
             }
             (RequestOutcome::Unknown, false) => match last.map(|one| (one.part, one.counted)) {
                 Some((Part::ReadsFirst, _)) => RequestEnding::NotRead,

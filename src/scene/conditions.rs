@@ -1,8 +1,6 @@
 //! What the panels show about conditional puts and Paxos.
 
-use super::{ReplicaAnswer, RequestEnding};
 use crate::dynamo::intent::Condition;
-use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::KnobValue;
 pub(crate) use crate::dynamo::value::seat_number;
 use crate::dynamo::version::Record;
@@ -36,14 +34,6 @@ pub(crate) struct VotersSwitch {
     pub other: KnobValue,
 }
 
-/// A replica's answer in a phase of Paxos.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Vote {
-    /// The replica agreed in this phase, after this many microseconds.
-    For(Phase, u64),
-    Against,
-}
-
 /// Why a conditional put or serial read has an unknown outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Undecided {
@@ -59,23 +49,4 @@ pub(crate) enum Undecided {
 pub(crate) struct CrashAt {
     pub node: u16,
     pub at: SimTime,
-}
-
-impl RequestEnding {
-    pub(crate) const OUTVOTED: Self = Self::Internal(Undecided::Outvoted);
-    pub(crate) const NO_MAJORITY: Self = Self::Internal(Undecided::NoMajority);
-    pub(crate) const LOCKED: Self = Self::Internal(Undecided::Queued);
-    pub(crate) const UNCOMMITTED: Self = Self::Internal(Undecided::Uncommitted);
-
-    pub(crate) const fn undecided(why: Undecided) -> Self {
-        Self::Internal(why)
-    }
-}
-
-impl ReplicaAnswer {
-    pub(crate) const REJECTED: Self = Self::Internal(Vote::Against);
-
-    pub(crate) const fn vote_for(phase: Phase, after_us: u64) -> Self {
-        Self::Internal(Vote::For(phase, after_us))
-    }
 }

@@ -326,7 +326,7 @@ pub enum RequestEnding {
     /// The client couldn't connect to any node.
     NoConnection,
     /// Paxos or a row lock left the outcome open.
-    Internal(super::conditions::Undecided),
+    Undecided(super::conditions::Undecided),
 }
 
 /// A client or node waiting for a response.
@@ -387,8 +387,10 @@ pub enum AskedPart {
 /// A replica's response. Each `u64` is the response time in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaAnswer {
-    /// A vote in Paxos.
-    Internal(super::conditions::Vote),
+    /// The replica agreed in this phase of Paxos.
+    Agreed(crate::dynamo::paxos::Phase, u64),
+    /// The replica voted against the proposal in Paxos.
+    Rejected,
     /// The coordinator stopped working on the request before an answer came.
     Unheard(super::pieces::Unheard),
     Awaited,

@@ -124,24 +124,8 @@ pub enum StageAction {
     SetKnob(Knob, KnobValue),
     AddNode,
     AtPlace(PlaceAction),
-    /// Plays the run again with a change.
-    Internal(RerunAction),
-    History(super::HistoryAction),
-}
-
-impl StageAction {
-    pub(crate) const fn crash_at(crash: super::conditions::CrashAt) -> Self {
-        Self::Internal(RerunAction::Crash(crash))
-    }
-
-    pub(crate) const fn run_point(index: usize) -> Self {
-        Self::Internal(RerunAction::RunPoint(index))
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RerunAction {
-    Crash(super::conditions::CrashAt),
+    CrashAt(super::conditions::CrashAt),
     /// Runs the cluster behind one point in the plot of shoppers' visits a second against nodes. Holds the point's index.
     RunPoint(usize),
+    History(super::HistoryAction),
 }

@@ -227,24 +227,16 @@ pub enum RequestKind {
     Put,
     /// Writes a tombstone.
     Delete,
-    /// An update of a set or a counter.
-    Internal(UpdateKind),
+    /// Adds an item to a set.
+    Add,
+    /// Removes an item from a set.
+    Remove,
+    /// Changes a counter.
+    Increment,
 }
 
 impl RequestKind {
-    pub(crate) const ADD: Self = Self::Internal(UpdateKind::Add);
-    pub(crate) const REMOVE: Self = Self::Internal(UpdateKind::Remove);
-    pub(crate) const INCREMENT: Self = Self::Internal(UpdateKind::Increment);
-
     pub(crate) const fn is_update(self) -> bool {
-        matches!(self, Self::Internal(_))
+        matches!(self, Self::Add | Self::Remove | Self::Increment)
     }
-}
-
-/// A request that changes a set or a counter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum UpdateKind {
-    Add,
-    Remove,
-    Increment,
 }

@@ -56,7 +56,6 @@ pub(crate) use waits::*;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
-use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{RequestKind, RequestOutcome};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
@@ -103,8 +102,8 @@ impl RequestSubject<'_> {
     /// Names the request, as in "Alice's put of cart:42".
     pub fn of(self) -> String {
         let preposition = match self.kind {
-            RequestKind::ADD => "to",
-            RequestKind::REMOVE => "from",
+            RequestKind::Add => "to",
+            RequestKind::Remove => "from",
             _ => "of",
         };
         format!("{}'s {} {preposition} {}", self.client, verb(self.kind), self.key)
@@ -124,16 +123,16 @@ pub const fn verb(kind: RequestKind) -> &'static str {
         RequestKind::Get => "get",
         RequestKind::Put => "put",
         RequestKind::Delete => "delete",
-        RequestKind::ADD => "add",
-        RequestKind::REMOVE => "remove",
-        RequestKind::INCREMENT => "increment",
+        RequestKind::Add => "add",
+        RequestKind::Remove => "remove",
+        RequestKind::Increment => "increment",
     }
 }
 
 const fn quorum_letter(kind: RequestKind) -> char {
     match kind {
         RequestKind::Get => 'R',
-        RequestKind::Put | RequestKind::Delete | Update(_) => 'W',
+        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => 'W',
     }
 }
 

@@ -240,7 +240,7 @@ pub(crate) fn flawed(result: &str, finding: &Finding) -> String {
         Finding::ImpossibleOrder(_) => "not linearizable",
         Finding::LostWrite => "lost",
         Finding::LostUpdate { .. } => "lost update",
-        Finding::Internal(_) => "wrong",
+        Finding::Merging(_) => "wrong",
     };
     format!("{result}: {flaw}")
 }

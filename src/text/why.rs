@@ -5,7 +5,7 @@ mod changes;
 mod copies;
 mod data_centers;
 mod decisions;
-mod findings;
+mod waits;
 mod lead;
 mod merging;
 mod plain;

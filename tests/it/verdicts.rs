@@ -38,7 +38,7 @@ fn the_full_checkers_confirm_every_finding() {
             for (op, finding) in found {
                 let is_confirmed = match finding {
                     // The swarm checks the findings for sets and counters.
-                    Finding::Internal(..) => true,
+                    Finding::Merging(..) => true,
                     Finding::StaleRead { .. } => {
                         full.stale_reads.iter().any(|it| it.read.0 == op.0)
                     }

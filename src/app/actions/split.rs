@@ -73,7 +73,7 @@ mod tests {
 
     /// Returns the nodes that each of the first two clients reaches after a split.
     fn reached(model: &mut Model) -> [Vec<u16>; 2] {
-        update(model, ClusterMsg::SPLIT);
+        update(model, ClusterMsg::Split);
         let world = model.history.world();
         [0, 1].map(|client| {
             let from = Endpoint::Client(ClientId(client));
@@ -110,7 +110,7 @@ mod tests {
         for preset in ["riak", "cassandra", "dynamodb", "mysql"] {
             let mut model = opened(format!("preset={preset}"));
             assert!(reached(&mut model).iter().all(|side| !side.is_empty()), "{preset}");
-            update(&mut model, ClusterMsg::SPLIT);
+            update(&mut model, ClusterMsg::Split);
             assert_eq!(model.history.done().len(), 1, "{preset}");
         }
     }

@@ -1,7 +1,6 @@
 //! A client's sets and counters: choosing a key's type, and sending adds, removes and increments.
 
 use crate::app::model::Model;
-use crate::app::msg::IntentMsg;
 use crate::app::{ClientMsg, Draft, Tone};
 use crate::checked::narrow;
 use crate::dynamo::crdt::{DataType, Update};
@@ -24,7 +23,7 @@ pub(crate) enum UpdateMsg {
 
 impl From<UpdateMsg> for ClientMsg {
     fn from(msg: UpdateMsg) -> ClientMsg {
-        ClientMsg::intent(IntentMsg::Update(msg))
+        ClientMsg::Update(msg)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::state::Homework;
 use super::task::Task;
+use crate::app::Keep;
 use crate::app::lessons::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Request, Tone};
 use crate::checked::narrow;
@@ -263,6 +264,6 @@ impl Model {
         if let Some(said) = said {
             answers.entry(number).or_insert(said);
         }
-        self.requests.push(Request::KEEP_HOMEWORK);
+        self.requests.push(Request::Keep(Keep::Homework));
     }
 }

@@ -1,5 +1,6 @@
 //! A hand-in that was opened as a link. It shows what was recorded, and no marks.
 
+use crate::app::Keep;
 use crate::app::{Listed, Model, Request, Tone};
 use crate::homework::inbox::Submission;
 use crate::homework::work::{Answers, Attempt, HandIn};
@@ -66,7 +67,7 @@ impl Model {
             return self.show_page(Page::Assignment);
         }
         // Only the assignment's link holds a teacher's own lessons.
-        self.requests.push(Request::KEEP_HOMEWORK);
+        self.requests.push(Request::Keep(Keep::Homework));
         self.notify(Tone::Warning, words::NEEDS_ASSIGNMENT);
     }
 }

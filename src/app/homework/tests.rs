@@ -6,6 +6,7 @@ mod sharing;
 mod teaching;
 
 use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};
+use crate::app::Keep;
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
@@ -80,14 +81,14 @@ impl Browser {
                     });
                     self.send(LessonMsg::Fetched(file, Some(text)));
                 }
-                Request::KEEP_HOMEWORK => {
+                Request::Keep(Keep::Homework) => {
                     self.send(HomeworkMsg::Recall(self.stored.clone()));
                     self.stored = self.model.binder().write();
                     self.student = self.model.binder().write_present();
                 }
-                Request::KEEP_MARKING => self.marking = self.model.kept_marking(),
-                Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
-                Request::KEEP_ANSWERS => {
+                Request::Keep(Keep::Marking) => self.marking = self.model.kept_marking(),
+                Request::Keep(Keep::Drafts) => self.drafts = self.model.desk().write(),
+                Request::Keep(Keep::Answers) => {
                     self.model.kept_answers().merge(&self.answers, "");
                     self.answers = self.model.kept_answers().write();
                 }

@@ -3,6 +3,7 @@
 use super::state::Lessons;
 use super::state::open::{Answered, Part};
 use super::state::phase::Phase;
+use crate::app::Keep;
 use crate::app::Request;
 use crate::homework::answer::AnswerDraft;
 use crate::homework::answer_key::SavedBoard;
@@ -45,14 +46,14 @@ impl Lessons {
     pub(super) fn claim(&mut self, id: u32, requests: &mut Vec<Request>) -> Option<usize> {
         let open = self.current.open.as_mut()?;
         self.kept.claim(id, open);
-        requests.push(Request::KEEP_ANSWERS);
+        requests.push(Request::Keep(Keep::Answers));
         Some(open.at)
     }
 
     pub(super) fn keep_answers(&mut self, requests: &mut Vec<Request>) {
         if let Some(open) = self.current.open.as_ref().filter(|open| open.keeps_answers()) {
             self.kept.keep(open);
-            requests.push(Request::KEEP_ANSWERS);
+            requests.push(Request::Keep(Keep::Answers));
         }
     }
 }

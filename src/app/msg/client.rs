@@ -25,21 +25,6 @@ pub enum ClientMsg {
     /// Answers the question about siblings that [`Model::put_choice`](crate::app::Model::put_choice) asks before a put is
     /// sent.
     AnswerPut(PutAnswer),
-    /// A private message, such as one for a put's condition, a serial read, or an update of a set or a counter.
-    Internal(IntentMsg),
-}
-
-/// A way to resolve siblings.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MergeChoice {
-    /// Keeps the items of all siblings.
-    Union,
-    /// Keeps only the sibling with this ID.
-    Keep(u32),
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum IntentMsg {
     SetConditional(bool),
     /// Makes the client write without a context, until it's switched off.
     SetBlind(bool),
@@ -50,4 +35,13 @@ pub(crate) enum IntentMsg {
     TryAgain,
     SerialGet,
     Update(UpdateMsg),
+}
+
+/// A way to resolve siblings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MergeChoice {
+    /// Keeps the items of all siblings.
+    Union,
+    /// Keeps only the sibling with this ID.
+    Keep(u32),
 }

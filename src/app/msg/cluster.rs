@@ -10,8 +10,6 @@ use crate::sim::network_preset::NetworkPreset;
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
-    /// An action that isn't part of the public API, such as a cleanup, a restart of all nodes, or a crash in the past.
-    Internal(NodeMsg),
     /// Kills the node: memory and timers are lost, stored data stays. In a lesson, its messages in flight are lost too.
     Crash(u16),
     Restart(u16),
@@ -125,6 +123,14 @@ pub enum ClusterMsg {
     SetKnob(Knob, KnobValue),
     /// Resets the protocol settings, including N, R and W, to the preset's values.
     ResetKnobs,
+    /// Deletes the copies that the node no longer owns.
+    CleanUp(u16),
+    /// Sets the drift rate of a node's or client's clock from the text that the user typed.
+    TypeDrift(End, String),
+    RestartAll,
+    /// Partitions the network into two sides that the page chooses.
+    Split,
+    CrashAt(crate::scene::conditions::CrashAt),
 }
 
 /// An action on one network message.
@@ -140,17 +146,4 @@ pub enum MessageMsg {
     TypeArrival(String),
     /// Creates a branch in which this past message is dropped as soon as it is sent.
     NeverHappened,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NodeMsg {
-    /// Deletes the copies that the node no longer owns.
-    CleanUp(u16),
-    /// Sets the drift rate of a node's or client's clock from the text that the user typed.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
-    TypeDrift(End, String),
-    RestartAll,
-    /// Partitions the network into two sides that the page chooses.
-    Split,
-    CrashAt(crate::scene::conditions::CrashAt),
 }

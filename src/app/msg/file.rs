@@ -44,7 +44,7 @@ pub enum FileMsg {
     /// Starts a new run with the ring that was typed in the form.
     UseRing,
     /// An action in the form where users type vector clocks to compare.
-    Internal(ClocksMsg),
+    Clocks(ClocksMsg),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -57,7 +57,7 @@ pub enum LessonMsg {
     Record(RecordMsg),
     Practice(PracticeMsg),
     /// A user action on homework.
-    Internal(HomeworkMsg),
+    Homework(HomeworkMsg),
     Steps(StepsMsg),
 }
 

@@ -9,13 +9,7 @@ pub enum ShopMsg {
     Open(Traffic),
     Close,
     /// An action of the Load view.
-    Internal(LoadMsg),
-}
-
-impl ShopMsg {
-    pub(crate) const fn load(msg: LoadMsg) -> Self {
-        Self::Internal(msg)
-    }
+    Load(LoadMsg),
 }
 
 /// A control of the Load view.
@@ -35,7 +29,7 @@ pub(crate) enum LoadMsg {
 
 impl From<LoadMsg> for Msg {
     fn from(msg: LoadMsg) -> Self {
-        Self::Shop(ShopMsg::load(msg))
+        Self::Shop(ShopMsg::Load(msg))
     }
 }
 

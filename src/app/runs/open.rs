@@ -44,7 +44,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
-        Opens::Internal(TeachingLink { .. }) => true,
+        Opens::Teaching(TeachingLink { .. }) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => false,
     }
 }
@@ -145,10 +145,10 @@ impl Model {
                 self.leave_lesson();
                 self.open_history(text);
             }
-            Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, part }) => {
+            Opens::Teaching(TeachingLink { page: TeachingPage::Lecture, code, part }) => {
                 self.open_lecture(LecturePlan::from_code(code), part.unwrap_or(1), link);
             }
-            Opens::Internal(homework) => self.open_homework(homework),
+            Opens::Teaching(homework) => self.open_homework(homework),
             Opens::Nothing => {
                 self.leave_lesson();
                 self.show_view(link.view.unwrap_or(self.selection.view));

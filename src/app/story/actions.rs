@@ -52,7 +52,7 @@ impl Model {
                 && world.newest_leader() != Some(node)
         };
         match action {
-            Action::Put => self.for_clients(&|_| true, &ClientMsg::PUT_PROPOSED),
+            Action::Put => self.for_clients(&|_| true, &ClientMsg::PutProposed),
             Action::Get => self.for_clients(&|_| true, &ClientMsg::Get),
             Action::Delete => self.for_clients(&|_| true, &ClientMsg::Delete),
             Action::Merge => self.for_clients(
@@ -67,13 +67,13 @@ impl Model {
             Action::CutOff => self.for_nodes(&|_, _| true, |node| ClusterMsg::CutOff(vec![node])),
             Action::Leave => self.for_nodes(&|_, _| true, ClusterMsg::Leave),
             Action::Replace => self.for_nodes(&is(Health::Down), ClusterMsg::Replace),
-            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::clean_up),
+            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::CleanUp),
             Action::Promote => {
                 self.for_nodes(&is_follower, |node| ClusterMsg::Promote { node, fence: true })
             }
             Action::Follow => self.for_nodes(&is_follower, ClusterMsg::Follow),
             Action::Split => {
-                Offered::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::SPLIT)
+                Offered::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::Split)
             }
             Action::Heal => Offered::at_once(is_split, ClusterMsg::HealPartitions),
             Action::Join => {

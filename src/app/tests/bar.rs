@@ -2,7 +2,7 @@
 
 use crate::app::state::notices::Topic;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, IntentMsg, MergeChoice, Model, Msg, Panel, TimeMsg,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, Panel, TimeMsg,
     ViewMsg, update,
 };
 use crate::scene::{Classic, QuorumVerdict, Replaces, RequestKind, StageView, written_in};
@@ -23,7 +23,7 @@ fn ask(model: &mut Model, client: u16, msg: ClientMsg) {
 }
 
 fn blind(is_on: bool) -> ClientMsg {
-    ClientMsg::intent(IntentMsg::SetBlind(is_on))
+    ClientMsg::SetBlind(is_on)
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn no_two_puts_from_the_bar_look_alike() {
     for turn in 0..24 {
         let client = u16::from(turn % 3 == 0);
         let proposal = model.proposed_item(client);
-        ask(&mut model, client, ClientMsg::PUT_PROPOSED);
+        ask(&mut model, client, ClientMsg::PutProposed);
         let cart = &model.drafts()[usize::from(client)].items;
         assert!(proposal.is_none_or(|item| cart.last() == Some(&item)), "turn {turn}");
         if turn % 5 == 0 {
@@ -48,11 +48,11 @@ fn a_cart_that_the_user_has_changed_goes_out_as_it_is() {
     let mut model = opened("workbench");
     assert_eq!(model.proposed_item(0), None);
     ask(&mut model, 0, ClientMsg::AddItem("kelp".to_owned()));
-    ask(&mut model, 0, ClientMsg::PUT_PROPOSED);
+    ask(&mut model, 0, ClientMsg::PutProposed);
     assert!(model.proposed_item(0).is_some());
     ask(&mut model, 0, ClientMsg::RemoveItem("kelp".to_owned()));
     assert_eq!(model.proposed_item(0), None);
-    ask(&mut model, 0, ClientMsg::PUT_PROPOSED);
+    ask(&mut model, 0, ClientMsg::PutProposed);
     assert_eq!(model.drafts()[0].items, ["milk".into()]);
 }
 
@@ -103,7 +103,7 @@ fn sloppy_is_dimmed_exactly_where_it_cannot_save_a_put() {
 fn a_blind_client_still_merges_with_its_context() {
     let mut model = opened("preset=riak");
     ask(&mut model, 0, blind(true));
-    for msg in [ClientMsg::PUT_PROPOSED, ClientMsg::PUT_PROPOSED, ClientMsg::Get] {
+    for msg in [ClientMsg::PutProposed, ClientMsg::PutProposed, ClientMsg::Get] {
         ask(&mut model, 0, msg);
     }
     assert_eq!(model.scene().versions.live, 2);

@@ -100,7 +100,7 @@ fn a_put_after_a_timed_out_one_names_it_as_the_sibling() {
     let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
     assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Unknown);
     assert!(headline(&model).contains(&log::only_up(1)));
-    click(&mut model, ClusterMsg::RESTART_ALL);
+    click(&mut model, ClusterMsg::RestartAll);
     request(&mut model, ALICE, ClientMsg::Put);
     let key = &model.drafts()[0].key;
     let put = log::RequestSubject { client: "Alice", kind: RequestKind::Put, key };

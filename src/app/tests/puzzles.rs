@@ -5,7 +5,6 @@ mod fairness;
 mod on_stage;
 mod slow;
 
-use crate::app::msg::IntentMsg;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, MergeChoice, Model, Msg, PutAnswer,
     TimeMsg, UpdateMsg, update,
@@ -168,8 +167,8 @@ impl Learner {
         if what["context"] == "none" {
             update(&mut self.model, Msg::Client(client, ClientMsg::ForgetContext));
         }
-        let switch = IntentMsg::SetConditional(!what["if"].is_null());
-        update(&mut self.model, Msg::Client(client, ClientMsg::intent(switch)));
+        let switch = ClientMsg::SetConditional(!what["if"].is_null());
+        update(&mut self.model, Msg::Client(client, switch));
         self.request(what, ClientMsg::PutOrAsk);
     }
 
@@ -195,7 +194,7 @@ impl Learner {
         let (word, what) = step.as_object().and_then(|step| step.iter().next()).expect("a step");
         match word.as_str() {
             "put" => self.put(what),
-            "get" if what["serial"] == true => self.request(what, ClientMsg::SERIAL_GET),
+            "get" if what["serial"] == true => self.request(what, ClientMsg::SerialGet),
             "get" => self.request(what, ClientMsg::Get),
             "remove" => self.request(
                 what,

@@ -19,7 +19,7 @@ fn read_after_outage(r: u8) -> (Model, usize) {
     click(&mut model, ClusterMsg::Crash(behind));
     update(&mut model, Msg::Client(ALICE, ClientMsg::AddItem("eggs".to_owned())));
     request(&mut model, ALICE, ClientMsg::Put);
-    click(&mut model, ClusterMsg::RESTART_ALL);
+    click(&mut model, ClusterMsg::RestartAll);
     request(&mut model, BOB, ClientMsg::AskOnce(behind, Box::new(ClientMsg::Get)));
     (model, behind.into())
 }
@@ -85,7 +85,7 @@ fn a_get_says_that_it_read_a_put_which_had_timed_out() {
         click(&mut model, ClusterMsg::Crash(node));
     }
     assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Unknown);
-    click(&mut model, ClusterMsg::RESTART_ALL);
+    click(&mut model, ClusterMsg::RestartAll);
     click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 3, w: 2 });
     request(&mut model, BOB, ClientMsg::Get);
     let headline = model.scene().headline.clone().expect("a headline").text;

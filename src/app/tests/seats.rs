@@ -15,7 +15,7 @@ fn no_retry_sells_a_seat_twice() {
     update(&mut model, FileMsg::OpenText("example=one-seat".to_owned()));
     assert_eq!(names(&model), ["Alice", "Bob"]);
     (0..4).for_each(|_| _ = update(&mut model, TimeMsg::Cue));
-    for msg in [ClientMsg::TRY_AGAIN, ClientMsg::Put] {
+    for msg in [ClientMsg::TryAgain, ClientMsg::Put] {
         let commands = model.history.commands().len();
         update(&mut model, Msg::Client(0, msg));
         update(&mut model, TimeMsg::JumpToEnd);

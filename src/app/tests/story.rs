@@ -248,7 +248,7 @@ fn more_tokens_leave_the_key_where_it_is() {
 #[test]
 fn new_nodes_never_bridge_a_partition() {
     let mut model = workbench("workbench");
-    click(&mut model, ClusterMsg::SPLIT);
+    click(&mut model, ClusterMsg::Split);
     set_up(&mut model, with_nodes("8"));
     let world = model.history.world();
     for node in world.cluster().view.members.iter() {

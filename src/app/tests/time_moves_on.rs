@@ -44,7 +44,7 @@ fn a_put_works_after_restart_all_however_playback_runs() {
             click(&mut model, TimeMsg::LetPass(RECOVERY_MAX));
             request(&mut model, ALICE, ClientMsg::Put);
             let before = model.time;
-            update(&mut model, ClusterMsg::RESTART_ALL);
+            update(&mut model, ClusterMsg::RestartAll);
             play(&mut model);
             assert!(!model.is_moving() && !is_suspected(&model), "{link}");
             assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
@@ -57,7 +57,7 @@ fn a_put_works_after_restart_all_however_playback_runs() {
 #[test]
 fn a_link_and_a_reload_keep_the_time_that_passed() {
     let mut model = without_quorum("sloppy=off");
-    click(&mut model, ClusterMsg::RESTART_ALL);
+    click(&mut model, ClusterMsg::RestartAll);
     let mut reloaded = workbench(&model.snapshot().text());
     update(&mut reloaded, crate::app::FileMsg::ReturnTo(model.place()));
     for opened in [workbench(&model.link()), reloaded] {
@@ -69,7 +69,7 @@ fn a_link_and_a_reload_keep_the_time_that_passed() {
 #[test]
 fn someone_who_pauses_can_act_before_the_others_notice() {
     let mut model = without_quorum("sloppy=off");
-    update(&mut model, ClusterMsg::RESTART_ALL);
+    update(&mut model, ClusterMsg::RestartAll);
     update(&mut model, TimeMsg::Pause);
     assert!(is_suspected(&model));
     assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Unavailable);
@@ -97,7 +97,7 @@ fn traffic_and_held_messages_keep_their_own_pace() {
     for msg in [Msg::from(ClusterMsg::HoldAll(true)), ShopMsg::Open(Traffic::default()).into()] {
         let mut model = without_quorum("sloppy=off");
         update(&mut model, msg);
-        update(&mut model, ClusterMsg::RESTART_ALL);
+        update(&mut model, ClusterMsg::RestartAll);
         assert!(model.playback.hurry.is_none());
     }
 }
@@ -172,7 +172,7 @@ fn a_failures_note_goes_with_the_next_action() {
     for link in [STRICT, "preset=cassandra"] {
         let mut model = without_quorum(link);
         assert!(has_note(&model), "{link}");
-        update(&mut model, ClusterMsg::RESTART_ALL);
+        update(&mut model, ClusterMsg::RestartAll);
         assert!(!has_note(&model), "{link}");
     }
 }
@@ -183,7 +183,7 @@ fn a_class_isnt_told_how_much_time_passed() {
     let replica = replicas(&model)[1];
     click(&mut model, ClusterMsg::Crash(replica));
     request(&mut model, ALICE, ClientMsg::Put);
-    click(&mut model, ClusterMsg::RESTART_ALL);
+    click(&mut model, ClusterMsg::RestartAll);
     assert_eq!(model.notices().len(), 1);
     assert_eq!(model.presenter_notices(), []);
 }

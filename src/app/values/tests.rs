@@ -183,7 +183,7 @@ fn random_move(dice: &mut Pcg32) -> Msg {
         5..=7 => Msg::Client(client, ClientMsg::Get),
         8 => Msg::Client(client, ClientMsg::Delete),
         9 => ClusterMsg::Crash(node).into(),
-        10 => ClusterMsg::RESTART_ALL.into(),
+        10 => ClusterMsg::RestartAll.into(),
         11 => ClusterMsg::CutOff(vec![node]).into(),
         12 => ClusterMsg::Wipe(node).into(),
         13 => ClusterMsg::AddNode.into(),

@@ -55,7 +55,7 @@ impl Judged {
         if ledger.is_merging(id) {
             let faults = merging::faults(ledger, world, world.now(), id);
             self.findings
-                .extend(faults.into_iter().map(|(op, fault)| (op, Finding::of_merging(fault))));
+                .extend(faults.into_iter().map(|(op, fault)| (op, Finding::Merging(fault))));
         }
     }
 }

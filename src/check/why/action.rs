@@ -2,7 +2,7 @@
 
 use super::evidence::Scripted;
 use super::settings::{Adjustment, Parameter};
-use super::{Change, Fact, Finding, Obstacle, Step};
+use super::{Change, Fact, Obstacle, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::{Knob, QuorumCount};
 use crate::sim::command::Command;
@@ -13,16 +13,16 @@ use std::rc::Rc;
 
 /// A command, or the value of one setting, that an explanation may name as a cause.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Action {
+pub struct Action {
     /// The action's trace event, or 0 for a setting that the run started with.
-    pub event: u32,
-    pub at: SimTime,
+    pub(crate) event: u32,
+    pub(crate) at: SimTime,
     /// The nodes or clients at which the explanation shows the action. Never empty.
-    pub places: Vec<Endpoint>,
-    pub kind: ActionKind,
+    pub(crate) places: Vec<Endpoint>,
+    pub(crate) kind: ActionKind,
     /// The nodes that didn't answer this action's request, each as (coordinator, silent node). Filled only when explaining
     /// a refused request.
-    pub silences: Vec<(NodeId, NodeId)>,
+    pub(crate) silences: Vec<(NodeId, NodeId)>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -35,20 +35,20 @@ pub(crate) enum ActionKind {
 /// The actions to take back in a fork (a replay with one change). The fork leaves out their commands, and restores the
 /// settings that they changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Undo {
-    pub actions: Vec<Rc<Action>>,
+pub struct Undo {
+    pub(crate) actions: Vec<Rc<Action>>,
     /// Whether the fork (a replay with one change) repeats the original run's random draws. Repeating them takes extra
     /// commands, so it's off if the user watches the fork.
-    pub keeps_draws: bool,
+    pub(crate) keeps_draws: bool,
 }
 
 impl Undo {
     pub fn test(actions: &[Rc<Action>]) -> Change {
-        Change::undoing(Self { actions: actions.to_vec(), keeps_draws: true })
+        Change::Undo(Self { actions: actions.to_vec(), keeps_draws: true })
     }
 
     pub fn what_if(actions: &[Rc<Action>]) -> Change {
-        Change::undoing(Self { actions: actions.to_vec(), keeps_draws: false })
+        Change::Undo(Self { actions: actions.to_vec(), keeps_draws: false })
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &Scripted> {
@@ -174,9 +174,9 @@ impl Action {
             ActionKind::Setting(adjustment) => return adjustment.is_told_by(fact),
         };
         match fact {
-            Fact::Internal(Finding::Action(action, _)) => **action == *self,
+            Fact::Action(action, _) => **action == *self,
             Fact::Commanded(command)
-            | Fact::Internal(Finding::Unnoticed { recovery: command, .. }) => {
+            | Fact::Unnoticed { recovery: command, .. } => {
                 Rc::ptr_eq(command, &scripted.command)
             }
             // These name what a node believed, not the fault behind it.

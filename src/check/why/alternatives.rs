@@ -1,7 +1,7 @@
 //! Picks the obvious changes to try for a question, and the ones worth showing afterward.
 
 use super::candidates::{Candidate, Candidates};
-use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
+use super::{Change, Fact, Question, Rule, Step, Trial, Undo};
 use crate::check::forecast::REPAIR_TIME;
 use crate::dynamo::note::HintFate;
 use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
@@ -42,9 +42,9 @@ impl Suggestion {
     /// Returns the what-ifs that undo the user's actions named in an explanation's `step`.
     pub fn to_undo(step: &Step, is_slow: bool) -> Vec<Self> {
         let actions = match &step.fact {
-            Fact::Internal(Finding::Action(action, _)) => std::slice::from_ref(action),
-            Fact::Internal(Finding::Actions(all)) => all,
-            Fact::Internal(Finding::OverlappingFaults(all)) => {
+            Fact::Action(action, _) => std::slice::from_ref(action),
+            Fact::Actions(all) => all,
+            Fact::OverlappingActions(all) => {
                 return vec![Self::new(Undo::what_if(all), Listing::IfItDiffers)];
             }
             Fact::OverlappingFaults => {
@@ -114,7 +114,7 @@ fn is_prevention(fact: &Fact) -> bool {
         fact,
         Fact::Without(Rule::AntiEntropy(_))
             | Fact::HintDropped { fate: HintFate::Refused, .. }
-            | Fact::Internal(Finding::Unmerged { .. } | Finding::GraceOver { .. })
+            | Fact::Unmerged { .. } | Fact::GraceOver { .. }
     )
 }
 
@@ -248,7 +248,7 @@ impl Candidates<'_> {
                     false => Listing::IfItDiffers,
                 };
                 if self.has(|fact| {
-                    matches!(fact, Fact::Distant { .. } | Fact::Internal(Finding::Waited { .. }))
+                    matches!(fact, Fact::Distant { .. } | Fact::Waited { .. })
                 }) {
                     add(self.smaller(request), Listing::IfItDiffersOrDelays);
                 }
@@ -276,7 +276,7 @@ impl Candidates<'_> {
             | Fact::NoOverlap { .. }
             | Fact::Wrote(_)
             | Fact::Removed(_)
-            | Fact::Internal(Finding::Merging(_) | Finding::RepairedStandIn { .. })
+            | Fact::Merging(_) | Fact::RepairedStandIn { .. }
             | Fact::Received { .. }
             | Fact::Repaired(_)
             | Fact::Refilled { .. }

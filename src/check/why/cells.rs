@@ -1,7 +1,7 @@
 //! The facts behind a read whose result was decided cell by cell.
 
 use super::candidates::Candidates;
-use super::{Fact, Finding};
+use super::{Fact};
 use crate::dynamo::cell::Content;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::note::Note;
@@ -34,7 +34,7 @@ impl Candidates<'_> {
             self.add_origins(copy);
             return None;
         };
-        let fact = Fact::from(Finding::CellsOutranked { write: write.op, winner, lost, kept });
+        let fact = Fact::from(Fact::CellsOutranked { write: write.op, winner, lost, kept });
         self.add_write(winner);
         self.add(write.made_event(), Endpoint::Client(write.client), fact, []);
         for writer in self.ledger.get(winner).into_iter().chain([write]) {
@@ -56,9 +56,9 @@ impl Candidates<'_> {
                 let has_expired = cell.content == Content::Tombstone
                     && self.ledger.get(cell.origin).is_some_and(|it| it.expired.is_some());
                 if has_expired && own.content != Content::Tombstone && own.origin != cell.origin {
-                    let finding =
-                        Finding::HiddenByExpired { older: own.origin, expired: cell.origin };
-                    self.add(event, replica.holder, finding.into(), []);
+                    let fact =
+                        Fact::HiddenByExpired { older: own.origin, expired: cell.origin };
+                    self.add(event, replica.holder, fact, []);
                 }
             }
         }

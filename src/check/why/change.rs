@@ -48,8 +48,7 @@ pub enum Change {
     /// that reply.
     Level(OpId, Level),
     /// Takes back some of the user's actions or settings.
-    #[expect(private_interfaces, reason = "new changes are no promise")]
-    Internal(Undo),
+    Undo(Undo),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,10 +105,10 @@ impl Change {
     pub(super) fn contains(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::KeepUp(all), Self::KeepUp(some)) => some.iter().all(|one| all.contains(one)),
-            (Self::Internal(undo), Self::KeepUp(some)) => {
+            (Self::Undo(undo), Self::KeepUp(some)) => {
                 some.iter().all(|(event, _)| undo.commands().any(|one| one.event == *event))
             }
-            (Self::Internal(undo), Self::Skip(some)) => {
+            (Self::Undo(undo), Self::Skip(some)) => {
                 !some.is_empty()
                     && some.iter().all(|event| undo.commands().any(|one| one.event == *event))
             }
@@ -132,12 +131,8 @@ impl Change {
             || *self == Self::NoFaults
     }
 
-    pub(super) const fn undoing(undo: Undo) -> Self {
-        Self::Internal(undo)
-    }
-
     pub(super) fn undo(&self) -> Option<&Undo> {
-        if let Self::Internal(undo) = self { Some(undo) } else { None }
+        if let Self::Undo(undo) = self { Some(undo) } else { None }
     }
 
     /// Returns true if the replay with this change rebuilds each put's cart from what its client has seen in that replay. A
@@ -162,7 +157,7 @@ impl Change {
     pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
         let mut command = command.clone();
         match (self, &mut command) {
-            (Self::Internal(undo), _) => return undo.edit(event, command),
+            (Self::Undo(undo), _) => return undo.edit(event, command),
             (Self::Skip(events), _) if events.contains(&event) => return None,
             (Self::CorrectClocks, Command::Skew(..) | Command::Drift(..)) => return None,
             (

@@ -3,7 +3,7 @@
 use super::candidates::{Candidate, Candidates};
 use super::evidence::{basis, removed_items, returned_items};
 use super::versions::WRITERS_MAX;
-use super::{Change, Fact, Finding, Question, Rule};
+use super::{Change, Fact, Question, Rule};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::RequestBody;
@@ -89,7 +89,7 @@ impl Candidates<'_> {
             self.add(
                 event,
                 client,
-                Finding::Truncated { write: write.op, other: earlier.origin }.into(),
+                Fact::Truncated { write: write.op, other: earlier.origin },
                 [],
             );
         } else if later.has_seen(earlier) || earlier.has_seen(later) {
@@ -136,7 +136,7 @@ impl Candidates<'_> {
         };
         let test = Change::ReadFirst { write: put.op, other, context: merged, value };
         let (siblings, has_context) = (left.len(), !context.is_empty());
-        let fact = Finding::Unmerged { put: put.op, siblings, has_context };
+        let fact = Fact::Unmerged { put: put.op, siblings, has_context };
         self.add(put.invoked_event, Endpoint::Client(put.client), fact.into(), [test]);
         Some(())
     }

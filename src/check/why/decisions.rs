@@ -1,7 +1,7 @@
 //! The facts behind a conditional put or a serial read.
 
 use super::candidates::Candidates;
-use super::{Deciding, Fact, Finding};
+use super::{Deciding, Fact};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::{DecisionStep, Note, Restart};
 use crate::dynamo::paxos::{Phase, writer_of};
@@ -106,7 +106,7 @@ impl<'a> Candidates<'a> {
     }
 
     fn add_deciding(&mut self, event: u32, node: NodeId, step: Deciding) {
-        self.add(event, node, Finding::Decided(step).into(), []);
+        self.add(event, node, Fact::Decided(step), []);
     }
 
     fn add_check(

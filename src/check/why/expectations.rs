@@ -3,7 +3,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::{includes, last_read};
-use super::{Fact, Finding};
+use super::{Fact};
 use crate::check::{judge, staleness};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::membership::ChangePhase;
@@ -94,7 +94,7 @@ impl<'a> Candidates<'a> {
         {
             return None;
         }
-        let fact = Finding::ReadMissed { read: read.op, write: unseen.op };
+        let fact = Fact::ReadMissed { read: read.op, write: unseen.op };
         self.add(read.invoked_event, Endpoint::Client(read.client), fact.into(), []);
         for replica in &read.told_by {
             self.explain_absence(replica.holder, unseen, self.read_at(read, replica.holder));
@@ -133,7 +133,7 @@ impl<'a> Candidates<'a> {
         down.retain(|node| world.hosts()[usize::from(node.0)].health == Health::Down);
         for node in view.besides(key, self.policy.quorum.n) {
             let has_copy = world.node(node)?.store().get(key.id, Replica::own(node)).is_some();
-            self.add(event, node, Finding::NotServing { has_copy, down: down.clone() }.into(), []);
+            self.add(event, node, Fact::NotServing { has_copy, down: down.clone() }, []);
         }
         Some(())
     }

@@ -1,7 +1,7 @@
 //! The facts behind a request that was refused, timed out or is still waiting.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Deciding, Fact, Finding, Obstacle, Rule};
+use super::{Cargo, Change, Deciding, Fact, Obstacle, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
 use crate::dynamo::note::{Goal, HintFate, Note, Reason};
@@ -33,7 +33,7 @@ impl Candidates<'_> {
             Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
             None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
         };
-        if self.has(|fact| matches!(fact.finding(), Some(Finding::Unrepaired { .. }))) {
+        if self.has(|fact| matches!(fact, Fact::Unrepaired { .. })) {
             self.add_extra_rounds(request);
         }
         match request.is_write() {
@@ -122,7 +122,7 @@ impl Candidates<'_> {
             is_own.then(|| (event, node, *needed, request.required(&self.policy).answers))
         })?;
         if needed > asked && !self.policy.has_leaders() {
-            self.add(event, node, Finding::PendingReplica(needed).into(), []);
+            self.add(event, node, Fact::PendingReplica(needed), []);
         }
         Some(())
     }
@@ -146,10 +146,10 @@ impl Candidates<'_> {
                         }
                         (Some(Reason::Heard(roll)), _) => match roll.goal {
                             Goal::Leadership => Fact::Unconfirmed,
-                            Goal::BackOff => Finding::Decided(Deciding::BackedOff).into(),
-                            Goal::Repair => Finding::Unrepaired { filled, needed }.into(),
+                            Goal::BackOff => Fact::Decided(Deciding::BackedOff),
+                            Goal::Repair => Fact::Unrepaired { filled, needed },
                             Goal::Paxos(phase) => {
-                                Finding::Decided(Deciding::Stopped { phase, needed }).into()
+                                Fact::Decided(Deciding::Stopped { phase, needed })
                             }
                             Goal::Read | Goal::Write | Goal::Forward => too_few,
                         },
@@ -250,7 +250,7 @@ impl Candidates<'_> {
             match self.fault(node.into(), other.into(), Cargo::Request, at) {
                 Some(blockage) => self.add_blockage(blockage),
                 None if self.ran_out_of_retries(request) => {
-                    _ = self.add(at, other, Finding::NotAsked.into(), [])
+                    _ = self.add(at, other, Fact::NotAsked, [])
                 }
                 None => {}
             }

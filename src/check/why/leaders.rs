@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Change, Fact, Finding};
+use super::{Cargo, Change, Fact};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
@@ -43,7 +43,7 @@ impl Candidates<'_> {
         let Some((event, new)) = elections.next() else { return };
         let Some((_, old)) = elections.next().filter(|(_, old)| *old != new) else { return };
         drop(elections);
-        if self.has(|fact| matches!(fact.finding(), Some(Finding::ElectedWithout(_)))) {
+        if self.has(|fact| matches!(fact, Fact::ElectedWithout(_))) {
             return;
         }
         let is_awaited = event > request.invoked_event;
@@ -66,7 +66,7 @@ impl Candidates<'_> {
         if let Some((event, leader)) =
             elected.filter(|(event, leader)| self.lacks(*leader, write, *event)).last()
         {
-            self.add(event, leader, Finding::ElectedWithout(write.op).into(), []);
+            self.add(event, leader, Fact::ElectedWithout(write.op), []);
         }
         let mut later =
             self.run.commands_until(until).take_while(|one| one.event > write.invoked_event);
@@ -134,7 +134,7 @@ impl Candidates<'_> {
         let world = self.history.world_with_events(at + 1);
         let is_left_out = world.node(node)?.leadership().is_detached();
         (is_left_out && self.outage(node.into(), at).is_none()).then_some(())?;
-        self.add(event, node, Finding::Detached(leader).into(), []);
+        self.add(event, node, Fact::Detached(leader), []);
         Some(())
     }
 
@@ -179,7 +179,7 @@ impl Candidates<'_> {
             return None;
         }
         self.explain_absence(leader, write, event);
-        Some(Finding::AheadOfLeader(leader).into())
+        Some(Fact::AheadOfLeader(leader))
     }
 
     /// Returns a fact that says whether the node that answered `read` was the leader or a follower. Returns `None` unless

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::versions::WRITERS_MAX;
-use super::{Change, Fact, Finding};
+use super::{Change, Fact};
 use crate::check::merging::{Updates, saw};
 use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::{Crdt, Update};
@@ -15,7 +15,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantNames))]
-pub(crate) enum MergingFact {
+pub enum MergingFact {
     Tagged {
         add: OpId,
         tag: Dot,
@@ -72,7 +72,7 @@ impl MergingFact {
 
 impl From<MergingFact> for Fact {
     fn from(fact: MergingFact) -> Self {
-        Finding::Merging(fact).into()
+        Fact::Merging(fact)
     }
 }
 

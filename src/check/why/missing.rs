@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Change, Fact, Finding, Rule};
+use super::{Cargo, Change, Fact, Rule};
 use crate::check::forecast::REPAIR_TIME;
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
@@ -106,7 +106,7 @@ impl<'a> Candidates<'a> {
             *by == node
                 && matches!(note, Note::Purged { key } | Note::Reaped { key, .. } if *key == write.key)
         });
-        let fact = Finding::GraceOver { write: write.op, is_purged: purge.is_some() };
+        let fact = Fact::GraceOver { write: write.op, is_purged: purge.is_some() };
         let event = purge.map_or(until - 1, |(event, ..)| event);
         let added = self.add(event, node, fact.into(), [Change::Rule(Rule::KeepTombstones)]);
         if purge.is_none() {

@@ -1,7 +1,7 @@
 //! Finds out why a message didn't arrive, or was never sent.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Fact, Finding, Obstacle};
+use super::{Cargo, Change, Fact, Obstacle};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::note::{Note, Reason};
 use crate::sim::command::Command;
@@ -102,8 +102,8 @@ impl<'a> Candidates<'a> {
         let (peer, place) = if cargo == Cargo::Answer { (to, from) } else { (from, to) };
         let mut events = self.events(flight.event..until).iter();
         let last = events.rfind(|event| event.flight().is_some_and(|one| one.id == flight.id))?;
-        if let Some((event, node, finding)) = self.queue_of(flight, until) {
-            return Some(Blockage { event, place: node.into(), fact: finding.into(), test: None });
+        if let Some((event, node, fact)) = self.queue_of(flight, until) {
+            return Some(Blockage { event, place: node.into(), fact, test: None });
         }
         let (event, flight_now) = (last.number, last.flight()?);
         let blockage = |event, obstacle, test| {
@@ -174,7 +174,7 @@ impl<'a> Candidates<'a> {
             .filter(|_| fault_at(event).is_none());
         let (event, fact) = match recovery.filter(|_| cargo == Cargo::Request) {
             Some(one) => {
-                (one.event, Finding::Unnoticed { by, recovery: Rc::clone(&one.command) }.into())
+                (one.event, Fact::Unnoticed { by, recovery: Rc::clone(&one.command) })
             }
             None => {
                 (event, Fact::Unreached { peer: by.into(), cargo, obstacle: Obstacle::Suspected })

@@ -1,7 +1,7 @@
 //! The facts behind one write winning over another, in a store that keeps only one of them.
 
 use super::candidates::Candidates;
-use super::{Change, Fact, Finding, Rule};
+use super::{Change, Fact, Rule};
 use crate::check::lost_updates::{LostUpdate, lost_updates_of, recent_lost_updates};
 use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
@@ -144,7 +144,7 @@ impl Candidates<'_> {
         if earlier.made_event() < write.made_event()
             && earlier.written.as_ref()?.clock().contains(dot)
         {
-            self.add(write.made_event(), node, Finding::ReusedCount(write.op).into(), []);
+            self.add(write.made_event(), node, Fact::ReusedCount(write.op), []);
         }
         Some(())
     }
@@ -231,7 +231,7 @@ impl Candidates<'_> {
             _ => None,
         });
         let offset_us = clock.rounded_offset_us(at);
-        let drifted = Finding::Drifted { write, offset_us, wait: waits.max() };
+        let drifted = Fact::Drifted { write, offset_us, wait: waits.max() };
         let command = self.add_command(cause, of);
         if matters(gained_us) {
             self.add(stamped, of, drifted.into(), [Change::Skip(vec![cause.event])]);

@@ -1,7 +1,7 @@
 //! Finds what a node's queue did to a request: made it wait, or dropped one of its jobs.
 
 use super::candidates::Candidates;
-use super::finding::{Finding, QueueEffect};
+use super::{Fact, QueueEffect};
 use crate::dynamo::ids::NodeId;
 use crate::sim::flight::Flight;
 use crate::sim::job::{Job, JobStep};
@@ -10,10 +10,10 @@ use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::time::SimDuration;
 
 /// A delay in a node's queue, as (trace event number, node, what the queue did to the job).
-pub(super) type Delay = (u32, NodeId, Finding);
+pub(super) type Delay = (u32, NodeId, Fact);
 
 fn delay(job: &Job, effect: QueueEffect) -> Delay {
-    (job.event, job.node, Finding::Queue { waiting: job.waiting, kind: job.message_kind(), effect })
+    (job.event, job.node, Fact::Queue { waiting: job.waiting, kind: job.message_kind(), effect })
 }
 
 /// Describes the delay of a job whose last event left it queued or dropped. Returns `None` if it was served or its node
@@ -56,8 +56,8 @@ impl Candidates<'_> {
     pub fn add_unstored(&mut self, request: &OpRecord, until: u32) {
         let is_its = |job: &Job| job.flight().is_none() && job.op() == Some(request.op);
         let last = self.last_job(request.invoked_event, until, is_its);
-        if let Some((event, node, finding)) = last.and_then(|(job, step)| unserved(job, step)) {
-            self.add(event, node, finding.into(), []);
+        if let Some((event, node, fact)) = last.and_then(|(job, step)| unserved(job, step)) {
+            self.add(event, node, fact, []);
         }
     }
 

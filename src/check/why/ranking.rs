@@ -2,7 +2,7 @@
 
 use super::action::{Action, Role, Undo};
 use super::candidates::{Candidate, Relevance};
-use super::finding::{Finding, ForkResult};
+use super::{Fact, ForkResult};
 use super::relevance::Contribution;
 use super::search::{overlapping, tried};
 use super::settings::Origin;
@@ -90,7 +90,7 @@ impl Suspects {
             group.order_by_key(|action| action.event);
             let step = step_for(
                 &group[group.len() - 1],
-                Finding::OverlappingFaults(group.clone()),
+                Fact::OverlappingActions(group.clone()),
                 Some(proof),
             );
             facts.insert(0, Candidate::of(step));
@@ -168,8 +168,8 @@ fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change
 
 impl Culprit {
     fn step(&self) -> Step {
-        let finding = Finding::Action(Rc::clone(&self.action), self.fork_result.clone());
-        step_for(&self.action, finding, self.proof.clone())
+        let fact = Fact::Action(Rc::clone(&self.action), self.fork_result.clone());
+        step_for(&self.action, fact, self.proof.clone())
     }
 
     /// Returns true if the explanation's `step` can mention this culprit's action, so that the action needs no step of its
@@ -307,13 +307,13 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
         let rest = culprits.split_off(room - 1);
         let proof = rest.iter().find_map(|it| it.proof.clone());
         let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
-        steps.push(step_for(&actions[0], Finding::Actions(actions.clone()), proof));
+        steps.push(step_for(&actions[0], Fact::Actions(actions.clone()), proof));
     }
     steps.extend(culprits.iter().map(Culprit::step));
     steps
 }
 
-fn step_for(action: &Action, finding: Finding, proof: Option<Change>) -> Step {
+fn step_for(action: &Action, fact: Fact, proof: Option<Change>) -> Step {
     let (places, standing) = (action.places.clone(), Standing::Confirmed);
-    Step { places, proof, standing, ..Step::new(action.event, action.at, finding.into()) }
+    Step { places, proof, standing, ..Step::new(action.event, action.at, fact) }
 }

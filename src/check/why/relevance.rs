@@ -1,6 +1,6 @@
 //! Classifies facts by whether they count as causes on their own, or only after a fork confirms them.
 
-use super::{Deciding, Fact, Finding, Obstacle};
+use super::{Deciding, Fact, Obstacle};
 
 /// What a fact contributes to an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,9 @@ impl Fact {
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
     pub(super) fn contribution(&self) -> Contribution {
         match self {
-            Self::Internal(finding) => finding.contribution(),
+            Self::Decided(step) if step.is_delay() || matches!(step, Deciding::Accepted(_)) => {
+                Contribution::Link
+            }
             // Stand-ins defeated quorums that overlap.
             Self::NoOverlap { r, w, n } if r.saturating_add(*w) > *n => Contribution::Decision,
             Self::Answered { behind, .. } if behind.is_empty() => Contribution::Context,
@@ -39,7 +41,14 @@ impl Fact {
             | Self::WaitedInVain(_)
             | Self::Placement
             | Self::FixedList
-            | Self::FullCopies => Contribution::Decision,
+            | Self::FullCopies | Self::Decided(_)
+            | Self::AheadOfLeader(_)
+            | Self::Unrepaired { .. }
+            | Self::NothingToDelete
+            | Self::Uncounted { .. }
+            | Self::HintCounted
+            | Self::Remembered(_)
+            | Self::PendingReplica(_) => Contribution::Decision,
             Self::Unreached { obstacle: Obstacle::Suspected, .. }
             | Self::NoOverlap { .. }
             | Self::Answered { .. }
@@ -74,46 +83,7 @@ impl Fact {
             | Self::Distant { .. }
             | Self::FewerThanN(_)
             | Self::ChangeUnderWay
-            | Self::ChangeWaits => Contribution::Link,
-            Self::Unreached { .. }
-            | Self::Commanded(_)
-            | Self::Without(_)
-            | Self::OverlappingFaults
-            | Self::Unfenced { .. }
-            | Self::LeaderOut(_)
-            | Self::Elected { .. }
-            | Self::NotSent
-            | Self::Unmoved => Contribution::Circumstance,
-            Self::Wrote(_)
-            | Self::Acknowledged { .. }
-            | Self::Received { .. }
-            | Self::Hinted { .. }
-            | Self::HintWaits { .. }
-            | Self::OwnTimestamp(_)
-            | Self::FromLeader { .. }
-            | Self::FromFollower { .. }
-            | Self::Relayed { .. }
-            | Self::ReadBefore(_)
-            | Self::KeptAnyway => Contribution::Context,
-        }
-    }
-}
-
-impl Finding {
-    fn contribution(&self) -> Contribution {
-        match self {
-            Self::Decided(step) if step.is_delay() || matches!(step, Deciding::Accepted(_)) => {
-                Contribution::Link
-            }
-            Self::Decided(_)
-            | Self::AheadOfLeader(_)
-            | Self::Unrepaired { .. }
-            | Self::NothingToDelete
-            | Self::Uncounted { .. }
-            | Self::HintCounted
-            | Self::Remembered(_)
-            | Self::PendingReplica(_) => Contribution::Decision,
-            Self::Waited { .. }
+            | Self::ChangeWaits | Self::Waited { .. }
             | Self::ExtraRounds { .. }
             | Self::ReusedCount(_)
             | Self::Drifted { .. }
@@ -133,11 +103,29 @@ impl Finding {
             | Self::ReadMissed { .. }
             | Self::RepairedStandIn { .. }
             | Self::Unnoticed { .. } => Contribution::Link,
-            Self::Action(..)
+            Self::Unreached { .. }
+            | Self::Commanded(_)
+            | Self::Without(_)
+            | Self::OverlappingFaults
+            | Self::Unfenced { .. }
+            | Self::LeaderOut(_)
+            | Self::Elected { .. }
+            | Self::NotSent
+            | Self::Unmoved | Self::Action(..)
             | Self::Actions(_)
-            | Self::OverlappingFaults(_)
+            | Self::OverlappingActions(_)
             | Self::NotServing { .. } => Contribution::Circumstance,
-            Self::FromFollower => Contribution::Context,
+            Self::Wrote(_)
+            | Self::Acknowledged { .. }
+            | Self::Received { .. }
+            | Self::Hinted { .. }
+            | Self::HintWaits { .. }
+            | Self::OwnTimestamp(_)
+            | Self::FromLeader { .. }
+            | Self::FromFollower { .. }
+            | Self::Relayed { .. }
+            | Self::ReadBefore(_)
+            | Self::KeptAnyway | Self::FromCurrentFollower => Contribution::Context,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::Scripted;
-use super::{Cargo, Change, Fact, Finding, Rule};
+use super::{Cargo, Change, Fact, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
@@ -48,7 +48,7 @@ impl<'a> Candidates<'a> {
             && let Some((event, node, _)) =
                 self.notes(delete.invoked_event..self.end).rfind(|it| is_own(it.2))
         {
-            self.add(event, node, Finding::NothingToDelete.into(), []);
+            self.add(event, node, Fact::NothingToDelete, []);
         }
     }
 
@@ -116,7 +116,7 @@ impl<'a> Candidates<'a> {
             && !write.hinted.is_empty()
             && write.condition().is_none()
         {
-            self.add(event, coordinator, Finding::HintCounted.into(), []);
+            self.add(event, coordinator, Fact::HintCounted, []);
         }
         match write.update() {
             _ if self.run.is_about_delay => {}
@@ -165,7 +165,7 @@ impl<'a> Candidates<'a> {
             (None, Some(copy)) => {
                 self.add_hidden_cells(read, copy);
                 let hides_cells = self
-                    .has(|fact| matches!(fact.finding(), Some(Finding::HiddenByExpired { .. })));
+                    .has(|fact| matches!(fact, Fact::HiddenByExpired { .. }));
                 let is_plain = !hides_cells && !copy.is_deleted() && !has_read_siblings(read);
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);
@@ -203,7 +203,7 @@ impl<'a> Candidates<'a> {
         }
         let fact = self.explain_lead(read).or_else(|| self.role_in_read(read)).unwrap_or(fact);
         let is_current = self.missed.is_none() && matches!(fact, Fact::FromFollower { .. });
-        let fact = if is_current { Finding::FromFollower.into() } else { fact };
+        let fact = if is_current { Fact::FromCurrentFollower } else { fact };
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
@@ -216,7 +216,7 @@ impl<'a> Candidates<'a> {
         if !self.policy.has_leaders()
             && let Some(left_out) = remembered(self.policy.versioning, &answers, result)
         {
-            let fact = Finding::Remembered(left_out.version.origin).into();
+            let fact = Fact::Remembered(left_out.version.origin);
             self.add(self.read_at(read, left_out.by), left_out.by, fact, []);
         }
     }
@@ -240,7 +240,7 @@ impl<'a> Candidates<'a> {
         let left = usize::from(self.n_for(read)).saturating_sub(empty.len());
         let is_early = self.policy.basic_quorum && left >= usize::from(needed);
         for node in &empty {
-            self.add(event, *node, Finding::Uncounted { needed, is_early }.into(), []);
+            self.add(event, *node, Fact::Uncounted { needed, is_early }, []);
         }
         !empty.is_empty()
     }
@@ -359,7 +359,7 @@ impl<'a> Candidates<'a> {
             if *note == (Note::ServesLeftover { key: read.key })
                 && read.told_by.iter().any(|replica| replica.holder == node)
             {
-                self.add(event, node, Finding::Leftover.into(), []);
+                self.add(event, node, Fact::Leftover, []);
             }
         }
     }

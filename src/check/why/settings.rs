@@ -101,7 +101,7 @@ impl Adjustment {
                 Fact::Acknowledged { .. }
                 | Fact::Stored { .. }
                 | Fact::Confirmed { .. }
-                | Fact::Internal(super::Finding::HintCounted),
+                | Fact::HintCounted,
             )
             | (Parameter::N | Parameter::Count(R | W), Fact::NoOverlap { .. }) => {
                 self.origin == Origin::Setup

@@ -134,5 +134,5 @@ fn is_chance(obstacle: Obstacle) -> bool {
 }
 
 fn is_queue(fact: &Fact) -> bool {
-    matches!(fact.finding(), Some(super::Finding::Queue { .. }))
+    matches!(fact, Fact::Queue { .. })
 }

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::{basis, includes};
-use super::{Change, Deciding, Fact, Finding, Question};
+use super::{Change, Deciding, Fact, Question};
 use crate::check::judge::was_refused;
 use crate::dynamo::cell::{Cell, Content};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -132,7 +132,7 @@ impl<'a> Candidates<'a> {
             matches!(self.run.question, Question::Copy { .. } | Question::CatchUp { .. });
         let fact = match (request, route) {
             (Some(read), Some((_, MessageKind::Repair))) if replica.is_stand_in() => {
-                Finding::RepairedStandIn { read: read.op, primary: replica.primary }.into()
+                Fact::RepairedStandIn { read: read.op, primary: replica.primary }
             }
             (Some(read), Some((_, MessageKind::Repair))) => Fact::Repaired(read.op),
             (Some(_), _) if siblings > 1 || !is_about_copy => return,
@@ -192,7 +192,7 @@ impl<'a> Candidates<'a> {
         self.add_semi_sync(write);
         if !write.is_acknowledged()
             && !self
-                .has(|fact| fact.finding() == Some(&Finding::Decided(Deciding::Finished(write.op))))
+                .has(|fact| *fact == Fact::Decided(Deciding::Finished(write.op)))
         {
             self.add_fate_of_proposal(write);
         }
@@ -206,7 +206,7 @@ impl<'a> Candidates<'a> {
             && write.made?.0 + write.ttl? < read.invoked_at
         {
             let node = read.told_by.first()?.holder;
-            self.add(read.invoked_event, node, Finding::ExpiredButKept(write.op).into(), []);
+            self.add(read.invoked_event, node, Fact::ExpiredButKept(write.op), []);
         }
         Some(())
     }
@@ -234,7 +234,7 @@ impl<'a> Candidates<'a> {
                     })
                 });
                 let (event, node) = judge.unwrap_or((event, node));
-                self.add(event, node, Finding::ExpiredByClock(write.op).into(), []);
+                self.add(event, node, Fact::ExpiredByClock(write.op), []);
                 continue;
             }
             let cells = if copy.is_deleted() { Vec::new() } else { cells.clone() };

@@ -1,7 +1,7 @@
 //! Explains how long a request took, by following the causes back from its reply.
 
 use super::candidates::{Candidates, Relevance};
-use super::finding::{Deciding, Finding, Wait};
+use super::{Deciding, Wait};
 use super::{Fact, Question};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Message;
@@ -23,9 +23,9 @@ impl<'a> Candidates<'a> {
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
-        if let Some((event, node, finding)) = self.queue_behind(event, length, self.is_long(length))
+        if let Some((event, node, fact)) = self.queue_behind(event, length, self.is_long(length))
         {
-            return self.has_room_for_wait().then(|| _ = self.add(event, node, finding.into(), []));
+            return self.has_room_for_wait().then(|| _ = self.add(event, node, fact, []));
         }
         let (place, wait) = match &event.kind {
             TraceKind::Delivered(flight) if self.is_slow(flight, length) => {
@@ -42,12 +42,12 @@ impl<'a> Candidates<'a> {
             _ => return None,
         };
         if self.has_room_for_wait() && length > SimDuration::ZERO {
-            self.add(event.number, place, Finding::Waited { wait, length }.into(), []);
+            self.add(event.number, place, Fact::Waited { wait, length }, []);
             let equal = path.iter().filter(|it| it.1 == length && it.0.number != event.number);
             for (other, _) in equal {
                 if let TraceKind::NoConnection(link) = &other.kind {
-                    let finding = Finding::Waited { wait: Wait::Connection(link.to), length };
-                    self.add(other.number, link.from, finding.into(), []);
+                    let fact = Fact::Waited { wait: Wait::Connection(link.to), length };
+                    self.add(other.number, link.from, fact, []);
                 }
             }
         }
@@ -146,7 +146,7 @@ impl<'a> Candidates<'a> {
                 DecisionStep::Begins { needed, .. }
                     if is_vote && began < event && by == coordinator =>
                 {
-                    Some(Finding::Decided(Deciding::FarVote { needed, one_way }).into())
+                    Some(Fact::Decided(Deciding::FarVote { needed, one_way }))
                 }
                 _ => None,
             });
@@ -189,8 +189,8 @@ impl<'a> Candidates<'a> {
             first.get_or_insert((event, node));
         }
         let Some((event, node)) = first else { return false };
-        let finding = Finding::ExtraRounds { digests_differed, repaired: by_number(repaired) };
-        self.add(event, node, finding.into(), []);
+        let fact = Fact::ExtraRounds { digests_differed, repaired: by_number(repaired) };
+        self.add(event, node, fact, []);
         true
     }
 

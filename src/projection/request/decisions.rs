@@ -26,13 +26,13 @@ impl RequestView<'_> {
                     one.filled = *filled;
                     one.in_quorum.push(Replica::own(*from));
                     one.answer(Replica::own(*from), true, |asked| {
-                        ReplicaAnswer::vote_for(phase, at.since(asked).as_us())
+                        ReplicaAnswer::Agreed(phase, at.since(asked).as_us())
                     });
                 }
             }
             DecisionStep::Rejected { from, .. } => {
                 if let Some(one) = self.by(node) {
-                    one.answer(Replica::own(*from), true, |_| ReplicaAnswer::REJECTED);
+                    one.answer(Replica::own(*from), true, |_| ReplicaAnswer::Rejected);
                 }
             }
             DecisionStep::LeavesQueue => self.undecided = Some(Undecided::Queued),

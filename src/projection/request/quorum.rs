@@ -191,7 +191,7 @@ impl RequestView<'_> {
                 QuorumResult::OnlyHinted
             }
             RequestKind::Delete => QuorumResult::Deleted,
-            RequestKind::Put | RequestKind::Internal(_) => QuorumResult::Saved,
+            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => QuorumResult::Saved,
         }
     }
 }

@@ -1,7 +1,6 @@
 //! Log lines for the result of a request, as its client sees it.
 
 use super::{RequestSubject, Tally, length, list};
-use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{RequestKind, RequestOutcome};
 use crate::time::SimDuration;
 
@@ -125,7 +124,7 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
     let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {
         RequestKind::Get => format!("{start}. {} failed.", ask.of()),
-        RequestKind::Put | RequestKind::Delete | Update(_) => {
+        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => {
             format!("{start}. {} may or may not be saved.", ask.of())
         }
     }

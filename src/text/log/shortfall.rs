@@ -2,7 +2,6 @@
 
 use super::{RequestSubject, quorum_letter};
 use crate::scene::RequestKind;
-use crate::scene::RequestKind::Internal as Update;
 
 pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> String {
     format!(
@@ -36,7 +35,7 @@ pub fn ended_without_primaries(ask: RequestSubject<'_>, filled: u8) -> String {
         RequestKind::Get => {
             format!("Timed out: {filled} answered, but too few were primaries. {of} failed.")
         }
-        RequestKind::Put | RequestKind::Delete | Update(_) => format!(
+        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => format!(
             "Timed out: {filled} answered, but too few were primaries. Nodes that stored {of} keep it."
         ),
     }

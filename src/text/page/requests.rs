@@ -2,8 +2,7 @@
 
 use super::{conditions, milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
-use crate::scene::RequestKind::Internal as Update;
-use crate::scene::conditions::Vote;
+use crate::scene::conditions::Undecided;
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
@@ -19,9 +18,9 @@ pub fn request_kind(kind: RequestKind) -> &'static str {
         RequestKind::Get => "Get",
         RequestKind::Put => "Put",
         RequestKind::Delete => "Delete",
-        RequestKind::ADD => "Add",
-        RequestKind::REMOVE => "Remove",
-        RequestKind::INCREMENT => "Increment",
+        RequestKind::Add => "Add",
+        RequestKind::Remove => "Remove",
+        RequestKind::Increment => "Increment",
     }
 }
 
@@ -31,7 +30,7 @@ pub fn activity(activity: Activity) -> Cow<'static, str> {
         Activity::Stale => Cow::Borrowed("Get: stale"),
         Activity::Waiting(RequestKind::Get) => Cow::Borrowed("getting…"),
         Activity::Waiting(RequestKind::Put) => Cow::Borrowed("putting…"),
-        Activity::Waiting(Update(_)) => Cow::Borrowed("saving…"),
+        Activity::Waiting(RequestKind::Add | RequestKind::Remove | RequestKind::Increment) => Cow::Borrowed("saving…"),
         Activity::Waiting(RequestKind::Delete) => Cow::Borrowed("deleting…"),
         Activity::Ended(kind, how) => {
             Cow::Owned(format!("{}: {}", request_kind(kind), outcome(how)))
@@ -82,13 +81,13 @@ pub fn outcome_meaning(
         (_, RequestEnding::NoAnswer) => {
             "The client got no reply and timed out. Nodes that stored the write keep it."
         }
-        (_, RequestEnding::OUTVOTED) if !is_get => {
+        (_, RequestEnding::Undecided(Undecided::Outvoted)) if !is_get => {
             "Only a minority accepted. The next transaction may still finish it."
         }
-        (_, RequestEnding::OUTVOTED) => "Only a minority accepted.",
-        (_, RequestEnding::NO_MAJORITY) => "Timed out: no majority agreed.",
-        (_, RequestEnding::LOCKED) => "Timed out: the write before it was never acknowledged.",
-        (_, RequestEnding::UNCOMMITTED) => {
+        (_, RequestEnding::Undecided(Undecided::Outvoted)) => "Only a minority accepted.",
+        (_, RequestEnding::Undecided(Undecided::NoMajority)) => "Timed out: no majority agreed.",
+        (_, RequestEnding::Undecided(Undecided::Queued)) => "Timed out: the write before it was never acknowledged.",
+        (_, RequestEnding::Undecided(Undecided::Uncommitted)) => {
             "Too few replicas seemed up to commit. The next transaction may finish the proposal."
         }
         (_, RequestEnding::Plain) => "",
@@ -143,7 +142,7 @@ pub fn waits(waits: &[Wait]) -> String {
 pub fn quorum_letter(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "R",
-        RequestKind::Put | RequestKind::Delete | Update(_) => "W",
+        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => "W",
     }
 }
 
@@ -181,10 +180,10 @@ pub fn replica_part(replica: &ReplicaProgress) -> String {
 
 pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
     match answer {
-        ReplicaAnswer::Internal(Vote::For(phase, us)) => {
+        ReplicaAnswer::Agreed(phase, us) => {
             Cow::Owned(format!("{}, {}", conditions::done(phase), milliseconds(us)))
         }
-        ReplicaAnswer::REJECTED => Cow::Borrowed(conditions::REJECTED),
+        ReplicaAnswer::Rejected => Cow::Borrowed(conditions::REJECTED),
         ReplicaAnswer::Awaited => Cow::Borrowed("not yet"),
         ReplicaAnswer::Stored(us) => Cow::Owned(format!("stored, {}", milliseconds(us))),
         ReplicaAnswer::KeptItsOwn(us) => Cow::Owned(format!("kept its own, {}", milliseconds(us))),
@@ -204,8 +203,8 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
 
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
-        FlightLabel::Client(kind @ Update(_)) => Cow::Borrowed(log::verb(*kind)),
-        FlightLabel::Forward(kind @ Update(_)) => {
+        FlightLabel::Client(kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment)) => Cow::Borrowed(log::verb(*kind)),
+        FlightLabel::Forward(kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment)) => {
             Cow::Owned(format!("forward {}", log::verb(*kind)))
         }
         FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),

@@ -141,7 +141,7 @@ pub fn finding(
                 (words.request(op) + &at.unwrap_or_default(), words.written(*missed));
             ("Stale read", format!("{read} missed {missed}."))
         }
-        Finding::Internal(fault) => words.fault(op, fault),
+        Finding::Merging(fault) => words.fault(op, fault),
         Finding::LostWrite => {
             ("Lost write", format!("{} was acknowledged, but it's gone.", words.written(op)))
         }

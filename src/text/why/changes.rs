@@ -88,7 +88,7 @@ impl Wording<'_> {
             Change::CorrectClocks if trace.iter().any(sets_clock) => "Correct clocks".to_owned(),
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),
-            Change::Internal(undo) => self.undone(undo),
+            Change::Undo(undo) => self.undone(undo),
         }
     }
 

@@ -5,7 +5,7 @@ use super::quorums::write_quorum;
 use super::steps::outage;
 use super::{Wording, agree, value_or_none};
 use crate::check::why::{
-    Adjustment, Answer, Cargo, Counted, Deciding, Fact, Finding, ForkResult, Inquiry, MergingFact,
+    Adjustment, Answer, Cargo, Counted, Deciding, Fact, ForkResult, Inquiry, MergingFact,
     Parameter, Question, Role, Rule, Step, returned_items,
 };
 use crate::dynamo::message::Outcome;
@@ -123,7 +123,7 @@ impl Wording<'_> {
                     self.commanded(step, command),
                 ));
             }
-            Fact::Internal(Finding::Action(action, fork_result)) => {
+            Fact::Action(action, fork_result) => {
                 let is_local = |it: &Adjustment| {
                     it.parameter == Parameter::Knob(Knob::SerialConsistency)
                         && it.after.serial_consistency == SerialConsistency::LocalSerial
@@ -149,14 +149,14 @@ impl Wording<'_> {
                 };
                 return Some((rank.filter(|_| !only_enables)?, self.action(&who, action)));
             }
-            Fact::Internal(Finding::Queue { .. }) if !step.fact.is_wait() => {
+            Fact::Queue { .. } if !step.fact.is_wait() => {
                 return Some((Origin::Fault, self.step(step)));
             }
             Fact::Unacknowledged(op) => {
                 return Some((Origin::MissedCopy, self.failed(self.ledger.get(*op)?)));
             }
             Fact::LeaderOut(obstacle) => format!("the leader, {who}, was {}", outage(*obstacle)),
-            Fact::PromotedWithout(op) | Fact::Internal(Finding::ElectedWithout(op)) => {
+            Fact::PromotedWithout(op) | Fact::ElectedWithout(op) => {
                 format!("{who} became the leader without {}", self.written(*op))
             }
             Fact::Elected { old } => format!("{who} first had to replace {} as leader", node(*old)),
@@ -168,7 +168,7 @@ impl Wording<'_> {
                 self.cargo(step)
             ),
             Fact::HintDropped { target, fate } => self.hint_dropped(step, *target, *fate),
-            Fact::Internal(Finding::Unmerged { put, has_context, .. }) => {
+            Fact::Unmerged { put, has_context, .. } => {
                 let context = if *has_context { "an old" } else { "no" };
                 format!("{} had {context} context", self.request(*put))
             }
@@ -181,32 +181,32 @@ impl Wording<'_> {
                     items.join(", ")
                 )
             }
-            Fact::Internal(Finding::HintCounted) => format!("ANY counts the hint that {who} kept"),
-            Fact::Internal(Finding::Drifted { offset_us, .. }) => {
+            Fact::HintCounted => format!("ANY counts the hint that {who} kept"),
+            Fact::Drifted { offset_us, .. } => {
                 format!(
                     "{who}'s clock had drifted to {}",
                     crate::text::page::clock_offset(*offset_us)
                 )
             }
-            Fact::Internal(Finding::ReusedCount(_)) => format!("{who} had forgotten its counter"),
-            Fact::Internal(Finding::ExpiredButKept(_)) => {
+            Fact::ReusedCount(_) => format!("{who} had forgotten its counter"),
+            Fact::ExpiredButKept(_) => {
                 "an expired value stays until it's deleted".to_owned()
             }
-            Fact::Internal(Finding::Detached(leader)) => {
+            Fact::Detached(leader) => {
                 format!("{who} couldn't follow {} without a rebuild", node(*leader))
             }
             Fact::Purged => format!("{who} purged the record of the delete"),
             Fact::OwnTimestamp(op) => format!("{} chose the put's timestamp", self.client(*op)),
             Fact::FewerThanN(_) => format!("only {who} can store the key"),
-            Fact::Internal(Finding::ReadMissed { read, write }) => {
+            Fact::ReadMissed { read, write } => {
                 format!("{}'s last read had missed {}", self.client(*read), self.written(*write))
             }
-            Fact::Internal(Finding::Unnoticed { by, .. }) => format!(
+            Fact::Unnoticed { by, .. } => format!(
                 "{} hadn't noticed that {who} {} back",
                 node(*by),
                 agree(step, "was", "were")
             ),
-            Fact::Internal(Finding::PendingReplica(_)) => "a change of members raised W".to_owned(),
+            Fact::PendingReplica(_) => "a change of members raised W".to_owned(),
             _ => return None,
         };
         Some((Origin::Root, root))
@@ -290,14 +290,16 @@ impl Wording<'_> {
             Fact::Placement if self.names.data_centers.is_none() => {
                 format!("{who} {} first on the ring after the key", agree(step, "comes", "come"))
             }
-            Fact::Internal(ref finding) => return self.ending_of(&who, step, finding),
             Fact::Distant { .. } => {
                 return Some((
                     Ending::Wait,
                     format!("it waited for {who}, in another data center"),
                 ));
             }
-            _ => return Some((Ending::Surprise, self.surprise(&who, step, inquiry)?)),
+            _ => {
+                let surprise = self.surprise(&who, step, inquiry).map(|it| (Ending::Surprise, it));
+                return surprise.or_else(|| self.mechanism(&who, step));
+            }
         };
         Some((Ending::Decision, decision))
     }
@@ -365,38 +367,39 @@ impl Wording<'_> {
         })
     }
 
-    fn ending_of(self, who: &str, step: &Step, finding: &Finding) -> Option<(Ending, String)> {
-        let gist = match finding {
-            Finding::Waited { .. } | Finding::ExpiredByClock(_) | Finding::AheadOfLeader(_) => {
-                self.finding(who, step, finding)
+    /// Words a wait, an expiry, a decision or a merge as the end of a lead.
+    fn mechanism(self, who: &str, step: &Step) -> Option<(Ending, String)> {
+        let gist = match &step.fact {
+            Fact::Waited { .. } | Fact::ExpiredByClock(_) | Fact::AheadOfLeader(_) => {
+                self.fact(who, step)
             }
-            Finding::Queue { .. } if step.fact.is_wait() => self.finding(who, step, finding),
-            Finding::ExtraRounds { .. } => {
+            Fact::Queue { .. } if step.fact.is_wait() => self.fact(who, step),
+            Fact::ExtraRounds { .. } => {
                 "the read needed extra round trips for copies that differed".to_owned()
             }
-            Finding::HiddenByExpired { expired, .. } => format!(
+            Fact::HiddenByExpired { expired, .. } => format!(
                 "the TTL of {} ran out, and it still hides older data on {who}",
                 self.written(*expired)
             ),
-            Finding::GraceOver { write, .. } => {
+            Fact::GraceOver { write, .. } => {
                 format!("both the TTL and the grace period of {} ran out", self.written(*write))
             }
-            Finding::CellsOutranked { winner, lost, .. } => {
+            Fact::CellsOutranked { winner, lost, .. } => {
                 format!("{} has the later timestamp for {}", self.written(*winner), log::list(lost))
             }
-            Finding::Uncounted { .. } => {
+            Fact::Uncounted { .. } => {
                 return Some((Ending::Routine, format!("{who} answered “not found”")));
             }
-            Finding::NothingToDelete => format!("{who} found nothing to delete"),
-            Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
-            Finding::Remembered(write) => {
+            Fact::NothingToDelete => format!("{who} found nothing to delete"),
+            Fact::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
+            Fact::Remembered(write) => {
                 format!("{who} remembered replacing {}", self.written(*write))
             }
-            Finding::Truncated { .. } => {
+            Fact::Truncated { .. } => {
                 "a shortened clock no longer showed which write came first".to_owned()
             }
-            Finding::Decided(deciding) => self.decision_gist(who, step, deciding)?,
-            Finding::Merging(fact) => match fact {
+            Fact::Decided(deciding) => self.decision_gist(who, step, deciding)?,
+            Fact::Merging(fact) => match fact {
                 MergingFact::RemoveMissedTag { remove, .. }
                 | MergingFact::BlindRemove { remove, unseen: Some(_), .. } => {
                     let client = self.client(*remove);

@@ -3,7 +3,7 @@
 
 use super::quorums::{count, no_overlap, write_quorum};
 use super::{Wording, agree};
-use crate::check::why::{Counted, Fact, Obstacle, Rule, Step};
+use crate::check::why::{Counted, Fact, ForkResult, Obstacle, Rule, Step};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::note::Reason;
 use crate::sim::ledger::OpRecord;
@@ -36,7 +36,7 @@ impl Wording<'_> {
 
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind of fact")]
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn fact(self, who: &str, step: &Step) -> String {
+    pub(super) fn fact(self, who: &str, step: &Step) -> String {
         let of = |op: OpId, say: &dyn Fn(&OpRecord) -> String| {
             self.ledger.get(op).map(say).unwrap_or_default()
         };
@@ -44,7 +44,6 @@ impl Wording<'_> {
         let (is, [strong, weak]) = (agree(step, "is", "are"), terms.reads);
         let quorum = |needed| write_quorum(step.counted, needed);
         match step.fact {
-            Fact::Internal(ref finding) => self.finding(who, step, finding),
             Fact::Commanded(ref command) => self.commanded(step, command),
             Fact::Without(rule) => without(who, rule),
             Fact::OverlappingFaults => {
@@ -221,6 +220,167 @@ impl Wording<'_> {
             Fact::Deferred => {
                 format!("{cargo} reached {who}, but had to wait for an earlier write in the log.")
             }
+
+            Fact::Decided(ref deciding) => self.deciding(who, step, deciding),
+            Fact::ElectedWithout(op) => {
+                format!("{who} was elected leader without having {}.", self.written(op))
+            }
+            Fact::Detached(leader) => format!(
+                "{who} had writes that {0} lacked, so {who} couldn't follow {0} without a rebuild.",
+                self.names.node(leader)
+            ),
+            Fact::ReadMissed { read, write } => {
+                let got =
+                    self.ledger.get(read).map(|read| self.read_before(read)).unwrap_or_default();
+                format!("{got} That read missed {}.", self.written(write))
+            }
+            Fact::RepairedStandIn { read, primary } => format!(
+                "{who} stood in for {} during {}. Read repair filled the extra copy that {who} keeps for that.",
+                self.names.node(primary),
+                self.request(read)
+            ),
+            Fact::Unnoticed { by, ref recovery } => format!(
+                "{}, but {} hadn't noticed that yet.",
+                self.happened(recovery, None),
+                self.names.node(by)
+            ),
+            Fact::NotServing { has_copy, ref down } => {
+                let has = if has_copy { " and already had a copy" } else { "" };
+                let waits = down.first().map(|_| {
+                    format!(" The change of members was waiting for {}.", self.nodes(down))
+                });
+                format!(
+                    "{who} {} taking over this key{has}, but served no reads yet.{}",
+                    agree(step, "was", "were"),
+                    waits.unwrap_or_default()
+                )
+            }
+            Fact::Action(ref action, ForkResult::Obvious) => {
+                format!("{}.", self.action(who, action))
+            }
+            Fact::Action(ref action, ref fork_result) => {
+                let is_request = action.scripted().is_some_and(|it| it.op.is_some());
+                let without = if is_request { "Without that request" } else { "Otherwise" };
+                format!(
+                    "{}. {}{without}, {}.",
+                    self.action(who, action),
+                    self.silences(action),
+                    self.fork_result(fork_result)
+                )
+            }
+            Fact::Actions(ref all) => format!(
+                "{}. The result also depends on {}.",
+                self.action(who, &all[0]),
+                self.actions(all, 1)
+            ),
+            Fact::Truncated { write, other } => format!(
+                "{} followed {}, but the clock limit erased that from its clock.",
+                self.written(write),
+                self.written(other)
+            ),
+            Fact::Remembered(write) => format!(
+                "By its clock, {} would be a sibling. But {who}'s copy has a clock of its own, which remembers replacing it.",
+                self.written(write)
+            ),
+            Fact::OverlappingActions(ref all) => format!(
+                "These overlapped: {}. Undoing just one wouldn't have been enough.",
+                self.actions(all, 0)
+            ),
+            Fact::Queue { waiting, kind, effect } => {
+                super::queues::queue(who, waiting, self.terms().message(kind), effect)
+            }
+            Fact::Waited { ref wait, length } => self.waited(who, step, wait, length),
+            Fact::ExtraRounds { digests_differed, ref repaired } => {
+                let again = "The digests differed, so the read took another round trip.";
+                let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
+                let parts = [(digests_differed, again), (!repaired.is_empty(), &repair)];
+                Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
+            }
+            Fact::Merging(ref fact) => self.merging(who, fact),
+            Fact::Leftover => format!(
+                "The key's range came back to {who}. No cleanup had removed the old copy there."
+            ),
+            Fact::ExpiredByClock(op) => {
+                format!("By {who}'s clock, the TTL of {} had run out.", self.written(op))
+            }
+            Fact::ExpiredButKept(op) => format!(
+                "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
+                self.written(op)
+            ),
+            Fact::HiddenByExpired { older, expired } => format!(
+                "{who} still had {}. But {} is newer, and an expired write hides older ones like a tombstone.",
+                self.written(older),
+                self.written(expired)
+            ),
+            Fact::GraceOver { write, is_purged } => format!(
+                "Once expired, {} hid older values only for the grace period. After that, {who} {} it.",
+                self.written(write),
+                if is_purged { "purged" } else { "ignored" }
+            ),
+            Fact::Unmerged { put, siblings, has_context } => {
+                let left = match siblings {
+                    1 => "the stored version".to_owned(),
+                    count => format!("the {count} siblings"),
+                };
+                let context = if has_context { "an old" } else { "no" };
+                format!(
+                    "{} had {context} context, so it couldn't replace {left}.",
+                    self.request(put)
+                )
+            }
+            Fact::CellsOutranked { write, winner, ref lost, ref kept } => format!(
+                "Each cell keeps its latest timestamp. {} has the later one for {}, so {} set only {}.",
+                self.written(winner),
+                log::list(lost),
+                self.request(write),
+                log::list(kept)
+            ),
+            Fact::Uncounted { needed, is_early } => {
+                let end = if is_early {
+                    "With basic_quorum, a majority of those ends the read"
+                } else {
+                    "Too few replicas were left to reach the quorum"
+                };
+                format!(
+                    "With notfound_ok off, “not found” from {who} didn't count toward R = {needed}. {end}."
+                )
+            }
+            Fact::HintCounted => {
+                "No replica had confirmed it, but ANY counts a hint.".to_owned()
+            }
+            Fact::NothingToDelete => {
+                format!("{who} read the key first and found no value, so the delete wrote nothing.")
+            }
+            Fact::NotAsked => format!(
+                "The read never asked {who}. It replaces at most one silent replica per round."
+            ),
+            Fact::Unrepaired { filled, needed } => format!(
+                "{who} needed {}, and had only {filled} at the time-out.",
+                log::many(usize::from(needed), "up-to-date replica")
+            ),
+            Fact::PendingReplica(needed) => format!(
+                "While members change, a write also waits for the future replica. That raised W to {needed}."
+            ),
+            Fact::FromCurrentFollower => {
+                format!("The {} heard only from {who}, not the leader.", self.terms().reads[1])
+            }
+            Fact::Drifted { write, offset_us, wait } => format!(
+                "{} {who}'s clock had drifted to {} when it stamped {}.",
+                wait.map_or("By then,".to_owned(), |it| format!(
+                    "After the wait of {},",
+                    log::length(it)
+                )),
+                crate::text::page::clock_offset(offset_us),
+                self.written(write)
+            ),
+            Fact::ReusedCount(op) => format!(
+                "{who} had forgotten its counter, so it gave {} a count that was already used.",
+                self.written(op)
+            ),
+            Fact::AheadOfLeader(leader) => format!(
+                "The read heard only from {who}, which is ahead of the leader, {}.",
+                self.names.node(leader)
+            ),
         }
     }
 }

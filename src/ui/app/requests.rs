@@ -110,7 +110,7 @@ impl App {
                 let stored = browser::stored(PROGRESS).unwrap_or_default();
                 browser::store(PROGRESS, &app::merged_progress(&stored, &text));
             }
-            Request::Internal(work) => self.keep(work),
+            Request::Keep(work) => self.keep(work),
         }
     }
 

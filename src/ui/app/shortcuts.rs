@@ -20,7 +20,7 @@ impl App {
     /// Runs a shortcut's action. Does nothing if the action has no target.
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
-        let put = |client| Msg::Client(client, ClientMsg::PUT_PROPOSED);
+        let put = |client| Msg::Client(client, ClientMsg::PutProposed);
         let msg = match act {
             ShortcutAction::StepForward | ShortcutAction::TogglePlay
                 if self.model.is_in_first_minute() =>

@@ -194,7 +194,7 @@ impl App {
         html! {
             <button key="restart" class="button restart-all" hidden={!is_offered} aria-label={label}
                 title={page::workbench::RESTART_ALL_TIP} data-testid="restart-all"
-                onclick={self.callbacks.link.sends(ClusterMsg::RESTART_ALL)}>
+                onclick={self.callbacks.link.sends(ClusterMsg::RestartAll)}>
                 { icon(Icon::Restart) }<span class="heal-word">{ label }</span>
             </button>
         }

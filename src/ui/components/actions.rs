@@ -4,7 +4,7 @@ use super::choice::choice_of;
 use super::clock_offset::ClockOffset;
 use super::steps::{help, typed};
 use crate::app::story::{ClockChoice, Offered, TextMsg, find};
-use crate::app::{ClusterMsg, Msg, NodeMsg, Panel, TypedSteps};
+use crate::app::{ClusterMsg, Msg, Panel, TypedSteps};
 use crate::scene::{Action, Knob};
 use crate::text::page::actions::{self as words, Rule};
 use crate::text::page::{steps, story_text};
@@ -208,7 +208,7 @@ pub(crate) fn ClockForm(props: &ClockFormProps) -> Html {
         props.clocks.iter().enumerate().map(|(at, it)| (it.name.to_string(), at)).collect();
     let choose = chosen.setter();
     let on_type =
-        link.reads(move |text| Some(ClusterMsg::Internal(NodeMsg::TypeDrift(of, text)).into()));
+        link.reads(move |text| Some(ClusterMsg::TypeDrift(of, text).into()));
     html! {
         <>
             <label class="step-field">

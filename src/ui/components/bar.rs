@@ -41,7 +41,7 @@ pub(crate) fn SplitSwitch(props: &SplitSwitchProps) -> Html {
     let link = use_link();
     let (name, label, title, msg) = match props.is_partitioned {
         true => ("heal-all", labels::HEAL_ONE, labels::HEAL_TIP, ClusterMsg::HealPartitions),
-        false => ("split", words::SPLIT, words::SPLIT_TIP, ClusterMsg::SPLIT),
+        false => ("split", words::SPLIT, words::SPLIT_TIP, ClusterMsg::Split),
     };
     html! {
         <button class={classes!("button", "bar-split", props.is_partitioned.then_some("heal-all"))} {title}

@@ -5,7 +5,7 @@ use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
 use super::switch::Switch;
-use crate::app::{ClientMsg, DataType, Draft, IntentMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg};
 use crate::scene::conditions::seat_number;
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome, ValueKind};
 use crate::text::page::{self, controls, labels};
@@ -152,7 +152,7 @@ fn put_and_get(client: u16, draft: &Draft, is_conditional: bool, has_field: bool
     };
     html! {
         <>
-            <AskButton {client} msg={ClientMsg::PUT_PROPOSED} name="put" {title} tip={labels::ASK_TIP}
+            <AskButton {client} msg={ClientMsg::PutProposed} name="put" {title} tip={labels::ASK_TIP}
                 class="button is-primary" />
             <AskButton {client} msg={ClientMsg::Get} name="get" title={labels::GET} tip={labels::ASK_TIP}
                 class="button" />
@@ -176,7 +176,7 @@ fn uses_context(panel: &ClientPanel) -> bool {
 }
 
 fn blind_switch(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
-    let toggle = ClientMsg::intent(IntentMsg::SetBlind(!draft.is_blind));
+    let toggle = ClientMsg::SetBlind(!draft.is_blind);
     html! {
         <Switch name={handle("blind", panel.id)} title={controls::NO_CONTEXT} meaning={controls::NO_CONTEXT_MEANING}
             is_on={draft.is_blind} idle={(!uses_context(panel)).then_some(controls::IGNORES_CONTEXTS)}

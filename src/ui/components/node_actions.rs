@@ -174,7 +174,7 @@ fn clean_up(id: u16) -> NodeAction {
         tip: labels::CLEANUP_TIP,
         picture: Icon::Delete,
         word: MoveWord::Compact,
-        msg: ClusterMsg::clean_up(id),
+        msg: ClusterMsg::CleanUp(id),
     }
 }
 
@@ -269,7 +269,7 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
         html! {
             <div key={*client} class="asker">
                 <span class="asker-name" translate="no" title={name.clone()}>{ name.clone() }</span>
-                { for link.offers(word).then(|| ask(*client, name, title, "put", ClientMsg::PUT_PROPOSED)) }
+                { for link.offers(word).then(|| ask(*client, name, title, "put", ClientMsg::PutProposed)) }
                 { for link.offers(MoveWord::Get).then(|| ask(*client, name, labels::GET, "get", ClientMsg::Get)) }
             </div>
         }

@@ -6,7 +6,7 @@ use super::stale::stale_note;
 use super::why::why_button;
 use crate::scene::{
     AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, NodeColor, ReplicaAnswer, ReplicaProgress,
-    RequestEnding, RequestOutcome, RequestPanel, Wait, conditions::Vote,
+    RequestEnding, RequestOutcome, RequestPanel, Wait, conditions::Undecided,
 };
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -40,7 +40,7 @@ fn nothing_yet() -> Html {
 
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     let meaning = page::request_meaning(panel);
-    let is_in_time = matches!(panel.ending, RequestEnding::OUTVOTED | RequestEnding::UNCOMMITTED);
+    let is_in_time = matches!(panel.ending, RequestEnding::Undecided(Undecided::Outvoted | Undecided::Uncommitted));
     let how = if is_in_time { RequestOutcome::Ok } else { panel.outcome };
     let times = page::request_times(panel.invoked, panel.completed, how);
     let is_one = panel.coordinations.len() == 1;
@@ -157,9 +157,9 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
             "tag tag-good"
         }
         ReplicaAnswer::Silent | ReplicaAnswer::Unheard(_) => "tag tag-wait",
-        ReplicaAnswer::Internal(Vote::For(..)) if replica.is_late => "tag tag-idle",
-        ReplicaAnswer::Internal(Vote::For(..)) => "tag tag-good",
-        ReplicaAnswer::Refused | ReplicaAnswer::REJECTED => "tag tag-bad",
+        ReplicaAnswer::Agreed(..) if replica.is_late => "tag tag-idle",
+        ReplicaAnswer::Agreed(..) => "tag tag-good",
+        ReplicaAnswer::Refused | ReplicaAnswer::Rejected => "tag tag-bad",
     };
     html! {
         <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}

@@ -102,7 +102,7 @@ fn run_items(bar: &WorkbenchBar, screen: Screen, link: &AppLink) -> Html {
     let replay = bar.can_replay && bar.demo.is_none();
     // A phone's bar has no room for these.
     let faults = screen.is_phone.then(|| {
-        let split = || menu_item("split", page::controls::SPLIT_TIP, link.sends(ClusterMsg::SPLIT));
+        let split = || menu_item("split", page::controls::SPLIT_TIP, link.sends(ClusterMsg::Split));
         html! { <><div>{ for (!bar.is_partitioned).then(split) }</div>{ super::wait::wait_row() }</> }
     });
     let earlier = |run: &EarlierRun| {

@@ -7,7 +7,7 @@ use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
 use crate::app::{ClusterMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
 use crate::scene::{
-    Drawing, HistoryAction, Hue, RerunAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
+    Drawing, HistoryAction, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };
 use crate::ui::attributes::{aria_bool, color_class, version_class};
 use crate::ui::link::use_link;
@@ -91,9 +91,9 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
             StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
             StageAction::SetLevel(count, level) => ClusterMsg::SetCount(count, Some(level)).into(),
-            StageAction::Internal(RerunAction::Crash(crash)) => ClusterMsg::crash_at(crash).into(),
+            StageAction::CrashAt(crash) => ClusterMsg::CrashAt(crash).into(),
             StageAction::AddNode => ClusterMsg::AddNode.into(),
-            StageAction::Internal(RerunAction::RunPoint(index)) => LoadMsg::RunPoint(index).into(),
+            StageAction::RunPoint(index) => LoadMsg::RunPoint(index).into(),
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),
             StageAction::History(HistoryAction::Choose(choice)) => {
                 HistoryMsg::Choose(choice).into()

@@ -2,13 +2,13 @@
 //! helpers. Each match is exhaustive, so a new kind of fact doesn't compile without its check.
 
 mod facts;
-mod findings;
+mod details;
 mod forks;
 mod quorums;
 mod witness;
 
 use crate::check::durability::lost_writes;
-use crate::check::why::{Deciding, Fact, Finding, Inquiry, MergingFact, Obstacle, Question, Step};
+use crate::check::why::{Deciding, Fact, Inquiry, MergingFact, Obstacle, Question, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::effort;
 use crate::lab::swarm;
@@ -39,9 +39,8 @@ struct Tally {
 fn kind(fact: &Fact) -> String {
     let (group, name): (_, &str) = match fact {
         Fact::Unreached { obstacle, .. } => ("unreached", obstacle.into()),
-        Fact::Internal(Finding::Decided(it)) => ("decided", it.into()),
-        Fact::Internal(Finding::Merging(it)) => ("merging", it.into()),
-        Fact::Internal(it) => ("internal", it.into()),
+        Fact::Decided(it) => ("decided", it.into()),
+        Fact::Merging(it) => ("merging", it.into()),
         _ => ("fact", fact.into()),
     };
     format!("{group}/{name}")
@@ -52,7 +51,6 @@ fn kinds() -> Vec<String> {
     let groups = [
         ("fact", Fact::VARIANTS),
         ("unreached", Obstacle::VARIANTS),
-        ("internal", Finding::VARIANTS),
         ("decided", Deciding::VARIANTS),
         ("merging", MergingFact::VARIANTS),
     ];
@@ -155,7 +153,7 @@ fn facts_hold_when_clocks_drift() {
     let scene = scenario::parse(include_str!("../../../runs/drift.json")).unwrap();
     tally.check("the scene", &scenario::play(&scene).history, |_| ());
     assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
-    assert!(tally.met.contains_key("internal/drifted"));
+    assert!(tally.met.contains_key("fact/drifted"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Checks what **Why?** leaves out, and what it adds, in runs built by hand.
 
-use crate::check::why::{Fact, Finding, Inquiry, Question};
+use crate::check::why::{Fact, Inquiry, Question};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scenario;
 use serde_json::{Value, json};
@@ -37,7 +37,7 @@ fn settings_before_the_first_request_are_explained_like_a_files_setup() {
     let by_clicks = explain(&quorum(3, 2), &[&clicks[..], &story].concat());
     assert_eq!(by_clicks.to_string(), explain(&quorum(5, 3), &story).to_string());
     let steps = by_clicks.steps().expect("an explanation");
-    let is_setting = |fact: &Fact| matches!(fact.finding(), Some(Finding::Action(it, _)) if it.adjustment().is_some());
+    let is_setting = |fact: &Fact| matches!(fact, Fact::Action(it, _) if it.adjustment().is_some());
     assert!(!steps.iter().any(|it| is_setting(&it.fact)), "{by_clicks}");
 }
 
@@ -51,8 +51,8 @@ fn a_refusal_says_how_its_coordinator_learned_of_the_crash() {
         json!({"run_until": "idle"}),
     ];
     let inquiry = explain(&json!({"n": 3, "r": 1, "w": 3}), &script);
-    let silences = inquiry.steps().into_iter().flatten().flat_map(|it| match it.fact.finding() {
-        Some(Finding::Action(action, _)) => &action.silences[..],
+    let silences = inquiry.steps().into_iter().flatten().flat_map(|it| match &it.fact {
+        Fact::Action(action, _) => &action.silences[..],
         _ => &[],
     });
     assert_eq!(Vec::from_iter(silences), [&(NodeId(1), NodeId(2))], "{inquiry}");

@@ -128,7 +128,7 @@ fn a_delete_empties_its_clients_cart() {
     request(&mut model, ALICE, ClientMsg::Delete);
     assert_eq!(carts(&model)[0], "");
     assert!(reopened(&model)[..1].iter().all(|it| carts(it)[0].is_empty()));
-    request(&mut model, ALICE, ClientMsg::PUT_PROPOSED);
+    request(&mut model, ALICE, ClientMsg::PutProposed);
     edit(&mut model, 0, RowEdit::TypeValue("milk, figs".to_owned()));
     assert!(
         matches!(&last_reply(&model)[..], [cart] if !cart.contains("milk") && !cart.contains("figs"))
@@ -164,7 +164,7 @@ fn a_split_changes_sides_in_its_row_and_in_the_form() {
     let split = || {
         let mut model = workbench("nodes=5&sloppy=off");
         request(&mut model, ALICE, ClientMsg::Put);
-        click(&mut model, ClusterMsg::SPLIT);
+        click(&mut model, ClusterMsg::Split);
         assert_eq!(reached(&model), 3);
         model
     };

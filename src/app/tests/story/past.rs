@@ -49,7 +49,7 @@ fn a_put_in_the_past_starts_from_the_cart_of_its_time() {
     add_and_put(&mut model, ALICE, "eggs");
     press(&mut model, 0);
     assert_eq!(carts(&model)[0], "milk");
-    click(&mut model, Msg::Client(ALICE, ClientMsg::PUT_PROPOSED));
+    click(&mut model, Msg::Client(ALICE, ClientMsg::PutProposed));
     assert_eq!(carts(&model)[0], "milk, jam");
     update(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(

@@ -28,7 +28,7 @@ pub(super) fn first_change(run: &Evidence, change: &Change, awaited: &[Rc<Flight
         Change::Rule(_) | Change::NoFaults => None,
         Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
         Change::Promote(op, _) => run.command_of(*op).map(|one| one.event),
-        Change::Internal(undo) => undo.actions.iter().map(|action| action.event).min(),
+        Change::Undo(undo) => undo.actions.iter().map(|action| action.event).min(),
         _ => run.script.iter().find(is_edited).map(|one| one.event),
     };
     first.unwrap_or(0)

@@ -156,7 +156,7 @@ impl Axes<'_> {
                     face: Vec::new(),
                     is_pressed: None,
                     is_enabled: true,
-                    action: StageAction::run_point(point.index),
+                    action: StageAction::RunPoint(point.index),
                 });
             }
         }

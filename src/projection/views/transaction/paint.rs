@@ -436,7 +436,7 @@ impl Painter<'_, '_> {
             let slot = Slot::around((self.grid.x(round.left), y), width, BUTTON);
             let crash = CrashAt { node: round.node.0, at: SimTime(round.began.1.as_us() - 1) };
             let label = words::kill_before(name, round.phase);
-            self.sheet.action(slot, label, StageAction::crash_at(crash), |sheet| {
+            self.sheet.action(slot, label, StageAction::CrashAt(crash), |sheet| {
                 sheet.boxed(slot, 7.0, Role::Panel, Hue::Neutral);
                 sheet.text(slot, Anchor::Middle, NAME, &[text]);
             });

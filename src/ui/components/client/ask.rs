@@ -39,7 +39,7 @@ struct Drag {
 pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let link = use_link();
     let is_offered = link.offers(match props.msg {
-        ClientMsg::Get | ClientMsg::SERIAL_GET => MoveWord::Get,
+        ClientMsg::Get | ClientMsg::SerialGet => MoveWord::Get,
         ClientMsg::Delete => MoveWord::Delete,
         _ => props.word.unwrap_or(MoveWord::Put),
     });

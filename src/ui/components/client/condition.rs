@@ -1,7 +1,7 @@
 //! A client's controls for conditional puts.
 
 use super::{AskButton, handle};
-use crate::app::{ClientMsg, ClusterMsg, Draft, IntentMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, ClusterMsg, Draft, MoveWord, Msg};
 use crate::scene::conditions::ConditionPanel;
 use crate::scene::{ClientPanel, Knob};
 use crate::text::page::conditions as words;
@@ -17,8 +17,8 @@ pub(super) fn is_on(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> bool 
     draft.is_conditional && offered(panel, link).is_some()
 }
 
-fn sends(panel: &ClientPanel, msg: IntentMsg, link: &AppLink) -> Callback<MouseEvent> {
-    link.sends(Msg::Client(panel.id, ClientMsg::intent(msg)))
+fn sends(panel: &ClientPanel, msg: ClientMsg, link: &AppLink) -> Callback<MouseEvent> {
+    link.sends(Msg::Client(panel.id, msg))
 }
 
 pub(super) fn controls(
@@ -31,11 +31,11 @@ pub(super) fn controls(
     let is_in_sight = is_on || link.offer.features_serial_get;
     let serial = (is_in_sight && condition.has_serial_reads).then(|| {
         html! {
-            <AskButton client={panel.id} msg={ClientMsg::SERIAL_GET} name="serial-get"
+            <AskButton client={panel.id} msg={ClientMsg::SerialGet} name="serial-get"
                 title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
         }
     });
-    let toggle = sends(panel, IntentMsg::SetConditional(!is_on), link);
+    let toggle = sends(panel, ClientMsg::SetConditional(!is_on), link);
     let conditional = html! {
         <Switch name={handle("conditional", panel.id)} title={condition.title} meaning={condition.meaning.to_string()} {is_on} on_press={toggle} />
     };
@@ -57,6 +57,6 @@ pub(super) fn controls(
 pub(super) fn try_again(panel: &ClientPanel, link: &AppLink) -> Option<Html> {
     offered(panel, link).filter(|it| it.has_failed).map(|_| html! {
         <button class="button is-small" title={words::TRY_AGAIN_TIP} data-testid={handle("try-again", panel.id)}
-            onclick={sends(panel, IntentMsg::TryAgain, link)}>{ words::TRY_AGAIN }</button>
+            onclick={sends(panel, ClientMsg::TryAgain, link)}>{ words::TRY_AGAIN }</button>
     })
 }

@@ -1,7 +1,7 @@
 //! One client's row of buttons in a puzzle or a task.
 
 use super::{handle, merging, number};
-use crate::app::{ClientMsg, Draft, IntentMsg, MergeChoice, Msg};
+use crate::app::{ClientMsg, Draft, MergeChoice, Msg};
 use crate::scene::{ClientPanel, NodeName, Pad, PadButton, ValueKind};
 use crate::text::page::{self, conditions, labels, lesson, workbench};
 use crate::ui::link::{AppLink, use_link};
@@ -51,7 +51,7 @@ fn button(button: PadButton, panel: &ClientPanel, draft: &Draft, link: &AppLink)
         PadButton::Put => ("put", labels::PUT, ClientMsg::PutOrAsk),
         PadButton::PutIf => ("put-if", conditions::PUT_IF, ClientMsg::Put),
         PadButton::Get => ("get", labels::GET, ClientMsg::Get),
-        PadButton::SerialGet => ("serial-get", conditions::SERIAL_GET, ClientMsg::SERIAL_GET),
+        PadButton::SerialGet => ("serial-get", conditions::SERIAL_GET, ClientMsg::SerialGet),
         PadButton::Delete => ("delete", labels::DELETE, ClientMsg::Delete),
         PadButton::Forget => ("forget", labels::FORGET, ClientMsg::ForgetContext),
         PadButton::Merge if draft.values == ValueKind::Numbers => {
@@ -64,8 +64,8 @@ fn button(button: PadButton, panel: &ClientPanel, draft: &Draft, link: &AppLink)
         is_merge && !panel.can_merge || button == PadButton::Forget && panel.context.is_empty();
     let link = link.clone();
     let onclick = move |_| {
-        let condition = IntentMsg::SetConditional(button == PadButton::PutIf);
-        link.send(Msg::Client(client, ClientMsg::intent(condition)));
+        let condition = ClientMsg::SetConditional(button == PadButton::PutIf);
+        link.send(Msg::Client(client, condition));
         link.send(Msg::Client(client, msg.clone()));
     };
     html! {

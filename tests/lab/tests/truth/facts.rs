@@ -2,6 +2,9 @@
 
 use super::witness::Witness;
 use crate::check::why::{Fact, Obstacle, Rule};
+use crate::dynamo::clock::Dot;
+use crate::dynamo::quorum::plan::Replica;
+use crate::sim::trace::TraceKind;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{Message, MessageKind, Outcome, RequestBody};
 use crate::dynamo::note::{HintFate, Note, Reason};
@@ -19,7 +22,6 @@ impl<'a> Witness<'a> {
     pub fn confirms(self) -> Option<bool> {
         let (run, write, ever) = (self.run, self.step.write, self.at(u32::MAX));
         Some(match self.step.fact {
-            Fact::Internal(ref finding) => self.confirms_finding(finding)?,
             Fact::Commanded(ref command) => {
                 **command == *self.command()? && self.is_affected(command)?
             }
@@ -285,106 +287,162 @@ impl<'a> Witness<'a> {
                 self.lacks(write?)
                     && ever.notes().any(|it| matches!(it, Note::Defers { op, .. } if *op == write))
             }
-        })
-    }
 
-    fn value(self, write: OpId) -> Option<&'a Value> {
-        if let RequestBody::Put { value, .. } = &self.run.request(write)?.ask {
-            Some(value)
-        } else {
-            None
-        }
-    }
-
-    /// Returns true if this node's answer to the read being explained differed from the read's result.
-    fn was_behind(self) -> Option<bool> {
-        let (read, result) = (self.asked()?, self.run.result(self.asked()?)?);
-        let mut answers = self
-            .run
-            .delivered(read, self.event)
-            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::GetReply);
-        Some(answers.any(|it| it.message.record().is_none_or(|copy| !copy.same_as(result))))
-    }
-
-    fn stands_in_later(self) -> bool {
-        self.run.notes.iter().filter(|it| it.0 > self.event).any(|it| match it.2 {
-            Note::Answered { replica, .. } | Note::HeardDigest { replica, .. } => {
-                replica.is_stand_in() && self.place == replica.holder.into()
+            Fact::Action(ref action, ref fork_result) => {
+                self.has_happened(action) && self.ends(fork_result)?
             }
-            _ => false,
-        })
-    }
-
-    fn lacks_full_copy(self, read: OpId) -> bool {
-        let asked = self
-            .run
-            .sent(read, self.event)
-            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::Get);
-        let got = self
-            .run
-            .delivered(read, self.event)
-            .filter(|it| it.to == self.place && it.message.kind() == MessageKind::GetReply);
-        let has_digest =
-            self.notes().any(|it| matches!(it, Note::HeardDigest { op, .. } if *op == read));
-        has_digest && asked.count() > got.count()
-    }
-
-    fn is_affected(self, command: &Command) -> Option<bool> {
-        let node = self.node();
-        Some(match command {
-            Command::Seed(_) | Command::Fill(_) => self.copy().is_some(),
-            Command::Wipe(nodes, _) | Command::Leave(nodes) => nodes.contains(&node?),
-            Command::Restore(disks) => disks.nodes().contains(&node?),
-            Command::Partition(_) | Command::Cut(..) => {
+            Fact::Actions(ref all) => all.iter().all(|it| self.has_happened(it)),
+            Fact::OverlappingActions(ref all) => {
+                all.iter().all(|it| self.has_happened(it))
+                    && self.fork()?.0 != *self.inquiry.answer()
+            }
+            Fact::Decided(ref deciding) => self.confirms_deciding(deciding)?,
+            Fact::Merging(ref fact) => self.confirms_merging(fact)?,
+            Fact::Waited { ref wait, length } => self.has_waited(wait, length)?,
+            Fact::Queue { waiting, kind, effect } => self.has_queued(waiting, kind, effect)?,
+            Fact::ExtraRounds { digests_differed, ref repaired } => {
+                self.took_extra_rounds(digests_differed, repaired)?
+            }
+            Fact::ReusedCount(write) => {
+                let dot = run.versions(write).next()?.dot?;
+                self.stored_anywhere().any(|copy| copy.clock.contains(dot))
+            }
+            Fact::Drifted { write, offset_us, wait } => {
+                let has_passed = |length| {
+                    (0..self.step.event).any(|it| {
+                        self.at(it).record().is_some_and(|it| it.kind == TraceKind::Waited(length))
+                    })
+                };
+                self.world().clock(self.place)?.offset_us(self.step.at).abs_diff(offset_us) <= 500
+                    && self.has_invoked(write).is_some()
+                    && wait.is_none_or(has_passed)
+            }
+            Fact::Leftover => *self.note()? == Note::ServesLeftover { key: self.key()? },
+            Fact::ExpiredByClock(write) => self.has_expired(write)?,
+            Fact::ExpiredButKept(write) => {
+                let RequestBody::Put { ttl, .. } = run.request(write)?.ask else { return None };
+                self.at(run.requests[&write].0).record()?.at + ttl? < self.step.at
+                    && run.holds(run.result(self.asked()?)?, write)
+            }
+            Fact::Detached(leader) => {
                 let world = self.world();
-                self.step.places.iter().any(|it| {
-                    world.faults().blocks(*it, self.place) || world.faults().blocks(self.place, *it)
-                })
+                let [own, other] = [world.node(self.node()?)?, world.node(leader)?];
+                own.leadership().is_detached()
+                    && matches!(*self.note()?, Note::Detaches { leader: of, writes } if of == other.id() && writes > 0)
             }
-            Command::Skew(end, _) | Command::Drift(end, _) => *end == self.place,
-            Command::Suspect(of, _) | Command::Follow(of, _) | Command::Replace(of, _) => {
-                *of == node?
+            Fact::HiddenByExpired { older, expired } => {
+                let RequestBody::Put { ttl, .. } = run.request(expired)?.ask else { return None };
+                let answer = self.carrier()?;
+                ttl.is_some()
+                    && answer.from == self.place
+                    && answer.message.record()?.to_row().standing().contains(&older)
+                    && run.result(self.asked()?)?.to_row().standing().contains(&expired)
             }
-            Command::Join(names) => names.contains(self.world().names().node(node?)),
-            _ => false,
+            Fact::GraceOver { write, is_purged } => {
+                let RequestBody::Put { ttl, .. } = run.request(write)?.ask else { return None };
+                let grace = self.world().cluster().policy.tombstone_grace?;
+                let has_purged =
+                    matches!(self.note(), Some(Note::Purged { .. } | Note::Reaped { .. }));
+                let written = self.at(run.requests[&write].0).record()?.at;
+                written + ttl?.max(grace) <= self.step.at && (has_purged || !is_purged)
+            }
+            Fact::Unmerged { put, siblings, has_context } => {
+                let RequestBody::Put { context, .. } = &run.request(put)?.ask else { return None };
+                let is_left = |dot: Option<Dot>| dot.is_some_and(|it| !context.contains(it));
+                let mut copies = self.at(u32::MAX).stored_anywhere();
+                context.is_empty() != has_context
+                    && run.outcome(put)? != Outcome::Ok
+                    && copies.any(|copy| {
+                        copy.siblings.iter().filter(|it| is_left(it.dot)).count() == siblings
+                    })
+            }
+            Fact::CellsOutranked { write, winner, ref lost, ref kept } => {
+                let row = run.result(self.asked()?)?.to_row();
+                let own = run.versions(write).next()?.timestamp_us;
+                let mut lost = lost.iter().map(|name| &row.cells()[name]);
+                lost.all(|cell| cell.origin == winner && cell.timestamp_us > own)
+                    && kept.iter().all(|name| row.cells()[name].origin == write)
+            }
+            Fact::Uncounted { needed, is_early } => {
+                let world = self.world();
+                let policy = &world.cluster().policy;
+                let mut answers = run
+                    .delivered(self.asked()?, self.event)
+                    .filter(|it| it.message.kind() == MessageKind::GetReply);
+                !policy.notfound_ok
+                    && (policy.basic_quorum || !is_early)
+                    && self.quorum(self.asked()?)? == needed
+                    && answers.any(|it| it.from == self.place && it.message.record().is_none())
+            }
+            Fact::HintCounted => {
+                run.request(self.asked()?)?.level(&self.world().cluster().policy) == Level::Any
+                    && matches!(self.note()?, Note::QuorumMet { filled: 0, .. })
+            }
+            Fact::NothingToDelete => {
+                let Note::HasRead { op, record } = self.note()? else { return None };
+                *op == self.asked()? && record.as_ref().is_none_or(|it| it.is_deleted())
+            }
+            Fact::NotAsked => {
+                self.is_replica()?
+                    && !run.sent(self.asked()?, self.event).any(|it| it.to == self.place)
+            }
+            Fact::Unrepaired { filled, needed } => {
+                let (op, had, wanted, _) = self.failure()?;
+                (had, wanted) == (filled, needed)
+                    && filled < needed
+                    && run.sent(op, self.event).any(|it| it.message.kind() == MessageKind::Repair)
+            }
+            Fact::PendingReplica(needed) => {
+                !self.world().node(self.node()?)?.view().is_settled()
+                    && matches!(*self.note()?, Note::Coordinates { needed: own, .. } if own == needed)
+            }
+            Fact::FromCurrentFollower => {
+                self.has_answered()? && !self.world().node(self.node()?)?.leads()
+            }
+            Fact::Truncated { write, other } => {
+                self.seen().any(|it| run.holds(it.1, other))
+                    && self.has_invoked(write)?
+                    && run.policies().any(|it| it.clock_limit.is_some())
+            }
+            Fact::Remembered(write) => {
+                let (read, result) = (self.asked()?, run.result(self.asked()?)?);
+                let answers = run.sent(read, u32::MAX).filter(|it| it.from == self.place);
+                let own = self.copy();
+                let mut copies = answers.filter_map(|it| it.message.record()).chain(&own);
+                let dots = Vec::from_iter(run.versions(write).filter_map(|it| it.dot));
+                copies.any(|copy| dots.iter().any(|dot| copy.clock.contains(*dot)))
+                    && run.versions(write).any(|version| {
+                        !result.siblings.iter().any(|it| it.clock().descends(&version.clock()))
+                    })
+            }
+            Fact::AheadOfLeader(leader) => {
+                self.has_answered()?
+                    && self.on(leader).leads()?
+                    && self.on(leader).lacks(run.result(self.asked()?)?.siblings.last()?.origin)
+            }
+            Fact::ElectedWithout(write) => {
+                matches!(self.note()?, Note::LeadsKey { .. }) && self.lacks(write)
+            }
+            Fact::ReadMissed { read, write } => {
+                self.has_invoked(read)?
+                    && run.outcome(read)? == Outcome::Ok
+                    && write < read
+                    && run.result(read).is_none_or(|copy| !run.holds(copy, write))
+            }
+            Fact::RepairedStandIn { read, primary } => {
+                self.repaired(read)? == Replica { holder: self.node()?, primary }
+                    && self.node()? != primary
+            }
+            Fact::Unnoticed { by, ref recovery } => {
+                **recovery == *self.command()?
+                    && self.world().can_reach(by, self.node()?)
+                    && self.on(by).suspects(self.node()?)?
+            }
+            Fact::NotServing { has_copy, ref down } => {
+                !self.is_replica()?
+                    && self.copy().is_some() == has_copy
+                    && down.iter().all(|it| self.on(*it).holds_up_change() == Some(true))
+            }
         })
-    }
-
-    fn is_off(self, rule: Rule) -> bool {
-        let world = self.world();
-        let policy = &world.cluster().policy;
-        match rule {
-            Rule::Sloppy => !policy.uses_stand_ins(),
-            Rule::Hints => !policy.hinted_handoff,
-            Rule::ReadRepair => policy.read_repair == ReadRepair::None,
-            Rule::AntiEntropy(_) => policy.anti_entropy.is_none(),
-            Rule::KeepTombstones => policy.tombstone_grace.is_some(),
-            _ => false,
-        }
-    }
-
-    fn has_received(self, from: Endpoint, kind: MessageKind) -> Option<bool> {
-        if let Some(Note::Moved { to, .. }) = self.on(from).note() {
-            return Some(kind == MessageKind::Transfer && self.place == (*to).into());
-        }
-        let is_carried =
-            || self.carrier().is_some_and(|it| (it.from, it.message.kind()) == (from, kind));
-        Some(
-            matches!(self.note()?, Note::Stored { key, .. } if Some(*key) == self.key())
-                && (from == self.place || is_carried()),
-        )
-    }
-
-    /// Returns the replica for which this node kept `write`, as a stand-in or as a hint.
-    fn hint(self, write: OpId) -> Option<NodeId> {
-        match *self.note()? {
-            Note::Stored { op, replica, .. } if op == Some(write) && replica.is_stand_in() => {
-                Some(replica.primary)
-            }
-            Note::Hint { op, target, fate: HintFate::Kept, .. } if op == Some(write) => {
-                Some(target)
-            }
-            _ => None,
-        }
     }
 }

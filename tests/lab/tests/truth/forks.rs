@@ -2,7 +2,7 @@
 
 use super::witness::{Run, Witness};
 use crate::check::why::{
-    Action, ActionKind, Answer, Fact, Finding, ForkResult, Inquiry, Trial, Undo,
+    Action, ActionKind, Answer, Fact, ForkResult, Inquiry, Trial, Undo,
 };
 use crate::dynamo::value::Value;
 use crate::sim::command::Command;
@@ -73,7 +73,7 @@ impl Witness<'_> {
     /// how long its request took.
     pub fn fork(self) -> Option<(Answer, Option<SimDuration>)> {
         let change = match &self.step.fact {
-            Fact::Internal(Finding::Action(action, _)) => Undo::test(std::slice::from_ref(action)),
+            Fact::Action(action, _) => Undo::test(std::slice::from_ref(action)),
             _ => self.step.proof.clone()?,
         };
         Some(replay(self.run, self.inquiry.trial(&change)?))

@@ -1,9 +1,12 @@
-//! One check for each kind of finding: waits, conditions, sets and counters.
+//! The longer checks of facts: copies, commands, waits, conditions, sets and counters.
 
 use super::witness::Witness;
-use crate::check::why::{Answer, Deciding, Finding, MergingFact, QueueEffect, Wait};
+use crate::check::why::{Answer, Deciding, MergingFact, Rule, QueueEffect, Wait};
 use crate::dynamo::clock::Dot;
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::Message;
+use crate::dynamo::policy::ReadRepair;
+use crate::sim::command::Command;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome, RequestBody};
 use crate::dynamo::note::{DecisionStep, Note, Restart};
 use crate::dynamo::paxos::{Phase, writer_of};
@@ -16,171 +19,108 @@ use crate::sim::world::Health;
 use crate::time::SimDuration;
 
 impl<'a> Witness<'a> {
-    #[deny(clippy::wildcard_enum_match_arm)]
-    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
-    pub fn confirms_finding(self, finding: &Finding) -> Option<bool> {
-        let run = self.run;
-        Some(match *finding {
-            Finding::Action(ref action, ref fork_result) => {
-                self.has_happened(action) && self.ends(fork_result)?
+    pub(super) fn value(self, write: OpId) -> Option<&'a Value> {
+        if let RequestBody::Put { value, .. } = &self.run.request(write)?.ask {
+            Some(value)
+        } else {
+            None
+        }
+    }
+
+    /// Returns true if this node's answer to the read being explained differed from the read's result.
+    pub(super) fn was_behind(self) -> Option<bool> {
+        let (read, result) = (self.asked()?, self.run.result(self.asked()?)?);
+        let mut answers = self
+            .run
+            .delivered(read, self.event)
+            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::GetReply);
+        Some(answers.any(|it| it.message.record().is_none_or(|copy| !copy.same_as(result))))
+    }
+
+    pub(super) fn stands_in_later(self) -> bool {
+        self.run.notes.iter().filter(|it| it.0 > self.event).any(|it| match it.2 {
+            Note::Answered { replica, .. } | Note::HeardDigest { replica, .. } => {
+                replica.is_stand_in() && self.place == replica.holder.into()
             }
-            Finding::Actions(ref all) => all.iter().all(|it| self.has_happened(it)),
-            Finding::OverlappingFaults(ref all) => {
-                all.iter().all(|it| self.has_happened(it))
-                    && self.fork()?.0 != *self.inquiry.answer()
-            }
-            Finding::Decided(ref deciding) => self.confirms_deciding(deciding)?,
-            Finding::Merging(ref fact) => self.confirms_merging(fact)?,
-            Finding::Waited { ref wait, length } => self.has_waited(wait, length)?,
-            Finding::Queue { waiting, kind, effect } => self.has_queued(waiting, kind, effect)?,
-            Finding::ExtraRounds { digests_differed, ref repaired } => {
-                self.took_extra_rounds(digests_differed, repaired)?
-            }
-            Finding::ReusedCount(write) => {
-                let dot = run.versions(write).next()?.dot?;
-                self.stored_anywhere().any(|copy| copy.clock.contains(dot))
-            }
-            Finding::Drifted { write, offset_us, wait } => {
-                let has_passed = |length| {
-                    (0..self.step.event).any(|it| {
-                        self.at(it).record().is_some_and(|it| it.kind == TraceKind::Waited(length))
-                    })
-                };
-                self.world().clock(self.place)?.offset_us(self.step.at).abs_diff(offset_us) <= 500
-                    && self.has_invoked(write).is_some()
-                    && wait.is_none_or(has_passed)
-            }
-            Finding::Leftover => *self.note()? == Note::ServesLeftover { key: self.key()? },
-            Finding::ExpiredByClock(write) => self.has_expired(write)?,
-            Finding::ExpiredButKept(write) => {
-                let RequestBody::Put { ttl, .. } = run.request(write)?.ask else { return None };
-                self.at(run.requests[&write].0).record()?.at + ttl? < self.step.at
-                    && run.holds(run.result(self.asked()?)?, write)
-            }
-            Finding::Detached(leader) => {
-                let world = self.world();
-                let [own, other] = [world.node(self.node()?)?, world.node(leader)?];
-                own.leadership().is_detached()
-                    && matches!(*self.note()?, Note::Detaches { leader: of, writes } if of == other.id() && writes > 0)
-            }
-            Finding::HiddenByExpired { older, expired } => {
-                let RequestBody::Put { ttl, .. } = run.request(expired)?.ask else { return None };
-                let answer = self.carrier()?;
-                ttl.is_some()
-                    && answer.from == self.place
-                    && answer.message.record()?.to_row().standing().contains(&older)
-                    && run.result(self.asked()?)?.to_row().standing().contains(&expired)
-            }
-            Finding::GraceOver { write, is_purged } => {
-                let RequestBody::Put { ttl, .. } = run.request(write)?.ask else { return None };
-                let grace = self.world().cluster().policy.tombstone_grace?;
-                let has_purged =
-                    matches!(self.note(), Some(Note::Purged { .. } | Note::Reaped { .. }));
-                let written = self.at(run.requests[&write].0).record()?.at;
-                written + ttl?.max(grace) <= self.step.at && (has_purged || !is_purged)
-            }
-            Finding::Unmerged { put, siblings, has_context } => {
-                let RequestBody::Put { context, .. } = &run.request(put)?.ask else { return None };
-                let is_left = |dot: Option<Dot>| dot.is_some_and(|it| !context.contains(it));
-                let mut copies = self.at(u32::MAX).stored_anywhere();
-                context.is_empty() != has_context
-                    && run.outcome(put)? != Outcome::Ok
-                    && copies.any(|copy| {
-                        copy.siblings.iter().filter(|it| is_left(it.dot)).count() == siblings
-                    })
-            }
-            Finding::CellsOutranked { write, winner, ref lost, ref kept } => {
-                let row = run.result(self.asked()?)?.to_row();
-                let own = run.versions(write).next()?.timestamp_us;
-                let mut lost = lost.iter().map(|name| &row.cells()[name]);
-                lost.all(|cell| cell.origin == winner && cell.timestamp_us > own)
-                    && kept.iter().all(|name| row.cells()[name].origin == write)
-            }
-            Finding::Uncounted { needed, is_early } => {
-                let world = self.world();
-                let policy = &world.cluster().policy;
-                let mut answers = run
-                    .delivered(self.asked()?, self.event)
-                    .filter(|it| it.message.kind() == MessageKind::GetReply);
-                !policy.notfound_ok
-                    && (policy.basic_quorum || !is_early)
-                    && self.quorum(self.asked()?)? == needed
-                    && answers.any(|it| it.from == self.place && it.message.record().is_none())
-            }
-            Finding::HintCounted => {
-                run.request(self.asked()?)?.level(&self.world().cluster().policy) == Level::Any
-                    && matches!(self.note()?, Note::QuorumMet { filled: 0, .. })
-            }
-            Finding::NothingToDelete => {
-                let Note::HasRead { op, record } = self.note()? else { return None };
-                *op == self.asked()? && record.as_ref().is_none_or(|it| it.is_deleted())
-            }
-            Finding::NotAsked => {
-                self.is_replica()?
-                    && !run.sent(self.asked()?, self.event).any(|it| it.to == self.place)
-            }
-            Finding::Unrepaired { filled, needed } => {
-                let (op, had, wanted, _) = self.failure()?;
-                (had, wanted) == (filled, needed)
-                    && filled < needed
-                    && run.sent(op, self.event).any(|it| it.message.kind() == MessageKind::Repair)
-            }
-            Finding::PendingReplica(needed) => {
-                !self.world().node(self.node()?)?.view().is_settled()
-                    && matches!(*self.note()?, Note::Coordinates { needed: own, .. } if own == needed)
-            }
-            Finding::FromFollower => {
-                self.has_answered()? && !self.world().node(self.node()?)?.leads()
-            }
-            Finding::Truncated { write, other } => {
-                self.seen().any(|it| run.holds(it.1, other))
-                    && self.has_invoked(write)?
-                    && run.policies().any(|it| it.clock_limit.is_some())
-            }
-            Finding::Remembered(write) => {
-                let (read, result) = (self.asked()?, run.result(self.asked()?)?);
-                let answers = run.sent(read, u32::MAX).filter(|it| it.from == self.place);
-                let own = self.copy();
-                let mut copies = answers.filter_map(|it| it.message.record()).chain(&own);
-                let dots = Vec::from_iter(run.versions(write).filter_map(|it| it.dot));
-                copies.any(|copy| dots.iter().any(|dot| copy.clock.contains(*dot)))
-                    && run.versions(write).any(|version| {
-                        !result.siblings.iter().any(|it| it.clock().descends(&version.clock()))
-                    })
-            }
-            Finding::AheadOfLeader(leader) => {
-                self.has_answered()?
-                    && self.on(leader).leads()?
-                    && self.on(leader).lacks(run.result(self.asked()?)?.siblings.last()?.origin)
-            }
-            Finding::ElectedWithout(write) => {
-                matches!(self.note()?, Note::LeadsKey { .. }) && self.lacks(write)
-            }
-            Finding::ReadMissed { read, write } => {
-                self.has_invoked(read)?
-                    && run.outcome(read)? == Outcome::Ok
-                    && write < read
-                    && run.result(read).is_none_or(|copy| !run.holds(copy, write))
-            }
-            Finding::RepairedStandIn { read, primary } => {
-                self.repaired(read)? == Replica { holder: self.node()?, primary }
-                    && self.node()? != primary
-            }
-            Finding::Unnoticed { by, ref recovery } => {
-                **recovery == *self.command()?
-                    && self.world().can_reach(by, self.node()?)
-                    && self.on(by).suspects(self.node()?)?
-            }
-            Finding::NotServing { has_copy, ref down } => {
-                !self.is_replica()?
-                    && self.copy().is_some() == has_copy
-                    && down.iter().all(|it| self.on(*it).holds_up_change() == Some(true))
-            }
+            _ => false,
         })
     }
 
+    pub(super) fn lacks_full_copy(self, read: OpId) -> bool {
+        let asked = self
+            .run
+            .sent(read, self.event)
+            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::Get);
+        let got = self
+            .run
+            .delivered(read, self.event)
+            .filter(|it| it.to == self.place && it.message.kind() == MessageKind::GetReply);
+        let has_digest =
+            self.notes().any(|it| matches!(it, Note::HeardDigest { op, .. } if *op == read));
+        has_digest && asked.count() > got.count()
+    }
+
+    pub(super) fn is_affected(self, command: &Command) -> Option<bool> {
+        let node = self.node();
+        Some(match command {
+            Command::Seed(_) | Command::Fill(_) => self.copy().is_some(),
+            Command::Wipe(nodes, _) | Command::Leave(nodes) => nodes.contains(&node?),
+            Command::Restore(disks) => disks.nodes().contains(&node?),
+            Command::Partition(_) | Command::Cut(..) => {
+                let world = self.world();
+                self.step.places.iter().any(|it| {
+                    world.faults().blocks(*it, self.place) || world.faults().blocks(self.place, *it)
+                })
+            }
+            Command::Skew(end, _) | Command::Drift(end, _) => *end == self.place,
+            Command::Suspect(of, _) | Command::Follow(of, _) | Command::Replace(of, _) => {
+                *of == node?
+            }
+            Command::Join(names) => names.contains(self.world().names().node(node?)),
+            _ => false,
+        })
+    }
+
+    pub(super) fn is_off(self, rule: Rule) -> bool {
+        let world = self.world();
+        let policy = &world.cluster().policy;
+        match rule {
+            Rule::Sloppy => !policy.uses_stand_ins(),
+            Rule::Hints => !policy.hinted_handoff,
+            Rule::ReadRepair => policy.read_repair == ReadRepair::None,
+            Rule::AntiEntropy(_) => policy.anti_entropy.is_none(),
+            Rule::KeepTombstones => policy.tombstone_grace.is_some(),
+            _ => false,
+        }
+    }
+
+    pub(super) fn has_received(self, from: Endpoint, kind: MessageKind) -> Option<bool> {
+        if let Some(Note::Moved { to, .. }) = self.on(from).note() {
+            return Some(kind == MessageKind::Transfer && self.place == (*to).into());
+        }
+        let is_carried =
+            || self.carrier().is_some_and(|it| (it.from, it.message.kind()) == (from, kind));
+        Some(
+            matches!(self.note()?, Note::Stored { key, .. } if Some(*key) == self.key())
+                && (from == self.place || is_carried()),
+        )
+    }
+
+    /// Returns the replica for which this node kept `write`, as a stand-in or as a hint.
+    pub(super) fn hint(self, write: OpId) -> Option<NodeId> {
+        match *self.note()? {
+            Note::Stored { op, replica, .. } if op == Some(write) && replica.is_stand_in() => {
+                Some(replica.primary)
+            }
+            Note::Hint { op, target, fate: HintFate::Kept, .. } if op == Some(write) => {
+                Some(target)
+            }
+            _ => None,
+        }
+    }
+
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn confirms_deciding(self, deciding: &Deciding) -> Option<bool> {
+    pub(super) fn confirms_deciding(self, deciding: &Deciding) -> Option<bool> {
         let (asked, step) = (self.asked(), self.note().and_then(decision).map(|it| it.1));
         let expected = || Some(self.run.request(asked?)?.condition()?.expected());
         let replied = || self.run.result(asked?)?.values().next();
@@ -236,7 +176,7 @@ impl<'a> Witness<'a> {
     }
 
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn confirms_merging(self, fact: &MergingFact) -> Option<bool> {
+    pub(super) fn confirms_merging(self, fact: &MergingFact) -> Option<bool> {
         let run = self.run;
         let context = |op| {
             if let RequestBody::Put { context, .. } = &run.request(op)?.ask {
@@ -285,19 +225,19 @@ impl<'a> Witness<'a> {
         })
     }
 
-    fn is_answer(self, total: i64) -> bool {
+    pub(super) fn is_answer(self, total: i64) -> bool {
         *self.inquiry.answer() == Answer::Values(vec![Value::Text(total.to_string().into())])
     }
 
     /// Returns the value that this node found when it checked a condition at this event. `Some(None)` means that the
     /// key had no value.
-    fn found(self) -> Option<Option<&'a Value>> {
+    pub(super) fn found(self) -> Option<Option<&'a Value>> {
         let DecisionStep::Checks { found, .. } = decision(self.note()?)?.1 else { return None };
         Some(found.as_ref().and_then(|copy| copy.values().next()))
     }
 
     /// Lists the round trips that this node has begun for a request.
-    fn rounds(self, request: OpId) -> impl DoubleEndedIterator<Item = (Phase, u8)> {
+    pub(super) fn rounds(self, request: OpId) -> impl DoubleEndedIterator<Item = (Phase, u8)> {
         self.notes().filter_map(decision).filter_map(move |(op, step)| match *step {
             DecisionStep::Begins { phase, needed: needed @ 1.., .. } if op == request => {
                 Some((phase, needed))
@@ -306,7 +246,7 @@ impl<'a> Witness<'a> {
         })
     }
 
-    fn took_extra_rounds(self, digests_differed: bool, repaired: &[NodeId]) -> Option<bool> {
+    pub(super) fn took_extra_rounds(self, digests_differed: bool, repaired: &[NodeId]) -> Option<bool> {
         let (Note::DigestsDiffer { op } | Note::Repairs { op, .. }) = *self.note()? else {
             return None;
         };
@@ -319,7 +259,7 @@ impl<'a> Witness<'a> {
         )
     }
 
-    fn has_waited(self, wait: &Wait, length: SimDuration) -> Option<bool> {
+    pub(super) fn has_waited(self, wait: &Wait, length: SimDuration) -> Option<bool> {
         let (record, start) =
             (self.record()?, self.at(self.run.requests[&self.asked()?].0).record()?.at);
         let began = self.at(record.cause?).record()?.at.max(start);
@@ -338,7 +278,7 @@ impl<'a> Witness<'a> {
         Some(fits && record.at.since(began) == length)
     }
 
-    fn has_queued(self, waiting: u32, kind: MessageKind, effect: QueueEffect) -> Option<bool> {
+    pub(super) fn has_queued(self, waiting: u32, kind: MessageKind, effect: QueueEffect) -> Option<bool> {
         let TraceKind::Job(job, step) = &self.record()?.kind else { return None };
         let fits = match effect {
             QueueEffect::Dropped => *step == JobStep::Dropped,
