@@ -107,8 +107,6 @@ pub enum Request {
     Present,
     /// Shows the link with this fragment as a full-screen QR code.
     ShowCode(String),
-    /// Previews a file and offers to download it.
-    ShowExport(Rc<ExportedFile>),
     /// Opens or updates the export dialog.
     Exports(ExportPreview),
     /// Shows the HTML that embeds the link with this fragment.

@@ -38,7 +38,6 @@ mod why;
 pub use answer::{Answer, AnswerForm};
 pub use check::check;
 pub use compile::parse;
-pub use estimate::Estimate;
 pub use predict::{Choice, Prediction};
 pub(crate) use press::Press;
 pub use puzzle::{Judgment, Missing};

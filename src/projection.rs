@@ -16,6 +16,7 @@ mod facts;
 mod flights;
 pub(crate) mod headline;
 mod key_count;
+mod latest_versions;
 mod layout;
 mod links;
 mod live_versions;
@@ -34,8 +35,6 @@ mod path;
 mod picture;
 mod pieces;
 mod ranges;
-#[cfg(not(target_arch = "wasm32"))]
-mod released;
 mod request;
 mod ring;
 mod route;
@@ -47,7 +46,6 @@ pub(crate) mod systems;
 mod timeline;
 mod trace_index;
 mod typeset;
-mod version_graph;
 mod view;
 mod views;
 mod voters;
@@ -59,9 +57,6 @@ pub use cache::{SceneCache, scene, whole_log};
 pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;
-#[expect(deprecated, reason = "a released path")]
-#[doc(hidden)]
-pub use flights::pill_width;
 pub(crate) use headline::Headlines;
 pub use messages::role;
 pub(crate) use network::panel as network_panel;

@@ -40,7 +40,6 @@ mod system;
 mod time_scale;
 mod timeline;
 mod timeline_overlay;
-mod tree;
 mod values;
 mod why;
 
@@ -72,7 +71,7 @@ pub(crate) use pieces::{
 };
 pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
-pub use repair::{RepairChoice, ShownTrees, TreePlace};
+pub use repair::{RepairChoice, ShownTrees, TreeFound, TreePlace};
 pub(crate) use role::Role;
 pub(crate) use sequence::{OldArrival, Sequence, SequenceArrow, SequenceBand, SequenceFocus};
 pub use shapes::{
@@ -87,7 +86,6 @@ pub use system::{KnobRow, SystemPanel};
 pub use time_scale::{Knot, TimeScale};
 pub use timeline::*;
 pub use timeline_overlay::*;
-pub use tree::{TreeCell, TreeFound, TreePanel};
 pub(crate) use values::{ValueKind, written_in};
 pub use why::*;
 #[cfg(target_arch = "wasm32")]

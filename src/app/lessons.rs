@@ -67,7 +67,7 @@ impl Model {
         {
             return Some(LessonList::Recording(Rc::new(recording.panel())));
         }
-        Some(lessons.catalog.list(lessons.path, &lessons.progress))
+        Some(lessons.catalog.list(&lessons.progress))
     }
 
     /// Returns true if the lesson that was being fetched has arrived, but this build of the page can't read it.
@@ -113,7 +113,6 @@ impl Model {
             LessonMsg::ShowTab(Tab::Lessons) => self.show_lessons(),
             LessonMsg::Why => self.toggle_why(),
             LessonMsg::TryAgain => self.try_again(),
-            LessonMsg::ChoosePath(path) => self.lessons.path = path,
             LessonMsg::RecallProgress(text) => self.lessons.progress.merge(Progress::read(&text)),
             LessonMsg::Fetched(LessonFile::List, text) => {
                 self.lessons.catalog = Catalog::read(text.as_deref());

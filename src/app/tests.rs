@@ -205,9 +205,8 @@ fn view_messages() -> impl Strategy<Value = ViewMsg> {
         1 => prop::option::of(0_u64..60).prop_map(ViewMsg::SelectMessage),
         1 => prop::option::of(0_u32..9).prop_map(ViewMsg::SelectRequest),
         1 => any::<bool>().prop_map(ViewMsg::ShowBackground),
-        1 => size().prop_map(ViewMsg::ResizeStage),
+        1 => size().prop_map(|size| ViewMsg::FitStage(size, crate::scene::StageNeeds::default())),
         1 => size().prop_map(ViewMsg::ResizeTimeline),
-        1 => size().prop_map(ViewMsg::ResizeVersions),
         1 => (0_u32..9).prop_map(ViewMsg::DismissNotice),
         4 => window_moves().prop_map(ViewMsg::MoveWindow),
     ]
@@ -419,5 +418,17 @@ proptest! {
 pub(super) fn run_forks(model: &mut Model) {
     while model.has_forks_to_run() {
         update(model, super::WhyMsg::Work);
+    }
+}
+
+impl Model {
+    pub(crate) fn history(&self) -> &crate::sim::history::History {
+        &self.history
+    }
+
+    /// Gives the stage this size, as the page does when its window changes.
+    pub(crate) fn resize_stage(&mut self, size: Size) {
+        let needs = self.selection.needs;
+        update(self, ViewMsg::FitStage(size, needs));
     }
 }

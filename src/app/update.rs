@@ -6,8 +6,8 @@ use super::sequence::Scroll;
 use super::state::notices::Topic;
 use super::story::{StoryMsg, TextMsg};
 use super::{
-    BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg,
-    Request, Snapshot, TimeMsg, Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request,
+    Snapshot, TimeMsg, Tone, ViewMsg,
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
@@ -72,9 +72,6 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Client(..) | Msg::Cluster(_) | Msg::Wait(_) | Msg::Story(_) | Msg::Shop(_) => true,
         msg => matches!(msg, Msg::Compare(CompareMsg::Use(_))),
     };
-    if is_action {
-        model.timeline.span = None;
-    }
     // Storing carts keeps a preview, because it has nothing to show without them.
     let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
         || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
@@ -250,9 +247,7 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
-        ClientMsg::SetConditional(is_on) => {
-            model.set_conditional(client, is_on)
-        }
+        ClientMsg::SetConditional(is_on) => model.set_conditional(client, is_on),
         ClientMsg::SetBlind(is_on) => model.set_blind(client, is_on),
         ClientMsg::PutProposed => return model.put_proposed(client),
         ClientMsg::TryAgain => return model.put_again(client),
@@ -366,15 +361,9 @@ fn change_view(model: &mut Model, msg: ViewMsg) {
         ViewMsg::OpenPanel(panel) => model.panel = panel,
         ViewMsg::Enlarge(is_large) => model.enlarge(is_large),
         ViewMsg::ShowBackground(show) => model.selection.show_background = show,
-        ViewMsg::ResizeStage(size) => model.selection.stage = size,
         ViewMsg::ResizeTimeline(size) => model.selection.timeline = size,
-        ViewMsg::ResizeVersions(size) => model.selection.versions = size,
         ViewMsg::MoveWindow(change) => model.move_window(change),
-        ViewMsg::OrderByEvent(is_by_event) => model.order_by_event(is_by_event),
         ViewMsg::PointAtMessage(message) => model.timeline.pointed = message,
-        ViewMsg::SelectSpan(span) => {
-            model.timeline.span = span.map(|(from, to)| (from.min(to), from.max(to)))
-        }
         ViewMsg::DismissNotice(id) => model.notices.dismiss(id),
     }
 }
@@ -412,9 +401,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
             model.pause();
             return vec![Request::ShowCode(model.shortest_link())];
         }
-        FileMsg::Export => return model.export(model.export_settings.choice),
         FileMsg::Exports(msg) => return model.update_export(msg),
-        FileMsg::ChooseExport(choice) => return model.export(choice),
         FileMsg::Embed => return vec![Request::ShowEmbed(model.embed_link())],
         FileMsg::Save => {
             let name = log::file_name().to_owned();

@@ -290,7 +290,7 @@ impl Drawing<'_> {
     fn tags(&mut self) {
         let Self { out, stage, colors } = self;
         let card = Card::tag(colors);
-        stage.ring_words().for_each(|label| out.text(label, card.ink(label.role)));
+        stage.middle.iter().for_each(|label| out.text(label, card.ink(label.role)));
         stage.links.iter().for_each(|link| card.draw(&link.word, out));
         stage.partition_tag.iter().for_each(|tag| card.draw(&tag.marks, out));
     }

@@ -20,7 +20,7 @@ use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
 use super::views::{self, Moment, ViewCache};
 use super::{
-    client_card, clients, links, message_panel, network, nodes, panels, partition, version_graph,
+    client_card, clients, latest_versions, links, message_panel, network, nodes, panels, partition,
     waits,
 };
 use crate::check::durability::lost_writes;
@@ -346,7 +346,7 @@ impl SceneCache {
     pub fn folded_time(&mut self, view: &View<'_>) -> FoldedTime<'_> {
         let index = self.take_index(view.history);
         let activity = self.index.insert(index).activity(view.selection.show_background);
-        activity.folded_time(view.history.edge_world().now(), view.selection.is_by_event)
+        activity.folded_time(view.history.edge_world().now())
     }
 
     /// Returns the times of a request's first and last events.
@@ -389,13 +389,7 @@ impl StepPicture {
         let key = world.names().key_or_unused(name);
         let ends = partition::ends(world);
         let request_view = RequestView::of(index, history.trace(), selection.request);
-        let versions = version_graph::versions(
-            index,
-            world,
-            name,
-            (key, &self.live, &self.lost),
-            selection.versions,
-        );
+        let versions = latest_versions::versions(index, world, name, (key, &self.live, &self.lost));
         let mut scene = Scene {
             now,
             stage: self.stage.clone(),

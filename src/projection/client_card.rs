@@ -328,7 +328,6 @@ impl ClientCards<'_> {
     }
 }
 
-#[expect(deprecated, reason = "fills in released fields")]
 fn plain_row(id: ClientId, name: &str, activity: Activity, text: CardText) -> ClientRow {
     let glyph = ClientGlyph {
         id: id.0,
@@ -339,8 +338,6 @@ fn plain_row(id: ClientId, name: &str, activity: Activity, text: CardText) -> Cl
         tone: text.tone,
         activity,
         offset_us: 0,
-        place: Point::default(),
-        size: Size::default(),
     };
     ClientRow { glyph, text, context: None, latest: None, waits_for: None }
 }

@@ -356,24 +356,13 @@ impl NodeRow {
         self.glyph.replica.is_some() || !self.carts.is_empty()
     }
 
-    #[expect(deprecated, reason = "fills in released fields")]
     pub fn drawn(&self, area: Area, marks: Vec<Mark>) -> Rc<NodeGlyph> {
-        let radius = area.width.min(area.height) / 2;
-        Rc::new(NodeGlyph {
-            area,
-            marks,
-            place: area.middle(),
-            radius,
-            room: area.width,
-            ..self.glyph.clone()
-        })
+        Rc::new(NodeGlyph { area, marks, ..self.glyph.clone() })
     }
 }
 
 impl ClientRow {
-    #[expect(deprecated, reason = "fills in released fields")]
     pub fn drawn(&self, area: Area, marks: Vec<Mark>) -> Rc<ClientGlyph> {
-        let size = Size { width: area.width, height: area.height };
-        Rc::new(ClientGlyph { area, marks, place: area.middle(), size, ..self.glyph.clone() })
+        Rc::new(ClientGlyph { area, marks, ..self.glyph.clone() })
     }
 }

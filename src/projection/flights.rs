@@ -405,14 +405,6 @@ pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     (width, tenths(PILL_HEIGHT * layout.scale))
 }
 
-/// Returns the unscaled width of a message's pill (its label) with this text, in tenths of a CSS pixel.
-#[deprecated(note = "the stage scales its pills; use their sizes from the scene")]
-#[doc(hidden)]
-pub fn pill_width(text: &str) -> i32 {
-    const RELEASED_PADDING: f64 = 9.0;
-    Font { size: LETTERS, weight: PILL_WEIGHT }.width(text) + tenths(2.0 * RELEASED_PADDING)
-}
-
 fn is_background(flight: &sim::Flight) -> bool {
     flight.envelope.message.kind().is_background()
 }

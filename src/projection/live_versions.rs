@@ -265,7 +265,6 @@ impl LiveVersions {
             writer: written.filter(|_| is_sibling).map(|written| Rc::clone(&written.author)),
             clock: has_clock.then(|| self.clock(source.world, version)).flatten(),
             saw: clocks::saw(source.world, clocks::order(source.world), version),
-            clock_matters: self.shows_clocks,
             difference: if is_sibling { self.difference(&version.value) } else { Vec::new() },
             ..self.bare(&version.value)
         }

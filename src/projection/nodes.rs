@@ -205,7 +205,6 @@ impl NodeReader<'_> {
             })
     }
 
-    #[expect(deprecated, reason = "fills in released fields")]
     fn glyph(
         &self,
         host: &Host,
@@ -248,7 +247,6 @@ impl NodeReader<'_> {
             offset_us: host.node.clock().rounded_offset_us(self.now),
             replica,
             holds,
-            more: 0,
             key_count,
             gauge: coordinator.map(|one| one.gauge.clone()),
             status,
@@ -258,9 +256,6 @@ impl NodeReader<'_> {
             hints_for,
             role,
             selected: self.selected == Some(id.0),
-            place: Point::default(),
-            radius: 0,
-            room: 0,
         }
     }
 

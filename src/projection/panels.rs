@@ -13,7 +13,6 @@ use crate::dynamo::policy::{QuorumCount, QuorumMode, Topology};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::Tolerance;
 use crate::scene::{
     Agreement, ClockEntry, CountRow, NodePanel, QuorumPanel, ReplicaRow, ReplicasPanel, Sibling,
     VersionClock,
@@ -75,7 +74,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         choices: count.choices(policy),
     };
     let centers = world.names().data_centers.iter();
-    let Margins { puts, gets, disks, outages, .. } = Margins::of(world);
+    let outages = Margins::of(world).outages;
     QuorumPanel {
         n: quorum.n,
         r: quorum.reads(),
@@ -88,7 +87,6 @@ pub fn quorum(world: &World) -> QuorumPanel {
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict: verdict(policy),
-        tolerance: Tolerance { writes: puts, reads: gets, data: disks - 1 },
         outages,
     }
 }
@@ -206,10 +204,6 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
             && !host.node.has_left(),
         clients: clients(world, id),
         fellows: peers(world, id),
-        #[cfg(not(target_arch = "wasm32"))]
-        tree: super::released::tree::tree(world, id),
-        #[cfg(target_arch = "wasm32")]
-        tree: None,
     })
 }
 

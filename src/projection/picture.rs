@@ -12,8 +12,7 @@ use super::ways::{Arcs, Ways};
 use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::scene::{
-    Area, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece, PowerButton,
-    StagePieces,
+    Area, ClientGlyph, Drawing, Headline, Label, Mark, NodeGlyph, Piece, PowerButton, StagePieces,
 };
 use std::rc::Rc;
 
@@ -21,7 +20,6 @@ use std::rc::Rc;
 pub(super) struct Picture {
     pub setting: Setting,
     pub drawing: Rc<Drawing>,
-    pub key: Option<Rc<KeyMark>>,
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     pub clients: Rc<[Rc<ClientGlyph>]>,
     pub pieces: Rc<StagePieces>,
@@ -96,7 +94,6 @@ impl Picture {
         };
         Self {
             drawing: Rc::new(drawing),
-            key: None,
             nodes: add_nodes(&mut all_pieces, layout, facts, cart_stacks),
             clients: clients(layout, facts),
             pieces: Rc::new(all_pieces),

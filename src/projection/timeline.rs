@@ -2,7 +2,6 @@
 //! overview shows all of it, including events after the cursor. Visible items are found by binary search and
 //! dense messages become a histogram, so drawing never scans the whole run.
 
-mod event_order;
 mod folded_time;
 mod landmarks;
 mod lanes;
@@ -45,7 +44,6 @@ pub struct TimelineKey {
     edge: Cursor,
     size: Size,
     has_background: bool,
-    is_by_event: bool,
     hidden: Option<FlightRole>,
     /// The current position on the timeline's compressed time axis. It's set only if more steps follow at the same
     /// simulated instant, because the time alone is then ambiguous.
@@ -70,14 +68,13 @@ impl<'a> TimelineDrawing<'a> {
         let Selection { timeline: size, show_background, window, .. } = *selection;
         let activity = index.activity(show_background);
         let edge = history.edge_world().now();
-        let time = activity.folded_time(edge, selection.is_by_event);
+        let time = activity.folded_time(edge);
         let time = time.after_events(history.world().trace_length());
         let key = TimelineKey {
             branch: history.current(),
             edge: history.edge(),
             size,
             has_background: show_background,
-            is_by_event: selection.is_by_event,
             hidden: selection.hidden,
             playhead: Some(time.place_of(now)).filter(|place| *place < time.end_of(now)),
             whole: Stretch::whole(&time, edge.max(now)),
@@ -108,7 +105,6 @@ impl<'a> TimelineDrawing<'a> {
         Timeline {
             size: self.size,
             scale: viewport.scale(self.key.playhead),
-            is_by_event: self.key.is_by_event,
             shown,
             edge,
             strokes: strokes.collect(),

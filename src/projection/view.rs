@@ -56,10 +56,6 @@ pub struct Selection {
     /// The size of the timeline's lanes.
     pub timeline: Size,
     pub window: TimeWindow,
-    /// Whether the timeline spaces events evenly instead of by time.
-    pub is_by_event: bool,
-    /// The size of the graph in `Scene::versions`. The content sets the height, and may need more width.
-    pub versions: Size,
 }
 
 impl Selection {
@@ -96,7 +92,6 @@ impl Default for Selection {
             is_large: false,
             needs: StageNeeds::default(),
             hidden: None,
-            is_by_event: false,
             key: Rc::from(""),
             key_alias: None,
             view: StageView::default(),
@@ -116,7 +111,6 @@ impl Default for Selection {
             stage: Size { width: 8_000, height: 6_000 },
             timeline: Size { width: 13_400, height: 1_920 },
             window: TimeWindow::Page(Zoom::COMMON),
-            versions: Size { width: 12_000, height: 1_500 },
         }
     }
 }

@@ -5,24 +5,9 @@ use super::{
 };
 use std::rc::Rc;
 
-/// A node card's level of detail. The stage draws discs, and doesn't use it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CardForm {
-    /// Name, two versions, status and position in the preference list.
-    Card,
-    /// Name, one version and a short status.
-    Small,
-    /// Name and version count.
-    Count,
-    /// A dot, labeled if the name fits.
-    Dot,
-}
-
 /// A client card's level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientForm {
-    #[deprecated(note = "never used, because a client's controls are in the bar")]
-    Controls,
     /// Name, last result and a line of detail.
     Card,
     /// Name, last result and detail, on two lines.
@@ -101,8 +86,6 @@ pub struct NodeGlyph {
     pub replica: Option<u8>,
     /// Its versions of the selected key, or the cells of its only row.
     pub holds: Vec<HeldValue>,
-    /// Always 0, because `holds` never omits a sibling.
-    pub more: u32,
     /// How many keys it stores. `None` in a run with few keys.
     pub key_count: Option<KeyCount>,
     /// Quorum progress, if it's coordinating.
@@ -117,16 +100,6 @@ pub struct NodeGlyph {
     pub hints_for: Vec<Rc<str>>,
     pub role: LeaderRole,
     pub selected: bool,
-    #[deprecated(note = "use `area.middle()`")]
-    #[doc(hidden)]
-    pub place: Point,
-    /// The radius of the largest disc inside the card.
-    #[deprecated(note = "use `area`")]
-    #[doc(hidden)]
-    pub radius: i32,
-    #[deprecated(note = "use `area.width`")]
-    #[doc(hidden)]
-    pub room: i32,
 }
 
 /// A stored value, formatted for a card.
@@ -152,8 +125,6 @@ pub struct HeldValue {
     /// The context that the version's writer had seen. Set only if the version's clock skipped a number, and shown only
     /// together with `clock`.
     pub(crate) saw: Option<Rc<str>>,
-    /// Whether to prefer the clock to the writer's name when space is short.
-    pub clock_matters: bool,
     pub tombstone: bool,
     /// Whether it's a tombstone that reads ignore by now.
     pub(crate) is_expired: bool,
@@ -212,12 +183,6 @@ pub struct ClientGlyph {
     pub activity: Activity,
     /// Clock skew in microseconds.
     pub offset_us: i64,
-    #[deprecated(note = "use `area.middle()`")]
-    #[doc(hidden)]
-    pub place: Point,
-    #[deprecated(note = "use `area`")]
-    #[doc(hidden)]
-    pub size: Size,
 }
 
 /// The status of a client's last request, used for styling.

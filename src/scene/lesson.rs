@@ -12,8 +12,7 @@ pub enum LessonList {
     Failed(Rc<str>),
     /// The list of lessons has loaded.
     There {
-        path: LessonPath,
-        /// The lessons of the learning path, in order.
+        /// The lessons, in order.
         rows: Rc<[LessonRow]>,
     },
     /// The lesson editor is open.
@@ -74,20 +73,6 @@ pub enum RecordedQuestion {
     Outcome,
     /// What a read returns.
     Values,
-}
-
-/// A learning path: a selection of lessons that fits a given amount of time.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LessonPath {
-    FiveMinutes,
-    OneLecture,
-    #[default]
-    Everything,
-}
-
-impl LessonPath {
-    /// All learning paths, in the order that the page offers them.
-    pub const ALL: [Self; 3] = [Self::OneLecture, Self::FiveMinutes, Self::Everything];
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,7 +7,6 @@ pub use crate::check::risks::Outages;
 
 use super::{
     Activity, LeaderRole, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome,
-    TreePanel,
 };
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::message::Part;
@@ -117,20 +116,8 @@ pub struct QuorumPanel {
     /// Whether stand-ins count.
     pub sloppy: bool,
     pub verdict: QuorumVerdict,
-    pub tolerance: Tolerance,
     /// How many racks or data centers may fail: first for writes, then for reads.
     pub outages: [Outages; 2],
-}
-
-/// The number of server failures tolerated in the worst case.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tolerance {
-    /// How many nodes can fail while puts still succeed.
-    pub writes: usize,
-    /// How many nodes can fail while gets still succeed.
-    pub reads: usize,
-    /// How many disks can be lost without losing a put that was just acknowledged.
-    pub data: usize,
 }
 
 impl QuorumPanel {
@@ -486,6 +473,4 @@ pub struct NodePanel {
     pub clients: Vec<(u16, Rc<str>)>,
     /// The node's anti-entropy peers, as (ID, name): the nodes that it shares a range with.
     pub fellows: Vec<(u16, Rc<str>)>,
-    /// The node's current or most recent anti-entropy exchange. Always `None` on wasm32.
-    pub tree: Option<TreePanel>,
 }

@@ -64,14 +64,6 @@ pub struct GroupArea {
     pub number: u16,
     /// A convex polygon as an SVG path.
     pub path: Rc<str>,
-    /// A place for a label, on the top edge.
-    #[deprecated(note = "the partition tag lists the groups")]
-    #[doc(hidden)]
-    pub label: Option<Point>,
-    /// Whether the label has room only for the group's number.
-    #[deprecated(note = "the partition tag lists the groups")]
-    #[doc(hidden)]
-    pub is_short: bool,
 }
 
 /// The label on a network partition's line. Pressing it opens the controls for healing the partition.
@@ -79,13 +71,6 @@ pub struct GroupArea {
 pub struct PartitionTag {
     pub area: Area,
     pub marks: Vec<Mark>,
-    #[deprecated(note = "use `area.middle()`")]
-    #[doc(hidden)]
-    pub place: Point,
-    /// Whether the tag shows a cross instead of text.
-    #[deprecated(note = "use `marks`")]
-    #[doc(hidden)]
-    pub is_short: bool,
 }
 
 /// The cut between two groups.

@@ -40,3 +40,15 @@ pub struct ShownTrees {
     /// Whether the replica shown on the right stores `key`.
     pub right_has_key: bool,
 }
+
+/// The result of comparing a Merkle tree node's hash with the peer's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TreeFound {
+    /// The tree node wasn't compared, because its parent's hashes matched or the exchange hasn't reached it.
+    Nothing,
+    /// Waiting for the peer's hash.
+    Asked,
+    Equal,
+    /// The peer has this hash instead.
+    Different(u64),
+}

@@ -17,18 +17,10 @@ pub struct Stage {
     pub size: Size,
     /// How much taller the stage is than the selected size, in tenths of a CSS pixel.
     pub(crate) overflow: i32,
-    #[doc(hidden)]
-    #[deprecated(note = "always false, because a client's controls are in the bar")]
-    pub has_controls: bool,
     pub view: StageView,
     pub drawing: Rc<Drawing>,
-    /// The ring's circular band, with one arc for each virtual node. Empty unless the stage shows a ring.
-    pub band: Rc<Band>,
-    pub key: Option<Rc<KeyMark>>,
     /// The text in the center of the ring.
     pub middle: Rc<Vec<Label>>,
-    /// Whether messages cover the text inside the ring. Always false, because messages are routed around that text.
-    pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
     pub letters: i32,
     /// The nodes on the stage, indexed by node ID.
@@ -61,14 +53,12 @@ pub struct Stage {
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether the network is partitioned. It's set even in a view that doesn't label the partition.
     pub(crate) is_partitioned: bool,
+    /// The center and the radius of the circle that the ring's tokens lie on. Tests measure the drawing against it.
+    #[cfg(test)]
+    pub(crate) circle: (Point, i32),
 }
 
 impl Stage {
-    /// Returns the visible labels inside the ring.
-    pub fn ring_words(&self) -> impl Iterator<Item = &Label> {
-        self.middle.iter().filter(|_| !self.hides_ring_words)
-    }
-
     /// Splits the clients and nodes by which side of a line they're on. Skips nodes that have left.
     pub fn sides(&self, from: Point, to: Point) -> [Vec<End>; 2] {
         let is_left = |place: Point| {
@@ -100,48 +90,6 @@ impl Stage {
     }
 }
 
-/// The ring, with one arc per virtual node. Each arc is the hash range ending at its token.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Band {
-    pub center: Point,
-    /// Radius of the middle of the band.
-    pub radius: i32,
-    pub thickness: i32,
-    /// The arcs, clockwise from the top.
-    pub arcs: Vec<Arc>,
-    /// The owner's name for each arc, if it fits.
-    pub owners: Vec<Option<Label>>,
-    pub numbers: Vec<ArcNumber>,
-}
-
-/// A badge on an arc showing its owner's position in the preference list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ArcNumber {
-    pub node: u16,
-    pub color: NodeColor,
-    /// The disc behind the number.
-    pub area: Area,
-    pub label: Label,
-}
-
-/// One virtual node's range on the band.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Arc {
-    /// Stable identity: the virtual node's index on the ring.
-    pub id: u32,
-    pub node: u16,
-    pub color: NodeColor,
-    pub owner: Rc<str>,
-    /// An SVG path to stroke along the middle of the band.
-    pub path: Rc<str>,
-    pub part: ArcPart,
-    /// Whether its owner is down.
-    pub is_broken: bool,
-    #[deprecated(note = "use `Band::numbers` to place badges")]
-    #[doc(hidden)]
-    pub middle: Point,
-}
-
 /// An arc's role in the walk that builds the preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArcPart {
@@ -153,25 +101,6 @@ pub enum ArcPart {
     Skipped,
     /// The arc's owner stands in for a suspected replica.
     StandIn,
-}
-
-/// The selected key on the ring.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeyMark {
-    pub name: Rc<str>,
-    /// The first hexadecimal digits of its hash.
-    pub hash: Rc<str>,
-    pub place: Point,
-    /// The key's name, and its hash if there's room.
-    pub labels: Vec<Label>,
-    /// An SVG path that runs clockwise along the ring from the key to its replicas, and ends in an arrow.
-    pub walk: Rc<str>,
-    #[deprecated(note = "use `labels`")]
-    #[doc(hidden)]
-    pub label: Point,
-    #[deprecated(note = "use `labels`")]
-    #[doc(hidden)]
-    pub anchor: Anchor,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,8 +10,6 @@ pub struct Timeline {
     /// The size of the lanes in tenths of a pixel; time runs from left to right.
     pub size: Size,
     pub scale: TimeScale,
-    /// Whether events are spaced evenly instead of by time.
-    pub is_by_event: bool,
     /// The first and last visible times.
     pub shown: (SimTime, SimTime),
     /// The live edge: the latest time simulated so far.

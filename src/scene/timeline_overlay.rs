@@ -11,11 +11,8 @@ pub struct TimelineOverlay {
     pub lineage: Option<Lineage>,
     pub steps: Vec<StepMark>,
     pub labels: Vec<StrokeLabel>,
-    /// The message counts for the selected span, or else for the whole branch. Only the main view has them.
+    /// The message counts for the whole branch. Only the main view has them.
     pub counts: Option<TrafficCounts>,
-    pub span: Option<(SimTime, SimTime)>,
-    /// The log of the selected span.
-    pub lines: Option<Rc<Vec<LogLine>>>,
 }
 
 /// The visible messages that led to one message, and those that it led to.

@@ -132,7 +132,11 @@ pub const fn verb(kind: RequestKind) -> &'static str {
 const fn quorum_letter(kind: RequestKind) -> char {
     match kind {
         RequestKind::Get => 'R',
-        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => 'W',
+        RequestKind::Put
+        | RequestKind::Delete
+        | RequestKind::Add
+        | RequestKind::Remove
+        | RequestKind::Increment => 'W',
     }
 }
 

@@ -345,13 +345,6 @@ pub fn stepper(letter: &str, up: bool) -> String {
     format!("{letter}: one {}", if up { "more" } else { "less" })
 }
 
-/// Returns the alt text of the quorum overlap diagram.
-#[deprecated(note = "the Quorum view replaced the overlap diagram")]
-#[doc(hidden)]
-pub fn overlap(n: u8, r: u8, w: u8) -> String {
-    format!("Of {n} replicas, a put waits for {w} and a get for {r}.")
-}
-
 pub fn way(from: &str, to: &str) -> String {
     format!("{from} → {to}")
 }

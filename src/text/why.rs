@@ -5,7 +5,6 @@ mod changes;
 mod copies;
 mod data_centers;
 mod decisions;
-mod waits;
 mod lead;
 mod merging;
 mod plain;
@@ -15,6 +14,7 @@ mod queues;
 mod quorums;
 mod steps;
 mod versions;
+mod waits;
 
 use super::log::{self, quoted};
 use super::terms::Terms;

@@ -51,9 +51,6 @@ fn text(scene: &Scene, from: usize) -> String {
         let live = if version.live { "*" } else { "" };
         write!(out, " {}:{}{live}", version.author, version.text).unwrap();
     }
-    for (from, to, _) in &scene.versions.edges {
-        write!(out, " {from}>{to}").unwrap();
-    }
     writeln!(out).unwrap();
     out
 }

@@ -1,6 +1,9 @@
 //! The carts on cards, messages and exports: their values, colors and clocks.
 
-use crate::app::{ClientMsg, ExportChoice, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update};
+use crate::app::{
+    ClientMsg, ExportChoice, ExportMsg, ExportSettings, FileMsg, Model, Msg, Request, TimeMsg,
+    ViewMsg, update,
+};
 use crate::export::{Content, FORMATS, Figure, Look, Picture};
 use crate::scene::{FlightLabel, FlightRole, StageView};
 use crate::tests::it::stage_boxes::{STAGES, texts};
@@ -22,9 +25,11 @@ fn each_step(model: &mut Model, mut look: impl FnMut(&Model)) {
 
 fn exported(model: &mut Model, name: &str) -> (Picture, Vec<String>) {
     let format = FORMATS.iter().position(|format| format.name == name).expect("a format");
-    let requests = update(model, FileMsg::ChooseExport(ExportChoice { format, look: Look::White }));
-    let [Request::ShowExport(file)] = &requests[..] else { panic!("{requests:?}") };
-    let Content::Svg(picture) = file.content.clone() else { panic!("not an SVG") };
+    let choice = ExportChoice { format, look: Look::White };
+    let settings = ExportSettings { choice, ..ExportSettings::default() };
+    let requests = update(model, FileMsg::Exports(ExportMsg::Choose(settings)));
+    let [Request::Exports(preview)] = &requests[..] else { panic!("{requests:?}") };
+    let Content::Svg(picture) = preview.file.content.clone() else { panic!("not an SVG") };
     let text = |figure: &Figure| match figure {
         Figure::Text(label, _) => Some(label.text.to_string()),
         Figure::Path(..) => None,

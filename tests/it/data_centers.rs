@@ -1,11 +1,12 @@
 //! Racks and data centers: the file format, the messages between data centers, and the page's actions.
 
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::check::risks::Margins;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::scenario::{self, ProblemKind};
-use crate::scene::{QuorumVerdict, StageView, Tolerance};
+use crate::scene::{QuorumVerdict, StageView};
 use crate::sim::history::History;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::trace::TraceKind;
@@ -118,11 +119,12 @@ fn one_write_crosses_and_three_answers_return_in_time() {
 #[test]
 fn the_quorum_card_counts_by_data_center() {
     let card = |r: &str, w: &str| {
-        let panel = &opened(&with("cluster.quorum", json!({"r": r, "w": w}))).scene().quorum;
-        (panel.r, panel.w, panel.verdict, panel.tolerance)
+        let model = opened(&with("cluster.quorum", json!({"r": r, "w": w})));
+        let (panel, margins) = (&model.scene().quorum, Margins::of(model.history().world()));
+        (panel.r, panel.w, panel.verdict, (margins.puts, margins.gets, margins.disks - 1))
     };
     let verdict = |locally, everywhere| QuorumVerdict::ByDataCenter { locally, everywhere };
-    let spare = |writes, reads, data| Tolerance { writes, reads, data };
+    let spare = |writes, reads, data| (writes, reads, data);
     assert_eq!(card("local_quorum", "local_quorum"), (2, 2, verdict(true, false), spare(1, 1, 1)));
     assert_eq!(card("local_quorum", "each_quorum"), (2, 4, verdict(true, true), spare(1, 1, 3)));
     assert_eq!(card("local_quorum", "quorum"), (2, 4, verdict(false, false), spare(2, 1, 3)));

@@ -1,6 +1,6 @@
 //! The headline names the cause of an outcome.
 
-use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg, update};
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WhyMsg, update};
 use crate::scene::{End, Size};
 use crate::tests::it::stage_boxes::faults;
 use crate::tests::snapshot;
@@ -72,7 +72,7 @@ fn outcomes_name_their_causes() {
 fn siblings_fit_the_cards_of_the_narrowest_phone() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("example=two-carts&at=390000".into()));
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_200, height: 2_550 }));
+    model.resize_stage(Size { width: 3_200, height: 2_550 });
     assert_eq!(faults(&model.scene().stage), [""; 0]);
 }
 

@@ -32,7 +32,7 @@ fn check(scene: &Scene, place: &str, seen: &mut BTreeSet<&'static str>) {
     assert!(clocks.all(|clock| *clock == VersionClock::default()), "{place}");
     assert!(clients.iter().all(|client| client.context.is_empty()), "{place}");
     assert!(scene.node.as_ref().is_some_and(|node| node.has_log), "{place}");
-    assert_eq!(stage.band.arcs.is_empty(), scene.quorum.is_n_fixed, "{place}");
+    assert_eq!(!stage.is_ring, scene.quorum.is_n_fixed, "{place}");
 }
 
 #[test]

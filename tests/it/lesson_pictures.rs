@@ -7,7 +7,7 @@ use crate::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use crate::scenario;
 use crate::scene::{
     Area, FlightRole, Hue, Label, Mark, NodeColor, NodeGlyph, NodeState, Onward, Point, Scene,
-    Size, Stage, StageView, VersionsPanel, point_attr, px,
+    Size, Stage, StageView, VersionGlyph, VersionsPanel, point_attr, px,
 };
 use crate::tests::it::app_lessons::{card, open};
 use crate::tests::it::stage_boxes::{cart_stack, is_disc};
@@ -42,7 +42,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={lesson}&step={}", recipe.step));
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
-    update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+    model.resize_stage(Size { width, height });
     // The recipes place cards of the ring view's shape.
     if !["keys", "gossip", "trees", "load", "dots", "history"]
         .iter()
@@ -50,8 +50,8 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
         // On a low stage, every cart stands beside its disc.
-        if recipe.stage.is_none() && model.scene().stage.key.is_some() {
-            update(&mut model, ViewMsg::ResizeStage(Size { width, height: 3_400 }));
+        if recipe.stage.is_none() && model.scene().stage.key_dot().is_some() {
+            model.resize_stage(Size { width, height: 3_400 });
         }
     }
     let mut requests = BTreeSet::new();
@@ -180,7 +180,7 @@ impl Recipes {
     }
 
     fn ring(&self, stage: &Stage) -> (Area, String) {
-        let band = &stage.band;
+        let (center, radius) = stage.circle;
         let mut out = self.card(
             "color='var(--accent)'",
             &Vec::from_iter(
@@ -189,8 +189,8 @@ impl Recipes {
         );
         out.extend(stage.nodes.iter().map(|node| self.card("", &node.marks[..2])));
 
-        let size = 2 * band.radius + stage.nodes[0].area.width;
-        (Area::around(band.center, size, size), out)
+        let size = 2 * radius + stage.nodes[0].area.width;
+        (Area::around(center, size, size), out)
     }
 
     /// Draws the Keys view's ring, dots and bars. Of the view's texts, it keeps only the large number, because the others
@@ -342,8 +342,19 @@ impl Recipes {
 
     /// Draws each live version's clock below the versions it superseded.
     fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
-        let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
-        let edges: Vec<_> = panel.edges.iter().filter(|(_, to, _)| is_live(*to)).collect();
+        let precedes = |old: &VersionGlyph, new: &VersionGlyph| {
+            old.id != new.id
+                && old.clock.entries.iter().all(|seen| {
+                    let mut own = new.clock.entries.iter();
+                    own.any(|own| own.actor == seen.actor && own.counter >= seen.counter)
+                })
+        };
+        let mut edges = Vec::new();
+        for live in panel.versions.iter().filter(|it| it.live) {
+            let older = Vec::from_iter(panel.versions.iter().filter(|it| precedes(it, live)));
+            let parents = older.iter().filter(|it| !older.iter().any(|other| precedes(it, other)));
+            edges.extend(parents.map(|parent| (parent.id, live.id)));
+        }
         let rows: [BTreeSet<u32>; 2] =
             [edges.iter().map(|edge| edge.0).collect(), edges.iter().map(|edge| edge.1).collect()];
         let whole = Area { left: 0, top: 0, width: 3_700, height: 1_800 };
@@ -373,9 +384,7 @@ impl Recipes {
             }
         }
         out.extend(
-            edges
-                .iter()
-                .filter_map(|(from, to, _)| arrow(areas[from], areas[to], &BTreeMap::new())),
+            edges.iter().filter_map(|(from, to)| arrow(areas[from], areas[to], &BTreeMap::new())),
         );
         (whole, out)
     }

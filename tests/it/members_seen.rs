@@ -4,14 +4,6 @@ use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg,
 use crate::scene::{FlightShape, MemberStatus, Scene};
 use crate::tests::it::clusters;
 use crate::tests::it::playing::{opened, play, walk_both_ways};
-use std::rc::Rc;
-
-fn owners(scene: &Scene) -> Vec<Rc<str>> {
-    let mut owners: Vec<_> = scene.stage.band.arcs.iter().map(|arc| arc.owner.clone()).collect();
-    owners.sort_unstable();
-    owners.dedup();
-    owners
-}
 
 fn standings(scene: &Scene) -> Vec<MemberStatus> {
     scene.stage.nodes.iter().map(|node| node.member_status).collect()
@@ -28,8 +20,8 @@ fn joining_nodes_gain_arcs_and_leaving_nodes_lose_them() {
     play(&mut model);
     let joined = model.scene();
     assert_eq!(standings(&joined), [MemberStatus::Member; 7]);
-    assert_eq!(owners(&joined).len(), 7);
-    assert_ne!(before.stage.band, joined.stage.band);
+    assert_eq!(joined.stage.token_owners().len(), 7);
+    assert_ne!(before.stage.drawing, joined.stage.drawing);
     assert_eq!(&*joined.stage.nodes[6].name, "G");
 
     update(&mut model, ClusterMsg::Leave(2));
@@ -37,7 +29,7 @@ fn joining_nodes_gain_arcs_and_leaving_nodes_lose_them() {
     play(&mut model);
     let left = model.scene();
     assert_eq!(standings(&left)[2], MemberStatus::Left);
-    assert!(!owners(&left).contains(&"C".into()));
+    assert!(!left.stage.token_owners().contains(&2));
     walk_both_ways(&mut model);
 }
 
@@ -48,13 +40,13 @@ fn branches_on_which_different_nodes_leave_have_each_their_own_band() {
     play(&mut model);
     update(&mut model, ClusterMsg::Leave(1));
     play(&mut model);
-    let first = model.scene().stage.band.clone();
+    let first = model.scene().stage.drawing.clone();
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, ClusterMsg::Leave(2));
     play(&mut model);
-    assert_ne!(first, model.scene().stage.band);
+    assert_ne!(first, model.scene().stage.drawing);
     update(&mut model, BranchMsg::Switch(0));
-    assert_eq!(first, model.scene().stage.band);
+    assert_eq!(first, model.scene().stage.drawing);
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod crowds;
 mod data_centers;
 mod data_centers_seen;
 mod digests;
+mod drawn_ring;
 mod exchanges;
 mod expectations;
 mod faults_by_hand;

@@ -5,8 +5,7 @@ use crate::app::{
 };
 use crate::effort;
 use crate::scene::{
-    AnswerForm, ArcPart, Hue, LessonPanel, LessonPart, NodeState, PracticeKind, RequestOutcome,
-    Stage,
+    AnswerForm, Hue, LessonPanel, LessonPart, NodeState, PracticeKind, RequestOutcome, Stage,
 };
 use crate::tests::it::app_lessons::reveal;
 use crate::tests::it::stage_boxes::texts;
@@ -210,8 +209,7 @@ fn an_open_ring_has_no_walk_and_no_colored_arc() {
     for seed in 0..40 {
         let scene = question("ring", seed).scene();
         let stage = &scene.stage;
-        assert!(stage.band.arcs.iter().all(|arc| arc.part == ArcPart::Outside));
-        assert!(stage.key.as_ref().is_some_and(|key| key.walk.is_empty()));
+        assert!(stage.key_dot().is_some() && !stage.has_walk());
         let is_arc = |shape: &&crate::scene::Shape| format!("{shape:?}").contains("Faint");
         assert!(stage.drawing.below.iter().filter(is_arc).all(|arc| arc.hue == Hue::Neutral));
     }

@@ -199,7 +199,7 @@ fn a_list_with_no_room_for_a_cart_counts_them_all() {
 /// Returns the default cluster with 100 carts, in the Repair view.
 fn with_carts() -> Model {
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(WIDE));
+    model.resize_stage(WIDE);
     update(&mut model, ViewMsg::ShowView(StageView::Repair));
     update(&mut model, ClusterMsg::Fill(100));
     model

@@ -30,13 +30,13 @@ fn on_ring(tokens: &str, position: i32) -> Stage {
 
 /// Returns the angle of a point, in turns clockwise from the top.
 fn turn(stage: &Stage, point: Point) -> f64 {
-    let center = stage.band.center;
+    let center = stage.circle.0;
     (f64::from(point.x - center.x).atan2(f64::from(center.y - point.y)) / TAU).rem_euclid(1.0)
 }
 
 /// Reads the discs as a student would: clockwise from the key's point.
 fn discs_from_key(stage: &Stage) -> Vec<u16> {
-    let key = turn(stage, stage.key.as_ref().expect("a key").place);
+    let key = turn(stage, stage.key_dot().expect("a key"));
     let discs = stage.drawing.spots.iter().filter_map(|spot| match spot.target {
         SpotTarget::Node(node) => {
             Some(((turn(stage, spot.area.middle()) - key).rem_euclid(1.0), node))
@@ -73,7 +73,7 @@ fn a_walk_over_the_discs_finds_the_engines_replicas_in_every_file() {
     files.sort_by_cached_key(|path| read(path).contains("\"preference\""));
     for path in effort::thinned(files, 31) {
         let stage = stage_at_end(&read(&path));
-        if stage.key.as_ref().is_none_or(|key| key.walk.is_empty()) {
+        if !stage.has_walk() {
             continue;
         }
         let mut replicas: Vec<_> =
@@ -116,7 +116,7 @@ fn a_leader_is_above_its_followers_and_each_log_shows_what_the_node_applied() {
             "script": [{"put": {"client": "Alice", "key": "k", "value": "one"}}, {"advance": "1s"}, {"crash": ["C"]},
                 {"put": {"client": "Alice", "key": "other", "value": "two"}}, {"advance": "1s"}]}"#,
     );
-    assert!(stage.band.arcs.is_empty());
+    assert!(!stage.is_ring);
     let cards: Vec<Area> = stage.nodes.iter().map(|node| node.area).collect();
     assert!(cards[1..].iter().all(|follower| follower.top > cards[0].bottom()));
     let nearest = |to: Point| {

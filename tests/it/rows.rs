@@ -22,8 +22,6 @@ fn a_row_that_nobody_wrote_is_shown_as_one() {
     assert_eq!(shown[..2], ["false c1=1, c2=9 client", "false c1=2, c2=3 client"]);
     assert!(scene.versions.versions[2].mixed);
     snapshot::sentence("versions: a mixed row", &shown[2], &["true", "c1=2, c2=9", &nobody]);
-    let edges: Vec<_> = scene.versions.edges.iter().map(|(from, to, _)| (*from, *to)).collect();
-    assert_eq!(edges, [(0, 2), (1, 2)]);
     for row in scene.replicas.rows.iter() {
         let held: Vec<_> =
             row.siblings.iter().map(|one| (one.items.concat(), &one.author)).collect();

@@ -162,7 +162,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
             Part::new(label, text, *area)
         }
     };
-    let key = stage.ring_words().map(of_text("the ring's word"));
+    let key = stage.middle.iter().map(of_text("the ring's word"));
     let tag = stage.partition_tag.iter().map(|tag| Part::new("the partition's tag", "", tag.area));
     let links = stage.links.iter().flat_map(|link| boxes(&link.word));
     let links = links.map(|area| Part::new("a link's word", "", area));
@@ -418,7 +418,7 @@ fn nothing_covers_anything_in_any_lesson() {
         let lowest = if has_stop { stages.iter().min_by_key(|it| it.0.height) } else { None };
         for &(size, is_large, _) in sample(&stages, stages.len(), turn).chain(lowest) {
             let mut model = Model::new();
-            update(&mut model, ViewMsg::ResizeStage(size));
+            model.resize_stage(size);
             update(&mut model, ViewMsg::Enlarge(is_large));
             update(&mut model, FileMsg::OpenText(read(&path)));
             while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
@@ -437,7 +437,7 @@ fn nothing_covers_anything_in_practice() {
     for (size, is_large, _) in effort::thinned(stages(|row| vec![row.lesson[0]]), 40) {
         for (kind, seed) in KINDS.into_iter().flat_map(|kind| (1..=20).map(move |it| (kind, it))) {
             let mut model = Model::new();
-            update(&mut model, ViewMsg::ResizeStage(size));
+            model.resize_stage(size);
             update(&mut model, ViewMsg::Enlarge(is_large));
             update(&mut model, FileMsg::OpenText(format!("practice={kind}&seed={seed}")));
             assert_eq!(faults(&model.scene().stage), [""; 0], "{kind} {seed} on {size:?}");

@@ -55,7 +55,7 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
             let (stage, alice) = (&scene.stage, &scene.stage.clients[0]);
             let mut why = said(&alice.marks, "why").concat();
             // A small card leaves the numbers to the hub, and to the note on the coordinator.
-            why.extend(stage.ring_words().map(|it| &*it.text));
+            why.extend(stage.middle.iter().map(|it| &*it.text));
             why.extend(said(&stage.nodes[usize::from(replica(2))].marks, "status"));
             let counted = in_slots(&scene);
             assert_eq!(alice.tone, tone);

@@ -134,7 +134,7 @@ fn losses(scene: &Scene) -> Vec<String> {
     let (stage, mut found) = (&scene.stage, faults(&scene.stage));
     let shapes = stage.drawing.below.iter().chain(&stage.drawing.above);
     let picture: Vec<_> =
-        shapes.flat_map(|it| texts(&it.marks)).chain(stage.ring_words()).collect();
+        shapes.flat_map(|it| texts(&it.marks)).chain(stage.middle.iter()).collect();
     let cards =
         stage.nodes.iter().map(|it| &it.marks).chain(stage.clients.iter().map(|it| &it.marks));
     for label in cards.flat_map(|marks| texts(marks)).chain(picture.iter().copied()) {
@@ -332,8 +332,8 @@ fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_parti
     resize(&mut model, STAGES[2]);
     let columns = |model: &Model| {
         let stage = &model.scene().stage;
-        assert!(stage.nodes.iter().all(|it| 2 * stage.band.radius > it.area.width * 5 / 4));
-        Vec::from_iter(stage.nodes.iter().map(|it| it.area.left > stage.band.center.x))
+        assert!(stage.nodes.iter().all(|it| 2 * stage.circle.1 > it.area.width * 5 / 4));
+        Vec::from_iter(stage.nodes.iter().map(|it| it.area.left > stage.circle.0.x))
     };
     let before = columns(&model);
     update(&mut model, TimeMsg::Cue);

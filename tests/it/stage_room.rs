@@ -26,7 +26,7 @@ fn the_ring_is_wider_than_a_card_with_the_shop_or_the_timeline_open() {
     let shops = stages(|row| vec![row.above_strip]).into_iter().map(|room| ("shop", room));
     for (scene, room) in shops.chain([("handoff", above_timeline)]) {
         let stage = after_cue(scene, room);
-        let (ring, card) = (2 * stage.band.radius, stage.nodes[0].area.width);
+        let (ring, card) = (2 * stage.circle.1, stage.nodes[0].area.width);
         assert!(ring > card, "{scene} on {room:?}: {ring} and {card}");
         assert_eq!(faults(&stage), [""; 0], "{scene} on {room:?}");
     }

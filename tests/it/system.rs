@@ -154,7 +154,7 @@ fn tokens_and_the_seed_are_what_is_typed_and_an_empty_field_changes_nothing() {
     let system = model.system();
     assert_eq!((system.virtual_nodes, system.seed), (1, 7));
     assert_eq!(system.nodes, names);
-    assert_eq!(model.scene().stage.band.arcs.len(), names.len(), "one token per node");
+    assert_eq!(tokens_on_ring(&model), names.len(), "one token per node");
     for (tokens, seed) in [("many", "7"), ("1", "-7"), ("0", "7"), ("70000", "7")] {
         assert_eq!(update(&mut model, numbers(tokens, seed)), []);
         let id = format!("notices: a cluster with {tokens} tokens and seed {seed}");
@@ -193,11 +193,11 @@ fn a_ring_keeps_the_partitions_that_its_file_counted() {
         "cluster": {"preset": "riak", "nodes": 5, "partitions": 16}, "script": []}"#;
     update(&mut model, FileMsg::OpenText(file.to_owned()));
     assert!(notices(&model).is_empty());
-    let arcs = model.scene().stage.band.arcs.len();
+    let arcs = tokens_on_ring(&model);
     let tokens = model.system().virtual_nodes.to_string();
     let as_it_stands = ClusterDraft { tokens, seed: "9".to_owned(), ..ClusterDraft::default() };
     update(&mut model, FileMsg::BuildCluster(as_it_stands));
-    assert_eq!((model.system().seed, model.scene().stage.band.arcs.len()), (9, arcs));
+    assert_eq!((model.system().seed, tokens_on_ring(&model)), (9, arcs));
     assert!(model.saved_run().contains(r#""partitions":16"#), "{}", model.saved_run());
 }
 
@@ -250,4 +250,8 @@ fn acting_at_the_start_does_not_repeat_earlier_actions() {
     let lines: Vec<String> =
         model.scene().account.iter().map(|line| line.text.to_string()).collect();
     assert!(lines.iter().all(|line| !line.contains("Alice")), "{lines:?}");
+}
+
+fn tokens_on_ring(model: &Model) -> usize {
+    model.history().world().cluster().view.ring.tokens().len()
 }

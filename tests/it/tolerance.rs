@@ -1,6 +1,7 @@
 //! Compares the fault tolerance that the page claims with the engine's behavior.
 
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::check::risks::Margins;
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::effort;
@@ -46,8 +47,8 @@ fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
     for preset in effort::thinned(["dynamo", "riak", "cassandra", "dynamodb", "mysql"], 8) {
         for (count, is_sloppy) in (1..=3).flat_map(|count| [(count, false), (count, true)]) {
             let new = || cluster(preset, count, is_sloppy);
-            let said = new().scene().quorum.tolerance;
-            for (most, request) in [(said.writes, ClientMsg::Put), (said.reads, ClientMsg::Get)] {
+            let said = Margins::of(new().history().world());
+            for (most, request) in [(said.puts, ClientMsg::Put), (said.gets, ClientMsg::Get)] {
                 let found = [most, most + 1].map(|failures| works(new(), failures, &request));
                 if found != [true, false] {
                     wrong.push(format!(
@@ -80,7 +81,10 @@ fn a_saved_cart_is_on_more_disks_than_the_page_says_it_can_lose() {
             .iter()
             .filter(|node| node.holds.iter().any(|cart| cart.items.len() == 2));
         assert_eq!(is_saved, preset == "mysql");
-        assert!(!is_saved || disks.count() > scene.quorum.tolerance.data, "{preset}");
+        assert!(
+            !is_saved || disks.count() >= Margins::of(model.history().world()).disks,
+            "{preset}"
+        );
     }
 }
 

@@ -154,7 +154,6 @@ impl Moment<'_> {
             );
         }
         self.check_live(panel, seen);
-        self.check_arrows(panel);
         self.check_clocks(panel, seen);
         self.check_lost(panel, seen);
         self.check_clients(seen);

@@ -1,7 +1,7 @@
 //! The lesson catalog and the learner's progress.
 
 use crate::scenario::json;
-use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
+use crate::scene::{LessonList, LessonProgress, LessonRow};
 use crate::text::page::lesson as words;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -162,7 +162,7 @@ impl Catalog {
     }
 
     /// Builds the list for display.
-    pub(super) fn list(&self, path: LessonPath, progress: &Progress) -> LessonList {
+    pub(super) fn list(&self, progress: &Progress) -> LessonList {
         let listed = match self {
             Self::Unasked | Self::Coming => return LessonList::Coming,
             Self::Failed => return LessonList::Failed(words::LIST_FAILED.into()),
@@ -172,8 +172,7 @@ impl Catalog {
             let needed = listed.iter().find(|one| one.name == *name);
             needed.map_or_else(|| Rc::clone(name), |one| Rc::clone(&one.title))
         };
-        let on_path = || listed.iter().filter(|one| is_on(path, &one.name));
-        let next = progress.next(&on_path().map(|one| &*one.name).collect::<Vec<_>>());
+        let next = progress.next(&listed.iter().map(|one| &*one.name).collect::<Vec<_>>());
         let row = |(one, number): (&Listed, String)| LessonRow {
             number: number.into(),
             name: Rc::clone(&one.name),
@@ -182,23 +181,14 @@ impl Catalog {
             minutes: one.minutes,
             point: one.point.clone().filter(|_| progress.of(&one.name) == LessonProgress::Done),
             terms: one.terms.clone(),
-            is_core: is_on(LessonPath::OneLecture, &one.name),
+            is_core: CORE_COURSE.contains(&&*one.name),
             needs: one.needs.iter().map(title).collect(),
             progress: progress.of(&one.name),
             is_next: next == Some(&*one.name),
-            // The other paths are short, and skip lessons that begin chapters.
-            chapter: one.chapter.clone().filter(|_| path == LessonPath::Everything),
+            chapter: one.chapter.clone(),
         };
-        let rows = numbered(listed).filter(|(one, _)| is_on(path, &one.name)).map(row).collect();
-        LessonList::There { path, rows }
-    }
-}
-
-fn is_on(path: LessonPath, name: &str) -> bool {
-    match path {
-        LessonPath::FiveMinutes => name == TOUR,
-        LessonPath::OneLecture => CORE_COURSE.contains(&name),
-        LessonPath::Everything => true,
+        let rows = numbered(listed).map(row).collect();
+        LessonList::There { rows }
     }
 }
 
@@ -278,24 +268,21 @@ mod tests {
     }
 
     #[test]
-    fn a_path_lists_its_lessons_with_prerequisite_titles() {
+    fn the_list_has_prerequisite_titles() {
         let progress = Progress::default();
-        let LessonList::There { rows, .. } = catalog().list(LessonPath::OneLecture, &progress)
-        else {
-            panic!("a list")
-        };
-        assert_eq!(rows.len(), 1);
-        assert_eq!(rows[0].needs, [Rc::from("A tour")]);
+        let LessonList::There { rows, .. } = catalog().list(&progress) else { panic!("a list") };
+        assert_eq!(rows.len(), 2);
+        assert_eq!(rows[1].needs, [Rc::from("A tour")]);
         assert_eq!(catalog().after("tour").map(|one| &*one.name), Some("siblings"));
         assert!(catalog().after("siblings").is_none());
-        let none = Catalog::read(Some("<html>")).list(LessonPath::Everything, &progress);
+        let none = Catalog::read(Some("<html>")).list(&progress);
         assert!(matches!(none, LessonList::Failed(_)));
     }
 
     #[test]
     fn only_a_finished_card_shows_its_lessons_point() {
         let catalog = Catalog::read(Some(include_str!("../../../www/lessons.json")));
-        let rows = |progress: &Progress| match catalog.list(LessonPath::Everything, progress) {
+        let rows = |progress: &Progress| match catalog.list(progress) {
             LessonList::There { rows, .. } => rows,
             other => panic!("{other:?}"),
         };
@@ -313,18 +300,17 @@ mod tests {
 
     #[test]
     fn chapters_are_optional_and_change_no_number() {
-        let rows = |catalog: &Catalog, path| match catalog.list(path, &Progress::default()) {
+        let rows = |catalog: &Catalog| match catalog.list(&Progress::default()) {
             LessonList::There { rows, .. } => rows,
             other => panic!("{other:?}"),
         };
-        let plain = rows(&catalog(), LessonPath::Everything);
+        let plain = rows(&catalog());
         assert!(plain.iter().all(|row| row.chapter.is_none()));
         let Catalog::There(mut listed) = catalog() else { panic!("a catalog") };
         listed[1].chapter = Some("Conflicts".into());
         let grouped = Catalog::read(serde_json::to_string(&listed).ok().as_deref());
         let second = LessonRow { chapter: Some("Conflicts".into()), ..plain[1].clone() };
-        assert_eq!(*rows(&grouped, LessonPath::Everything), [plain[0].clone(), second]);
-        assert_eq!(rows(&grouped, LessonPath::OneLecture)[0].chapter, None);
+        assert_eq!(*rows(&grouped), [plain[0].clone(), second]);
         assert_eq!(grouped.meant("2"), Some(Ok("siblings".into())));
     }
 

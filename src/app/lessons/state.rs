@@ -15,7 +15,7 @@ use crate::app::lectures::state::Slot;
 use crate::app::state::run::InactiveRun;
 use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
-use crate::scene::{LessonPath, LessonScene};
+use crate::scene::LessonScene;
 use crate::sim::history::BranchId;
 use crate::time::SimTime;
 use kept::KeptAnswers;
@@ -45,7 +45,6 @@ pub enum LessonFile {
 pub(in crate::app) struct Lessons {
     pub(super) tab: Tab,
     pub catalog: Catalog,
-    pub(super) path: LessonPath,
     pub(super) progress: Progress,
     pub(super) kept: KeptAnswers,
     pub(super) sitting: Sitting,

@@ -25,9 +25,6 @@ pub enum FileMsg {
     Share,
     /// Shows the share link as a QR code.
     ShowCode,
-    /// Opens the export dialog with the previous choice.
-    Export,
-    ChooseExport(ExportChoice),
     Exports(ExportMsg),
     /// Shows the HTML that embeds the share link.
     Embed,

@@ -3,7 +3,7 @@
 use super::homework::HomeworkMsg;
 use super::record::RecordMsg;
 use crate::app::{LessonFile, Tab};
-use crate::scene::{LessonPanel, LessonPath};
+use crate::scene::LessonPanel;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,8 +11,6 @@ pub enum LessonMsg {
     /// Switches tabs. `Tab::Lessons` returns to the open lesson. If that lesson is already showing, it goes to the list of
     /// lessons.
     ShowTab(Tab),
-    /// Filters the lesson list.
-    ChoosePath(LessonPath),
     /// Retries a failed fetch.
     TryAgain,
     /// The result of a fetch, or `None` if it failed.

@@ -34,17 +34,11 @@ pub enum ViewMsg {
     OpenPanel(Panel),
     /// Turns large stage text for projectors on or off.
     Enlarge(bool),
-    ResizeStage(Size),
     ResizeTimeline(Size),
-    ResizeVersions(Size),
     /// Pans or zooms the timeline.
     MoveWindow(WindowMove),
-    /// Spaces the timeline's events evenly (true) or by time.
-    OrderByEvent(bool),
     /// Highlights a message's causes and effects on the timeline.
     PointAtMessage(Option<u64>),
-    /// Restricts the log and the counters to the range between two times.
-    SelectSpan(Option<(SimTime, SimTime)>),
     DismissNotice(u32),
 }
 

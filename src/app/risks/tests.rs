@@ -184,7 +184,7 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
             );
             assert!(model.step_list().rows.len() <= 10 && model.lock().is_none(), "{case}");
             let [alone, beside] = PRESENTED.map(|size| {
-                update(&mut model, ViewMsg::ResizeStage(size));
+                model.resize_stage(size);
                 model.scene().stage.sequence.clone().expect("the Sequence view")
             });
             assert_eq!(alone.offset_max, 0, "{case}");
@@ -205,7 +205,7 @@ fn a_phone_shows_the_whole_of_each_example() {
     for mode in ["sloppy", "strict"] {
         let cluster = json!({"nodes": 6, "quorum_mode": mode});
         let mut model = page(&json!({"version": 1, "cluster": cluster}).to_string());
-        update(&mut model, ViewMsg::ResizeStage(PHONE));
+        model.resize_stage(PHONE);
         for &risk in Risk::VARIANTS {
             show(&mut model, risk);
             let diagram = model.scene().stage.sequence.clone().expect("the Sequence view");

@@ -29,7 +29,6 @@ impl Model {
         let left = &inactive.selection;
         self.selection.stage = left.stage;
         self.selection.timeline = left.timeline;
-        self.selection.versions = left.versions;
         self.selection.is_large = left.is_large;
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;

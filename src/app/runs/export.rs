@@ -12,11 +12,6 @@ use std::rc::Rc;
 const STAGE_PNG: usize = 0;
 
 impl Model {
-    pub(in crate::app) fn export(&mut self, choice: ExportChoice) -> Vec<Request> {
-        let preview = self.preview_export(ExportSettings { choice, ..ExportSettings::default() });
-        Vec::from_iter(preview.map(|it| Request::ShowExport(it.file)))
-    }
-
     pub(in crate::app) fn update_export(&mut self, msg: ExportMsg) -> Vec<Request> {
         let mut settings = self.export_settings;
         match msg {

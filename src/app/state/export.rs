@@ -46,10 +46,3 @@ pub(crate) struct ExportPreview {
     pub series: Option<Result<Rc<Series>, Refusal>>,
     pub offers_caption: bool,
 }
-
-impl From<Rc<ExportedFile>> for ExportPreview {
-    fn from(file: Rc<ExportedFile>) -> Self {
-        let settings = ExportSettings { choice: file.choice, ..ExportSettings::default() };
-        Self { settings, file, series: None, offers_caption: false }
-    }
-}

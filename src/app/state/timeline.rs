@@ -2,7 +2,6 @@
 
 use crate::projection::{Focus, TimeWindow};
 use crate::scene::{Cause, Timeline, TimelineOverlay};
-use crate::time::SimTime;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -10,7 +9,6 @@ use std::rc::Rc;
 pub(in crate::app) struct TimelineState {
     /// The message under the pointer or the keyboard cursor.
     pub pointed: Option<u64>,
-    pub span: Option<(SimTime, SimTime)>,
     /// The steps of the open explanation.
     pub steps: Vec<Cause>,
     /// The window to restore when the explanation closes.

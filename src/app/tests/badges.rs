@@ -12,7 +12,7 @@ fn badges_cover_no_text_on_a_phone() {
     for demo in LECTURE {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(format!("example={}", demo.example.name)));
-        update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_320 }));
+        model.resize_stage(Size { width: 3_900, height: 3_320 });
         (0..2 * demo.labels.len()).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);

@@ -2,8 +2,8 @@
 
 use crate::app::state::notices::Topic;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, Panel, TimeMsg,
-    ViewMsg, update,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, Panel, TimeMsg, ViewMsg,
+    update,
 };
 use crate::scene::{Classic, QuorumVerdict, Replaces, RequestKind, StageView, written_in};
 use crate::text::log::{self, ConflictCause, RequestSubject};

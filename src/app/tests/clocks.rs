@@ -2,7 +2,7 @@
 
 use super::live::workbench;
 use crate::app::{Model, TimeMsg, ViewMsg, update};
-use crate::check::why::{Finding, Inquiry, Question};
+use crate::check::why::{Fact, Inquiry, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::note::Note;
 use crate::dynamo::version::Version;
@@ -63,8 +63,8 @@ fn a_version_that_its_clock_would_keep_is_read_or_accounted_for() {
         missing.retain(|it| result.iter().all(|kept| !kept.same_as(it)));
         let inquiry = Inquiry::explain(&model.history, model.time, Question::Reply(read.op));
         let steps = inquiry.as_ref().and_then(Inquiry::steps).unwrap();
-        let named = steps.iter().find_map(|step| match step.fact.finding()? {
-            Finding::Remembered(write) => Some(*write),
+        let named = steps.iter().find_map(|step| match step.fact {
+            Fact::Remembered(write) => Some(write),
             _ => None,
         });
         if missing.is_empty() {

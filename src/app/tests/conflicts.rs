@@ -145,7 +145,7 @@ fn first_versions_fork_from_the_empty_key_and_no_pin_joins_them() {
         request(&mut model, client, msg);
     }
     for (width, height) in [(3_900, 4_110), (7_280, 4_240), (10_960, 6_760)] {
-        update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+        model.resize_stage(Size { width, height });
         let scene = model.scene();
         let drawing = &scene.stage.drawing;
         let [upper, lower] = [0, 1].map(|at| drawing.buttons[at].area);

@@ -14,7 +14,7 @@ fn after(script: &str) -> Model {
         "preference": {{"*": ["A", "B", "C", "D"]}}, "quorum": {{"n": 3, "r": 1, "w": 1}}}}}}"#
     );
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    model.resize_stage(Size { width: 9_000, height: 5_000 });
     update(&mut model, FileMsg::OpenText(file));
     update(&mut model, TimeMsg::JumpToEnd);
     model
@@ -61,7 +61,7 @@ fn a_jump_of_several_writes_is_not_drawn_as_one() {
         r#"{"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}}, {"advance": "1s"},
         {"put": {"client": "Bob", "key": "cart", "value": ["jam"], "via": "A", "context": {"A": 3, "C": 2}}}"#,
     );
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 14_000, height: 9_000 }));
+    model.resize_stage(Size { width: 14_000, height: 9_000 });
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     let count =
         |texts: &[&str]| labels(&model).iter().filter(|it| texts.contains(&&*it.text)).count();

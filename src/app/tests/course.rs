@@ -29,7 +29,7 @@ fn file(name: &str) -> Value {
 }
 
 fn open_in(mut model: Model, name: &str, step: usize, file: &Value) -> Model {
-    update(&mut model, ViewMsg::ResizeStage(PHONE));
+    model.resize_stage(PHONE);
     update(&mut model, FileMsg::OpenText(format!("lesson={name}&step={step}")));
     update(&mut model, LessonMsg::Fetched(LessonFile::List, Some(LIST.to_owned())));
     update(
@@ -87,7 +87,7 @@ fn no_disc_moves_unless_the_members_or_the_view_change() {
     for name in effort::thinned(names(), 40) {
         for size in [PHONE, DESK] {
             let mut model = open(&name, 1);
-            update(&mut model, ViewMsg::ResizeStage(size));
+            model.resize_stage(size);
             let mut before = model.scene().stage.clone();
             let mut views = 1;
             walk(model, |model| {

@@ -10,7 +10,7 @@ pub(super) fn at_step(name: &str, step: u32) -> Model {
     let text =
         std::fs::read_to_string(format!("{}/lessons/{name}.json", env!("CARGO_MANIFEST_DIR")));
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_270 }));
+    model.resize_stage(Size { width: 3_900, height: 3_270 });
     update(
         &mut model,
         FileMsg::OpenText(crate::link::to_own_lesson(&text.expect("a lesson"), step)),

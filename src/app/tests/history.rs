@@ -16,7 +16,7 @@ const NEW_THEN_OLD: &str =
 
 fn opened(link: &str) -> Model {
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    model.resize_stage(Size { width: 9_000, height: 5_000 });
     update(&mut model, FileMsg::OpenText(link.to_owned()));
     assert_eq!(model.notices(), []);
     model
@@ -210,7 +210,7 @@ fn the_replicas_rows_end_with_what_each_replica_holds() {
     ] {
         let mut model = played(at_step("my-change", step));
         // A phone's stage, below the line with R and W.
-        update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_030 }));
+        model.resize_stage(Size { width: 3_900, height: 3_030 });
         assert!(labels(&model).iter().any(|it| &*it.text == words::REPLICAS), "{step}");
         let scene = model.scene();
         for (node, held) in ["A", "B", "C"].into_iter().zip(held) {

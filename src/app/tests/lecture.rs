@@ -152,7 +152,7 @@ fn a_new_rule_holds_for_every_request_after_the_question() {
 /// Plays the lecture scene about a partition with nodes C and D crashed, so that stand-ins still hold siblings at the end.
 fn with_stand_ins(view: StageView) -> Model {
     let mut model = after_cues(demo_named("partition"), 0);
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    model.resize_stage(Size { width: 9_000, height: 5_000 });
     for node in [2, 3] {
         update(&mut model, ClusterMsg::Crash(node));
     }
@@ -290,7 +290,7 @@ fn a_node_without_a_majority_wears_no_crown() {
 #[test]
 fn a_follower_in_the_second_row_has_an_arrow() {
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 4_000, height: 5_000 }));
+    model.resize_stage(Size { width: 4_000, height: 5_000 });
     open(&mut model, "preset=mysql&nodes=8".to_owned());
     let stage = &model.scene().stage;
     assert!(stage.nodes[7].area.top > stage.nodes[1].area.bottom());
@@ -309,7 +309,7 @@ fn a_node_that_was_told_of_a_failure_never_gave_up_waiting() {
 fn a_partitions_tag_never_stands_among_the_nodes_of_one_side() {
     for width in (6_000..=10_000).step_by(500) {
         let mut model = Model::new();
-        update(&mut model, ViewMsg::ResizeStage(Size { width, height: 5_000 }));
+        model.resize_stage(Size { width, height: 5_000 });
         let script = r#"[{"partition": [["A"], ["B", "C", "D", "E", "F", "Alice", "Bob"]]}, {"promote": {"node": "B", "fence": false}}]"#;
         let cluster = r#"{"preset": "mysql", "nodes": 6}"#;
         let clients = r#"["Alice", "Bob"]"#;

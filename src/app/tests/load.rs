@@ -6,7 +6,7 @@ use crate::app::{
     ViewMsg, VisitMsg, WhyMsg, update,
 };
 use crate::check::leader_replay::LeaderReplay;
-use crate::check::why::{Fact, Finding, Inquiry, Question};
+use crate::check::why::{Fact, Inquiry, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::limits::RUN_BYTES_MAX;
@@ -124,7 +124,7 @@ fn a_short_time_out_keeps_the_cluster_full_and_the_page_blames_retries() {
 
 fn names_a_queue(inquiry: &Inquiry) -> bool {
     let mut steps = inquiry.steps().expect("steps").iter();
-    steps.any(|step| matches!(step.fact.finding(), Some(Finding::Queue { waiting: 5.., .. })))
+    steps.any(|step| matches!(step.fact, Fact::Queue { waiting: 5.., .. }))
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
     }
     assert!(slices > 10);
     for (width, height) in [(1_090, 520), (720, 300), (390, 300), (560, 190), (320, 240)] {
-        update(&mut model, ViewMsg::ResizeStage(Size { width: width * 10, height: height * 10 }));
+        model.resize_stage(Size { width: width * 10, height: height * 10 });
         let stage = model.scene().stage.clone();
         let texts = stage
             .drawing

@@ -40,7 +40,7 @@ fn a_repaired_node_shows_what_it_answered_beside_what_it_holds() {
         for view in [StageView::Ring, StageView::Quorum] {
             for (width, height) in [(3_900, 4_110), (7_280, 4_240), (10_960, 6_760)] {
                 update(&mut model, ViewMsg::ShowView(view));
-                update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+                model.resize_stage(Size { width, height });
                 let place = format!("R = {r}, {view:?}, {width}");
                 for node in 0..6 {
                     let expected = if node == behind {

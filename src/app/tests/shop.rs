@@ -39,10 +39,10 @@ fn a_named_clients_request_plays_in_slow_motion() {
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     watch(&mut model, 10);
     assert!(model.time.since(before).as_us() <= 10_000);
-    assert!(model.scene().stage.key.is_some() && !model.scene().stage.flights.is_empty());
+    assert!(model.scene().stage.key_dot().is_some() && !model.scene().stage.flights.is_empty());
     watch(&mut model, 130);
     assert!(model.history.world().clients()[0].ended.is_some());
-    assert!(model.scene().stage.key.is_none() && !model.scene().stage.trips.is_empty());
+    assert!(model.scene().stage.key_dot().is_none() && !model.scene().stage.trips.is_empty());
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn an_accepted_proposal_is_marked_on_a_phone_too() {
     update(&mut model, TimeMsg::JumpToEnd);
     let short = conditions::done(Phase::Propose);
     let marked = [(1_040, 720), (390, 420)].map(|(width, height)| {
-        update(&mut model, ViewMsg::ResizeStage(Size { width: width * 10, height: height * 10 }));
+        model.resize_stage(Size { width: width * 10, height: height * 10 });
         let is_note = |mark: &&Mark| matches!(mark, Mark::Text(it) if it.text.starts_with(short));
         model.scene().stage.drawing.marks().filter(is_note).count()
     });

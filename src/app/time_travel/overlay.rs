@@ -12,18 +12,12 @@ impl Model {
     pub fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {
         let picture = Rc::clone(&self.scene().timeline);
         let state = &self.timeline;
-        let focus = Focus {
-            message: state.pointed.or(self.selection.message),
-            span: state.span,
-            is_main_view,
-        };
+        let focus = Focus { message: state.pointed.or(self.selection.message), is_main_view };
         let mut drawn = state.drawn.borrow_mut();
         let before =
             drawn.take_if(|drawn| drawn.focus != focus || !Rc::ptr_eq(&drawn.picture, &picture));
         // Panning and pointing keep the overview; new events and filters replace it.
-        let before = before.filter(|it| {
-            it.focus.span == focus.span && Rc::ptr_eq(&it.picture.overview, &picture.overview)
-        });
+        let before = before.filter(|it| Rc::ptr_eq(&it.picture.overview, &picture.overview));
         let drawn = drawn.get_or_insert_with(|| {
             let view = View { history: &self.history, time: self.time, selection: &self.selection };
             let mut cache = self.cache.borrow_mut();

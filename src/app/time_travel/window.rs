@@ -67,14 +67,6 @@ impl Model {
         }
     }
 
-    /// Switches the timeline's axis between time and event order, keeping the same messages in view.
-    pub(in crate::app) fn order_by_event(&mut self, is_by_event: bool) {
-        if self.selection.is_by_event != is_by_event {
-            self.fill_window();
-            self.selection.is_by_event = is_by_event;
-        }
-    }
-
     /// Returns the times of the selected request's first and last events.
     fn selected_times(&mut self) -> Option<(SimTime, SimTime)> {
         let request = self.scene().request.as_ref()?.op;

@@ -198,7 +198,7 @@ fn sweep(link: &str, stream: u64) {
         let mut model = opened(link);
         assert_eq!(model.values(), Numbers, "{:?}", model.notices());
         let width = [10_000, 3_600][dice.next_u32() as usize % 2];
-        update(&mut model, ViewMsg::ResizeStage(Size { width, height: width * 2 / 3 + 1_000 }));
+        model.resize_stage(Size { width, height: width * 2 / 3 + 1_000 });
         read_every_view(&mut model);
         for step in 0..8 {
             update(&mut model, random_move(&mut dice));

@@ -175,8 +175,7 @@ impl Action {
         };
         match fact {
             Fact::Action(action, _) => **action == *self,
-            Fact::Commanded(command)
-            | Fact::Unnoticed { recovery: command, .. } => {
+            Fact::Commanded(command) | Fact::Unnoticed { recovery: command, .. } => {
                 Rc::ptr_eq(command, &scripted.command)
             }
             // These name what a node believed, not the fault behind it.

@@ -114,7 +114,8 @@ fn is_prevention(fact: &Fact) -> bool {
         fact,
         Fact::Without(Rule::AntiEntropy(_))
             | Fact::HintDropped { fate: HintFate::Refused, .. }
-            | Fact::Unmerged { .. } | Fact::GraceOver { .. }
+            | Fact::Unmerged { .. }
+            | Fact::GraceOver { .. }
     )
 }
 
@@ -247,9 +248,7 @@ impl Candidates<'_> {
                     true => Listing::IfItDiffersOrDelays,
                     false => Listing::IfItDiffers,
                 };
-                if self.has(|fact| {
-                    matches!(fact, Fact::Distant { .. } | Fact::Waited { .. })
-                }) {
+                if self.has(|fact| matches!(fact, Fact::Distant { .. } | Fact::Waited { .. })) {
                     add(self.smaller(request), Listing::IfItDiffersOrDelays);
                 }
                 add(self.larger(request), listing);
@@ -276,7 +275,8 @@ impl Candidates<'_> {
             | Fact::NoOverlap { .. }
             | Fact::Wrote(_)
             | Fact::Removed(_)
-            | Fact::Merging(_) | Fact::RepairedStandIn { .. }
+            | Fact::Merging(_)
+            | Fact::RepairedStandIn { .. }
             | Fact::Received { .. }
             | Fact::Repaired(_)
             | Fact::Refilled { .. }

@@ -1,7 +1,7 @@
 //! The facts behind a read whose result was decided cell by cell.
 
+use super::Fact;
 use super::candidates::Candidates;
-use super::{Fact};
 use crate::dynamo::cell::Content;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::note::Note;
@@ -56,8 +56,7 @@ impl Candidates<'_> {
                 let has_expired = cell.content == Content::Tombstone
                     && self.ledger.get(cell.origin).is_some_and(|it| it.expired.is_some());
                 if has_expired && own.content != Content::Tombstone && own.origin != cell.origin {
-                    let fact =
-                        Fact::HiddenByExpired { older: own.origin, expired: cell.origin };
+                    let fact = Fact::HiddenByExpired { older: own.origin, expired: cell.origin };
                     self.add(event, replica.holder, fact, []);
                 }
             }

@@ -86,12 +86,7 @@ impl Candidates<'_> {
             }
         } else if write.is_truncated && has_seen {
             self.remove_write(write.op);
-            self.add(
-                event,
-                client,
-                Fact::Truncated { write: write.op, other: earlier.origin },
-                [],
-            );
+            self.add(event, client, Fact::Truncated { write: write.op, other: earlier.origin }, []);
         } else if later.has_seen(earlier) || earlier.has_seen(later) {
             self.add(event, client, Fact::FalseConflict, [Change::Rule(Rule::VectorClocks)]);
         } else {

@@ -1,9 +1,9 @@
 //! Compares what a request found with what its client expected: its own last write, its last read and each
 //! acknowledged write. Forks can't find a missed write, because leaving it out changes nothing.
 
+use super::Fact;
 use super::candidates::Candidates;
 use super::evidence::{includes, last_read};
-use super::{Fact};
 use crate::check::{judge, staleness};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::membership::ChangePhase;

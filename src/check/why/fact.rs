@@ -218,14 +218,24 @@ pub enum Fact {
     /// The run ends differently only if all of these actions are left out together.
     OverlappingActions(Vec<Rc<Action>>),
     /// The longest wait on the way to the reply.
-    Waited { wait: Wait, length: SimDuration },
+    Waited {
+        wait: Wait,
+        length: SimDuration,
+    },
     /// The node coordinated a read, and fetched full copies or repaired replicas before it replied.
-    ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
+    ExtraRounds {
+        digests_differed: bool,
+        repaired: Vec<NodeId>,
+    },
     /// The node gave this write a vector clock counter that an earlier write already had.
     ReusedCount(OpId),
     /// The node gave `write` its timestamp while its clock had drifted to `offset_us`. `wait` is the longest wait during
     /// the drift.
-    Drifted { write: OpId, offset_us: i64, wait: Option<SimDuration> },
+    Drifted {
+        write: OpId,
+        offset_us: i64,
+        wait: Option<SimDuration>,
+    },
     /// The nodes kept their old copy after giving up the key's range, and served it when they got the range back.
     Leftover,
     /// This write's TTL had run out according to the node's clock. Used only in a run whose clocks differ.
@@ -234,14 +244,29 @@ pub enum Fact {
     ExpiredButKept(OpId),
     /// The node answered a read with the write `older`. That write lost to `expired`, a write whose time to live had run
     /// out.
-    HiddenByExpired { older: OpId, expired: OpId },
+    HiddenByExpired {
+        older: OpId,
+        expired: OpId,
+    },
     /// `write` had expired on the nodes. Its grace period was over too, so it no longer hid older values.
-    GraceOver { write: OpId, is_purged: bool },
+    GraceOver {
+        write: OpId,
+        is_purged: bool,
+    },
     /// `put` was refused because its context didn't cover some stored versions. `siblings` is their number. `has_context`
     /// is false if the put had no context at all.
-    Unmerged { put: OpId, siblings: usize, has_context: bool },
+    Unmerged {
+        put: OpId,
+        siblings: usize,
+        has_context: bool,
+    },
     /// A row shows only the `kept` cells of `write`. In the `lost` cells, the write `winner` has a later timestamp.
-    CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
+    CellsOutranked {
+        write: OpId,
+        winner: OpId,
+        lost: Vec<Rc<str>>,
+        kept: Vec<Rc<str>>,
+    },
     /// The nodes answered "not found". Those answers didn't count, so the read got fewer than R answers.
     Uncounted {
         needed: u8,
@@ -255,13 +280,19 @@ pub enum Fact {
     /// The nodes could have answered a read, but weren't asked. The read had no speculative retry left.
     NotAsked,
     /// A read got enough answers, but timed out while waiting for a blocking read repair.
-    Unrepaired { filled: u8, needed: u8 },
+    Unrepaired {
+        filled: u8,
+        needed: u8,
+    },
     /// A change of members raised the number of confirmations that a write needed. Holds the new number.
     PendingReplica(u8),
     /// The node answered a read although it isn't the leader. The read missed no write.
     FromCurrentFollower,
     /// The client of `write` had seen the write `other`, but clock truncation dropped `other` from the client's context.
-    Truncated { write: OpId, other: OpId },
+    Truncated {
+        write: OpId,
+        other: OpId,
+    },
     /// The node's copy had seen this write and replaced it. So a read left the write out, although its clock is concurrent
     /// with those of the versions read.
     Remembered(OpId),
@@ -272,20 +303,36 @@ pub enum Fact {
     /// The node won an election without having this write.
     ElectedWithout(OpId),
     /// Before writing, the client made this `read`, which didn't show the earlier `write`.
-    ReadMissed { read: OpId, write: OpId },
+    ReadMissed {
+        read: OpId,
+        write: OpId,
+    },
     /// This read repaired the copy that the node held as a stand-in for `primary`.
-    RepairedStandIn { read: OpId, primary: NodeId },
+    RepairedStandIn {
+        read: OpId,
+        primary: NodeId,
+    },
     /// The command `recovery` had brought the nodes back, but the node `by` still suspected them.
-    Unnoticed { by: NodeId, recovery: Rc<Command> },
+    Unnoticed {
+        by: NodeId,
+        recovery: Rc<Command>,
+    },
     /// The nodes were becoming replicas of the key, but a read couldn't use them yet. The membership change was waiting for
     /// the `down` nodes.
-    NotServing { has_copy: bool, down: Vec<NodeId> },
+    NotServing {
+        has_copy: bool,
+        down: Vec<NodeId>,
+    },
     #[strum(transparent)]
     Merging(super::MergingFact),
     /// The node was deciding a conditional put or a serial read.
     Decided(Deciding),
     /// A job of this kind arrived at the node's queue, which already held `waiting` other jobs.
-    Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
+    Queue {
+        waiting: u32,
+        kind: MessageKind,
+        effect: QueueEffect,
+    },
 }
 
 impl Fact {
@@ -355,19 +402,19 @@ impl Fact {
             | Self::Merged(op)
             | Self::Retried(op)
             | Self::ExpiredByClock(op)
-                | Self::ElectedWithout(op)
-                | Self::Remembered(op)
-                | Self::GraceOver { write: op, .. }
-                | Self::Drifted { write: op, .. }
-                | Self::RepairedStandIn { read: op, .. }
-                | Self::Decided(super::Deciding::FinishedBy { by: op, .. })
+            | Self::ElectedWithout(op)
+            | Self::Remembered(op)
+            | Self::GraceOver { write: op, .. }
+            | Self::Drifted { write: op, .. }
+            | Self::RepairedStandIn { read: op, .. }
+            | Self::Decided(super::Deciding::FinishedBy { by: op, .. })
             | Self::TtlRanOut { write: op, .. } => op == request,
             Self::Merging(ref fact) => fact.request() == Some(request),
             Self::Concurrent { write, other }
             | Self::Truncated { write, other }
-                | Self::CellsOutranked { write, winner: other, .. }
-                | Self::HiddenByExpired { older: write, expired: other }
-                | Self::ReadMissed { write, read: other }
+            | Self::CellsOutranked { write, winner: other, .. }
+            | Self::HiddenByExpired { older: write, expired: other }
+            | Self::ReadMissed { write, read: other }
             | Self::OlderTimestamp { write, winner: other }
             | Self::Overwritten { write, winner: other }
             | Self::Unseen { write, put: other, .. } => request == write || request == other,

@@ -173,9 +173,7 @@ impl<'a> Candidates<'a> {
             .find(|one| fault_at(one.event - 1).is_some())
             .filter(|_| fault_at(event).is_none());
         let (event, fact) = match recovery.filter(|_| cargo == Cargo::Request) {
-            Some(one) => {
-                (one.event, Fact::Unnoticed { by, recovery: Rc::clone(&one.command) })
-            }
+            Some(one) => (one.event, Fact::Unnoticed { by, recovery: Rc::clone(&one.command) }),
             None => {
                 (event, Fact::Unreached { peer: by.into(), cargo, obstacle: Obstacle::Suspected })
             }

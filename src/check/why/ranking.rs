@@ -2,13 +2,13 @@
 
 use super::action::{Action, Role, Undo};
 use super::candidates::{Candidate, Relevance};
-use super::{Fact, ForkResult};
 use super::relevance::Contribution;
 use super::search::{overlapping, tried};
 use super::settings::Origin;
 use super::step::Standing;
 use super::{
-    Answer, BACKGROUND_MAX, Cargo, Change, Fact, Obstacle, Question, STEPS_MAX, Step, Trial,
+    Answer, BACKGROUND_MAX, Cargo, Change, Fact, ForkResult, Obstacle, Question, STEPS_MAX, Step,
+    Trial,
 };
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::sim::command::{ClientOp, Command, Invocation};

@@ -41,7 +41,8 @@ impl Fact {
             | Self::WaitedInVain(_)
             | Self::Placement
             | Self::FixedList
-            | Self::FullCopies | Self::Decided(_)
+            | Self::FullCopies
+            | Self::Decided(_)
             | Self::AheadOfLeader(_)
             | Self::Unrepaired { .. }
             | Self::NothingToDelete
@@ -83,7 +84,8 @@ impl Fact {
             | Self::Distant { .. }
             | Self::FewerThanN(_)
             | Self::ChangeUnderWay
-            | Self::ChangeWaits | Self::Waited { .. }
+            | Self::ChangeWaits
+            | Self::Waited { .. }
             | Self::ExtraRounds { .. }
             | Self::ReusedCount(_)
             | Self::Drifted { .. }
@@ -111,7 +113,8 @@ impl Fact {
             | Self::LeaderOut(_)
             | Self::Elected { .. }
             | Self::NotSent
-            | Self::Unmoved | Self::Action(..)
+            | Self::Unmoved
+            | Self::Action(..)
             | Self::Actions(_)
             | Self::OverlappingActions(_)
             | Self::NotServing { .. } => Contribution::Circumstance,
@@ -125,7 +128,8 @@ impl Fact {
             | Self::FromFollower { .. }
             | Self::Relayed { .. }
             | Self::ReadBefore(_)
-            | Self::KeptAnyway | Self::FromCurrentFollower => Contribution::Context,
+            | Self::KeptAnyway
+            | Self::FromCurrentFollower => Contribution::Context,
         }
     }
 }

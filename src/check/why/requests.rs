@@ -164,8 +164,7 @@ impl<'a> Candidates<'a> {
             (None, Some(_)) if self.run.is_about_delay => _ = self.add_extra_rounds(read),
             (None, Some(copy)) => {
                 self.add_hidden_cells(read, copy);
-                let hides_cells = self
-                    .has(|fact| matches!(fact, Fact::HiddenByExpired { .. }));
+                let hides_cells = self.has(|fact| matches!(fact, Fact::HiddenByExpired { .. }));
                 let is_plain = !hides_cells && !copy.is_deleted() && !has_read_siblings(read);
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);

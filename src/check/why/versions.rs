@@ -191,8 +191,7 @@ impl<'a> Candidates<'a> {
         }
         self.add_semi_sync(write);
         if !write.is_acknowledged()
-            && !self
-                .has(|fact| *fact == Fact::Decided(Deciding::Finished(write.op)))
+            && !self.has(|fact| *fact == Fact::Decided(Deciding::Finished(write.op)))
         {
             self.add_fate_of_proposal(write);
         }

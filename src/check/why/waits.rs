@@ -23,8 +23,7 @@ impl<'a> Candidates<'a> {
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
-        if let Some((event, node, fact)) = self.queue_behind(event, length, self.is_long(length))
-        {
+        if let Some((event, node, fact)) = self.queue_behind(event, length, self.is_long(length)) {
             return self.has_room_for_wait().then(|| _ = self.add(event, node, fact, []));
         }
         let (place, wait) = match &event.kind {

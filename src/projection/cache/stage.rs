@@ -2,28 +2,20 @@
 
 use crate::projection::Selection;
 use crate::projection::flights::pill_font;
-use crate::projection::layout::{Layout, tenths};
+use crate::projection::layout::tenths;
 use crate::projection::picture::Picture;
-use crate::scene::{Band, Stage};
+use crate::scene::Stage;
 use std::rc::Rc;
 
 /// Builds the stage (the cluster's drawing) from `picture`, without the messages or the markers of faulty links.
-#[expect(deprecated, reason = "fills in released fields")]
 pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
     let layout = picture.layout();
     Stage {
         size: layout.size,
         overflow: (layout.size.height - selection.stage.height).max(0),
-        has_controls: false,
         view: selection.view,
         drawing: Rc::clone(&picture.drawing),
-        band: picture
-            .ring()
-            .and_then(|ring| ring.band.clone())
-            .unwrap_or_else(|| empty_band(layout)),
-        key: picture.key.clone(),
         middle: Rc::clone(&picture.middle),
-        hides_ring_words: false,
         letters: tenths(pill_font(layout).size),
         nodes: Rc::clone(&picture.nodes),
         clients: Rc::clone(&picture.clients),
@@ -41,16 +33,10 @@ pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
         is_ring: picture.ring().is_some(),
         is_partitioned: false,
         partition_tag: picture.split.tag.clone().map(Rc::new),
+        #[cfg(test)]
+        circle: {
+            let radius = picture.ring().map_or(layout.radius, |it| it.geometry.token_radius());
+            (layout.center.point(), tenths(radius))
+        },
     }
-}
-
-fn empty_band(layout: &Layout) -> Rc<Band> {
-    Rc::new(Band {
-        center: layout.center.point(),
-        radius: tenths(layout.radius),
-        thickness: tenths(layout.thickness),
-        arcs: Vec::new(),
-        owners: Vec::new(),
-        numbers: Vec::new(),
-    })
 }

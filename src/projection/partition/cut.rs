@@ -46,7 +46,6 @@ pub(crate) fn tag_sizes(layout: &Layout) -> [(i32, i32); 2] {
     [(font.width(labels::PARTITION) + line, (2 * line).max(SMALL_TAG)), (SMALL_TAG, SMALL_TAG)]
 }
 
-#[expect(deprecated, reason = "fills in released fields")]
 pub(crate) fn tag(layout: &Layout, area: Area) -> PartitionTag {
     let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
     let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
@@ -65,12 +64,7 @@ pub(crate) fn tag(layout: &Layout, area: Area) -> PartitionTag {
             Role::TagText,
         )),
     };
-    PartitionTag {
-        area,
-        marks: vec![Role::Tag.boxed(area, area.height / 2), content],
-        place,
-        is_short,
-    }
+    PartitionTag { area, marks: vec![Role::Tag.boxed(area, area.height / 2), content] }
 }
 
 /// Returns the SVG path of an arrow that points along `line`, centered on its middle.

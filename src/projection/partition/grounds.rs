@@ -9,8 +9,6 @@ use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
 use crate::scene::{Area, CutLine, GroupArea, PartitionTag, Point, point_attr};
 
-/// The width that a label such as "Group 1" needs, in tenths of a CSS pixel.
-const LABEL_WIDTH: i32 = 600;
 /// How far a line between two panels reaches into each panel, in CSS pixels.
 const INSET: f64 = 10.0;
 /// The radius of a panel's corners, in unscaled CSS pixels.
@@ -40,7 +38,7 @@ impl Split {
         let mut panels = panels(layout, facts);
         let sectors = Sectors::of(layout, facts);
         let boxes = panels.iter().enumerate();
-        let boxes = boxes.map(|(id, it)| ground(id, it.side, it.area, &rounded(layout, it.area)));
+        let boxes = boxes.map(|(id, it)| ground(id, it.side, &rounded(layout, it.area)));
         let grounds = sectors.as_ref().map_or_else(|| boxes.collect(), Sectors::grounds);
         let mut split = Self { grounds, ..Self::default() };
         // A client's card has its own tint. It only stands for a side that has no nodes.
@@ -164,18 +162,10 @@ fn rounded(layout: &Layout, area: Area) -> Vec<PointF> {
     corners
 }
 
-/// Returns the tinted area of one side of a partition, outlined by `corners`. Its label goes on `member`, the area of a
-/// node or client on that side.
-#[expect(deprecated, reason = "fills in released fields")]
-pub(crate) fn ground(id: usize, number: u16, member: Area, corners: &[PointF]) -> GroupArea {
+/// Returns the tinted area of one side of a partition, outlined by `corners`.
+pub(crate) fn ground(id: usize, number: u16, corners: &[PointF]) -> GroupArea {
     let corners: Vec<String> = corners.iter().map(|corner| point_attr(corner.point())).collect();
-    GroupArea {
-        id: narrow(id),
-        number,
-        path: format!("M{}z", corners.join("L")).into(),
-        label: Some(Point { y: member.top, ..member.middle() }),
-        is_short: member.width < LABEL_WIDTH,
-    }
+    GroupArea { id: narrow(id), number, path: format!("M{}z", corners.join("L")).into() }
 }
 
 /// Cuts off the part of a convex polygon that lies more than `limit` CSS pixels along `line`.

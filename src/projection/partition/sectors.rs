@@ -54,7 +54,7 @@ impl<'a> Sectors<'a> {
             let turns = (0..=steps).map(|step| start + width * f64::from(step) / f64::from(steps));
             let rim = turns.map(|turn| self.layout.at(turn, self.radius));
             let corners: Vec<PointF> = rim.chain([self.layout.center]).collect();
-            Some(ground(node, side, discs[node], &corners))
+            Some(ground(node, side, &corners))
         };
         (0..discs.len()).filter_map(sector).collect()
     }

@@ -191,7 +191,9 @@ impl RequestView<'_> {
                 QuorumResult::OnlyHinted
             }
             RequestKind::Delete => QuorumResult::Deleted,
-            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => QuorumResult::Saved,
+            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => {
+                QuorumResult::Saved
+            }
         }
     }
 }

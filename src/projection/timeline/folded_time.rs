@@ -1,7 +1,6 @@
 //! Folded time is the timeline's axis. It's simulated time with three changes: a long idle period is
 //! compressed, a delivery that takes no time gets a step of its own, and a fast network is magnified.
 
-use super::event_order::EventOrder;
 use super::window::scaled;
 use crate::checked::narrow;
 use crate::time::{SimDuration, SimTime};
@@ -135,9 +134,6 @@ pub struct FoldedTime<'a> {
     last: Option<Fold>,
     /// The position at which the timeline stops growing while the run is idle.
     stop: Option<u64>,
-    /// An alternative axis with one column per instant. It's `Some` when the timeline spaces events evenly, and is then
-    /// used instead of `folds`.
-    pub(super) order: Option<EventOrder<'a>>,
     pub(super) magnification: u64,
     /// The number of events before the playhead. If several instant deliveries share a time, it says which of them the
     /// playhead has passed.
@@ -157,8 +153,7 @@ impl<'a> FoldedTime<'a> {
         idle_since: Option<SimTime>,
         edge: SimTime,
     ) -> Self {
-        let time =
-            Self { folds, last: None, stop: None, order: None, magnification, happened: u32::MAX };
+        let time = Self { folds, last: None, stop: None, magnification, happened: u32::MAX };
         let Some(since) = idle_since else { return time };
         let stop = time.place_of(since).saturating_add(IDLE_SHOWN_MAX.as_us());
         Self { last: Fold::idle(since, edge).after(folds, magnification), stop: Some(stop), ..time }
@@ -181,12 +176,6 @@ impl<'a> FoldedTime<'a> {
         self.after_events(u32::MAX).place_of(time)
     }
 
-    /// Creates a mapping that spaces `instants` evenly. They must ascend from zero.
-    pub(crate) fn by_event(instants: &'a [SimTime], edge: SimTime) -> Self {
-        let order = EventOrder { instants, edge };
-        Self { stop: Some(order.end()), order: Some(order), ..Self::new(&[], None, edge) }
-    }
-
     /// Returns the position at which the timeline stops growing while the run is idle. Returns `None` if the run isn't
     /// idle.
     pub fn stop(&self) -> Option<u64> {
@@ -196,9 +185,6 @@ impl<'a> FoldedTime<'a> {
     /// Converts `time` to a position on the timeline, in microseconds. The two differ because the timeline compresses idle
     /// periods.
     pub fn place_of(&self, time: SimTime) -> u64 {
-        if let Some(order) = &self.order {
-            return order.place_of(time);
-        }
         let is_taken = |fold: &Fold| fold.step.is_some_and(|event| event < self.happened);
         let fold = self.last_where(|fold| fold.from < time || fold.from == time && is_taken(fold));
         place_after(fold, time, self.magnification).min(self.stop.unwrap_or(u64::MAX))
@@ -206,9 +192,6 @@ impl<'a> FoldedTime<'a> {
 
     /// Returns the earliest time that maps to `place`.
     pub fn time_at(&self, place: u64) -> SimTime {
-        if let Some(order) = &self.order {
-            return order.time_at(place);
-        }
         let place = place.min(self.stop.unwrap_or(u64::MAX));
         let fold = self.last_where(|fold| fold.place < place);
         let unfolded = SimTime(place.div_ceil(self.magnification));

@@ -1,4 +1,4 @@
-//! Lays out what goes on top of the lanes. It's computed only while the timeline or a span is shown.
+//! Lays out what goes on top of the lanes. It's computed only while the timeline is shown.
 
 use super::lineage;
 use crate::checked::narrow;
@@ -7,7 +7,7 @@ use crate::projection::layout::tenths;
 use crate::projection::trace_index::{self, TraceIndex};
 use crate::projection::{View, arrow_texts};
 use crate::scene::{
-    Area, Cause, End, LogLine, Point, StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay,
+    Area, Cause, End, Point, StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay,
     TrafficCounts, stroke_at,
 };
 use crate::sim::trace::find;
@@ -28,13 +28,11 @@ const DISC: i32 = 200;
 const GAP: i32 = 40;
 /// The maximum number of lanes on which one step of an explanation is marked.
 const PLACES_MAX: usize = 3;
-const LINES_MAX: usize = 300;
 
 /// What the user has picked on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Focus {
     pub message: Option<u64>,
-    pub span: Option<(SimTime, SimTime)>,
     pub is_main_view: bool,
 }
 
@@ -49,7 +47,7 @@ pub struct OverlayDrawing<'a> {
 }
 
 impl OverlayDrawing<'_> {
-    pub fn draw(&self, Focus { message, span, is_main_view }: Focus) -> TimelineOverlay {
+    pub fn draw(&self, Focus { message, is_main_view }: Focus) -> TimelineOverlay {
         let (trace, strokes) = (self.view.history.whole_trace(), &self.picture.strokes);
         let lineage = message.and_then(|message| lineage::of_message(trace, strokes, message));
         let related = lineage.as_ref().map(|lineage| {
@@ -65,13 +63,8 @@ impl OverlayDrawing<'_> {
             lit: related.or(explained),
             lineage,
             steps,
-            counts: is_main_view.then(|| {
-                self.counts.unwrap_or_else(|| {
-                    self.counts(span.unwrap_or((SimTime::ZERO, self.picture.edge)))
-                })
-            }),
-            span,
-            lines: span.map(|span| Rc::new(self.lines(span))),
+            counts: is_main_view
+                .then(|| self.counts.unwrap_or_else(|| self.counts(self.picture.edge))),
         }
     }
 
@@ -209,8 +202,8 @@ impl OverlayDrawing<'_> {
 
     /// Counts the requests and messages that start in a time range. Leaves out the kinds of message that the timeline
     /// hides.
-    fn counts(&self, (from, to): (SimTime, SimTime)) -> TrafficCounts {
-        let (range, selection) = (from..=to, self.view.selection);
+    fn counts(&self, edge: SimTime) -> TrafficCounts {
+        let (range, selection) = (..=edge, self.view.selection);
         let requests =
             self.index.operations.values().filter(|op| range.contains(&op.invoked)).count();
         let mut counts = TrafficCounts { requests, messages: 0, lost: 0 };
@@ -223,14 +216,6 @@ impl OverlayDrawing<'_> {
             }
         }
         counts
-    }
-
-    fn lines(&self, (from, to): (SimTime, SimTime)) -> Vec<LogLine> {
-        let lines =
-            if self.view.selection.show_background { &self.index.lines } else { &self.index.steps };
-        let lines = &lines[..lines.partition_point(|line| line.at <= to)];
-        let first = lines.partition_point(|line| line.at < from);
-        lines[first.max(lines.len().saturating_sub(LINES_MAX))..].to_vec()
     }
 }
 

@@ -1,6 +1,5 @@
 //! Maps the visible time range to x coordinates and computes the axis labels.
 
-use super::event_order::COLUMN;
 use super::window::{Stretch, scaled};
 use super::{Fold, FoldedTime};
 use crate::checked::{narrow, saturate};
@@ -77,27 +76,13 @@ impl Viewport<'_> {
         (folds.len() <= FOLDS_SEEN_MAX).then(|| folds.iter().copied().chain(last).collect())
     }
 
-    /// Returns the positions of the visible event columns on the folded (not to scale) time axis. They're at least `room`
-    /// apart on screen. Empty unless events are spaced evenly.
-    fn columns(&self, room: i32) -> Vec<u64> {
-        let Some(order) = self.time.order else { return Vec::new() };
-        let least = scaled(
-            self.stretch.length,
-            room.unsigned_abs().into(),
-            self.width.unsigned_abs().into(),
-        );
-        let step = least.max(1).next_multiple_of(COLUMN);
-        let counts = self.stretch.from.div_ceil(step)..self.end().min(order.end()).div_ceil(step);
-        counts.map(|count| count * step).collect()
-    }
-
     /// Returns the mapping between times and x coordinates. `playhead` is the current moment's position on the axis, with
     /// idle periods compressed. It's given only while that moment is among several steps at the same instant.
     pub fn scale(&self, playhead: Option<u64>) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {
                 let ends = folds.iter().flat_map(|fold| [fold.place, fold.end()]);
-                let ends = ends.chain(self.columns(BAR_WIDTH)).chain(self.time.stop());
+                let ends = ends.chain(self.time.stop());
                 let inside = ends.filter(|place| (self.stretch.from..self.end()).contains(place));
                 [self.stretch.from].into_iter().chain(inside).chain([self.end()]).collect()
             }
@@ -133,12 +118,7 @@ impl Viewport<'_> {
             IdleGap { x, length: fold.length(), has_label: is_inside && has_room(x, GAP_ROOM) }
         };
         let gaps = folds.iter().filter(|fold| fold.step.is_none()).map(gap).collect();
-        let ticks = match self.time.order {
-            Some(_) => {
-                self.columns(TICK_ROOM).iter().map(|place| self.time.time_at(*place)).collect()
-            }
-            None => self.round_times(&folds, edge),
-        };
+        let ticks = self.round_times(&folds, edge);
         let ticks = ticks.into_iter().map(|at| Tick { at, x: self.x_of(at) });
         // Skip labels that would be clipped.
         let ticks = ticks.filter(|tick| tick.x >= TICK_ROOM / 3 && has_room(tick.x, TICK_ROOM));

@@ -26,8 +26,6 @@ pub struct Activity {
     /// The time of the latest activity.
     last: SimTime,
     folds: Folds,
-    /// The distinct times of all activity, including scheduled arrivals, in ascending order.
-    instants: Vec<SimTime>,
     /// The times at which each endpoint sent or received a message.
     touched: BTreeMap<Endpoint, Vec<SimTime>>,
 }
@@ -49,7 +47,7 @@ fn ends_at_once(flight: &Flight, at: SimTime) -> bool {
 
 impl Activity {
     pub fn new(has_background: bool) -> Self {
-        Self { has_background, instants: vec![SimTime::ZERO], ..Self::default() }
+        Self { has_background, ..Self::default() }
     }
 
     pub(super) fn take(&mut self, event: &TraceEvent, is_landmark: bool) {
@@ -61,11 +59,6 @@ impl Activity {
             self.folds.add_idle(self.last, event.at);
         }
         self.last = event.at;
-        for at in [event.at].into_iter().chain(flight.and_then(|flight| flight.ends_at)) {
-            if let Err(place) = self.instants.binary_search(&at) {
-                self.instants.insert(place, at);
-            }
-        }
         let Some(flight) = flight else { return };
         match &event.kind {
             TraceKind::Sent(_) => self.begin(flight, event.at),
@@ -107,10 +100,7 @@ impl Activity {
         self.has_background || !flight.envelope.message.kind().is_background()
     }
 
-    pub fn folded_time(&self, edge: SimTime, is_by_event: bool) -> FoldedTime<'_> {
-        if is_by_event {
-            return FoldedTime::by_event(&self.instants, edge);
-        }
+    pub fn folded_time(&self, edge: SimTime) -> FoldedTime<'_> {
         self.folds.time((self.moving == 0).then_some(self.last), edge)
     }
 

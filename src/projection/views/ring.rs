@@ -11,8 +11,6 @@ mod lettering;
 mod magnified;
 mod outside;
 mod placement;
-#[cfg(not(target_arch = "wasm32"))]
-mod released;
 mod sectors;
 mod track;
 mod walk;
@@ -26,8 +24,8 @@ use crate::projection::partition::Split;
 use crate::projection::picture::{self, Picture};
 use crate::projection::pieces::{arrow, client};
 use crate::scene::{
-    Area, Band, ClientGlyph, Drawing, GroupArea, Hue, KeyMark, Label, Mark, PowerButton, Role,
-    Shape, Spot, SpotTarget, StagePieces, Subject,
+    Area, ClientGlyph, Drawing, GroupArea, Hue, Label, Mark, PowerButton, Role, Shape, Spot,
+    SpotTarget, StagePieces, Subject,
 };
 use lettering::Lettering;
 use magnified::TokenRemark;
@@ -38,9 +36,6 @@ use track::{Form, Track};
 #[derive(Debug)]
 pub(in crate::projection) struct Backdrop {
     pub geometry: Geometry,
-    /// The ring's colored band. The page doesn't use this or `key`: they're only for library users.
-    pub band: Option<Rc<Band>>,
-    key: Option<KeyMark>,
     pub grounds: Vec<GroupArea>,
     key_labels: Vec<Label>,
     remarks: Vec<TokenRemark>,
@@ -95,14 +90,7 @@ impl Backdrop {
             key_labels.first().map(|name| Spot { area: name.area, target: SpotTarget::Key }),
         );
         drawing.above.push(texts(&lettering.labels));
-        #[cfg(not(target_arch = "wasm32"))]
-        let (band, key) =
-            (Some(Rc::new(released::band(&track))), released::key_mark(&track, key_labels.clone()));
-        #[cfg(target_arch = "wasm32")]
-        let (band, key) = (None, None);
         Self {
-            band,
-            key,
             key_labels,
             remarks: if facts.tokens == Tokens::Magnified { track.remarks() } else { Vec::new() },
             grounds: geometry.grounds(),
@@ -162,7 +150,6 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     Picture {
         setting: picture::Setting::Ring(Rc::clone(backdrop)),
         drawing: Rc::new(drawing),
-        key: backdrop.key.clone().map(|key| Rc::new(KeyMark { labels, ..key })),
         nodes: picture::add_nodes(&mut all_pieces, layout, facts, cart_stacks),
         clients,
         pieces: Rc::new(all_pieces),

@@ -78,21 +78,15 @@ pub struct Sibling {
     pub author: Rc<str>,
 }
 
-/// The latest versions of a key. Only native builds lay them out as a graph: on wasm32 the height, the arrows,
-/// `astray` and each version's `place`, `size`, `title` and `lines` are empty.
+/// The latest versions of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionsPanel {
     pub key: Rc<str>,
-    pub size: Size,
     pub versions: Vec<VersionGlyph>,
-    /// Arrows from a version to one that supersedes it, as (older version's ID, newer version's ID, SVG path).
-    pub edges: Vec<(u32, u32, Rc<str>)>,
     /// The number of live versions across all replicas. More than one means a conflict.
     pub live: u32,
-    /// The number of older versions not drawn.
+    /// The number of older versions not listed.
     pub left_out: u32,
-    /// The number of versions that are neither superseded nor lost, but are on no running node.
-    pub astray: u32,
     pub order: Order,
     /// The clock that all the siblings share. Empty if they don't share one.
     pub shared_clock: Vec<ClockEntry>,
@@ -118,7 +112,7 @@ pub struct LostTo {
     pub lost_stamp_us: i64,
 }
 
-/// A version in the graph.
+/// A version in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionGlyph {
     pub id: u32,
@@ -127,9 +121,6 @@ pub struct VersionGlyph {
     pub op: Option<u32>,
     /// True for a row merged from several writes.
     pub mixed: bool,
-    /// Upper left corner of its box.
-    pub place: Point,
-    pub size: Size,
     /// What the version added or removed relative to its parents.
     pub text: Rc<str>,
     pub author: Rc<str>,
@@ -137,12 +128,6 @@ pub struct VersionGlyph {
     pub clock: VersionClock,
     /// The timestamp in microseconds, if versions are ordered by time or arrival.
     pub stamp_us: Option<i64>,
-    /// `text` wrapped to fit the box, plus the author if the version is live or lost.
-    pub title: Vec<Rc<str>>,
-    /// The clock and timestamp, wrapped to fit the box.
-    pub lines: Vec<Rc<str>>,
-    /// The color of the node that coordinated the write.
-    pub color: Option<NodeColor>,
     /// True if a running node holds it and nothing supersedes it.
     pub live: bool,
     /// The version's letter. Set only while there are several live siblings.

@@ -124,7 +124,11 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
     let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {
         RequestKind::Get => format!("{start}. {} failed.", ask.of()),
-        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => {
+        RequestKind::Put
+        | RequestKind::Delete
+        | RequestKind::Add
+        | RequestKind::Remove
+        | RequestKind::Increment => {
             format!("{start}. {} may or may not be saved.", ask.of())
         }
     }

@@ -35,7 +35,11 @@ pub fn ended_without_primaries(ask: RequestSubject<'_>, filled: u8) -> String {
         RequestKind::Get => {
             format!("Timed out: {filled} answered, but too few were primaries. {of} failed.")
         }
-        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => format!(
+        RequestKind::Put
+        | RequestKind::Delete
+        | RequestKind::Add
+        | RequestKind::Remove
+        | RequestKind::Increment => format!(
             "Timed out: {filled} answered, but too few were primaries. Nodes that stored {of} keep it."
         ),
     }

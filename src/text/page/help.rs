@@ -30,21 +30,6 @@ pub enum PictureMark {
     Versions,
     Lost,
     Messages,
-    #[deprecated(note = "use `Place`")]
-    #[doc(hidden)]
-    Replica,
-    #[deprecated(note = "the legend doesn't show this mark")]
-    #[doc(hidden)]
-    Gauge,
-    #[deprecated(note = "the legend doesn't show this mark")]
-    #[doc(hidden)]
-    Hint,
-    #[deprecated(note = "the legend doesn't show this mark")]
-    #[doc(hidden)]
-    Paused,
-    #[deprecated(note = "the legend doesn't show this mark")]
-    #[doc(hidden)]
-    Suspected,
 }
 
 pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
@@ -77,10 +62,6 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
     (PictureMark::Lost, "A message that never arrives."),
     (PictureMark::Messages, "Messages, from the top: request, reply, hint, repair, gossip."),
 ];
-
-#[deprecated(note = "the legend doesn't show a hint")]
-#[doc(hidden)]
-pub const HINT: &str = "hint";
 
 pub const WORDS: &str = "Terms";
 

@@ -63,9 +63,6 @@ pub const N_IS_ALL: &str = "all nodes";
 pub const W_MEANING: &str = "to write";
 pub const R_MEANING: &str = "to read";
 pub const COUNTS: &str = "Consistency levels, PW, PR, DW";
-#[deprecated(note = "the Quorum view replaced the overlap diagram")]
-#[doc(hidden)]
-pub const READ: &str = "read";
 pub const SLOPPY: &str = "Sloppy quorum";
 pub const SLOPPY_MEANING: &str =
     "If a replica is down, the next node stands in and counts toward R and W.";

@@ -3,9 +3,7 @@
 use super::labels;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{
-    LessonEnd, LessonPath, LessonProgress, Onward, Pad, PadButton, ReviewRow, ValueKind,
-};
+use crate::scene::{LessonEnd, LessonProgress, Onward, Pad, PadButton, ReviewRow, ValueKind};
 use crate::sim::client::OpKind;
 use crate::sim::command::ClientOp;
 use crate::sim::names::isolated;
@@ -127,14 +125,6 @@ pub fn outdated<T: ToString>(answers: &[T]) -> Option<String> {
         format!("Answer in this receipt: {answers}. The lesson has changed, so it isn't graded.")
     };
     (!answers.is_empty()).then(told)
-}
-
-pub fn path(path: LessonPath) -> &'static str {
-    match path {
-        LessonPath::FiveMinutes => "Five minutes",
-        LessonPath::OneLecture => "One lecture",
-        LessonPath::Everything => "Everything",
-    }
 }
 
 pub fn minutes(minutes: u32) -> String {

@@ -30,7 +30,9 @@ pub fn activity(activity: Activity) -> Cow<'static, str> {
         Activity::Stale => Cow::Borrowed("Get: stale"),
         Activity::Waiting(RequestKind::Get) => Cow::Borrowed("getting…"),
         Activity::Waiting(RequestKind::Put) => Cow::Borrowed("putting…"),
-        Activity::Waiting(RequestKind::Add | RequestKind::Remove | RequestKind::Increment) => Cow::Borrowed("saving…"),
+        Activity::Waiting(RequestKind::Add | RequestKind::Remove | RequestKind::Increment) => {
+            Cow::Borrowed("saving…")
+        }
         Activity::Waiting(RequestKind::Delete) => Cow::Borrowed("deleting…"),
         Activity::Ended(kind, how) => {
             Cow::Owned(format!("{}: {}", request_kind(kind), outcome(how)))
@@ -86,7 +88,9 @@ pub fn outcome_meaning(
         }
         (_, RequestEnding::Undecided(Undecided::Outvoted)) => "Only a minority accepted.",
         (_, RequestEnding::Undecided(Undecided::NoMajority)) => "Timed out: no majority agreed.",
-        (_, RequestEnding::Undecided(Undecided::Queued)) => "Timed out: the write before it was never acknowledged.",
+        (_, RequestEnding::Undecided(Undecided::Queued)) => {
+            "Timed out: the write before it was never acknowledged."
+        }
         (_, RequestEnding::Undecided(Undecided::Uncommitted)) => {
             "Too few replicas seemed up to commit. The next transaction may finish the proposal."
         }
@@ -142,7 +146,11 @@ pub fn waits(waits: &[Wait]) -> String {
 pub fn quorum_letter(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "R",
-        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => "W",
+        RequestKind::Put
+        | RequestKind::Delete
+        | RequestKind::Add
+        | RequestKind::Remove
+        | RequestKind::Increment => "W",
     }
 }
 
@@ -203,10 +211,12 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
 
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
-        FlightLabel::Client(kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment)) => Cow::Borrowed(log::verb(*kind)),
-        FlightLabel::Forward(kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment)) => {
-            Cow::Owned(format!("forward {}", log::verb(*kind)))
-        }
+        FlightLabel::Client(
+            kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment),
+        ) => Cow::Borrowed(log::verb(*kind)),
+        FlightLabel::Forward(
+            kind @ (RequestKind::Add | RequestKind::Remove | RequestKind::Increment),
+        ) => Cow::Owned(format!("forward {}", log::verb(*kind))),
         FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),
         FlightLabel::Client(RequestKind::Put) => Cow::Borrowed("put"),
         FlightLabel::Client(RequestKind::Delete) => Cow::Borrowed("delete"),

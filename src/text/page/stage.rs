@@ -105,7 +105,14 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
     let done = match (phase, kind) {
         (Some(phase), _) => super::conditions::done(phase),
         (_, RequestKind::Get) => "read",
-        (_, RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment) => "saved",
+        (
+            _,
+            RequestKind::Put
+            | RequestKind::Delete
+            | RequestKind::Add
+            | RequestKind::Remove
+            | RequestKind::Increment,
+        ) => "saved",
     };
     match outcome {
         RequestOutcome::Unknown => {
@@ -188,7 +195,9 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     };
     match result {
         ClientResult::Idle => texts(["idle"]),
-        ClientResult::Waiting(RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment) => with("saving", "saving…"),
+        ClientResult::Waiting(
+            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment,
+        ) => with("saving", "saving…"),
         ClientResult::Waiting(RequestKind::Get) => with("reading", "reading…"),
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
         ClientResult::Stale => {
@@ -244,9 +253,17 @@ pub(crate) fn result_with_value(result: &str, value: &str) -> String {
 fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     let with = |said: &str| texts([format!("{said}: {what}"), said.to_owned()]);
     match (kind, outcome) {
-        (RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment, RequestOutcome::Ok) => texts(["saved"]),
-        (RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment, RequestOutcome::Unknown) => with("maybe saved"),
-        (RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment, _) => with("not saved"),
+        (
+            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment,
+            RequestOutcome::Ok,
+        ) => texts(["saved"]),
+        (
+            RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment,
+            RequestOutcome::Unknown,
+        ) => with("maybe saved"),
+        (RequestKind::Put | RequestKind::Add | RequestKind::Remove | RequestKind::Increment, _) => {
+            with("not saved")
+        }
         (RequestKind::Delete, RequestOutcome::Ok) => with("deleted"),
         (RequestKind::Delete, RequestOutcome::Unknown) => with("maybe deleted"),
         (RequestKind::Delete, _) => with("not deleted"),
@@ -280,7 +297,11 @@ pub(crate) fn too_many_siblings() -> Texts {
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
         RequestKind::Get => "answered",
-        RequestKind::Put | RequestKind::Delete | RequestKind::Add | RequestKind::Remove | RequestKind::Increment => "confirmed",
+        RequestKind::Put
+        | RequestKind::Delete
+        | RequestKind::Add
+        | RequestKind::Remove
+        | RequestKind::Increment => "confirmed",
     };
     // Enough nodes answered, but they weren't primaries, or the leader couldn't confirm its term.
     if filled >= needed {

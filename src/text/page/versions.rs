@@ -201,23 +201,6 @@ pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<St
     title
 }
 
-pub fn version(version: &VersionGlyph) -> String {
-    let VersionGlyph { text, author, .. } = version;
-    let mut parts = vec![format!("{text}, by {author}")];
-    let clock = version_clock(&version.clock);
-    if !clock.is_empty() {
-        parts.push(format!("clock {clock}"));
-    }
-    parts.extend(version.stamp_us.map(|stamp| format!("timestamp {}", time_stamp(stamp))));
-    let status = match (version.live, version.lost) {
-        (true, _) => "current",
-        (false, true) => "acknowledged but lost",
-        (false, false) => "not current",
-    };
-    parts.push(status.to_string());
-    parts.join(", ")
-}
-
 pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> Option<String> {
     let by = lost.by.as_ref().filter(|by| by.stamp_us > by.lost_stamp_us)?;
     let clock =

@@ -3,7 +3,7 @@
 use super::network_preset;
 use crate::check::findings::Finding;
 use crate::dynamo::ids::OpId;
-use crate::scene::{FlightRole, KnobRow, NetworkPanel, QuorumVerdict, SystemPanel, Tolerance};
+use crate::scene::{FlightRole, KnobRow, NetworkPanel, QuorumVerdict, SystemPanel};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
@@ -52,19 +52,6 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
         _ => "custom",
     };
     format!("Network: {}", state.to_ascii_lowercase())
-}
-
-/// Returns how many failed nodes writes, reads and saved data each survive, as (number, text before it, text after it).
-pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static str); 3] {
-    [
-        (tolerance.writes, "Writes still work with", "down"),
-        (tolerance.reads, "Reads still work with", "down"),
-        (
-            tolerance.data,
-            "A saved put survives",
-            if tolerance.data == 1 { "wiped disk" } else { "wiped disks" },
-        ),
-    ]
 }
 
 /// Returns the title of the collapsible section on quorum guarantees.

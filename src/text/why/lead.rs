@@ -189,9 +189,7 @@ impl Wording<'_> {
                 )
             }
             Fact::ReusedCount(_) => format!("{who} had forgotten its counter"),
-            Fact::ExpiredButKept(_) => {
-                "an expired value stays until it's deleted".to_owned()
-            }
+            Fact::ExpiredButKept(_) => "an expired value stays until it's deleted".to_owned(),
             Fact::Detached(leader) => {
                 format!("{who} couldn't follow {} without a rebuild", node(*leader))
             }

@@ -345,9 +345,7 @@ impl Wording<'_> {
                     "With notfound_ok off, “not found” from {who} didn't count toward R = {needed}. {end}."
                 )
             }
-            Fact::HintCounted => {
-                "No replica had confirmed it, but ANY counts a hint.".to_owned()
-            }
+            Fact::HintCounted => "No replica had confirmed it, but ANY counts a hint.".to_owned(),
             Fact::NothingToDelete => {
                 format!("{who} read the key first and found no value, so the delete wrote nothing.")
             }

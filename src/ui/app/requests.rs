@@ -87,9 +87,6 @@ impl App {
             Request::CopyLink(fragment) => self.copy_link(&fragment, context),
             Request::Present => self.show_presenter_view(),
             Request::ShowCode(fragment) => self.code = browser::whole_link(&fragment),
-            Request::ShowExport(file) => {
-                self.shared = Some(Shared::Export(std::rc::Rc::new(file.into())))
-            }
             Request::Exports(preview) => self.shared = Some(Shared::Export(preview.into())),
             Request::ShowEmbed(fragment) => {
                 self.shared = browser::whole_link(&fragment).map(Shared::Embed)

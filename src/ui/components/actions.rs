@@ -207,8 +207,7 @@ pub(crate) fn ClockForm(props: &ClockFormProps) -> Html {
     let options =
         props.clocks.iter().enumerate().map(|(at, it)| (it.name.to_string(), at)).collect();
     let choose = chosen.setter();
-    let on_type =
-        link.reads(move |text| Some(ClusterMsg::TypeDrift(of, text).into()));
+    let on_type = link.reads(move |text| Some(ClusterMsg::TypeDrift(of, text).into()));
     html! {
         <>
             <label class="step-field">

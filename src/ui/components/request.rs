@@ -40,7 +40,10 @@ fn nothing_yet() -> Html {
 
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     let meaning = page::request_meaning(panel);
-    let is_in_time = matches!(panel.ending, RequestEnding::Undecided(Undecided::Outvoted | Undecided::Uncommitted));
+    let is_in_time = matches!(
+        panel.ending,
+        RequestEnding::Undecided(Undecided::Outvoted | Undecided::Uncommitted)
+    );
     let how = if is_in_time { RequestOutcome::Ok } else { panel.outcome };
     let times = page::request_times(panel.invoked, panel.completed, how);
     let is_one = panel.coordinations.len() == 1;

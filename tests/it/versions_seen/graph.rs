@@ -1,9 +1,8 @@
-//! The version graph of a key: live, superseded and lost versions.
+//! The latest versions of a key: live, superseded and lost versions.
 
 use super::{Moment, assert_clock, shows};
 use crate::check::judge;
 use crate::dynamo::ids::OpId;
-use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel};
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,38 +79,6 @@ impl Moment<'_> {
         *before = now;
     }
 
-    pub(super) fn check_arrows(&self, panel: &VersionsPanel) {
-        let glyph = |id: u32| panel.versions.iter().find(|glyph| glyph.id == id).expect("is shown");
-        let versioning = self.world.cluster().policy.versioning_of_copies();
-        let Moment { what, .. } = self;
-        for (from, to, _) in &panel.edges {
-            let (from, to) = (glyph(*from), glyph(*to));
-            assert!(
-                from.place.x < to.place.x,
-                "{what}: an arrow leads back, from {from:?} to {to:?}"
-            );
-            if matches!(panel.order, Order::Events | Order::Clocks) {
-                assert!(!from.live || !to.live, "{what}: an arrow between live versions");
-            }
-            if let (Some(from), Some(to)) = (self.version(from), self.version(to))
-                && panel.order != Order::Arrival
-            {
-                assert!(replaces(versioning, to, from), "{what}: {from:?} to {to:?}");
-            }
-        }
-        for one in &panel.versions {
-            for other in &panel.versions {
-                let (Some(version), Some(older)) = (self.version(one), self.version(other)) else {
-                    continue;
-                };
-                let claims = !(panel.order == Order::Clocks && one.live && other.live);
-                if claims && replaces(versioning, version, older) {
-                    assert!(leads(panel, other.id, one.id), "{what}: no path from {older:?}");
-                }
-            }
-        }
-    }
-
     pub(super) fn check_clocks(&self, panel: &VersionsPanel, seen: &mut BTreeSet<&'static str>) {
         let Moment { what, world, .. } = self;
         let is_shared = panel.order == Order::Clocks && panel.live > 1;
@@ -176,10 +143,4 @@ impl Moment<'_> {
             }
         }
     }
-}
-
-/// Returns true if the graph has a path between two versions.
-fn leads(panel: &VersionsPanel, from: u32, to: u32) -> bool {
-    let next = panel.edges.iter().filter(|(start, _, _)| *start == from);
-    next.into_iter().any(|(_, end, _)| *end == to || leads(panel, *end, to))
 }

@@ -1,8 +1,8 @@
 //! Checks every fact of "Why?" against the replayed world and the raw trace. Nothing here uses the explainer's
 //! helpers. Each match is exhaustive, so a new kind of fact doesn't compile without its check.
 
-mod facts;
 mod details;
+mod facts;
 mod forks;
 mod quorums;
 mod witness;

@@ -17,7 +17,7 @@ const LAPTOP: Size = Size { width: 9_700, height: 5_200 };
 
 fn at(name: &str, step: usize, size: Size) -> Model {
     let mut model = open(name, step);
-    update(&mut model, ViewMsg::ResizeStage(size));
+    model.resize_stage(size);
     model
 }
 

@@ -60,5 +60,5 @@ fn texts(stage: &Stage) -> Vec<&Label> {
     let marks = nodes.chain(clients).chain(slots).chain(stage.drawing.marks());
     let labels =
         marks.filter_map(|mark| if let Mark::Text(label) = mark { Some(label) } else { None });
-    labels.chain(stage.ring_words()).collect()
+    labels.chain(stage.middle.iter()).collect()
 }

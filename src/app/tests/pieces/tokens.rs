@@ -29,7 +29,7 @@ struct Token {
 /// Returns the ring's tokens in the order that a student reads them: clockwise from the key. A token may be drawn as a
 /// node's disc, a bead or a dot.
 fn drawn_tokens(stage: &Stage) -> Vec<Token> {
-    let (center, key) = (stage.band.center, stage.key.as_ref().unwrap().place);
+    let (center, key) = (stage.circle.0, stage.key_dot().unwrap());
     let letter_in = |area: Area| {
         stage.drawing.marks().find_map(|mark| match mark {
             Mark::Text(label) if area.contains(Area::around(label.place, 0, 0)) => {
@@ -88,8 +88,7 @@ fn the_discs_and_beads_follow_the_engines_walk() {
             let place = format!("seed {seed}, step {step} of {drawn:?}");
             assert_eq!(token.is_disc, !owners[..step].contains(owner), "{place}");
             assert!(token.letter.as_ref().is_none_or(|it| it == owner), "{place}");
-            let off =
-                distance(token.area.middle(), stage.band.center) - f64::from(stage.band.radius);
+            let off = distance(token.area.middle(), stage.circle.0) - f64::from(stage.circle.1);
             assert!(off.abs() < 3.0, "{place}");
             beads += usize::from(!token.is_disc && token.letter.is_some());
         }
@@ -105,7 +104,7 @@ fn many_tokens_leave_the_ring_its_size() {
         for (room, least) in [(PRESENTER, 4_200), (LAPTOP, 3_300)] {
             let history = play(&file(json!({"preset": preset, "nodes": 6}), 1, &[]));
             let stage = stage_of(&mut SceneCache::default(), &history, &on(room));
-            assert!(2 * stage.band.radius >= least, "{preset} on {room:?}: {}", stage.band.radius);
+            assert!(2 * stage.circle.1 >= least, "{preset} on {room:?}: {}", stage.circle.1);
             assert_eq!((stage.overflow, stage.pieces.power_buttons.len()), (0, 6));
         }
     }

@@ -8,7 +8,7 @@ use crate::scene::{Area, End, Hue, Mark, Role, Size, StageView};
 
 fn versions(link: &str, width: i32, height: i32) -> Model {
     let mut model = workbench(link);
-    update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+    model.resize_stage(Size { width, height });
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     model
 }
@@ -147,7 +147,7 @@ fn every_border_between_two_sides_in_a_row_is_dashed() {
 #[test]
 fn a_circle_of_requests_has_all_four_arrows_on_a_phone() {
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 2_800 }));
+    model.resize_stage(Size { width: 3_900, height: 2_800 });
     update(&mut model, FileMsg::OpenText("practice=consistency&seed=1142".to_owned()));
     while model.withheld().is_some() {
         update(&mut model, LessonMsg::Onward);
@@ -179,7 +179,7 @@ fn two_clocks_keep_their_rows_after_the_answer() {
         top("Alice") < top("Bob")
     };
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 2_800 }));
+    model.resize_stage(Size { width: 3_900, height: 2_800 });
     update(&mut model, FileMsg::OpenText("practice=clocks&seed=6673".to_owned()));
     assert!(is_alice_above(&model));
     while model.withheld().is_some() {

@@ -118,9 +118,9 @@ fn a_clients_arrow_enters_by_the_gap_that_faces_it() {
         for client in CLIENTS {
             let stage = still(&file(4, &[put_by(client, "B", &["milk"])]), &on(room));
             let (_, way) = arrows(&stage).find(|(to, _)| matches!(to, End::Client(_))).unwrap();
-            let (door, radius) = (way[way.len() - 1], f64::from(stage.band.radius) / 10.0);
-            let gate = way.iter().rfind(|it| distance(**it, stage.band.center) < radius).unwrap();
-            let detour = distance(door, *gate) + radius - distance(door, stage.band.center);
+            let (door, radius) = (way[way.len() - 1], f64::from(stage.circle.1) / 10.0);
+            let gate = way.iter().rfind(|it| distance(**it, stage.circle.0) < radius).unwrap();
+            let detour = distance(door, *gate) + radius - distance(door, stage.circle.0);
             assert!(detour < 0.15 * radius, "{client} on {room:?}: {detour}");
         }
     }

@@ -73,7 +73,7 @@ impl Geometry {
     }
 
     /// Returns the radius of the circle that has the tokens, in CSS pixels.
-    pub(super) fn token_radius(&self) -> f64 {
+    pub(in crate::projection) fn token_radius(&self) -> f64 {
         match self.placement.has_band() {
             true => self.layout.radius - (self.frame.disc + BAND_MARGIN * self.layout.scale),
             false => self.layout.radius,

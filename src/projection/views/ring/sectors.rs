@@ -15,7 +15,6 @@ pub(super) struct Border {
     pub turn: f64,
     /// The partition's sides before and after this border, clockwise.
     pub sides: [Option<u16>; 2],
-    next_node: usize,
 }
 
 #[derive(Debug)]
@@ -31,7 +30,6 @@ impl Sectors {
         let borders = placement.gaps.iter().map(|gap| Border {
             turn: gap.middle(),
             sides: gap.nodes.map(|node| facts.node_sides[node]),
-            next_node: gap.nodes[1],
         });
         let borders = borders.filter(|it| it.sides[0] != it.sides[1]).collect();
         Self { borders, only: facts.node_sides.first().copied().flatten() }
@@ -77,18 +75,15 @@ impl Geometry {
         let Self { layout, sectors, .. } = self;
         let whole = corners(self.field());
         let mut grounds = Vec::new();
-        let mut add = |side: Option<u16>, node: usize, polygon: &[PointF]| {
+        let mut add = |side: Option<u16>, polygon: &[PointF]| {
             if let Some(side) = side
                 && !polygon.is_empty()
             {
-                // A sector has more room for a label than its first disc.
-                let disc = layout.nodes[node];
-                let room = Area::around(disc.middle(), 3 * disc.width, disc.height);
-                grounds.push(ground(grounds.len(), side, room, polygon));
+                grounds.push(ground(grounds.len(), side, polygon));
             }
         };
         if sectors.borders.is_empty() {
-            add(sectors.only, 0, &whole);
+            add(sectors.only, &whole);
         }
         // The gap between two sectors mustn't swallow a dot.
         let inset = self
@@ -103,10 +98,10 @@ impl Geometry {
         for (first, last) in sectors.borders.iter().zip(sectors.borders.iter().cycle().skip(1)) {
             let after_first = without(&whole, first.turn - 0.25);
             if clockwise(first.turn, last.turn) < 0.501 {
-                add(first.sides[1], first.next_node, &without(&after_first, last.turn + 0.25));
+                add(first.sides[1], &without(&after_first, last.turn + 0.25));
             } else {
-                add(first.sides[1], first.next_node, &after_first);
-                add(first.sides[1], first.next_node, &without(&whole, last.turn + 0.25));
+                add(first.sides[1], &after_first);
+                add(first.sides[1], &without(&whole, last.turn + 0.25));
             }
         }
         grounds

@@ -144,7 +144,6 @@ impl Heads {
         }
         Picture {
             drawing: Rc::new(drawing),
-            key: None,
             nodes: nodes.into(),
             clients: facts.clients.iter().map(|row| self.client(&layout, row, lanes)).collect(),
             pieces: Rc::new(StagePieces { power_buttons: buttons.into(), ..all_pieces }),

@@ -63,7 +63,7 @@ impl<'a> Painter<'a> {
             for Stripe { side, top, bottom } in self.stripes(partition) {
                 let corners = [(left, top), (right, top), (right, bottom), (left, bottom)];
                 let corners = corners.map(|it| PointF::from(self.ground.point(it)));
-                split.grounds.push(ground(split.grounds.len(), side, Area::default(), &corners));
+                split.grounds.push(ground(split.grounds.len(), side, &corners));
             }
             for y in self.lines(partition) {
                 self.ground.line(&[(left, y), (right, y)], Role::DashedLine, Hue::Bad);

@@ -9,20 +9,15 @@ pub(super) fn picture(mark: PictureMark) -> Html {
     }
 }
 
-#[expect(deprecated, reason = "the match must name the released variants")]
 fn drawing(mark: PictureMark) -> Html {
     match mark {
         PictureMark::Band => html! {
             <g class="hue-accent"><rect class="key-walk" x="8" y="17" width="32" height="6" /><circle class="solid" cx="8" cy="20" r="6" /></g>
         },
         PictureMark::Skipped => html! { <g class="hue-2">{ token("ghost", "hued") }</g> },
-        PictureMark::Place | PictureMark::Gauge => {
-            token("quorum-slot is-filled", "disc-name on-disc")
-        }
-        PictureMark::Keeper | PictureMark::Replica => token("disc is-replica", "disc-name on-disc"),
-        PictureMark::Other | PictureMark::Hint | PictureMark::Paused | PictureMark::Suspected => {
-            token("disc", "disc-name")
-        }
+        PictureMark::Place => token("quorum-slot is-filled", "disc-name on-disc"),
+        PictureMark::Keeper => token("disc is-replica", "disc-name on-disc"),
+        PictureMark::Other => token("disc", "disc-name"),
         PictureMark::Leader => {
             html! { <path class="crown" d="M14 25L13 16L17 19L20 14L23 19L27 16L26 25z" /> }
         }

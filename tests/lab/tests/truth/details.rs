@@ -1,18 +1,16 @@
 //! The longer checks of facts: copies, commands, waits, conditions, sets and counters.
 
 use super::witness::Witness;
-use crate::check::why::{Answer, Deciding, MergingFact, Rule, QueueEffect, Wait};
+use crate::check::why::{Answer, Deciding, MergingFact, QueueEffect, Rule, Wait};
 use crate::dynamo::clock::Dot;
-use crate::dynamo::message::Message;
-use crate::dynamo::policy::ReadRepair;
-use crate::sim::command::Command;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{MessageKind, Outcome, RequestBody};
-use crate::dynamo::note::{DecisionStep, Note, Restart};
+use crate::dynamo::message::{MessageKind, RequestBody};
+use crate::dynamo::note::{DecisionStep, HintFate, Note, Restart};
 use crate::dynamo::paxos::{Phase, writer_of};
-use crate::dynamo::quorum::level::Level;
+use crate::dynamo::policy::ReadRepair;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
+use crate::sim::command::Command;
 use crate::sim::job::JobStep;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::Health;
@@ -246,7 +244,11 @@ impl<'a> Witness<'a> {
         })
     }
 
-    pub(super) fn took_extra_rounds(self, digests_differed: bool, repaired: &[NodeId]) -> Option<bool> {
+    pub(super) fn took_extra_rounds(
+        self,
+        digests_differed: bool,
+        repaired: &[NodeId],
+    ) -> Option<bool> {
         let (Note::DigestsDiffer { op } | Note::Repairs { op, .. }) = *self.note()? else {
             return None;
         };
@@ -278,7 +280,12 @@ impl<'a> Witness<'a> {
         Some(fits && record.at.since(began) == length)
     }
 
-    pub(super) fn has_queued(self, waiting: u32, kind: MessageKind, effect: QueueEffect) -> Option<bool> {
+    pub(super) fn has_queued(
+        self,
+        waiting: u32,
+        kind: MessageKind,
+        effect: QueueEffect,
+    ) -> Option<bool> {
         let TraceKind::Job(job, step) = &self.record()?.kind else { return None };
         let fits = match effect {
             QueueEffect::Dropped => *step == JobStep::Dropped,

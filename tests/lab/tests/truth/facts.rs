@@ -1,17 +1,16 @@
 //! One check for each kind of fact.
 
 use super::witness::Witness;
-use crate::check::why::{Fact, Obstacle, Rule};
+use crate::check::why::{Fact, Obstacle};
 use crate::dynamo::clock::Dot;
-use crate::dynamo::quorum::plan::Replica;
-use crate::sim::trace::TraceKind;
-use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::ids::OpId;
 use crate::dynamo::message::{Message, MessageKind, Outcome, RequestBody};
-use crate::dynamo::note::{HintFate, Note, Reason};
-use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::quorum::level::{Level, Shortfall};
+use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::sim::command::Command;
+use crate::sim::trace::TraceKind;
 use crate::sim::world::Health;
 
 impl<'a> Witness<'a> {

@@ -1,9 +1,7 @@
 //! Checks a fork's result by playing its script from the start, in a plain world.
 
 use super::witness::{Run, Witness};
-use crate::check::why::{
-    Action, ActionKind, Answer, Fact, ForkResult, Inquiry, Trial, Undo,
-};
+use crate::check::why::{Action, ActionKind, Answer, Fact, ForkResult, Inquiry, Trial, Undo};
 use crate::dynamo::value::Value;
 use crate::sim::command::Command;
 use crate::sim::ledger::Ledger;

@@ -41,7 +41,7 @@ fn a_step_ends_with_its_requests_in_view_and_no_earlier() {
         assert!(!has(&model, answer), "{name} {step}");
         let mut model = played(model);
         for (width, height) in STAGES {
-            update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+            model.resize_stage(Size { width, height });
             let stage = model.scene().stage.clone();
             let (faults, hidden) = (shape::faults(&stage), stage.sequence.unwrap().offset_max);
             if !(has(&model, given) && has(&model, answer) && faults.is_empty() && hidden == 0) {

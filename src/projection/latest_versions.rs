@@ -1,19 +1,14 @@
 //! Lists a key's latest versions. The engine decides which are superseded, live or lost.
-//!
-//! Native builds also lay the list out as a graph, for library users. The page never draws that graph.
 
 use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
-use super::ring::color;
 use super::trace_index::{TraceIndex, WrittenVersion};
 
 use crate::checked::narrow;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
-use crate::scene::{
-    LostTo, LostWrite, Order, Point, Size, VersionClock, VersionGlyph, VersionsPanel,
-};
+use crate::scene::{LostTo, LostWrite, Order, VersionClock, VersionGlyph, VersionsPanel};
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;
@@ -23,61 +18,51 @@ use std::rc::Rc;
 const SHOWN_MAX: usize = 8;
 
 /// A version and its index among all versions of the key.
-pub(super) type NumberedVersion<'a> = (usize, &'a WrittenVersion);
+type NumberedVersion<'a> = (usize, &'a WrittenVersion);
 
-/// The inputs for building a key's version graph.
-pub(super) struct Lineage<'a> {
+/// The inputs for listing a key's versions.
+struct Lineage<'a> {
     index: &'a TraceIndex,
-    pub(super) world: &'a World,
+    world: &'a World,
     key: Key,
     live: &'a LiveVersions,
     /// The versions up to the cursor, in order of first appearance.
-    pub(super) all: &'a [WrittenVersion],
+    all: &'a [WrittenVersion],
     lost: &'a [OpId],
 }
 
-/// Builds a key's version graph at the cursor. `lost` lists its lost writes.
+/// Lists a key's versions at the cursor. `lost` lists its lost writes.
 pub fn versions(
     index: &TraceIndex,
     world: &World,
     name: &Rc<str>,
     (key, live, lost): (Key, &LiveVersions, &[OpId]),
-    size: Size,
 ) -> VersionsPanel {
     let all = index.versions.get(&key.id).map_or(&[][..], Vec::as_slice);
     let all = &all[..all.partition_point(|written| written.event < world.trace_length())];
 
-    Lineage { index, world, key, live, all, lost }.panel(name, size)
+    Lineage { index, world, key, live, all, lost }.panel(name)
 }
 
 impl<'a> Lineage<'a> {
-    fn panel(&self, name: &Rc<str>, size: Size) -> VersionsPanel {
+    fn panel(&self, name: &Rc<str>) -> VersionsPanel {
         let chosen = self.choose();
         let left_out = self.all.len() - chosen.len();
         let live = self.siblings().len();
         let shared = self.live.whole().filter(|_| self.shares_clock());
-        let panel = VersionsPanel {
+        VersionsPanel {
             key: Rc::clone(name),
-            size: Size { width: size.width, height: 0 },
             versions: chosen.iter().map(|one| self.glyph(*one)).collect(),
-            edges: Vec::new(),
             live: narrow(live),
             left_out: narrow(left_out),
-            astray: 0,
             order: order(self.world),
             shared_clock: shared
                 .map_or_else(Vec::new, |whole| clock(self.world.names(), &whole.clock)),
             lost: self.lost.iter().filter_map(|op| self.lost_write(*op)).collect(),
-        };
-        self.laid_out(panel, &chosen)
+        }
     }
 
-    #[cfg(target_arch = "wasm32")]
-    fn laid_out(&self, panel: VersionsPanel, _: &[NumberedVersion<'_>]) -> VersionsPanel {
-        panel
-    }
-
-    pub(super) fn siblings(&self) -> &[Rc<Version>] {
+    fn siblings(&self) -> &[Rc<Version>] {
         self.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
@@ -95,24 +80,24 @@ impl<'a> Lineage<'a> {
 
     /// Returns the version to draw for `written`: its live counterpart if there is one, or else the version as first
     /// indexed.
-    pub(super) fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
+    fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
         self.live_version(written).unwrap_or(&written.version)
     }
 
-    pub(super) fn is_live(&self, written: &WrittenVersion) -> bool {
+    fn is_live(&self, written: &WrittenVersion) -> bool {
         self.live_version(written).is_some()
     }
 
-    pub(super) fn is_lost(&self, written: &WrittenVersion) -> bool {
+    fn is_lost(&self, written: &WrittenVersion) -> bool {
         !written.mixed && self.lost.contains(&written.version.origin)
     }
 
     /// Returns true if the live siblings share a single vector clock.
-    pub(super) fn shares_clock(&self) -> bool {
+    fn shares_clock(&self) -> bool {
         order(self.world) == Order::Clocks && self.siblings().len() > 1
     }
 
-    pub(super) fn replaces(&self, one: &Version, other: &Version) -> bool {
+    fn replaces(&self, one: &Version, other: &Version) -> bool {
         replaces(self.world.cluster().policy.versioning_of_copies(), one, other)
     }
 
@@ -140,15 +125,10 @@ impl<'a> Lineage<'a> {
             id: narrow(number),
             op: self.index.operations.contains_key(&version.origin).then_some(version.origin.0),
             mixed: written.mixed,
-            place: Point::default(),
-            size: Size::default(),
             text: Rc::clone(&written.short),
             author: Rc::clone(&written.author),
             clock,
             stamp_us: time_stamp(self.world, version),
-            title: Vec::new(),
-            lines: Vec::new(),
-            color: written.coordinator.map(color),
             live: is_live,
             letter: self.live.letter(version).filter(|_| is_live),
             lost: self.is_lost(written),
@@ -178,35 +158,5 @@ impl<'a> Lineage<'a> {
             value: Rc::from(log::value(value)),
             by: by.filter(|_| order(self.world) == Order::Time),
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::projection::{Selection, View, scene};
-    use crate::scenario;
-    use crate::scene::Size;
-
-    #[test]
-    fn a_narrow_graph_lists_the_same_versions() {
-        let put = r#"{"after": "1s", "put": {"key": "cart", "value": ["milk"], "via": "A"}},"#;
-        let text = format!(
-            r#"{{"version": 1, "cluster": {{"nodes": 3}}, "clients": ["Alice"],
-            "script": [{} {{"run_until": "idle"}}]}}"#,
-            put.repeat(6)
-        );
-        let played = scenario::play(&scenario::parse(&text).expect("a valid scenario"));
-        for width in [100, 12_000] {
-            let versions = Size { width, height: 0 };
-            let selection = Selection { key: "cart".into(), versions, ..Selection::default() };
-            let view =
-                View { history: &played.history, time: played.ended_at, selection: &selection };
-            let panel = scene(&view).versions;
-            let ids: Vec<u32> = panel.versions.iter().map(|one| one.id).collect();
-            assert_eq!((ids, panel.left_out), (vec![0, 1, 2, 3, 4, 5], 0), "{width} wide");
-            for one in &panel.versions {
-                assert!(one.size.width > 0 && one.place.x + one.size.width <= panel.size.width);
-            }
-        }
     }
 }
