@@ -44,7 +44,8 @@ pub use backup::Backup;
 pub use forward::Forwarded;
 pub use gossip::Gossip;
 pub use in_flight::{Coordination, RequestInFlight};
-pub use input::{Effect, Effects, Input, Timer};
+pub(crate) use input::{Effect, Effects};
+pub use input::{Input, Timer};
 pub use leader::{Following, Leadership};
 pub(crate) use net_tick::NET_TICK_TIMEOUT;
 pub use own_write::OwnWrite;
@@ -252,7 +253,7 @@ impl Node {
     }
 
     /// Processes one input and appends the resulting effects.
-    pub fn step(
+    pub(crate) fn step(
         &mut self,
         now: SimTime,
         cluster: &Cluster,

@@ -168,9 +168,9 @@ impl Trace {
     }
 
     /// Adds a reason to the event that was just pushed, if the trace kept it.
-    pub(super) fn give_reason(&mut self, number: u32, reason: Reason) {
+    pub(super) fn give_reason(&mut self, number: u32, reason: impl Into<Rc<Reason>>) {
         if let Some(event) = self.events.last_mut().filter(|event| event.number == number) {
-            event.reason = Some(Rc::new(reason));
+            event.reason = Some(reason.into());
         }
     }
 

@@ -185,8 +185,8 @@ impl Node {
             skips_any.then(|| self.belief(env, request, (goal, needed), primaries.to_vec()));
         self.volatile.work.insert(request.op, work);
         let (request, plan) = (Rc::clone(request), plan.into());
-        effects.note(Note::Coordinates { request, part, plan, primaries, needed, writes });
-        effects.because(reason);
+        let note = Note::Coordinates { request, part, plan, primaries, needed, writes };
+        effects.note_because(note, reason);
     }
 
     pub(super) fn reply(
@@ -352,10 +352,9 @@ impl Node {
             Coordination::Get { .. } => None,
         };
         let (outcome, shortfall) = (Outcome::Unknown, work.shortfall());
-        effects.note(Note::QuorumFailed { op, outcome, filled, needed, shortfall });
-        effects.because(
-            work.reason_to_give_up(self.volatile.tenures.await_confirmation(op, request.key.id)),
-        );
+        let reason =
+            work.reason_to_give_up(self.volatile.tenures.await_confirmation(op, request.key.id));
+        effects.note_because(Note::QuorumFailed { op, outcome, filled, needed, shortfall }, reason);
         self.reply(&request, outcome, record, effects);
     }
 

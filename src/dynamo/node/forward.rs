@@ -167,15 +167,13 @@ impl Node {
         if known.request.is_forwarded_once(&env.cluster.policy) {
             let (outcome, shortfall) = (Outcome::Unknown, Shortfall::Answers);
             let needed = known.request.required(&env.cluster.policy).answers;
-            effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
             let (present, absent) = (Vec::new(), vec![known.to]);
-            effects.because(Reason::Heard(RollCall {
-                op,
-                goal: Goal::Forward,
-                needed: 1,
-                present,
-                absent,
-            }));
+            let reason =
+                Reason::Heard(RollCall { op, goal: Goal::Forward, needed: 1, present, absent });
+            effects.note_because(
+                Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall },
+                reason,
+            );
             if env.judges_by_replies() {
                 self.suspect(env, known.to, effects);
             }
@@ -226,8 +224,8 @@ impl Node {
             .reason_to_refuse(env, request, needed, shortfall)
             .filter(|_| outcome != Outcome::NotLeader);
         let outcome = if request.may_have_begun { Outcome::Unknown } else { outcome };
-        effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
-        effects.because(reason);
+        effects
+            .note_because(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall }, reason);
         let to = match from {
             Endpoint::Node(_) if !env.cluster.manual => from,
             _ if request.may_have_begun => return,

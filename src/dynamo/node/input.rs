@@ -106,7 +106,7 @@ pub enum Input<'a> {
     StepDown(NodeId),
     /// Makes the node follow this peer and replace its data with the peer's.
     Follow(NodeId),
-    /// A write that the node queued with [`Effect::Queue`] has reached the front of the queue and been served.
+    /// A write that the node queued with `Effect::Queue` has reached the front of the queue and been served.
     Served(&'a OwnWrite),
     /// The cluster's policy may have changed since the node last ran.
     Reconfigured,
@@ -114,7 +114,7 @@ pub enum Input<'a> {
 
 /// An action that a node asks the simulator to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub(crate) enum Effect {
     Send(Envelope),
     /// Connects to a node and forwards the request. Sets [`Timer::Forward`] once connected, or reports
     /// [`Input::NoConnection`].
@@ -124,18 +124,20 @@ pub enum Effect {
     BackOff(OpId),
     /// Gives every node this view immediately. Used when there is no gossip.
     Publish(Rc<MembershipView>),
-    /// Adds an entry to the trace.
-    Note(Note),
+    /// Adds an entry to the trace, with the reason for it if the node gives one.
+    Note {
+        note: Note,
+        reason: Option<Rc<Reason>>,
+    },
     /// Queues a write to the node's own store, and reports [`Input::Served`] unless the queue drops it.
     Queue(Rc<OwnWrite>),
-    /// Gives the reason for the `Note` effect that comes just before this effect.
-    #[expect(private_interfaces, reason = "reasons are no promise")]
-    Because(Reason),
+    /// Gives [`Reason::TombstoneExpired`] to the latest event in the trace, at which the node served a read.
+    HidTombstone,
 }
 
 /// The effects of one step, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Effects(pub Vec<Effect>);
+pub(crate) struct Effects(pub Vec<Effect>);
 
 impl Effects {
     pub(super) fn send(&mut self, from: NodeId, to: Endpoint, message: Message) {
@@ -150,12 +152,12 @@ impl Effects {
         self.note(Note::Decides(op, Rc::new(Decision(step))));
     }
 
-    pub(super) fn because(&mut self, reason: impl Into<Option<Reason>>) {
-        self.0.extend(reason.into().map(Effect::Because));
+    pub(super) fn note(&mut self, note: Note) {
+        self.0.push(Effect::Note { note, reason: None });
     }
 
-    pub(super) fn note(&mut self, note: Note) {
-        self.0.push(Effect::Note(note));
+    pub(super) fn note_because(&mut self, note: Note, reason: impl Into<Option<Reason>>) {
+        self.0.push(Effect::Note { note, reason: reason.into().map(Rc::new) });
     }
 }
 

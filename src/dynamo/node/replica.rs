@@ -2,13 +2,13 @@
 //! a refusal ("always writeable", section 2.3), because readers resolve conflicts.
 
 use super::expiry::as_of;
-use super::{Effects, Env, Node};
+use super::{Effect, Effects, Env, Node};
 use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, KeyId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::merkle::object_hash;
 use crate::dynamo::message::{CellNames, Message, Part, Purpose};
-use crate::dynamo::note::{Note, Reason};
+use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::term::Term;
@@ -210,7 +210,7 @@ impl Node {
         }
         let record = self.read(env, key, replica, cells, clock_us);
         if record.is_none() && self.hides_tombstone(env, key, replica, cells) {
-            effects.because(Reason::TombstoneExpired);
+            effects.0.push(Effect::HidTombstone);
         }
         if is_own && self.store.unacknowledged().withholds(key.id) {
             effects.note(Note::Withholds { op, key: key.id });

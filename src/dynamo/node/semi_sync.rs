@@ -144,10 +144,9 @@ impl Node {
             return self.time_semi_sync(env, effects);
         }
         self.volatile.semi_sync.is_off = true;
-        effects.note(Note::SemiSync { is_on: false });
         let overdue =
             self.store.unacknowledged().oldest_write().filter(|write| write.since == since);
-        effects.because(overdue.map(|write| {
+        let reason = overdue.map(|write| {
             let present = by_number(write.holders.clone());
             let absent = self.peers().filter(|peer| !present.contains(peer)).collect();
             Reason::Heard(RollCall {
@@ -157,7 +156,8 @@ impl Node {
                 present,
                 absent,
             })
-        }));
+        });
+        effects.note_because(Note::SemiSync { is_on: false }, reason);
         self.store.unacknowledged_mut().forget(None);
         let ops: Vec<OpId> = self.volatile.work.keys().copied().collect();
         for op in ops {

@@ -363,10 +363,10 @@ impl Node {
     fn give_up_transaction(&self, it: &Transaction, effects: &mut Effects) {
         let (op, outcome, shortfall) = (it.request.op, Outcome::Unknown, Shortfall::Majority);
         let (filled, needed) = (it.filled(), it.needed);
-        effects.note(Note::QuorumFailed { op, outcome, filled, needed, shortfall });
         let goal = it.phase.map_or(Goal::BackOff, Goal::Paxos);
         let (present, absent) = (by_number(it.agreed.clone()), by_number(it.awaited().collect()));
-        effects.because(Reason::Heard(RollCall { op, goal, needed, present, absent }));
+        let reason = Reason::Heard(RollCall { op, goal, needed, present, absent });
+        effects.note_because(Note::QuorumFailed { op, outcome, filled, needed, shortfall }, reason);
         self.reply(&it.request, outcome, None, effects);
     }
 

@@ -6,6 +6,7 @@ use crate::dynamo::capacity::JobKind;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{Envelope, Message};
 use crate::dynamo::node::{Effect, Input, Timer};
+use crate::dynamo::note::Reason;
 use crate::sim::job::Work;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::sim::traffic::Shop;
@@ -145,10 +146,15 @@ impl World {
                 Effect::Queue(write) => {
                     self.enqueue(node, (Work::Own(write), JobKind::Write), cause, trace);
                 }
-                Effect::Because(reason) => trace.give_reason(self.next_event - 1, reason),
                 Effect::Publish(view) => published.push(view),
-                Effect::Note(note) => {
-                    self.record(Some(cause), TraceKind::Noted(node, note), trace);
+                Effect::Note { note, reason } => {
+                    let event = self.record(Some(cause), TraceKind::Noted(node, note), trace);
+                    if let Some(reason) = reason {
+                        trace.give_reason(event, reason);
+                    }
+                }
+                Effect::HidTombstone => {
+                    trace.give_reason(self.next_event - 1, Reason::TombstoneExpired);
                 }
             }
         }

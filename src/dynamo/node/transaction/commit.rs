@@ -30,8 +30,11 @@ impl Node {
         if refusal.is_some() && request.condition().is_some() {
             // Cassandra says "unavailable" (`commitPaxos`), but here that promises that nothing changed.
             let (op, outcome, shortfall) = (request.op, Outcome::Unknown, Shortfall::Commit);
-            effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
-            effects.because(self.reason_to_refuse(env, request, needed, shortfall));
+            let reason = self.reason_to_refuse(env, request, needed, shortfall);
+            effects.note_because(
+                Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall },
+                reason,
+            );
             self.reply(request, outcome, None, effects);
             return None;
         }
