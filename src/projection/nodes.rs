@@ -77,7 +77,7 @@ pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
     let (node, cluster) = (&host.node, world.cluster());
     let is_up = host.health == Health::Up;
     match cluster.policy.topology {
-        Topology::Masterless | Topology::ClientCoordinated => LeaderRole::default(),
+        Topology::Masterless => LeaderRole::default(),
         Topology::LeaderPerPartition => {
             let plan = node.plan(world.now(), cluster, key);
             let is_first = plan.first().is_some_and(|first| first.holder == node.id());

@@ -39,7 +39,7 @@ pub(crate) fn caveat(preset: &str, policy: &Policy) -> Option<&'static str> {
 fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
     let (stored, n) = (policy.quorum.stored(), policy.quorum.n);
     match policy.topology {
-        Topology::Masterless | Topology::ClientCoordinated => None,
+        Topology::Masterless => None,
         Topology::SingleLeader if stored > 1 && policy.semi_sync_timeout.is_some() => {
             Some(LeaderRisk::SemiSyncTimeout)
         }

@@ -3,7 +3,7 @@
 use super::error::{did_you_mean, unknown};
 use super::format::{File, Nodes, Quorum};
 use super::{Changes, Scenario, blank_from, json, parse};
-use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
+use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology, TopologyWord};
 use crate::limits::NODES_MAX;
 use serde_json::Value;
 
@@ -73,7 +73,8 @@ impl<'a> Setting<'a> {
                 changed(scenario, Changes { preset: Some(preset), policy: Some(&policy), ..same })
             }
             "topology" if self.value == "client-coordinated" => {
-                let mut policy = Policy { topology: Topology::ClientCoordinated, ..policy.clone() };
+                let mut policy = policy.clone();
+                policy.set_topology_word(TopologyWord::ClientCoordinated);
                 policy.fit_to_clients();
                 changed(scenario, Changes { policy: Some(&policy), ..same })
             }

@@ -90,7 +90,7 @@ impl Translator {
 
     pub fn has_same_rules(&self, step: &Step, now: &Policy) -> bool {
         let then = &*step.origin.policy;
-        let shape = |it: &Policy| (it.versioning, it.topology, it.quorum.n);
+        let shape = |it: &Policy| (it.versioning, it.topology, it.coordinator, it.quorum.n);
         step.origin.preset == self.preset && shape(then) == shape(now)
     }
 

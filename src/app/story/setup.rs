@@ -9,7 +9,7 @@ use crate::app::update::dispatch;
 use crate::app::{ClusterMsg, FileMsg, Model, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
-use crate::dynamo::policy::{Knob, KnobValue, Policy, System, Topology};
+use crate::dynamo::policy::{Coordinator, Knob, KnobValue, Policy, System};
 use crate::projection;
 use crate::scenario::{self, Scenario};
 use crate::scene::End;
@@ -42,8 +42,8 @@ fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
 /// Returns the switch that lets clients send requests straight to the replicas. Only Dynamo has it.
 fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
     let is_on = policy.clients_ask_replicas();
-    let topology = if is_on { Topology::Masterless } else { Topology::ClientCoordinated };
-    let next = Knob::Topology.value(&Policy { topology, ..Policy::default() });
+    let coordinator = if is_on { Coordinator::Node } else { Coordinator::Client };
+    let next = Knob::Topology.value(&Policy { coordinator, ..Policy::default() });
     let is_offered = System::named(preset) == Some(System::Dynamo) && !policy.has_leaders();
     is_offered.then_some((Knob::Topology, is_on, next))
 }

@@ -98,7 +98,7 @@ fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
     };
     let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
     let leader = match policy.topology {
-        Topology::Masterless | Topology::ClientCoordinated => {
+        Topology::Masterless => {
             let missing = not_found_limit(policy).map(|needed| {
                 (spare(needed, is_sloppy, None).0, Cause::TooFewNotFound(needed.into()))
             });

@@ -2,8 +2,8 @@
 //! so a new one doesn't compile until it's handled here. `tests/attack.rs` tests these decisions.
 
 use crate::dynamo::policy::{
-    ActorRule, ClientRetry, Detector, HintHolder, Policy, Quorum, QuorumMode, ReadContacts,
-    ReadRepair, Repeats, Topology, Versioning,
+    ActorRule, ClientRetry, Coordinator, Detector, HintHolder, Policy, Quorum, QuorumMode,
+    ReadContacts, ReadRepair, Repeats, Topology, Versioning,
 };
 use crate::dynamo::quorum::level::Level;
 
@@ -22,17 +22,13 @@ impl Conflicts {
     fn of(topology: Topology, versioning: Versioning) -> Self {
         match (topology, versioning) {
             (Topology::SingleLeader | Topology::LeaderPerPartition, _) => Self::Leader,
-            (
-                Topology::Masterless | Topology::ClientCoordinated,
-                Versioning::VectorClock | Versioning::DottedVersionVector,
-            ) => Self::Siblings,
-            (Topology::Masterless | Topology::ClientCoordinated, Versioning::LastWriteWins) => {
-                Self::WallClock
+            (Topology::Masterless, Versioning::VectorClock | Versioning::DottedVersionVector) => {
+                Self::Siblings
             }
-            (
-                Topology::Masterless | Topology::ClientCoordinated,
-                Versioning::LastArrivalWins | Versioning::ClockPerVersion,
-            ) => Self::Arbitrary,
+            (Topology::Masterless, Versioning::LastWriteWins) => Self::WallClock,
+            (Topology::Masterless, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
+                Self::Arbitrary
+            }
         }
     }
 }
@@ -83,6 +79,7 @@ impl Rules {
             semi_sync_timeout: _,
             basic_quorum: _,
             // These choose the nodes to ask, but not how many must answer.
+            coordinator: Coordinator::Node | Coordinator::Client,
             placement: _,
             hash: _,
             boundary: _,

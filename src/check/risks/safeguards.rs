@@ -38,7 +38,7 @@ pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safegu
     let asks_leader = (quorum.r == Level::Leader).then_some(Safeguard::Leader);
     match policy.topology {
         _ if !Rules::of(policy).reads_latest() => None,
-        Topology::Masterless | Topology::ClientCoordinated => overlaps.then_some(overlap),
+        Topology::Masterless => overlaps.then_some(overlap),
         // Semi-sync may give up on the followers.
         Topology::SingleLeader => asks_leader.or((get == n).then_some(overlap)),
         // Only a majority outlasts an election.

@@ -51,7 +51,7 @@ impl Setting {
         };
         let any_or_leader = vec![Level::Count(1), Level::Leader];
         let (rows, columns) = match policy.topology {
-            Topology::Masterless | Topology::ClientCoordinated => (numbers(), numbers()),
+            Topology::Masterless => (numbers(), numbers()),
             Topology::LeaderPerPartition => (any_or_leader, Vec::new()),
             Topology::SingleLeader => (any_or_leader, up_to(n.min(SEMI_SYNC_UP_TO))),
         };

@@ -15,7 +15,7 @@ impl Candidates<'_> {
     /// Returns the key's leader at an event. After a promotion without fencing, there can be several.
     pub fn leaders(&self, event: u32) -> Vec<NodeId> {
         match self.policy.topology {
-            Topology::Masterless | Topology::ClientCoordinated => Vec::new(),
+            Topology::Masterless => Vec::new(),
             Topology::LeaderPerPartition => {
                 self.elections(event + 1).next_back().map(|(_, node)| node).into_iter().collect()
             }

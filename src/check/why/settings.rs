@@ -131,7 +131,7 @@ pub(crate) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy)
     let n = usual.quorum.n.min(saturate(members));
     usual.quorum = usual.quorum.at_most(start.quorum.n);
     usual.quorum.n = n;
-    usual.topology = start.topology;
+    (usual.topology, usual.coordinator) = (start.topology, start.coordinator);
     if start.clients_ask_replicas() {
         // The rule for conflicts also decides who coordinates a put, so changing it would change the put's route too.
         usual.versioning = start.versioning;

@@ -93,7 +93,7 @@ impl Node {
 
     fn leader_of(&self, topology: Topology, plan: &[Replica]) -> Option<NodeId> {
         match topology {
-            Topology::Masterless | Topology::ClientCoordinated => None,
+            Topology::Masterless => None,
             Topology::SingleLeader => self.leadership().leader(),
             Topology::LeaderPerPartition => {
                 plan.iter().find(|replica| !replica.is_stand_in()).map(|first| first.holder)

@@ -1,10 +1,29 @@
 //! The rules under which clients coordinate their own requests (section 6.4 of the Dynamo paper).
 
-use super::{ClientRetry, Detector, Knob, Policy, QuorumMode, Topology};
+use super::{ClientRetry, Coordinator, Detector, Knob, Policy, QuorumMode, Topology, TopologyWord};
 
 impl Policy {
     pub(crate) fn clients_ask_replicas(&self) -> bool {
-        self.topology == Topology::ClientCoordinated
+        self.coordinator == Coordinator::Client && !self.has_leaders()
+    }
+
+    pub(crate) fn topology_word(&self) -> TopologyWord {
+        match (self.topology, self.coordinator) {
+            (Topology::Masterless, Coordinator::Node) => TopologyWord::Masterless,
+            (Topology::Masterless, Coordinator::Client) => TopologyWord::ClientCoordinated,
+            (Topology::SingleLeader, _) => TopologyWord::SingleLeader,
+            (Topology::LeaderPerPartition, _) => TopologyWord::LeaderPerPartition,
+        }
+    }
+
+    /// Sets both the topology and the coordinator.
+    pub(crate) fn set_topology_word(&mut self, word: TopologyWord) {
+        (self.topology, self.coordinator) = match word {
+            TopologyWord::Masterless => (Topology::Masterless, Coordinator::Node),
+            TopologyWord::ClientCoordinated => (Topology::Masterless, Coordinator::Client),
+            TopologyWord::SingleLeader => (Topology::SingleLeader, Coordinator::Node),
+            TopologyWord::LeaderPerPartition => (Topology::LeaderPerPartition, Coordinator::Node),
+        };
     }
 
     /// Returns true if clients coordinate their own reads (if `is_read`) or their own writes (if not). They can't

@@ -11,13 +11,13 @@ use crate::time::SimDuration;
 /// - `trace(position)`. Fingerprints depend on this order.
 /// - `knob(Name = position, kind choices)` is its row on the page. The kind is `word`, `flag`,
 ///   `length` (milliseconds), `bound` (milliseconds or never) or `limit` (a number or no limit).
-///   Its label and help text go in `text/page/knobs.rs`.
+///   The kind `topology` is a [`TopologyWord`], which sets two fields. A knob's label and help
+///   text go in `text/page/knobs.rs`.
 /// - `file(Type, "description in the schema")`. The type is resolved in
 ///   `scenario/format/cluster.rs`. Saved files list the fields in the order of the rows.
 /// - `check(position, function)` is for durations with limits. The function is in
 ///   `scenario/compile/cluster.rs`, and errors are reported in the order of the positions.
 ///
-/// `Policy` is released, so it gains no field: see "Settings" in `docs/contributing/extending.md`.
 /// The fields under `layout` have no `file` part: they depend on each other
 /// and on the number of nodes, so `scenario` reads and writes them explicitly.
 macro_rules! policy_fields {
@@ -37,7 +37,9 @@ macro_rules! policy_fields {
                 /// Tokens per node, unless the placement determines them.
                 virtual_nodes: u16 = 8, trace(4);
                 topology: Topology = Topology::Masterless, trace(7),
-                    knob(Topology = 2, word);
+                    knob(Topology = 2, topology);
+                /// Who coordinates requests. It has no effect with leaders.
+                coordinator: Coordinator = Coordinator::Node, trace(52);
                 /// N, R and W.
                 quorum: Quorum = Quorum::of(3, 2, 2), trace(5);
                 /// The requests that the system offers besides plain puts and gets. Only a preset sets it.
@@ -276,6 +278,24 @@ words! {
 
     /// Which nodes accept writes.
     pub enum Topology {
+        /// Any replica of the key accepts writes.
+        Masterless,
+        /// One leader for all keys.
+        SingleLeader,
+        /// Writes go to the first node of the key's preference list that is up.
+        LeaderPerPartition,
+    }
+
+    /// Who coordinates a request in a masterless cluster.
+    pub enum Coordinator {
+        /// The client sends its request to a node, which asks the replicas.
+        Node,
+        /// The client asks the replicas itself (section 6.4 of the Dynamo paper).
+        Client,
+    }
+
+    /// A [`Topology`] and a [`Coordinator`] in one word, as files, the trace and the page give them.
+    pub enum TopologyWord {
         /// Any replica of the key accepts writes.
         Masterless,
         /// One leader for all keys.

@@ -63,6 +63,7 @@ macro_rules! knobs {
         }
     };
     (@read word $policy:ident $field:ident) => { KnobValue::Word($policy.$field.word()) };
+    (@read topology $policy:ident $field:ident) => { KnobValue::Word($policy.topology_word().word()) };
     (@read flag $policy:ident $field:ident) => { KnobValue::Flag($policy.$field) };
     (@read length $policy:ident $field:ident) => { KnobValue::Duration(Some($policy.$field)) };
     (@read bound $policy:ident $field:ident) => { KnobValue::Duration($policy.$field) };
@@ -70,6 +71,7 @@ macro_rules! knobs {
     (@common word [] $type:ty) => {
         <$type>::ALL.iter().map(|value| KnobValue::Word(value.word())).collect()
     };
+    (@common topology [] $type:ty) => { knobs!(@common word [] TopologyWord) };
     (@common flag [] $type:ty) => { vec![KnobValue::Flag(true), KnobValue::Flag(false)] };
     (@common length [$($ms:literal)+] $type:ty) => {
         vec![$(KnobValue::Duration(Some(SimDuration::from_ms($ms)))),+]
@@ -85,6 +87,13 @@ macro_rules! knobs {
             && let Some(value) = <$type>::ALL.iter().find(|value| value.word() == word)
         {
             $policy.$field = *value;
+        }
+    };
+    (@write topology $policy:ident $field:ident $value:ident $type:ty) => {
+        if let KnobValue::Word(word) = $value
+            && let Some(value) = TopologyWord::ALL.iter().find(|value| value.word() == word)
+        {
+            $policy.set_topology_word(*value);
         }
     };
     (@write flag $policy:ident $field:ident $value:ident $type:ty) => {

@@ -33,18 +33,22 @@ impl fmt::Display for Offers {
 impl Policy {
     /// Returns the rule by which the cluster updates counters, or `None` if it doesn't support counters.
     pub(crate) fn counter_rule(&self) -> Option<CounterRule> {
-        let rule = self.offers.counters?;
+        let rule = self.offers.counters.filter(|_| !self.clients_ask_replicas())?;
         match self.topology {
             Topology::Masterless => Some(rule).filter(|rule| *rule != CounterRule::Leader),
             Topology::LeaderPerPartition => Some(CounterRule::Leader),
-            Topology::SingleLeader | Topology::ClientCoordinated => None,
+            Topology::SingleLeader => None,
         }
+    }
+
+    fn any_node_coordinates(&self) -> bool {
+        !self.has_leaders() && !self.clients_ask_replicas()
     }
 
     pub(crate) fn offers_type(&self, data_type: DataType) -> bool {
         match data_type {
             DataType::Plain => true,
-            DataType::Set => self.offers.sets && self.topology == Topology::Masterless,
+            DataType::Set => self.offers.sets && self.any_node_coordinates(),
             DataType::Counter => self.counter_rule().is_some(),
         }
     }
@@ -54,7 +58,7 @@ impl Policy {
     pub(crate) fn runs_paxos(&self) -> bool {
         self.offers.paxos
             && self.versioning == Versioning::LastWriteWins
-            && self.topology == Topology::Masterless
+            && self.any_node_coordinates()
             && !self.uses_stand_ins()
     }
 

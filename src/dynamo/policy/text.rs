@@ -3,7 +3,7 @@
 
 use super::fields::{DYNAMO, policy_fields};
 use super::presets::{EXPIRY_DELAY, JOINER_TIMEOUT, MAX_SIBLINGS};
-use super::{Detector, Offers, Placement, Policy, Quorum};
+use super::{Coordinator, Detector, Offers, Placement, Policy, Quorum, TopologyWord};
 use crate::dynamo::quorum::level::Level;
 use crate::time::SimDuration;
 use std::fmt::{self, Display};
@@ -27,6 +27,9 @@ macro_rules! changed_field {
 }
 policy_fields!(changed_field);
 
+/// The trace position of `topology`.
+const TOPOLOGY: u8 = 7;
+
 impl Display for Policy {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Net ticks leave their own events in the trace. Naming them here would also change the fingerprints
@@ -41,9 +44,16 @@ impl Display for Policy {
         if policy.expiry_delay == EXPIRY_DELAY {
             policy.expiry_delay = DYNAMO.expiry_delay;
         }
-        let policy = &policy;
+        // As in files, the topology's word names the coordinator too.
+        policy.coordinator = Coordinator::Node;
+        let field = |position| match position {
+            TOPOLOGY if self.clients_ask_replicas() => {
+                Some(("topology", TopologyWord::ClientCoordinated.traced()))
+            }
+            _ => changed_field(&policy, position),
+        };
         let mut separator = "";
-        for (name, value) in (0..=u8::MAX).filter_map(|position| changed_field(policy, position)) {
+        for (name, value) in (0..=u8::MAX).filter_map(field) {
             write!(formatter, "{separator}{name}={value}")?;
             separator = " ";
         }
@@ -174,6 +184,14 @@ mod tests {
             semi_sync_timeout=null";
         let cassandra = Policy::named("cassandra").expect("a preset");
         assert_eq!(Policy { semi_sync_timeout: None, ..cassandra }.to_string(), expected);
+    }
+
+    #[test]
+    fn clients_that_coordinate_are_written_as_a_topology() {
+        let mut policy = Policy { coordinator: Coordinator::Client, ..Policy::default() };
+        policy.fit_to_clients();
+        let expected = "quorum_mode=strict topology=client-coordinated hinted_handoff=false";
+        assert_eq!(policy.to_string(), expected);
     }
 
     #[test]

@@ -66,9 +66,9 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         }
         if own.policy.clients_ask_replicas() {
             // The rules that follow from this choice go without saying.
-            let topology = std::mem::replace(&mut policy.topology, own.policy.topology);
+            let coordinator = std::mem::replace(&mut policy.coordinator, own.policy.coordinator);
             policy.fit_to_clients();
-            policy.topology = topology;
+            policy.coordinator = coordinator;
         }
         first.extend(settings(&policy, &own.policy));
         others.extend(cluster.leader.as_deref().map(words::leader));

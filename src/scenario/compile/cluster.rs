@@ -162,7 +162,9 @@ fn placement(cluster: &Cluster, policy: &mut Policy, nodes: u16, problems: &mut 
             policy.placement = Placement::claim(u32::from(nodes) * tokens);
         }
     }
-    set(&mut policy.topology, cluster.topology);
+    if let Some(word) = cluster.topology {
+        policy.set_topology_word(word);
+    }
     policy.fit_to_clients();
     direct::check_system(cluster, policy, &CLUSTER, problems);
     set(&mut policy.hash, cluster.hash);

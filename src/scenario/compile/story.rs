@@ -126,7 +126,9 @@ impl Scenario {
         let mut problems = Problems::default();
         if let Some(rules) = &saved.rules {
             let policy = &mut setup.policy;
-            policy.topology = rules.topology.unwrap_or(policy.topology);
+            if let Some(word) = rules.topology {
+                policy.set_topology_word(word);
+            }
             // Under a leader, R and W outlast the servers that have left, but only as the levels in force.
             if let Some(quorum) = rules.quorum {
                 let kept = |level: Level| Some(level).filter(|it| *it != Level::Count(0));

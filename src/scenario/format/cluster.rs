@@ -61,7 +61,7 @@ macro_rules! cluster {
             /// The number of tokens per node.
             pub virtual_nodes: Option<u16>,
             /// Which nodes accept writes: any node, a single leader, one leader per partition, or any replica that a client asks itself.
-            pub topology: Option<Topology>,
+            pub topology: Option<TopologyWord>,
             /// The initial leader of a single-leader cluster. Default: the first node of the `*` preference
             /// list, or else of the cluster.
             pub leader: Option<String>,
@@ -141,7 +141,7 @@ impl Cluster {
             partitions,
             hash: Some(policy.hash),
             boundary: Some(policy.boundary),
-            topology: Some(policy.topology),
+            topology: Some(policy.topology_word()),
             virtual_nodes: Some(policy.virtual_nodes),
             ..Self::rules_of(policy)
         }

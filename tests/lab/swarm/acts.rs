@@ -121,7 +121,7 @@ fn draw(
 pub fn may_change_members(world: &World) -> bool {
     let policy = &world.cluster().policy;
     match policy.topology {
-        Topology::Masterless | Topology::ClientCoordinated => true,
+        Topology::Masterless => true,
         Topology::LeaderPerPartition => policy.anti_entropy.is_some(),
         Topology::SingleLeader => false,
     }

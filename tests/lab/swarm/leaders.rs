@@ -55,7 +55,7 @@ impl Harness {
     pub(super) fn stays_behind(&self, node: NodeId) -> bool {
         let policy = &self.world.cluster().policy;
         match policy.topology {
-            Topology::Masterless | Topology::ClientCoordinated => false,
+            Topology::Masterless => false,
             Topology::SingleLeader => self.world.node(node).is_some_and(|node| node.leads()),
             Topology::LeaderPerPartition => policy.anti_entropy.is_none(),
         }
@@ -114,7 +114,7 @@ impl Harness {
         let quorum = policy.quorum;
         let most = match policy.topology {
             Topology::LeaderPerPartition => quorum.n / 2 + 1,
-            Topology::SingleLeader | Topology::Masterless | Topology::ClientCoordinated => quorum.n,
+            Topology::SingleLeader | Topology::Masterless => quorum.n,
         };
         let mut seen = Seen::default();
         for event in self.trace.events() {

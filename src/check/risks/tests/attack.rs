@@ -5,7 +5,7 @@ use super::{assess, setup};
 use crate::check::risks::{Assessment, Risk, RiskAnswer};
 use crate::dynamo::data_centers::{DataCenter, DataCenters, Rack};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::policy::{Knob, PRESETS, Policy, Quorum, QuorumMode, Topology, Versioning};
+use crate::dynamo::policy::{Coordinator, Knob, PRESETS, Policy, Quorum, QuorumMode, Versioning};
 use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
@@ -103,7 +103,7 @@ fn random_setup(dice: &mut Dice, seed: u64) -> (&'static str, Setup) {
         }
     }
     if preset == "dynamo" && seed.is_multiple_of(3) {
-        policy.topology = Topology::ClientCoordinated;
+        policy.coordinator = Coordinator::Client;
         policy.fit_to_clients();
     }
     policy.virtual_nodes = dice.pick(&[1, 8]);
