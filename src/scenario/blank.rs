@@ -9,6 +9,7 @@ use crate::sim::command::Seed;
 use crate::sim::names::without_overrides;
 use crate::sim::setup;
 use std::collections::BTreeMap;
+use std::num::NonZeroU8;
 use std::rc::Rc;
 
 /// Overrides for [`blank_from`]. `None` keeps the original setting.
@@ -88,7 +89,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     if let (Some(Topology::SingleLeader), Some(quorum)) = (topology, &mut cluster.quorum)
         && let Some(count) = cluster.nodes.as_ref().and_then(Nodes::count)
     {
-        quorum.n = count;
+        quorum.n = NonZeroU8::new(count);
     }
     let clients = changes.clients.or_else(|| head.clients.clone());
     for (_, center) in cluster.data_centers.iter_mut().flat_map(|all| &mut all.0) {

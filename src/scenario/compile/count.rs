@@ -9,6 +9,7 @@ use crate::limits::REPLICAS_MAX;
 use crate::scenario::error::Problems;
 use crate::scenario::format::{self, AmongCount, Count, ReadCount, WriteCount};
 use crate::scenario::place::Place;
+use std::num::NonZeroU8;
 
 const NO_LEADER: &str = "a masterless cluster has no leader; use a number or \"quorum\"";
 
@@ -20,25 +21,23 @@ pub(super) fn quorum(
     place: &Place<'_>,
     problems: &mut Problems,
 ) {
-    let format::Quorum { mut n, r, w, pr, pw, dw } = given;
-    if r.is_omitted() || w.is_omitted() {
-        let name = if r.is_omitted() { "r" } else { "w" };
+    let format::Quorum { n, r, w, pr, pw, dw } = given;
+    let (Some(r), Some(w)) = (r, w) else {
+        let name = if r.is_none() { "r" } else { "w" };
         return problems.error(place, format!("the field \"{name}\" is missing"));
-    }
+    };
     let members = saturate::<u8>(nodes);
     let (centers, sum) = (policy.quorum.centers, policy.quorum.n);
     let may_exceed = may_exceed && !policy.has_leaders() || centers.has_any();
     let mut most = if may_exceed { REPLICAS_MAX } else { members.min(REPLICAS_MAX) };
-    if centers.has_any() {
-        if n != 0 && n != sum {
-            let sentence = format!(
-                "n = {n} isn't the sum of the data centers' n; write {sum}, or remove \"n\""
-            );
-            problems.error(&place.field("n"), sentence);
-        }
-        n = sum;
-    } else if n == 0 {
+    let Some(mut n) = n.map(NonZeroU8::get).or(centers.has_any().then_some(sum)) else {
         return problems.error(place, "the field \"n\" is missing");
+    };
+    if centers.has_any() && n != sum {
+        let sentence =
+            format!("n = {n} isn't the sum of the data centers' n; write {sum}, or remove \"n\"");
+        problems.error(&place.field("n"), sentence);
+        n = sum;
     }
     if policy.topology == Topology::SingleLeader && !centers.has_any() {
         if n != members {

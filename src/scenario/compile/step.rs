@@ -17,6 +17,7 @@ use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
+use std::num::NonZeroU8;
 
 /// Compiles one step and reports any errors in it. Returns `None` if it can't be compiled.
 pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Option<PlannedStep> {
@@ -197,7 +198,7 @@ fn with_whole_quorum(rules: &Cluster, policy: &Policy, nodes: u16) -> Cluster {
     let mut old = Quorum::of(policy.quorum);
     if policy.topology == Topology::SingleLeader {
         // N follows the members.
-        old.n = saturate(nodes);
+        old.n = NonZeroU8::new(saturate(nodes));
     }
     Cluster { quorum: rules.quorum.map(|given| given.or(old)), ..rules.clone() }
 }

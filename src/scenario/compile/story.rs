@@ -132,10 +132,11 @@ impl Scenario {
             // Under a leader, R and W outlast the servers that have left, but only as the levels in force.
             if let Some(quorum) = rules.quorum {
                 let kept = |level: Level| Some(level).filter(|it| *it != Level::Count(0));
-                policy.quorum.r = kept(quorum.r.level)?;
-                policy.quorum.w = kept(quorum.w.level)?;
+                policy.quorum.r = kept(quorum.r?.level)?;
+                policy.quorum.w = kept(quorum.w?.level)?;
             }
-            let nodes = saturate(rules.quorum.map_or(members, |it| it.n.into()));
+            let n = rules.quorum.and_then(|it| it.n);
+            let nodes = saturate(n.map_or(members, |n| n.get().into()));
             cluster::rules(rules, policy, (nodes, true), PLACE, &mut problems);
         }
         (fits && !problems.has_errors()).then_some(Cluster { preset, setup, members })

@@ -15,6 +15,7 @@ use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
+use std::num::NonZeroU8;
 
 macro_rules! cluster {
     (layout $layout:tt rules {$(
@@ -253,15 +254,13 @@ pub enum PlacementWord {
 #[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"r\": 2, \"w\": 2}")]
 pub struct Quorum {
     /// The number of replicas per key. Required in `cluster` without `data_centers`. With them, it's their sum.
-    #[schemars(range(min = 1))]
-    #[serde(default, deserialize_with = "replicas", skip_serializing_if = "is_omitted")]
-    pub n: u8,
+    #[serde_with(skip_apply)]
+    #[serde(default, deserialize_with = "replicas", skip_serializing_if = "Option::is_none")]
+    pub n: Option<NonZeroU8>,
     /// How many replies a get waits for. A `set` may omit it.
-    #[serde(default = "ReadCount::omitted", skip_serializing_if = "ReadCount::is_omitted")]
-    pub r: ReadCount,
+    pub r: Option<ReadCount>,
     /// How many acknowledgments a put waits for. A `set` may omit it.
-    #[serde(default = "WriteCount::omitted", skip_serializing_if = "WriteCount::is_omitted")]
-    pub w: WriteCount,
+    pub w: Option<WriteCount>,
     /// How many of a get's replies must come from primaries rather than stand-ins.
     pub pr: Option<AmongCount>,
     /// How many of a put's acknowledgments must come from primaries rather than stand-ins.
@@ -270,16 +269,14 @@ pub struct Quorum {
     pub dw: Option<AmongCount>,
 }
 
-/// Reads N, and rejects zero, which internally means that the file omitted N.
-fn replicas<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u8, D::Error> {
-    match u8::deserialize(deserializer)? {
-        0 => Err(serde::de::Error::custom("n = 0 is out of range; a key needs at least 1 replica")),
+/// Reads N, and says why it can't be zero.
+fn replicas<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<NonZeroU8>, D::Error> {
+    match NonZeroU8::new(u8::deserialize(deserializer)?) {
+        None => {
+            Err(serde::de::Error::custom("n = 0 is out of range; a key needs at least 1 replica"))
+        }
         n => Ok(n),
     }
-}
-
-fn is_omitted(n: &u8) -> bool {
-    *n == 0
 }
 
 impl Quorum {
@@ -287,19 +284,20 @@ impl Quorum {
         let policy::Quorum { n, r, w, pr, pw, dw, .. } = quorum;
         let among = |level: Option<Level>| level.map(AmongCount::of);
         let (pr, pw, dw) = (among(pr), among(pw), among(dw));
-        Self { n, r: ReadCount::of(r), w: WriteCount::of(w), pr, pw, dw }
+        let (r, w) = (Some(ReadCount::of(r)), Some(WriteCount::of(w)));
+        Self { n: NonZeroU8::new(n), r, w, pr, pw, dw }
     }
 
     /// Fills in this quorum's omitted fields from `old`. If it names all of N, R and W, it takes nothing from `old`, which
     /// is how a file clears PR, PW and DW.
     pub(in crate::scenario) fn or(self, old: Self) -> Self {
-        if !(is_omitted(&self.n) || self.r.is_omitted() || self.w.is_omitted()) {
+        if self.n.is_some() && self.r.is_some() && self.w.is_some() {
             return self;
         }
         Self {
-            n: if is_omitted(&self.n) { old.n } else { self.n },
-            r: if self.r.is_omitted() { old.r } else { self.r },
-            w: if self.w.is_omitted() { old.w } else { self.w },
+            n: self.n.or(old.n),
+            r: self.r.or(old.r),
+            w: self.w.or(old.w),
             pr: self.pr.or(old.pr),
             pw: self.pw.or(old.pw),
             dw: self.dw.or(old.dw),

@@ -79,8 +79,6 @@ impl CountWords for Among {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count<K> {
     pub level: Level,
-    /// True if the file doesn't give this R or W. The count's level is then only a placeholder.
-    is_omitted: bool,
     kind: PhantomData<K>,
 }
 
@@ -95,15 +93,7 @@ pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {
     pub const fn of(level: Level) -> Self {
-        Self { level, is_omitted: false, kind: PhantomData }
-    }
-
-    pub(super) const fn omitted() -> Self {
-        Self { level: Level::Quorum, is_omitted: true, kind: PhantomData }
-    }
-
-    pub(in crate::scenario) const fn is_omitted(&self) -> bool {
-        self.is_omitted
+        Self { level, kind: PhantomData }
     }
 }
 
