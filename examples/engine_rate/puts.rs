@@ -76,6 +76,7 @@ impl Requests {
                 context: WriteContext::Last,
                 timestamp_us: None,
                 ttl: None,
+                condition: None,
             },
             needed: Needed::default(),
         })

@@ -220,9 +220,7 @@ impl Model {
     /// Parses a new value for a put step, with commas between a cart's items. If it's empty or too long, warns the user
     /// and returns `None`.
     fn read_value(&mut self, step: &Step, text: &str) -> Option<Value> {
-        let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) =
-            &step.command.request()?.operation
-        else {
+        let ClientOp::Put { value, .. } = &step.command.request()?.operation else {
             return None;
         };
         let typed = match value {

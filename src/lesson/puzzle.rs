@@ -195,9 +195,9 @@ impl Lesson {
 pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
     Some(match command {
         Command::Invoke(invocation) => match &invocation.operation {
-            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => MoveWord::Get,
+            ClientOp::Get { .. } => MoveWord::Get,
             ClientOp::Put { value: Value::Tombstone, .. } => MoveWord::Delete,
-            ClientOp::Put { .. } | ClientOp::PutIf { .. } => MoveWord::Put,
+            ClientOp::Put { .. } => MoveWord::Put,
             ClientOp::Merge(_) => MoveWord::Merge,
             ClientOp::Update(Update::Add(_)) => MoveWord::Add,
             ClientOp::Update(Update::Remove(_)) => MoveWord::Remove,

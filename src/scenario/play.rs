@@ -347,8 +347,10 @@ impl Runner<'_> {
 
     fn invoke(&mut self, invocation: &Invocation, context: &ContextSource, step: usize) {
         let mut invocation = invocation.clone();
-        if let (ContextSource::Operation(op), ClientOp::Put { context, value, .. }) =
-            (context, &mut invocation.operation)
+        if let (
+            ContextSource::Operation(op),
+            ClientOp::Put { context, value, condition: None, .. },
+        ) = (context, &mut invocation.operation)
         {
             let known = self.observed().op(*op).and_then(|op| op.record.as_ref());
             *context =

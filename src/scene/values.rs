@@ -98,9 +98,9 @@ fn written(command: &Command) -> Option<(&str, &Value)> {
     }
     let request = command.request()?;
     match &request.operation {
-        ClientOp::Put { value, .. }
-        | ClientOp::PutIf { value, .. }
-        | ClientOp::Merge(MergeRule::Keep(value)) => Some((&request.key, value)),
+        ClientOp::Put { value, .. } | ClientOp::Merge(MergeRule::Keep(value)) => {
+            Some((&request.key, value))
+        }
         _ => None,
     }
 }

@@ -49,6 +49,8 @@ pub enum ClientOp {
         contact: Option<Vec<NodeId>>,
         /// If set, read only these cells.
         cells: Option<CellNames>,
+        /// Whether the read goes through Paxos. It then has no `contact`.
+        is_serial: bool,
     },
     /// A write, or a delete if the value is a tombstone.
     Put {
@@ -58,29 +60,43 @@ pub enum ClientOp {
         timestamp_us: Option<i64>,
         /// Time to live. `None` means the value never expires.
         ttl: Option<SimDuration>,
+        /// If set, the value is only stored if this holds. Such a put is no delete, sends its client's last context, and
+        /// has no explicit timestamp.
+        condition: Option<Condition>,
     },
     /// Merges the client's siblings and writes the result with their combined context.
     Merge(MergeRule),
-    /// A write that is only stored if the condition holds.
-    PutIf { value: Value, condition: Condition, ttl: Option<SimDuration> },
     /// A change to a set or a counter.
     Update(Update),
-    /// A read through Paxos.
-    SerialGet {
-        /// If set, read only these cells.
-        cells: Option<CellNames>,
-    },
 }
 
 impl ClientOp {
+    /// A plain get of the whole value.
+    pub(crate) const GET: Self = Self::Get { contact: None, cells: None, is_serial: false };
+    pub(crate) const SERIAL_GET: Self = Self::Get { contact: None, cells: None, is_serial: true };
+
+    /// Creates a plain put or delete.
+    pub(crate) const fn put(value: Value, context: WriteContext) -> Self {
+        Self::Put { value, context, timestamp_us: None, ttl: None, condition: None }
+    }
+
+    pub(crate) const fn put_if(value: Value, condition: Condition) -> Self {
+        let context = WriteContext::Last;
+        Self::Put { value, context, timestamp_us: None, ttl: None, condition: Some(condition) }
+    }
+
+    pub(crate) const fn has_condition(&self) -> bool {
+        matches!(self, Self::Put { condition: Some(_), .. })
+    }
+
     pub(crate) const fn is_read(&self) -> bool {
-        matches!(self, Self::Get { .. } | Self::SerialGet { .. })
+        matches!(self, Self::Get { .. })
     }
 
     /// Returns the value of a put or a delete.
     pub(crate) const fn written(&self) -> Option<&Value> {
         match self {
-            Self::Put { value, .. } | Self::PutIf { value, .. } => Some(value),
+            Self::Put { value, .. } => Some(value),
             _ => None,
         }
     }
@@ -89,9 +105,9 @@ impl ClientOp {
     /// for a plain put, get or merge.
     pub(crate) fn intent(&self) -> Option<Intent> {
         match self {
-            Self::Get { .. } | Self::Put { .. } | Self::Merge(_) => None,
-            Self::PutIf { condition, .. } => Some(Intent::If(condition.clone())),
-            Self::SerialGet { .. } => Some(Intent::Serial),
+            Self::Get { is_serial, .. } => is_serial.then_some(Intent::Serial),
+            Self::Put { condition, .. } => condition.clone().map(Intent::If),
+            Self::Merge(_) => None,
             Self::Update(update) => Some(Intent::Update(update.clone())),
         }
     }

@@ -71,7 +71,9 @@ impl KeyTypes {
         match operation {
             ClientOp::Update(update) => self.update(key, update),
             // Only a row has cells.
-            ClientOp::Get { cells: Some(_), .. } => self.check(key, DataType::Plain),
+            ClientOp::Get { cells: Some(_), is_serial: false, .. } => {
+                self.check(key, DataType::Plain)
+            }
             operation if operation.is_read() => Ok(()),
             ClientOp::Put { value, .. } if value.is_tombstone() => {
                 self.write(key, DataType::Plain).map_err(|_| TypeError::Delete(Rc::clone(key)))

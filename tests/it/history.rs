@@ -23,8 +23,7 @@ fn setup() -> Setup {
 
 fn put(client: u16, key: &str, item: &str) -> Command {
     let value = Value::cart([item]);
-    let operation =
-        ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None };
+    let operation = ClientOp::put(value, WriteContext::Last);
     let (client, key) = (ClientId(client), Rc::from(key));
     Command::Invoke(Invocation {
         client,

@@ -46,8 +46,7 @@ fn at_s(s: u64) -> SimTime {
 
 fn put(item: &str) -> Command {
     let value = Value::cart([item]);
-    let operation =
-        ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None };
+    let operation = ClientOp::put(value, WriteContext::Last);
     let (client, key) = (ClientId(0), Rc::from("k"));
     Command::Invoke(Invocation {
         client,

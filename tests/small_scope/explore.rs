@@ -170,10 +170,10 @@ impl State {
     fn operations(&self, scope: &Scope) -> Vec<Command> {
         let write = |client, via, item, context| {
             let value = Value::cart([item]);
-            operation(client, via, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
+            operation(client, via, ClientOp::put(value, context))
         };
         let blind = WriteContext::Given(VectorClock::new());
-        let read = operation(1, 2, ClientOp::Get { contact: None, cells: None });
+        let read = operation(1, 2, ClientOp::GET);
         let alice = vec![write(0, 0, "milk", blind.clone())];
         let bob = match scope.then {
             Sends::Nothing => vec![write(1, 1, "bread", blind), read],
@@ -238,7 +238,7 @@ impl State {
                 last.act(Command::TimeOut(*op))?;
             }
         }
-        let mut read = operation(0, 0, ClientOp::Get { contact: None, cells: None });
+        let mut read = operation(0, 0, ClientOp::GET);
         if let Command::Invoke(invocation) = &mut read {
             invocation.needed = Needed::answers(Level::Count(3));
         }

@@ -89,8 +89,7 @@ impl State {
         let state =
             Self { world, failed: None, coordinators: BTreeSet::new(), early: 0, path: Vec::new() };
         let value = Value::cart(["milk"]);
-        let operation =
-            ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None };
+        let operation = ClientOp::put(value, WriteContext::Last);
         let (client, via) = (ClientId(0), Some(NodeId(3)));
         let key = Rc::from("cart");
         state.after(Command::Invoke(Invocation {

@@ -89,7 +89,7 @@ fn foreign_word(history: &History, text: &str) -> Option<&'static str> {
         Command::Invoke(request) => {
             matches!(
                 request.operation,
-                ClientOp::Put { value: Value::Cart(_), .. } | ClientOp::Merge(_)
+                ClientOp::Put { value: Value::Cart(_), condition: None, .. } | ClientOp::Merge(_)
             )
         }
         _ => false,

@@ -81,12 +81,7 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     let key = world.names().as_ref().clone().add_key("x");
     let mut fresh = 0;
     for _ in 0..RACES {
-        let operation = ClientOp::Put {
-            value: Value::Text(Rc::from("v")),
-            context: WriteContext::Last,
-            timestamp_us: None,
-            ttl: None,
-        };
+        let operation = ClientOp::put(Value::Text(Rc::from("v")), WriteContext::Last);
         let written = ask(&mut world, WRITER, operation, &mut trace);
         let begins = world.now() + after;
         while world.next_event_at().is_some_and(|next| next <= begins) {
@@ -94,7 +89,7 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
         }
         let wait = Rc::new(Command::Heal);
         world.apply(begins, &wait, &mut trace);
-        ask(&mut world, READER, ClientOp::Get { contact: None, cells: None }, &mut trace);
+        ask(&mut world, READER, ClientOp::GET, &mut trace);
         let read = &world.clients()[usize::from(READER.0)].held[&key.id];
         fresh += u32::from(read.siblings.iter().any(|version| version.origin == written));
         while !world.is_quiet() {

@@ -150,7 +150,7 @@ impl Model {
     }
 
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
-        let is_sent = self.invoke(client, ClientOp::Get { contact: None, cells: None });
+        let is_sent = self.invoke(client, ClientOp::GET);
         if is_sent {
             self.editor.await_read(client, self.history.world());
         }
@@ -182,12 +182,12 @@ impl Model {
         if let Some(condition) = self.condition(client)
             && !value.is_tombstone()
         {
-            return self.invoke(client, ClientOp::PutIf { value, condition, ttl: None });
+            return self.invoke(client, ClientOp::put_if(value, condition));
         }
         let is_blind = self.selection.blind_clients.contains(&client);
         let context =
             if is_blind { WriteContext::Given(VectorClock::new()) } else { WriteContext::Last };
-        self.invoke(client, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
+        self.invoke(client, ClientOp::put(value, context))
     }
 
     /// Writes a version that replaces the siblings the client has read.
@@ -200,12 +200,9 @@ impl Model {
         let operation = match rule {
             MergeChoice::Union => ClientOp::Merge(command::MergeRule::Union),
             // Keeping a tombstone means deleting with the context of all siblings.
-            MergeChoice::Keep(_) if value.is_tombstone() => ClientOp::Put {
-                value: value.clone(),
-                context: self.context_of_all_siblings(client),
-                timestamp_us: None,
-                ttl: None,
-            },
+            MergeChoice::Keep(_) if value.is_tombstone() => {
+                ClientOp::put(value.clone(), self.context_of_all_siblings(client))
+            }
             MergeChoice::Keep(_) => ClientOp::Merge(command::MergeRule::Keep(value.clone())),
         };
         let loss = match rule {

@@ -34,7 +34,7 @@ impl Model {
 
     pub(in crate::app) fn serial_get(&mut self, client: u16) -> bool {
         let done = self.history.world().cluster().policy.runs_paxos()
-            && self.invoke(client, ClientOp::SerialGet { cells: None });
+            && self.invoke(client, ClientOp::SERIAL_GET);
         if done {
             self.editor.await_read(client, self.history.world());
         }

@@ -57,7 +57,7 @@ impl Model {
             draft.next_text().map_or_else(|| Value::cart(items), |text| Value::Text(text.into()));
         (draft.items, draft.item) = (value.items().to_vec(), Rc::default());
         let context = WriteContext::Given(copy.clock.clone());
-        self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
+        self.invoke(0, ClientOp::put(value, context))
     }
 
     /// Removes the shown key from the disk of the Repair view's right-hand replica. Returns true if the run changed.

@@ -99,9 +99,9 @@ fn buttons(allowed: &[MoveWord], requests: &[&Invocation]) -> Vec<PadButton> {
     let is_used = |is_it: fn(&ClientOp) -> bool| requests.iter().any(|it| is_it(&it.operation));
     let all = [
         (PadButton::Put, allowed.contains(&MoveWord::Put)),
-        (PadButton::PutIf, is_used(|it| matches!(it, ClientOp::PutIf { .. }))),
+        (PadButton::PutIf, is_used(ClientOp::has_condition)),
         (PadButton::Get, allowed.contains(&MoveWord::Get)),
-        (PadButton::SerialGet, is_used(|it| matches!(it, ClientOp::SerialGet { .. }))),
+        (PadButton::SerialGet, is_used(|it| matches!(it, ClientOp::Get { is_serial: true, .. }))),
         (PadButton::Delete, allowed.contains(&MoveWord::Delete)),
         (PadButton::Remove, allowed.contains(&MoveWord::Remove)),
         (
@@ -146,9 +146,10 @@ impl Lessons {
             .done()
             .iter()
             .filter_map(|logged| match &*logged.command {
-                Command::Invoke(Invocation { operation: ClientOp::Put { value, .. }, .. }) => {
-                    Some(value)
-                }
+                Command::Invoke(Invocation {
+                    operation: ClientOp::Put { value, condition: None, .. },
+                    ..
+                }) => Some(value),
                 Command::Seed(seed) => Some(&seed.value),
                 _ => None,
             })
@@ -164,7 +165,7 @@ impl Lessons {
             solution.iter().filter_map(Command::request).filter(|it| it.client.0 == client);
         // The solution's cart mustn't drop an item that the client has read since.
         let planned = own.find_map(|request| match &request.operation {
-            ClientOp::Put { value: value @ Value::Cart(items), .. }
+            ClientOp::Put { value: value @ Value::Cart(items), condition: None, .. }
                 if !written.contains(&value) && draft.items.iter().all(|it| items.contains(it)) =>
             {
                 Some(items)

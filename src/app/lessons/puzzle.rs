@@ -27,7 +27,9 @@ impl Lessons {
                 && let Some(draft) = editor.draft_mut(request.client.0)
             {
                 draft.is_conditional = false;
-                if let ClientOp::Put { value: Value::Cart(items), .. } = &request.operation {
+                if let ClientOp::Put { value: Value::Cart(items), condition: None, .. } =
+                    &request.operation
+                {
                     draft.items = items.to_vec();
                 }
             }

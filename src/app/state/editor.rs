@@ -257,10 +257,9 @@ impl Editor {
             };
             let place = usize::from(client.0);
             let items = match operation {
-                ClientOp::Put { value: Value::Cart(items), .. }
-                | ClientOp::PutIf { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                ClientOp::Put { value: Value::Cart(items), .. } => Some(items.to_vec()),
                 ClientOp::Put { value: Value::Tombstone, .. } => Some(Vec::new()),
-                ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
+                ClientOp::Get { .. } => {
                     let held = world.clients().get(place).zip(world.names().find_key(key));
                     held.and_then(|(client, key)| one_cart(client, key.id))
                 }
@@ -272,7 +271,7 @@ impl Editor {
                 let draft = Rc::make_mut(draft);
                 draft.items = items;
                 if !operation.is_read() {
-                    draft.is_conditional = matches!(operation, ClientOp::PutIf { .. });
+                    draft.is_conditional = operation.has_condition();
                 }
             }
         }

@@ -25,8 +25,7 @@ fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
     );
     match command {
         Command::Invoke(request) => {
-            if let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } = &request.operation
-            {
+            if let ClientOp::Put { value, .. } = &request.operation {
                 fields.extend(match value {
                     Value::Cart(items) => Some(StepField::Value(items.join(", "))),
                     Value::Text(text) => Some(StepField::Value(text.to_string())),

@@ -125,7 +125,7 @@ fn request(client: ClientId, via: NodeId, key: &str, operation: ClientOp) -> Com
 }
 
 fn write(value: Value) -> ClientOp {
-    ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None }
+    ClientOp::put(value, WriteContext::Last)
 }
 
 /// Stores x = 1 on all replicas, with a clock that any put replaces.
@@ -142,5 +142,5 @@ pub(super) fn put_cart(client: ClientId, via: NodeId, item: &str) -> Command {
 }
 
 pub(super) fn get(client: ClientId, via: NodeId, key: &str) -> Command {
-    request(client, via, key, ClientOp::Get { contact: None, cells: None })
+    request(client, via, key, ClientOp::GET)
 }

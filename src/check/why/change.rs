@@ -205,7 +205,7 @@ impl Change {
             }
             (Self::Blind(of, value), Command::Invoke(request)) if op == Some(*of) => {
                 let (value, context) = (value.clone(), WriteContext::Given(VectorClock::new()));
-                request.operation = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+                request.operation = ClientOp::put(value, context);
             }
             (Self::Via(of, node) | Self::Promote(of, node), Command::Invoke(request))
                 if op == Some(*of) =>
@@ -216,7 +216,7 @@ impl Change {
                 if op == Some(*write) =>
             {
                 let (value, context) = (value.clone(), WriteContext::Given(context.clone()));
-                request.operation = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+                request.operation = ClientOp::put(value, context);
             }
             (Self::PromoteInstead(at, node), Command::Promote(..)) if *at == event => {
                 return Some(Command::Promote(*node, true));

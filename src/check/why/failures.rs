@@ -105,7 +105,7 @@ impl Candidates<'_> {
         matches!(
             command,
             Some(Command::Invoke(Invocation {
-                operation: ClientOp::Get { contact: None, .. },
+                operation: ClientOp::Get { contact: None, is_serial: false, .. },
                 ..
             }))
         ) && self.policy.read_contacts == ReadContacts::Needed

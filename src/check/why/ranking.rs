@@ -142,14 +142,14 @@ impl Suspects {
             return None;
         }
         if trial.differs {
-            let fork_result =
-                match action.scripted().map(|one| &*one.command) {
-                    Some(Command::Seed(_) | Command::Fill(_)) => ForkResult::Obvious,
-                    Some(Command::Invoke(Invocation {
-                        operation: ClientOp::Put { .. }, ..
-                    })) if answer == Answer::Values(Vec::new()) => ForkResult::Obvious,
-                    _ => ForkResult::Answer(self.question, answer),
-                };
+            let fork_result = match action.scripted().map(|one| &*one.command) {
+                Some(Command::Seed(_) | Command::Fill(_)) => ForkResult::Obvious,
+                Some(Command::Invoke(Invocation {
+                    operation: ClientOp::Put { condition: None, .. },
+                    ..
+                })) if answer == Answer::Values(Vec::new()) => ForkResult::Obvious,
+                _ => ForkResult::Answer(self.question, answer),
+            };
             return Some(Culprit { action, proof: Some(trial.change.clone()), fork_result });
         }
         let took = self.duration.filter(|it| trial.faster_by.as_us() * SAVING >= it.as_us())?;

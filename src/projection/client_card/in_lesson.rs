@@ -49,9 +49,7 @@ impl ClientCards<'_> {
             return client.ended.filter(|it| !matters(it)).map(idle);
         };
         let carts = match &next.operation {
-            ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }
-                if !value.is_tombstone() =>
-            {
+            ClientOp::Put { value, .. } if !value.is_tombstone() => {
                 vec![LiveVersions::default().bare(value)]
             }
             _ => Vec::new(),

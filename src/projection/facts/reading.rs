@@ -37,7 +37,7 @@ impl Reading {
             | (None, Some(ClientOp::Put { context: WriteContext::Given(context), .. })) => {
                 Some(context)
             }
-            (None, Some(ClientOp::Put { .. })) => Some(&last),
+            (None, Some(ClientOp::Put { condition: None, .. })) => Some(&last),
             _ => None,
         };
         let given = sent.filter(|context| **context != last);

@@ -60,10 +60,10 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     let (source, context) = context(scope, put.context.as_ref(), &place.field("context"));
     let ttl = ttl(scope, put, &value, &place.field("ttl"));
     timestamp::check(scope, put.timestamp, place);
-    let operation = match condition::of_put(scope, put, place) {
-        Some(condition) => ClientOp::PutIf { value, condition, ttl },
-        None => ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl },
-    };
+    let condition = condition::of_put(scope, put, place);
+    // A conditional put ignores the file's context.
+    let context = if condition.is_some() { WriteContext::Last } else { context };
+    let operation = ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl, condition };
     let needed = count::of_write(scope, put.w, (put.pw, put.dw), place);
     scope.begin_op(put.id.as_deref(), place);
     let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
@@ -115,10 +115,8 @@ pub(super) fn get(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> Task {
         contacts_suffice(scope, names, needed, &key, &place.field("contact"));
     }
     scope.begin_read(get.id.as_deref(), place);
-    let operation = match condition::is_serial(scope, get, place) {
-        true => ClientOp::SerialGet { cells },
-        false => ClientOp::Get { contact, cells },
-    };
+    let is_serial = condition::is_serial(scope, get, place);
+    let operation = ClientOp::Get { contact, cells, is_serial };
     let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
     Task::Invoke { invocation, context: ContextSource::Command }
 }

@@ -97,7 +97,7 @@ impl StepCompiler {
         (self.members, self.so_far) = (members, so_far);
         let (command, source) = match task {
             Some(Task::Invoke { mut invocation, context: ContextSource::Operation(op) }) => {
-                if let ClientOp::Put { context, .. } = &mut invocation.operation {
+                if let ClientOp::Put { context, condition: None, .. } = &mut invocation.operation {
                     // Playing fills it in.
                     *context = WriteContext::Given(VectorClock::new());
                 }

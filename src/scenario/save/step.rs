@@ -3,6 +3,7 @@
 use super::operations::name_of;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::intent::Condition;
 use crate::dynamo::value::Value;
 use crate::scenario::DriftRate;
 use crate::scenario::duration::SignedDuration;
@@ -206,7 +207,7 @@ impl Writer<'_> {
         let client = Some(self.endpoint(Endpoint::Client(*client)));
         let (key, via) = (Some(key.to_string()), via.map(|via| self.node(via)));
         match operation {
-            ClientOp::Get { contact, cells } => Action::Get(Box::new(Get {
+            ClientOp::Get { contact, cells, is_serial } => Action::Get(Box::new(Get {
                 id: None,
                 client,
                 key,
@@ -216,9 +217,9 @@ impl Writer<'_> {
                 pr: needed.primaries.map(AmongCount::of),
                 contact: contact.as_ref().map(|nodes| self.nodes(nodes)),
                 cells: cells.as_ref().map(|cells| texts(cells)),
-                serial: None,
+                serial: is_serial.then_some(true),
             })),
-            ClientOp::Put { value, context, timestamp_us, ttl } => {
+            ClientOp::Put { value, context, timestamp_us, ttl, condition } => {
                 let put = Box::new(Put {
                     id: None,
                     client,
@@ -240,11 +241,10 @@ impl Writer<'_> {
                     dw: needed.stored.map(AmongCount::of),
                     timestamp: *timestamp_us,
                     ttl: *ttl,
-                    condition: None,
+                    condition: condition.as_ref().map(condition_of),
                 });
                 if *value == Value::Tombstone { Action::Delete(put) } else { Action::Put(put) }
             }
-            ClientOp::PutIf { .. } | ClientOp::SerialGet { .. } => self.with_intent(invocation),
             ClientOp::Update(update) => {
                 super::update::action(update, [client, key, via], fail_over, *needed)
             }
@@ -268,29 +268,11 @@ impl Writer<'_> {
             }
         }
     }
+}
 
-    /// Converts a conditional put or a serial get to an action: a plain put with `if`, or a plain get with `serial`.
-    fn with_intent(self, invocation: &Invocation) -> Action {
-        let (operation, condition) = match invocation.operation.clone() {
-            ClientOp::PutIf { value, condition, ttl } => {
-                let (context, timestamp_us) = (WriteContext::Last, None);
-                (ClientOp::Put { value, context, timestamp_us, ttl }, Some(condition))
-            }
-            ClientOp::SerialGet { cells } => (ClientOp::Get { contact: None, cells }, None),
-            plain => (plain, None),
-        };
-        let mut action = self.invoke(&Invocation { operation, ..invocation.clone() });
-        match (&mut action, condition) {
-            (Action::Put(put), Some(condition)) => {
-                let equals = condition.expected().and_then(format::Value::of);
-                let absent = equals.is_none().then_some(true);
-                put.condition = Some(format::Condition { absent, equals });
-            }
-            (Action::Get(get), _) => get.serial = Some(true),
-            _ => {}
-        }
-        action
-    }
+fn condition_of(condition: &Condition) -> format::Condition {
+    let equals = condition.expected().and_then(format::Value::of);
+    format::Condition { absent: equals.is_none().then_some(true), equals }
 }
 
 fn texts(names: &[Rc<str>]) -> Vec<String> {

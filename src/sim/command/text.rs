@@ -105,27 +105,20 @@ impl Display for Invocation {
 impl Display for ClientOp {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Get { contact, cells } => {
-                formatter.write_str("get")?;
+            Self::Get { contact, cells, is_serial } => {
+                formatter.write_str(if *is_serial { "get serial" } else { "get" })?;
                 contact.iter().try_for_each(|only| write!(formatter, " contact={}", List(only)))?;
                 cells.iter().try_for_each(|only| write!(formatter, " cells={only:?}"))
             }
-            Self::Put { value, context, timestamp_us, ttl } => {
+            Self::Put { value, context, timestamp_us, ttl, condition } => {
                 write!(formatter, "put {value}")?;
-                match context {
-                    WriteContext::Last => formatter.write_str(" context=last")?,
-                    WriteContext::Given(clock) => write!(formatter, " context={clock}")?,
+                match (condition, context) {
+                    (Some(condition), _) => write!(formatter, " if {condition}")?,
+                    (None, WriteContext::Last) => formatter.write_str(" context=last")?,
+                    (None, WriteContext::Given(clock)) => write!(formatter, " context={clock}")?,
                 }
                 timestamp_us.iter().try_for_each(|us| write!(formatter, " timestamp={us}us"))?;
                 ttl.iter().try_for_each(|ttl| write!(formatter, " ttl={ttl}"))
-            }
-            Self::PutIf { value, condition, ttl } => {
-                write!(formatter, "put {value} if {condition}")?;
-                ttl.iter().try_for_each(|ttl| write!(formatter, " ttl={ttl}"))
-            }
-            Self::SerialGet { cells } => {
-                formatter.write_str("get serial")?;
-                cells.iter().try_for_each(|only| write!(formatter, " cells={only:?}"))
             }
             Self::Update(update) => update.fmt(formatter),
             Self::Merge(MergeRule::Union) => formatter.write_str("merge union"),

@@ -38,7 +38,6 @@ fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str
     let is_blind = match &put.operation {
         _ if seat_number(&put.key).is_some() => return None,
         ClientOp::Put { value: Value::Cart(_), context, .. } => *context != WriteContext::Last,
-        ClientOp::PutIf { value: Value::Cart(_), .. } => false,
         _ => return None,
     };
     let Some(key) = world.names().find_key(&put.key) else { return Some(Vec::new()) };
@@ -81,8 +80,7 @@ impl CartChange {
     /// Sets `put`'s value to the client's cart with this change applied. Leaves `put` alone if the result is too large.
     pub fn apply(&self, put: &mut Invocation, ledger: &Ledger, world: &World) {
         let Some(cart) = before(put, ledger, world) else { return };
-        let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) = &mut put.operation
-        else {
+        let ClientOp::Put { value, .. } = &mut put.operation else {
             return;
         };
         let kept = without(&cart, &self.removed);

@@ -68,7 +68,7 @@ impl Step {
         let mut command = Command::clone(&self.command);
         match (&mut command, revision) {
             (Command::Invoke(request), Revision::Value(new)) => match &mut request.operation {
-                ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => *value = new,
+                ClientOp::Put { value, .. } => *value = new,
                 _ => return None,
             },
             (Command::Partition(sides), Revision::Sides(new)) => {

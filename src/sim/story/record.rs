@@ -249,7 +249,7 @@ impl Recorder {
             origin.basis = Basis::Cart(change);
         }
         origin.expects_last_seen = seat_number(&request.key).is_none()
-            && matches!(&request.operation, ClientOp::PutIf { condition, .. } if *condition == Condition::of(held));
+            && matches!(&request.operation, ClientOp::Put { condition: Some(condition), .. } if *condition == Condition::of(held));
     }
 }
 

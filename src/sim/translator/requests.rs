@@ -61,7 +61,9 @@ impl Translator {
                 let own = own.or_else(|| siblings.iter().find(|it| it.value == *kept));
                 *kept = own.ok_or(Incompatibility::NoSuchSibling)?.value.clone();
             }
-            (ClientOp::PutIf { condition, .. }, _) if step.origin.expects_last_seen => {
+            (ClientOp::Put { condition: Some(condition), .. }, _)
+                if step.origin.expects_last_seen =>
+            {
                 *condition = Condition::of(held);
             }
             _ => {}
@@ -125,10 +127,6 @@ impl Translator {
                     }
                 }
             }
-            ClientOp::PutIf { ttl, .. } => {
-                incompatibilities.extend(ttl.take_if(|_| !has_cells).map(|_| Incompatibility::Ttl));
-            }
-            ClientOp::SerialGet { .. } => return Ok(()),
             ClientOp::Update(update) if !policy.offers_type(update.data_type()) => {
                 return Err(if update.item().is_some() {
                     Incompatibility::NoSets
@@ -154,14 +152,13 @@ impl Translator {
         policy: &Policy,
         incompatibilities: &mut Vec<Incompatibility>,
     ) {
-        match asked.operation.clone() {
-            ClientOp::PutIf { value, ttl, .. } if !policy.checks_conditions() => {
-                let (context, timestamp_us) = (WriteContext::Last, None);
-                asked.operation = ClientOp::Put { value, context, timestamp_us, ttl };
+        match &mut asked.operation {
+            ClientOp::Put { condition: condition @ Some(_), .. } if !policy.checks_conditions() => {
+                *condition = None;
                 incompatibilities.push(Incompatibility::Condition);
             }
-            ClientOp::SerialGet { cells } if !policy.runs_paxos() => {
-                asked.operation = ClientOp::Get { contact: None, cells };
+            ClientOp::Get { is_serial, .. } if *is_serial && !policy.runs_paxos() => {
+                *is_serial = false;
                 asked.needed.answers = policy.has_leaders().then_some(Level::Leader);
                 incompatibilities
                     .push(Incompatibility::Serial { has_leader: policy.has_leaders() });
@@ -190,9 +187,7 @@ fn levels(
     incompatibilities: &mut Vec<Incompatibility>,
 ) {
     let counts = match asked.operation {
-        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
-            [QuorumCount::R, QuorumCount::Pr, QuorumCount::Dw]
-        }
+        ClientOp::Get { .. } => [QuorumCount::R, QuorumCount::Pr, QuorumCount::Dw],
         _ => [QuorumCount::W, QuorumCount::Pw, QuorumCount::Dw],
     };
     let needed = &mut asked.needed;

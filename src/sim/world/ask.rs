@@ -35,7 +35,10 @@ impl World {
         let (op, mut body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
         if self.cluster.policy.has_rising_client_timestamps()
-            && matches!(operation, ClientOp::Put { timestamp_us: None, .. } | ClientOp::Merge(_))
+            && matches!(
+                operation,
+                ClientOp::Put { timestamp_us: None, condition: None, .. } | ClientOp::Merge(_)
+            )
             && let RequestBody::Put { timestamp_us, .. } = &mut body
         {
             let state = Rc::make_mut(&mut self.clients[usize::from(client.0)]);
@@ -360,10 +363,10 @@ impl World {
 /// Builds the request body for a client operation.
 fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> RequestBody {
     match operation {
-        ClientOp::Get { contact, cells } => {
+        ClientOp::Get { contact, cells, .. } => {
             RequestBody::Get { contact: contact.clone(), cells: cells.clone() }
         }
-        ClientOp::Put { value, context: named, timestamp_us, ttl } => {
+        ClientOp::Put { value, context: named, timestamp_us, ttl, .. } => {
             let context = match named {
                 WriteContext::Last => client.context(key.id),
                 WriteContext::Given(clock) => clock.clone(),
@@ -380,14 +383,6 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> Request
             context: update.item().map_or_else(VectorClock::new, |_| client.whole_context(key.id)),
             timestamp_us: None,
             ttl: None,
-            reads_first: ReadsFirst::No,
-        },
-        ClientOp::SerialGet { cells } => RequestBody::Get { contact: None, cells: cells.clone() },
-        ClientOp::PutIf { value, ttl, .. } => RequestBody::Put {
-            value: value.clone(),
-            context: client.context(key.id),
-            timestamp_us: client.stamp_us(now),
-            ttl: *ttl,
             reads_first: ReadsFirst::No,
         },
         ClientOp::Merge(rule) => {

@@ -240,9 +240,9 @@ impl<'a> Context<'a> {
     fn operation(&self, operation: &ClientOp) -> (Line, Option<Form>) {
         let of = |form, slot, text: String| (Line::new(form).with(slot, text), Some(Form::InKey));
         match operation {
-            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => (Line::new(Form::Get), None),
+            ClientOp::Get { .. } => (Line::new(Form::Get), None),
             ClientOp::Put { value, .. } if value.is_tombstone() => (Line::new(Form::Delete), None),
-            ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => self.put(value),
+            ClientOp::Put { value, .. } => self.put(value),
             ClientOp::Merge(MergeRule::Union) => (Line::new(Form::Merge), None),
             ClientOp::Merge(MergeRule::Keep(kept)) => of(Form::Keep, Slot::Items, self.value(kept)),
             ClientOp::Update(Update::Add(item)) => {
@@ -268,13 +268,15 @@ impl<'a> Context<'a> {
             line.details.extend(key);
         }
         line = match &request.operation {
-            ClientOp::SerialGet { .. } => line.and(Form::Paxos),
+            ClientOp::Get { is_serial: true, .. } => line.and(Form::Paxos),
             ClientOp::Put { context: WriteContext::Given(clock), .. } if clock.is_empty() => {
                 line.and(Form::Blind)
             }
-            ClientOp::PutIf { .. } if self.expects_last_seen => line.and(Form::OnCondition),
-            ClientOp::PutIf { condition: Condition::Absent, .. } => line.and(Form::IfAbsent),
-            ClientOp::PutIf { condition: Condition::Equals(value), .. } => {
+            ClientOp::Put { condition: Some(_), .. } if self.expects_last_seen => {
+                line.and(Form::OnCondition)
+            }
+            ClientOp::Put { condition: Some(Condition::Absent), .. } => line.and(Form::IfAbsent),
+            ClientOp::Put { condition: Some(Condition::Equals(value)), .. } => {
                 line.and(Form::IfEquals).with(Slot::Expected, self.value(value))
             }
             _ => line,

@@ -209,10 +209,10 @@ pub(crate) const fn start_test(is_solved: bool) -> &'static str {
 pub(crate) fn send(operation: &ClientOp) -> String {
     match operation {
         ClientOp::Put { value, .. } if value.is_tombstone() => labels::DELETE.to_owned(),
-        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => {
+        ClientOp::Put { value, .. } => {
             format!("Put {}", log::value(value))
         }
-        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => labels::GET.to_owned(),
+        ClientOp::Get { .. } => labels::GET.to_owned(),
         ClientOp::Merge(_) => labels::MERGE_UNION.to_owned(),
         ClientOp::Update(_) => "Update".to_owned(),
     }

@@ -226,9 +226,9 @@ pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
 /// Says what a client is about to do.
 pub(crate) fn upcoming(operation: &ClientOp, via: Option<&str>) -> Texts {
     let verb = match operation {
-        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => "will read",
+        ClientOp::Get { .. } => "will read",
         ClientOp::Put { value, .. } if value.is_tombstone() => "will delete",
-        ClientOp::Put { .. } | ClientOp::PutIf { .. } => "will put",
+        ClientOp::Put { .. } => "will put",
         ClientOp::Merge(_) => "will merge",
         ClientOp::Update(_) => "will update",
     };

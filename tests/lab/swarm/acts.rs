@@ -147,9 +147,15 @@ fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
         }
     }
     let operation = match dice.below(10) {
-        0..=3 => ClientOp::Get { contact: None, cells: None },
-        4..=7 => ClientOp::Put { value, context, timestamp_us, ttl: None },
-        8 => ClientOp::Put { value: Value::Tombstone, context, timestamp_us, ttl: None },
+        0..=3 => ClientOp::GET,
+        4..=7 => ClientOp::Put { value, context, timestamp_us, ttl: None, condition: None },
+        8 => ClientOp::Put {
+            value: Value::Tombstone,
+            context,
+            timestamp_us,
+            ttl: None,
+            condition: None,
+        },
         _ => ClientOp::Merge(MergeRule::Union),
     };
     let asks_leader = workload.reads_leader && matches!(operation, ClientOp::Get { .. });

@@ -40,13 +40,13 @@ pub(super) fn play(seed: u64, variation: Variation) -> (Scenario, Harness, Check
 pub(super) fn put_if(world: &World, key: &str, number: u64, dice: &mut Dice) -> ClientOp {
     let held = dice.pick(world.clients()).held.get(&world.names().key_or_unused(key).id);
     let condition = Condition::of(held.map(Rc::as_ref));
-    ClientOp::PutIf { value: Value::Text(format!("v{number}").into()), condition, ttl: None }
+    ClientOp::put_if(Value::Text(format!("v{number}").into()), condition)
 }
 
 pub(super) fn strong_read(world: &World) -> (ClientOp, Needed) {
     match world.cluster().policy.runs_paxos() {
-        true => (ClientOp::SerialGet { cells: None }, Needed::default()),
-        false => (ClientOp::Get { contact: None, cells: None }, Needed::answers(Level::Leader)),
+        true => (ClientOp::SERIAL_GET, Needed::default()),
+        false => (ClientOp::GET, Needed::answers(Level::Leader)),
     }
 }
 

@@ -63,16 +63,16 @@ impl Harness {
                 // Write a new value, so that there is something to delete.
                 let (value, context) =
                     (Value::Text(Rc::from(attempt.to_string())), WriteContext::Last);
-                let put = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+                let put = ClientOp::put(value, context);
                 self.do_and_rest(invocation(client, put))?;
             }
             if attempt > 0 || fresh.is_none() {
-                self.do_and_rest(invocation(client, ClientOp::Get { contact: None, cells: None }))?;
+                self.do_and_rest(invocation(client, ClientOp::GET))?;
             }
             let (value, context, timestamp_us) = (Value::Tombstone, WriteContext::Last, None);
             self.do_and_rest(invocation(
                 client,
-                ClientOp::Put { value, context, timestamp_us, ttl: None },
+                ClientOp::Put { value, context, timestamp_us, ttl: None, condition: None },
             ))?;
             if is_undisturbed(&self.trace.events()[before..]) {
                 return self.check_gone(key, &primaries, before);

@@ -119,7 +119,7 @@ impl Further {
         dice: &mut Dice,
     ) {
         let policy = &world.cluster().policy;
-        if let ClientOp::Put { value, ttl, .. } = &mut invocation.operation
+        if let ClientOp::Put { value, ttl, condition: None, .. } = &mut invocation.operation
             && policy.versioning == Versioning::LastWriteWins
             && !value.is_tombstone()
             && dice.percent(self.expiring_percent)
@@ -127,7 +127,7 @@ impl Further {
             *ttl = Some(SimDuration::from_ms(dice.between(1, TTL_MS_MAX)));
         }
         if dice.percent(self.levels_percent) {
-            let reads = matches!(invocation.operation, ClientOp::Get { .. });
+            let reads = matches!(invocation.operation, ClientOp::Get { is_serial: false, .. });
             invocation.needed = needed(invocation.needed, reads, workload, policy, dice);
         }
     }

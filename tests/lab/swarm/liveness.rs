@@ -238,7 +238,7 @@ impl Harness {
                 key: Rc::clone(name),
                 via: primaries.first().copied(),
                 fails_over: false,
-                operation: ClientOp::Get { contact: None, cells: None },
+                operation: ClientOp::GET,
                 needed: Needed::answers(Level::Count(all)),
             };
             self.act(self.world.now() + SUSPICION, Command::Invoke(get))?;

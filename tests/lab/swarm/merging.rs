@@ -85,7 +85,7 @@ pub(super) fn play(
 /// Turns a write into an update of a set or a counter. Half of the adds pick from the same three items, so that they
 /// conflict with removes.
 pub(super) fn adapt(invocation: &mut Invocation, kind: DataType, world: &World, dice: &mut Dice) {
-    if matches!(invocation.operation, ClientOp::Get { .. }) {
+    if matches!(invocation.operation, ClientOp::Get { is_serial: false, .. }) {
         return;
     }
     invocation.needed.answers.take_if(|level| *level == Level::Any);

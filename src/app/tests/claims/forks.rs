@@ -17,7 +17,6 @@ use std::ops::Range;
 
 /// How many times a request is tried. A coordinator may need a few failed requests to notice which nodes are down.
 const TRIES: u32 = 4;
-const GET: ClientOp = ClientOp::Get { contact: None, cells: None };
 
 /// A copy of the world at the playhead, with its shop closed. A test can act on it without changing the run.
 #[derive(Clone)]
@@ -48,16 +47,16 @@ impl Fork {
     }
 
     pub fn can_read(&self, key: &str) -> bool {
-        self.running().any(|via| self.clone().succeeds(key, via, &GET))
+        self.running().any(|via| self.clone().succeeds(key, via, &ClientOp::GET))
     }
 
     /// Returns true if some running node can both read and write the key.
     pub fn serves(&self, key: &str) -> bool {
         let (value, context) = (Value::cart(["tea"]), WriteContext::Last);
-        let put = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+        let put = ClientOp::put(value, context);
         self.running().any(|via| {
             let mut fork = self.clone();
-            fork.succeeds(key, via, &GET) && fork.succeeds(key, via, &put)
+            fork.succeeds(key, via, &ClientOp::GET) && fork.succeeds(key, via, &put)
         })
     }
 

@@ -138,9 +138,8 @@ impl<'a> Attack<'a> {
     }
 
     fn request(&mut self, client: usize, via: NodeId, value: Option<Value>) {
-        let operation = value.map_or(ClientOp::Get { contact: None, cells: None }, |value| {
-            ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None }
-        });
+        let operation =
+            value.map_or(ClientOp::GET, |value| ClientOp::put(value, WriteContext::Last));
         let (client, key, needed) = (ClientId(client as u16), KEY.into(), Needed::default());
         self.act(Command::Invoke(Invocation {
             client,

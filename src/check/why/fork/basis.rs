@@ -36,7 +36,7 @@ impl Fork {
         }
         if let Some(source) = scripted.context_source
             && let Command::Invoke(write) = &mut command
-            && let ClientOp::Put { context, .. } = &mut write.operation
+            && let ClientOp::Put { context, condition: None, .. } = &mut write.operation
         {
             let reply = self.ops.get(&source).and_then(|op| self.ledger.get(*op)?.record.as_ref());
             *context = WriteContext::Given(reply.map(|it| it.clock.clone()).unwrap_or_default());

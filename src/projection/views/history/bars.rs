@@ -309,12 +309,8 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
 /// Returns the bar for a request that a lesson hasn't sent yet. The bar has its texts but no times.
 fn upcoming(names: &Names, request: &Invocation, has_keys: bool) -> Bar {
     let (verb, value) = match &request.operation {
-        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
-            (words::GET, words::UNKNOWN.to_owned())
-        }
-        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => {
-            (words::PUT, log::value(value))
-        }
+        ClientOp::Get { .. } => (words::GET, words::UNKNOWN.to_owned()),
+        ClientOp::Put { value, .. } => (words::PUT, log::value(value)),
         ClientOp::Merge(_) | ClientOp::Update(_) => (words::UPDATE, String::new()),
     };
     let has_colon = request.operation.is_read() || has_keys && !value.is_empty();

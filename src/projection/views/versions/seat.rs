@@ -8,7 +8,6 @@ use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::seat_number;
 use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::client::OpKind;
-use crate::sim::command::ClientOp;
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::text::page::seat as words;
@@ -86,7 +85,7 @@ fn rows(moment: Moment<'_>) -> Vec<Row> {
     let upcoming =
         moment.extras.focus.upcoming_requests().filter(|it| it.key == moment.selection.key).map(
             |it| {
-                let has_condition = matches!(it.operation, ClientOp::PutIf { .. });
+                let has_condition = it.operation.has_condition();
                 (
                     words::request(
                         world.names().client(it.client),

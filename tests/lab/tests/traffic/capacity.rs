@@ -84,7 +84,7 @@ mod tests {
             key: "cart".into(),
             via: Some(NodeId(0)),
             fails_over: false,
-            operation: ClientOp::Get { contact: None, cells: None },
+            operation: ClientOp::GET,
             needed: Needed::default(),
         }));
         for busy in [0.5, 0.8] {
