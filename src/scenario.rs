@@ -41,7 +41,8 @@ pub(crate) use compile::{
 };
 pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
-pub use document::{decode, text_of};
+pub use document::text_of;
+pub(crate) use document::{Decoded, Encoding, decode};
 pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};
 pub use error::{Problem, ProblemKind, unknown};
 pub(crate) use error::{did_you_mean, nearest_names};

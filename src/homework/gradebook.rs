@@ -35,6 +35,9 @@ impl Gradebook {
             return Err(words::NOT_CSV);
         }
         let sheet = Sheet::read(bytes).ok_or(words::TOO_MANY_CELLS)?;
+        if sheet.is_damaged {
+            return Err(words::DAMAGED);
+        }
         let roster = Roster::find(&sheet.rows, sheet.rows.len());
         let header = roster.header.ok_or(words::NO_NAMES)?;
         if !roster.names_students() {

@@ -22,7 +22,7 @@ pub(super) use links::unpacked;
 
 use super::receipt::Receipt;
 use super::roster::{Issuer, Sender, names_agree};
-use super::sheet::{Encoding, Sheet};
+use super::sheet::{self, Sheet};
 use super::work::{HandIn, same_name};
 use crate::limits::{ARCHIVE_DEPTH_MAX, HAND_IN_BYTES_MAX, PACKED_BYTES_MAX};
 use archive::Budget;
@@ -210,7 +210,7 @@ impl Inbox {
             return Err(Cause::TextTooLarge);
         }
         // Links are ASCII, so without its zeros even UTF-32 shows them.
-        let text = Encoding::decode(bytes).0.replace('\0', "");
+        let text = sheet::decode(bytes).text.replace('\0', "");
         if OTHER_FORMATS.iter().any(|it| bytes.starts_with(it)) && !links::has_link(&text) {
             return Err(Cause::OtherFormat);
         }

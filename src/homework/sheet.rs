@@ -1,6 +1,7 @@
 //! Reads CSV as spreadsheets and learning systems write it, and changes cells without touching another byte.
 
 use crate::limits::CELL_BYTES_MAX;
+use crate::scenario::{self, Decoded, Encoding};
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::ops::Range;
 
@@ -10,55 +11,34 @@ const SEPARATORS: [u8; 4] = *b"|\t;,";
 const SAMPLE: usize = 40;
 /// About what a cell takes in memory besides its text.
 const CELL_OVERHEAD_BYTES: usize = 48;
-/// The letters of Windows-1252 from byte 128 to 159. Its other bytes are their own code points.
-const WINDOWS: [u16; 32] = [
-    0x20ac, 0x81, 0x201a, 0x192, 0x201e, 0x2026, 0x2020, 0x2021, 0x2c6, 0x2030, 0x160, 0x2039,
-    0x152, 0x8d, 0x17d, 0x8f, 0x90, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022, 0x2013, 0x2014, 0x2dc,
-    0x2122, 0x161, 0x203a, 0x153, 0x9d, 0x17e, 0x178,
-];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Encoding {
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-    /// The fallback for any other file, because all bytes survive being read and written in this encoding.
-    Windows1252,
+/// Decodes a file that a spreadsheet or a learning system may have written.
+pub(super) fn decode(bytes: &[u8]) -> Decoded<'_> {
+    scenario::decode(bytes, encoding_of(bytes))
 }
 
-impl Encoding {
-    /// Decodes any bytes. A byte order mark stays in the text.
-    pub fn decode(bytes: &[u8]) -> (String, Self) {
-        let utf16 = |unit: fn([u8; 2]) -> u16| {
-            let (pairs, []) = bytes.as_chunks() else { return None };
-            String::from_utf16(&Vec::from_iter(pairs.iter().copied().map(unit))).ok()
-        };
-        let (text, encoding) = match bytes {
-            [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => (utf16(u16::from_le_bytes), Self::Utf16Le),
-            [0xfe, 0xff, ..] | [0, 1..=0xff, ..] => (utf16(u16::from_be_bytes), Self::Utf16Be),
-            _ => (String::from_utf8(bytes.to_vec()).ok(), Self::Utf8),
-        };
-        let unit = |byte: &u8| {
-            WINDOWS.get(usize::from(byte.wrapping_sub(128))).copied().unwrap_or((*byte).into())
-        };
-        match text {
-            Some(text) => (text, encoding),
-            None => (
-                String::from_utf16_lossy(&Vec::from_iter(bytes.iter().map(unit))),
-                Self::Windows1252,
-            ),
-        }
+/// Takes a file that has no byte order mark and isn't UTF-8 for Windows-1252. Any bytes survive being read and written in
+/// that encoding.
+fn encoding_of(bytes: &[u8]) -> Encoding {
+    match Encoding::of_mark(bytes) {
+        Some(encoding) => encoding,
+        None if str::from_utf8(bytes).is_ok() => Encoding::Utf8,
+        None => Encoding::Windows1252,
     }
+}
 
-    fn encode(self, text: &str) -> Vec<u8> {
-        let byte = |unit: u16| {
-            (128..).zip(WINDOWS).find(|it| it.1 == unit).map_or(unit.to_le_bytes()[0], |it| it.0)
-        };
-        match self {
-            Self::Utf8 => text.into(),
-            Self::Utf16Le => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-            Self::Utf16Be => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-            Self::Windows1252 => text.encode_utf16().map(byte).collect(),
+fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
+    match encoding {
+        Encoding::Utf8 => text.into(),
+        Encoding::Utf16Le => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        Encoding::Utf16Be => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        Encoding::Windows1252 => {
+            // Browsers encode only UTF-8, so this reverses the decoder.
+            let bytes = Vec::from_iter(0..=u8::MAX);
+            let letters = Vec::from_iter(scenario::decode(&bytes, encoding).text.chars());
+            let byte =
+                |letter| letters.iter().position(|it| *it == letter).map_or(b'?', |at| bytes[at]);
+            text.chars().map(byte).collect()
         }
     }
 }
@@ -91,6 +71,9 @@ impl Row {
 pub(super) struct Sheet {
     text: String,
     encoding: Encoding,
+    has_byte_order_mark: bool,
+    /// Whether some bytes didn't decode, so that writing the sheet would change them.
+    pub is_damaged: bool,
     separator: u8,
     /// The rows, leaving out empty ones.
     pub rows: Vec<Row>,
@@ -99,7 +82,7 @@ pub(super) struct Sheet {
 impl Sheet {
     /// Parses a CSV file, detecting its encoding and separator. Returns `None` if the cells would take too much memory.
     pub fn read(bytes: &[u8]) -> Option<Self> {
-        let (text, encoding) = Encoding::decode(bytes);
+        let Decoded { text, is_damaged } = decode(bytes);
         let has_text = |line: &&str| line.bytes().any(|it| !SEPARATORS.contains(&it) && it > b' ');
         let sample: String =
             text.split_inclusive(['\n', '\r']).filter(has_text).take(10 * SAMPLE).collect();
@@ -112,7 +95,14 @@ impl Sheet {
             widths.iter().filter(|width| **width > 1).map(alike).max()
         };
         let separator = SEPARATORS.into_iter().max_by_key(fit).unwrap_or(b',');
-        Some(Self { rows: rows(&text, separator, usize::MAX)?, text, encoding, separator })
+        Some(Self {
+            rows: rows(&text, separator, usize::MAX)?,
+            text: text.into_owned(),
+            encoding: encoding_of(bytes),
+            has_byte_order_mark: Encoding::of_mark(bytes).is_some(),
+            is_damaged,
+            separator,
+        })
     }
 
     pub fn separator(&self) -> char {
@@ -122,7 +112,8 @@ impl Sheet {
     /// Returns the file with numbers written into `column`. Each pair in `numbers` is a row's index and its number, in
     /// ascending order of rows.
     pub fn with_numbers(&self, column: usize, numbers: &[(usize, String)]) -> Vec<u8> {
-        let (mut text, mut copied) = (String::new(), 0);
+        let mut text = String::from(if self.has_byte_order_mark { "\u{feff}" } else { "" });
+        let mut copied = 0;
         for (row, number) in numbers {
             let spans = &self.rows[*row].spans;
             let end = spans.last().map_or(copied, |span| span.end);
@@ -137,7 +128,7 @@ impl Sheet {
             text.push_str(&format!("{quote}{number}{quote}"));
             copied = span.end;
         }
-        self.encoding.encode(&(text + &self.text[copied..]))
+        encode(&(text + &self.text[copied..]), self.encoding)
     }
 }
 
@@ -195,7 +186,36 @@ fn rows(text: &str, separator: u8, most: usize) -> Option<Vec<Row>> {
 #[cfg(test)]
 mod tests {
     use super::Sheet;
+    use crate::homework::gradebook::Gradebook;
     use crate::sim::random::{Stream, StreamPurpose};
+    use crate::text::page::gradebook::DAMAGED;
+
+    #[test]
+    fn a_sheet_is_read_and_written_in_its_own_encoding() {
+        let encoders: [fn(&str) -> Vec<u8>; 5] = [
+            |text| text.into(),
+            |text| format!("\u{feff}{text}").into(),
+            |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
+            |text| text.chars().map(|it| if it == 'Š' { 0x8a } else { it as u8 }).collect(),
+        ];
+        for encode in encoders {
+            let sheet = Sheet::read(&encode("Name,Mark\nZoë Šimek,\n")).unwrap();
+            assert_eq!([sheet.rows[0].cell(0), sheet.rows[1].cell(0)], ["Name", "Zoë Šimek"]);
+            assert_eq!(
+                sheet.with_numbers(1, &[(1, "4".into())]),
+                encode("Name,Mark\nZoë Šimek,4\n")
+            );
+        }
+        let every_byte = Vec::from_iter(0..=u8::MAX);
+        assert_eq!(Sheet::read(&every_byte).unwrap().with_numbers(0, &[]), every_byte);
+    }
+
+    #[test]
+    fn a_gradebook_that_would_lose_bytes_is_refused() {
+        let read = Gradebook::read(b"\xEF\xBB\xBFName,Mark\nZo\xEB,\n");
+        assert_eq!(read.err(), Some(DAMAGED));
+    }
 
     #[test]
     fn any_bytes_survive_and_a_number_changes_only_its_cell() {

@@ -4,7 +4,8 @@ mod encoding;
 mod syntax;
 mod tidy;
 
-pub use encoding::{decode, text_of};
+pub use encoding::text_of;
+pub(crate) use encoding::{Decoded, Encoding, decode};
 
 use super::error::{Problem, ProblemKind};
 use super::place::{Path, Segment};

@@ -1,7 +1,7 @@
 //! Identifies who handed in a file, from the paths that learning systems generate.
 
 use super::is_number;
-use crate::homework::sheet::Encoding;
+use crate::homework::sheet;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -122,7 +122,7 @@ impl Sender {
         if !Self::is_record(path) || Self::of_path(path)?.issuer != Issuer::Blackboard {
             return None;
         }
-        let (text, _) = Encoding::decode(bytes);
+        let text = sheet::decode(bytes).text;
         let (_, named) = text.lines().next()?.split_once(':')?;
         let (name, id) = named.trim_end().strip_suffix(')')?.rsplit_once('(')?;
         Some(Self::new(Issuer::Blackboard, name, &[id]))

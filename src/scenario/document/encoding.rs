@@ -1,103 +1,116 @@
-//! Decodes UTF-8 and UTF-16 files, with or without a byte order mark.
+//! Turns bytes into text, as the Encoding Standard says. The program uses `encoding_rs`. The page uses the browser's
+//! decoder, because that crate's tables would add 100 KB to the page's first part.
 
 use super::super::error::{Problem, ProblemKind};
 use super::super::place::Path;
 use super::line_and_column;
-use crate::checked::ExpectOrDefault;
 use std::borrow::Cow;
 
-/// How many bytes are sampled to distinguish UTF-16 from UTF-8.
-const SAMPLE: usize = 64;
-/// Magic numbers of common binary formats, with their error messages.
-const BINARY_FORMATS: [(&[u8], &str); 6] = [
-    (b"PK\x03\x04", "this is a Word, Excel or ZIP file"),
-    (b"\x1F\x8B", "this is a gzip file"),
-    (b"%PDF", "this is a PDF"),
-    (b"\x89PNG", "this is an image"),
-    (b"\xFF\xD8\xFF", "this is an image"),
-    (b"\xD0\xCF\x11\xE0", "this is an old Word or Excel file"),
-];
+const UNREADABLE: &str = "this character can't be read; the file may be in another encoding, such as \
+    Windows-1252, or may not be text; save it as plain text in UTF-8";
 
-/// Decodes a file and strips its byte order mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Encoding {
+    Utf8,
+    Utf16Le,
+    Utf16Be,
+    Windows1252,
+}
+
+impl Encoding {
+    /// Returns the encoding that a byte order mark names, if `bytes` begins with one.
+    pub(crate) fn of_mark(bytes: &[u8]) -> Option<Self> {
+        match bytes {
+            [0xEF, 0xBB, 0xBF, ..] => Some(Self::Utf8),
+            [0xFF, 0xFE, ..] => Some(Self::Utf16Le),
+            [0xFE, 0xFF, ..] => Some(Self::Utf16Be),
+            _ => None,
+        }
+    }
+
+    fn label(self) -> &'static str {
+        match self {
+            Self::Utf8 => "utf-8",
+            Self::Utf16Le => "utf-16le",
+            Self::Utf16Be => "utf-16be",
+            Self::Windows1252 => "windows-1252",
+        }
+    }
+}
+
+pub(crate) struct Decoded<'a> {
+    /// The text, without its byte order mark.
+    pub(crate) text: Cow<'a, str>,
+    /// Whether some bytes didn't decode. The text has U+FFFD in their place.
+    pub(crate) is_damaged: bool,
+}
+
+/// Decodes `bytes` as their byte order mark says, or as `unmarked` if they have none.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn decode(bytes: &[u8], unmarked: Encoding) -> Decoded<'_> {
+    let Some(encoding) = encoding_rs::Encoding::for_label(unmarked.label().as_bytes()) else {
+        unreachable!("the standard has these labels")
+    };
+    let (text, _, is_damaged) = encoding.decode(bytes);
+    Decoded { text, is_damaged }
+}
+
+/// Decodes `bytes` as their byte order mark says, or as `unmarked` if they have none.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn decode(bytes: &[u8], unmarked: Encoding) -> Decoded<'_> {
+    // A `TextDecoder` drops its own encoding's mark, but doesn't switch to another encoding.
+    let label = Encoding::of_mark(bytes).unwrap_or(unmarked).label();
+    let read = |is_strict| {
+        let options = web_sys::TextDecoderOptions::new();
+        options.set_fatal(is_strict);
+        web_sys::TextDecoder::new_with_label_and_options(label, &options)?
+            .decode_with_u8_array(bytes)
+    };
+    match read(true) {
+        Ok(text) => Decoded { text: text.into(), is_damaged: false },
+        // A strict decoder doesn't tell where it failed.
+        Err(_) => Decoded { text: read(false).unwrap_or_default().into(), is_damaged: true },
+    }
+}
+
+/// Decodes a file in UTF-8, or in UTF-16 with a byte order mark.
 ///
 /// # Errors
-/// Reports the detected encoding or file type, and the location of the first invalid byte.
+/// Reports the line and column of the first byte that doesn't decode, or of the first NUL, which no text has.
 pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, Problem> {
-    if let Some((_, kind)) =
-        BINARY_FORMATS.iter().find(|(beginning, _)| bytes.starts_with(beginning))
-    {
-        return Err(at("", format!("{kind}; open a scenario, which is a text file (JSON)")));
-    }
-    match *bytes {
-        [0xFF, 0xFE, 0, 0, ..] | [0, 0, ..] | [1..=0xFF, 0, 0, ..] => {
-            return Err(at("", "the file is UTF-32, or isn't text; save it as UTF-8".to_owned()));
+    let Decoded { text, is_damaged } = decode(bytes, Encoding::Utf8);
+    let is_unreadable =
+        |letter| letter == '\0' || is_damaged && letter == char::REPLACEMENT_CHARACTER;
+    match text.find(is_unreadable) {
+        Some(offset) => {
+            Err(Problem::new(ProblemKind::Error, Path::default(), UNREADABLE.to_owned())
+                .at(line_and_column(&text, offset)))
         }
-        [0xFF, 0xFE, ref units @ ..] => return from_utf16(units, u16::from_le_bytes),
-        [0xFE, 0xFF, ref units @ ..] => return from_utf16(units, u16::from_be_bytes),
-        _ => {}
-    }
-    // JSON never contains NUL, but in UTF-16 every ASCII character has a NUL byte before or after it.
-    let sample = &bytes[..bytes.len().min(SAMPLE)];
-    let nuls = |offset| sample.iter().skip(offset).step_by(2).filter(|byte| **byte == 0).count();
-    let (before, behind) = (nuls(0), nuls(1));
-    if before.max(behind) * 8 < sample.len() || before == behind {
-        return from_utf8(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)).map(Cow::Borrowed);
-    }
-    from_utf16(bytes, if behind > before { u16::from_le_bytes } else { u16::from_be_bytes })
-}
-
-/// Decodes a UTF-8 file.
-///
-/// # Errors
-/// Reports the detected encoding and the location of the first invalid byte.
-pub fn decode(bytes: &[u8]) -> Result<&str, Problem> {
-    match text_of(bytes)? {
-        Cow::Borrowed(text) => Ok(text),
-        Cow::Owned(_) => Err(at("", "the file is UTF-16; save it as UTF-8".to_owned())),
+        None => Ok(text),
     }
 }
 
-fn from_utf8(bytes: &[u8]) -> Result<&str, Problem> {
-    std::str::from_utf8(bytes).map_err(|error| {
-        let (good, rest) = bytes.split_at(error.valid_up_to());
-        let byte = rest.first().copied().expect_or_default();
-        // Latin-1 and Windows-1252 differ in the range 0x80 to 0x9F.
-        let letter = match byte {
-            0x80..=0x9F => String::new(),
-            _ => format!(", where it would be \"{}\"", char::from(byte)),
-        };
-        let sentence = format!(
-            "the byte {byte:#04X} is not UTF-8; the file may be in an older encoding, such as Latin-1 \
-             or Windows-1252{letter}; save it as UTF-8"
-        );
-        at(std::str::from_utf8(good).expect_or_default(), sentence)
-    })
-}
+#[cfg(test)]
+mod tests {
+    use super::text_of;
 
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, Problem> {
-    let (pairs, odd) = bytes.as_chunks();
-    let mut text = String::with_capacity(pairs.len());
-    for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-        match letter {
-            Ok(letter) => text.push(letter),
-            Err(half) => {
-                let sentence = format!(
-                    "the file is UTF-16, and {:#06X} is half a character; save it as UTF-8",
-                    half.unpaired_surrogate()
-                );
-                return Err(at(&text, sentence));
-            }
+    #[test]
+    fn an_unreadable_byte_is_an_error_at_its_place() {
+        for (bytes, place, what) in [
+            (&b"a\nCaf\xE9"[..], (2, 4), "Windows-1252"),
+            (b"\xEF\xBB\xBFa\xE9b", (1, 2), "Windows-1252 after a mark"),
+            (b"\xFF\xFEa\0\n\0\x3D\xD8b\0", (2, 1), "half a pair in UTF-16"),
+            (b"\xFE\xFF\0a\0", (1, 2), "UTF-16 that is cut short"),
+            (b"a\0b\0", (1, 2), "UTF-16 without a mark"),
+            (b"\xFF\xFE\0\0a\0\0\0", (1, 1), "UTF-32"),
+        ] {
+            let problem = text_of(bytes).expect_err(what);
+            assert_eq!((problem.line(), problem.column()), place, "{what}");
         }
     }
-    if !odd.is_empty() {
-        let sentence = "the file is UTF-16 and ends in the middle of a character; save it again";
-        return Err(at(&text, sentence.to_owned()));
-    }
-    Ok(Cow::Owned(text))
-}
 
-/// Creates an error located at the end of `before`, the file's text up to the mistake.
-fn at(before: &str, sentence: String) -> Problem {
-    Problem::new(ProblemKind::Error, Path::default(), sentence)
-        .at(line_and_column(before, before.len()))
+    #[test]
+    fn a_replacement_character_in_the_file_is_text() {
+        assert_eq!(text_of("a\u{fffd}".as_bytes()).as_deref(), Ok("a\u{fffd}"));
+    }
 }

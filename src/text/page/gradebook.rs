@@ -19,6 +19,8 @@ pub(crate) const UNMARKED: &str = "Students without a new mark";
 
 pub(crate) const NOT_CSV: &str =
     "This isn't a gradebook in CSV. Export or save it as CSV, of at most 10 MB.";
+pub(crate) const DAMAGED: &str =
+    "Some characters in this sheet can't be read. Export it again, or save it as CSV in UTF-8.";
 pub(crate) const NO_NAMES: &str =
     "No column of this sheet names the students. Call one Name, Student ID, Username or Email.";
 pub(crate) const NO_FREE_COLUMN: &str =
