@@ -3,11 +3,12 @@
 use super::{CommandOutput, FAULT, link};
 use crate::text::serve as words;
 use clap::Args;
-use std::io::{self, BufRead, BufReader, IsTerminal, Read, Write, stderr, stdout};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::error::Error;
+use std::io::{self, IsTerminal, Write, stderr, stdout};
+use std::net::Ipv4Addr;
 use std::sync::Arc;
-use std::time::Duration;
 use std::{env, thread};
+use tiny_http::{Header, Method, Request, Response, Server};
 
 /// The single-file page. It's empty if `build/main.rs` skipped it.
 const PAGE: &str = include_str!(concat!(env!("OUT_DIR"), "/quorumscope.html"));
@@ -19,8 +20,8 @@ const USUAL_PORT: u16 = 8321;
 const FRAGMENT_BYTES_MAX: usize = 8_000;
 /// The path of a redirect page. It sends the browser on to links that are too long for the browser's launcher.
 const FORWARD: &str = "open";
-const REQUEST_BYTES_MAX: u64 = 256 * 1024;
-const IDLE_LIMIT: Duration = Duration::from_secs(60);
+const HEADERS: [(&str, &str); 2] =
+    [("Content-Type", "text/html; charset=utf-8"), ("Cache-Control", "no-cache")];
 
 #[derive(Debug, Default, Args)]
 pub(super) struct Options {
@@ -41,15 +42,16 @@ pub(super) fn open(file: &str, options: &Options) -> CommandOutput {
     if link.code == 0 { serve(link.output.trim_end(), options) } else { link }
 }
 
-/// Serves the page until the process is stopped. Returns only if it can't start.
+/// Serves the page until the process is stopped. Returns only if it can't listen.
 pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
     if PAGE.is_empty() {
         return failure(words::NO_PAGE);
     }
-    let (address, listener) = match listen(options.port) {
-        Ok(bound) => bound,
+    let server = match listen(options.port) {
+        Ok(server) => server,
         Err(error) => return failure(&words::cannot_listen(&error.to_string())),
     };
+    let address = server.server_addr();
     let is_long = fragment.len() > FRAGMENT_BYTES_MAX;
     let url = format!("http://{address}/{}", if is_long { FORWARD } else { fragment });
     let forward: Option<Arc<str>> = is_long.then(|| forwarding_page(fragment).into());
@@ -60,14 +62,13 @@ pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
         thread::spawn(|| open::that(url).or_else(|_| writeln!(stderr(), "{}", words::OPEN_IT)));
     }
     loop {
-        // Browsers open spare connections and leave them idle, so each one needs its own thread.
+        let request = match server.recv() {
+            Ok(request) => request,
+            Err(error) => return failure(&words::cannot_listen(&error.to_string())),
+        };
         let forward = forward.clone();
-        let started = listener.accept().and_then(|(stream, _)| {
-            thread::Builder::new().spawn(move || answer(&stream, forward.as_deref()))
-        });
-        if started.is_err() {
-            thread::sleep(Duration::from_millis(100));
-        }
+        // A tab that reads slowly must not hold up the others.
+        thread::spawn(move || answer(request, forward.as_deref()));
     }
 }
 
@@ -85,37 +86,24 @@ fn failure(sentence: &str) -> CommandOutput {
     CommandOutput { diagnostics: format!("{sentence}\n"), code: FAULT, ..CommandOutput::default() }
 }
 
-fn listen(port: Option<u16>) -> io::Result<(SocketAddr, TcpListener)> {
-    let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-    let listener = port.map_or_else(|| bind(USUAL_PORT).or_else(|_| bind(0)), bind)?;
-    Ok((listener.local_addr()?, listener))
+fn listen(port: Option<u16>) -> Result<Server, Box<dyn Error + Send + Sync>> {
+    let bind = |port| Server::http((Ipv4Addr::LOCALHOST, port));
+    port.map_or_else(|| bind(USUAL_PORT).or_else(|_| bind(0)), bind)
 }
 
-fn answer(mut stream: &TcpStream, forward: Option<&str>) -> io::Result<()> {
-    stream.set_read_timeout(Some(IDLE_LIMIT))?;
-    stream.set_write_timeout(Some(IDLE_LIMIT))?;
-    let mut lines = BufReader::new(stream.take(REQUEST_BYTES_MAX)).split(b'\n');
-    let Some(request) = lines.next().transpose()? else { return Ok(()) };
-    // Read all headers, or closing the connection may truncate the response.
-    while lines.next().transpose()?.is_some_and(|line| !line.trim_ascii().is_empty()) {}
-    let request = String::from_utf8_lossy(&request);
-    let mut parts = request.split([' ', '?']);
-    let method = parts.next();
-    let page = match parts.next().and_then(|path| path.strip_prefix('/')) {
+fn answer(request: Request, forward: Option<&str>) -> io::Result<()> {
+    let page = match request.url().split('?').next().and_then(|path| path.strip_prefix('/')) {
         Some("" | "index.html") => Some(PAGE),
         Some(FORWARD) => forward,
         _ => None,
     };
-    let (status, body) = match (method, page) {
-        (Some("GET" | "HEAD"), Some(page)) => ("200 OK", page),
-        (Some("GET" | "HEAD"), None) => ("404 Not Found", ""),
-        _ => ("501 Not Implemented", ""),
+    let (status, body) = match (request.method(), page) {
+        (Method::Get | Method::Head, Some(page)) => (200, page),
+        (Method::Get | Method::Head, None) => (404, ""),
+        _ => (501, ""),
     };
-    let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: text/html; charset=utf-8\r\nContent-Length: {}\r\n\
-         Cache-Control: no-cache\r\nConnection: close\r\n\r\n",
-        body.len()
-    );
-    stream.write_all(head.as_bytes())?;
-    if method == Some("HEAD") { Ok(()) } else { stream.write_all(body.as_bytes()) }
+    let headers = HEADERS.iter().flat_map(|(name, value)| Header::from_bytes(*name, *value));
+    let response =
+        Response::new(status.into(), headers.collect(), body.as_bytes(), Some(body.len()), None);
+    request.respond(response)
 }

@@ -3,15 +3,16 @@
 use crate::hashed;
 use anyhow::{Context, Result, anyhow, bail};
 use percent_encoding::percent_decode_str;
+use socket2::SockRef;
 use std::collections::HashMap;
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, TcpListener};
 use std::ops::RangeInclusive;
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::UNIX_EPOCH;
 use std::{fs, io};
+use tiny_http::{Header, Request, Response};
 
 /// A strict policy, to make sure the page works on hosts that set one.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
@@ -76,14 +77,17 @@ impl Server {
                 format!("no port from {first} to {last} is free; choose another with --port")
             })?;
         let port = listener.local_addr().context("cannot read the server's port")?.port();
+        // Connections inherit this. Without it, most answers would wait 40 ms for an acknowledgment.
+        SockRef::from(&listener).set_tcp_nodelay(true)?;
         let host = Arc::new(Host { site, compressed: Mutex::default() });
+        let server =
+            tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
         let thread = thread::spawn(move || {
-            for connection in listener.incoming() {
-                let (connection, host) = (connection?, Arc::clone(&host));
-                // An error only means that the browser has gone away.
-                thread::spawn(move || host.answer(&connection));
+            loop {
+                let (request, host) = (server.recv()?, Arc::clone(&host));
+                // Compressing one file must not hold up the other requests.
+                thread::spawn(move || host.answer(request));
             }
-            Ok(())
         });
         Ok(Self { port, thread })
     }
@@ -103,9 +107,6 @@ impl Server {
     }
 }
 
-/// The maximum size of an HTTP request's line and headers, in bytes.
-const HEAD_MAX: u64 = 64 * 1024;
-
 struct Host {
     site: Site,
     /// The compressed contents of each file served so far. They're cached because compressing at maximum quality takes
@@ -114,37 +115,30 @@ struct Host {
 }
 
 impl Host {
-    /// Answers one request, and closes the connection.
-    fn answer(&self, mut connection: &TcpStream) -> Result<()> {
-        let (mut reader, mut head) = (BufReader::new(connection.take(HEAD_MAX)), Vec::new());
-        while !head.ends_with(b"\r\n\r\n") && reader.read_until(b'\n', &mut head)? > 0 {}
-        let mut headers = [httparse::EMPTY_HEADER; 64];
-        let mut request = httparse::Request::new(&mut headers);
-        request.parse(&head)?;
-        let file = self.site.file(request.path.context("no path")?).unwrap_or_default();
-        let (status, headers, body) = match fs::read(&file) {
-            Ok(content) => {
-                let tag = tag(&file)?;
-                let is_known = request.headers.iter().any(|header| {
-                    header.name.eq_ignore_ascii_case("if-none-match")
-                        && header.value == tag.as_bytes()
-                });
-                match is_known {
-                    true => ("304 Not Modified", self.headers(&file, &tag), Vec::new()),
-                    false => ("200 OK", self.headers(&file, &tag), self.encoded(&file, content)?),
-                }
-            }
-            Err(_) => ("404 Not Found", String::new(), Vec::new()),
+    fn answer(&self, request: Request) -> Result<()> {
+        let file = self.site.file(request.url()).unwrap_or_default();
+        let Ok(content) = fs::read(&file) else {
+            return Ok(request.respond(Response::empty(404))?);
         };
-        let length = body.len();
-        let head = format!(
-            "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n"
+        let tag = tag(&file)?;
+        let is_known = request
+            .headers()
+            .iter()
+            .any(|header| header.field.equiv("if-none-match") && header.value == *tag);
+        let (status, body) =
+            if is_known { (304, Vec::new()) } else { (200, self.encoded(&file, content)?) };
+        let response = Response::new(
+            status.into(),
+            self.headers(&file, &tag),
+            &body[..],
+            Some(body.len()),
+            None,
         );
-        let body = if request.method == Some("HEAD") { &[] } else { &body[..] };
-        Ok(connection.write_all(&[head.as_bytes(), body].concat())?)
+        // A static host sends each file's length, not chunks.
+        Ok(request.respond(response.with_chunked_threshold(usize::MAX))?)
     }
 
-    fn headers(&self, file: &Path, tag: &str) -> String {
+    fn headers(&self, file: &Path, tag: &str) -> Vec<Header> {
         let mut headers = vec![
             ("content-type", content_type(file)),
             ("cache-control", caching(file)),
@@ -157,7 +151,7 @@ impl Host {
         if let Some(encoding) = self.site.encoding {
             headers.push(("content-encoding", encoding.name));
         }
-        headers.iter().flat_map(|(name, value)| [name, ": ", value, "\r\n"]).collect()
+        headers.into_iter().flat_map(|(name, value)| Header::from_bytes(name, value)).collect()
     }
 
     fn encoded(&self, file: &Path, content: Vec<u8>) -> Result<Vec<u8>> {
@@ -258,7 +252,7 @@ mod tests {
             head.contains("content-encoding: br") && !head.contains("security-policy"),
             "{head}"
         );
-        assert!(head.contains("content-length: 3") && body == b"the", "{head}");
+        assert!(head.contains("Content-Length: 3") && body == b"the", "{head}");
         clean_up(&folder);
     }
 
