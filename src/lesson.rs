@@ -50,15 +50,10 @@ pub use text::Text;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scenario::format::MoveWord;
 use crate::scenario::format::ShowWord;
-use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
+use crate::scenario::{Claims, OpIndex, Scenario, Script};
 use crate::stage_view::{Chart, RungWord, StageView};
 use answer::Measure;
 use keys::StepKeys;
-
-/// Returns true if the file has a `lesson` field.
-pub fn is_meant(text: &str) -> bool {
-    scenario::has_field(text, "lesson")
-}
 
 /// A validated lesson.
 #[derive(Debug)]

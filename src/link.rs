@@ -216,8 +216,8 @@ pub(crate) const PARTS: [&str; 21] = [
     WORKBENCH,
 ];
 
-/// Returns true if `text` is a URL fragment rather than a scenario.
-pub fn is_meant(text: &str) -> bool {
+/// Returns true if `text` starts with the name of a link's part.
+pub(crate) fn starts_with_part(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
     let name = text.split(['=', '&']).next().expect_or_default();
     PARTS.iter().any(|part| part.eq_ignore_ascii_case(name.trim()))

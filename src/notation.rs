@@ -146,9 +146,9 @@ pub(crate) fn has_setup(text: &str) -> bool {
     Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
 }
 
-/// Returns true if the text is meant as a story (a setup and steps, typed line by line). Returns false for a scenario file,
+/// Returns true if the text has a title, a setting or a step. Returns false for a scenario file,
 /// even a broken one in JSON or YAML.
-pub(crate) fn is_meant(text: &str) -> bool {
+pub(crate) fn reads_like_story(text: &str) -> bool {
     const FIELDS: [&str; 5] = ["version", "cluster", "script", "lesson", "parts"];
     let is_of_file = |line: &str| {
         let (name, rest) = line.split_once([':', '=']).unwrap_or_default();

@@ -9,7 +9,7 @@ use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
-use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
+use crate::app::{FileKind, FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
 use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
 use crate::scenario::CommandLog;
@@ -196,7 +196,7 @@ impl Model {
     }
 
     fn open_in_form(&mut self, text: &str) {
-        let opens = if link::is_meant(text) {
+        let opens = if FileKind::of(text) == FileKind::Link {
             link::read(text).map(|it| it.opens)
         } else {
             Ok(Opens::Run(text.to_owned()))
@@ -205,10 +205,10 @@ impl Model {
             Ok(Opens::Teaching(TeachingLink { page: TeachingPage::Lecture, code, .. })) => {
                 LecturePlan::from_code(&code).map(Form::Lecture)
             }
-            Ok(Opens::Run(file)) if LecturePlan::is_meant(&file) => {
+            Ok(Opens::Run(file)) if FileKind::of(&file) == FileKind::Lecture => {
                 LecturePlan::parse(&file).map(Form::Lecture)
             }
-            Ok(Opens::Run(file)) if lesson::is_meant(&file) => {
+            Ok(Opens::Run(file)) if FileKind::of(&file) == FileKind::Lesson => {
                 let fault = || {
                     text::log::not_opened(
                         &lesson::parse(&file).err().map(|it| it.to_string()).unwrap_or_default(),

@@ -2,8 +2,7 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, Source};
-use crate::app::ReadLink;
-use crate::lesson;
+use crate::app::{FileKind, ReadLink};
 use crate::projection::whole_log;
 use crate::scenario::{self, CheckedExpectation, Played, Scenario};
 use crate::scene::Importance;
@@ -62,7 +61,7 @@ fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
         steps.map(|line| program::happened(&page::time(line.at), &line.text)).collect();
     let is_empty = steps.is_empty();
     lines.extend(steps);
-    if lesson::is_meant(text) {
+    if FileKind::of(text) == FileKind::Lesson {
         lines.push(program::ONLY_THE_SCRIPT.to_owned());
     } else if is_empty {
         lines.push(program::NOTHING_HAPPENED.to_owned());

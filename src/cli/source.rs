@@ -3,7 +3,7 @@
 use super::needs;
 use crate::app::examples::meant_example;
 use crate::app::lectures::plan::LecturePlan;
-use crate::app::{ReadLink, read_link};
+use crate::app::{FileKind, ReadLink, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
@@ -71,7 +71,7 @@ impl Source {
     /// converts it to a scenario. Doesn't print the story's warnings.
     pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
         let source = Self::read_text(argument)?;
-        if source.link.is_some() || !notation::is_meant(&source.text) {
+        if source.link.is_some() || FileKind::of(&source.text) != FileKind::Story {
             return Ok(source);
         }
         match notation::to_file(&source.text) {
@@ -113,7 +113,7 @@ impl Source {
     }
 
     pub fn is_lecture(&self) -> bool {
-        LecturePlan::is_meant(&self.text)
+        FileKind::of(&self.text) == FileKind::Lecture
     }
 
     /// Returns the link that opens the lecture, or all its errors.

@@ -2,7 +2,7 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, Source};
-use crate::lesson;
+use crate::app::FileKind;
 use crate::notation::{self, Ending};
 use crate::scenario;
 use crate::text::program::{self, story as words};
@@ -21,7 +21,7 @@ fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     let omitted = [
         (!scenario.about().is_empty()).then(|| words::DESCRIPTION.to_owned()),
         (expectations > 0).then(|| words::expectations(expectations)),
-        lesson::is_meant(&source.text).then(|| words::LESSON.to_owned()),
+        (FileKind::of(&source.text) == FileKind::Lesson).then(|| words::LESSON.to_owned()),
         scenario.setup().network.is_none().then(|| words::MANUAL_DELIVERY.to_owned()),
         (!printed.omitted.is_empty()).then(|| words::steps(&printed.omitted)),
     ];

@@ -3,7 +3,7 @@
 mod limits;
 mod wordings;
 
-use super::{Ending, Reading, is_meant, print, read, results};
+use super::{Ending, Reading, print, read, reads_like_story, results};
 use crate::scenario::{self, ProblemKind};
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::notation::EXAMPLES;
@@ -110,13 +110,13 @@ fn every_run_that_can_be_edited_prints_and_reads_back() {
         let path = entry.expect("an entry").path();
         let (name, file) = (path.display(), std::fs::read_to_string(&path).expect("a text"));
         let scenario = scenario::parse(&file).expect("a scenario");
-        assert!(!is_meant(&file), "{name}");
+        assert!(!reads_like_story(&file), "{name}");
         let run = scenario::play(&scenario).history;
         let has_own_pace = |it: &crate::sim::history::Logged| {
             !super::steps::is_for_story(&it.command) && it.command.message().is_none()
         };
         let printed = print(&scenario, &run, &scenario.story_of(&run), Ending::AsPlayed);
-        assert!(is_meant(&printed.text), "{}", printed.text);
+        assert!(reads_like_story(&printed.text), "{}", printed.text);
         let mut reading = good(&printed.text);
         if run.beginning().is_manual() || run.commands().iter().any(has_own_pace) {
             assert!(!printed.is_faithful, "{name}");
@@ -141,12 +141,12 @@ fn broken_files_and_prose_are_no_stories() {
         "cluster:\n  nodes: 3\nscript:\n  - kill: A",
         "name,score\nAlice,3",
     ] {
-        assert!(!is_meant(text), "{text}");
+        assert!(!reads_like_story(text), "{text}");
     }
     for text in
         ["Kill B", "3 nodes", "# a note\nAlice puts 1\n{\"kill\": [\"A\"]}", "Title: x\nnonsense"]
     {
-        assert!(is_meant(text), "{text}");
+        assert!(reads_like_story(text), "{text}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
 //! to the right place in the original text. `docs/reference/scenarios.md` lists the variants.
 
-use crate::app::{FileMsg, Model, Tone, update};
+use crate::app::{FileKind, FileMsg, Model, Tone, update};
 use crate::effort;
 use crate::lesson;
 use crate::scenario::{self, ProblemKind};
@@ -85,7 +85,7 @@ fn is_the_same(what: &str, text: &str, expected: &Value, schema: &Checked) {
     let value: Value = serde_json::from_str(&json).expect("JSON");
     assert_eq!(schema.fault_of(&value), None, "{what}");
     assert_eq!(report(&json), *expected, "{what}: {json}");
-    if lesson::is_meant(text) {
+    if FileKind::of(text) == FileKind::Lesson {
         assert_eq!(scenario::check(text), [], "{what}");
         let parts = |text: &str| format!("{:?}", lesson::parse(text).expect("a lesson").steps());
         assert_eq!(parts(text), parts(&json), "{what}");

@@ -231,10 +231,6 @@ impl Default for LecturePlan {
 }
 
 impl LecturePlan {
-    pub fn is_meant(text: &str) -> bool {
-        scenario::has_field(text, "lecture")
-    }
-
     /// Decodes a lecture from a link. An empty code means the ready-made lecture.
     pub fn from_code(code: &str) -> Result<Self, String> {
         if code.is_empty() {

@@ -70,7 +70,8 @@ fn without_overrides_around_run(text: &str) -> String {
 }
 
 fn read_settings(text: &str) -> Result<ReadLink, String> {
-    let (options, parts): (Vec<_>, Vec<_>) = split(text).partition(|part| link::is_meant(part));
+    let (options, parts): (Vec<_>, Vec<_>) =
+        split(text).partition(|part| link::starts_with_part(part));
     let (mut built, mut refused) = apply(&parts[..parts.len().min(LINK_SETTINGS_MAX)]);
     if let Some(kind) = options.iter().find_map(|part| values_in(part)) {
         let cluster = built.or_else(|| scenario::parse(WORKBENCH).ok());
@@ -164,7 +165,7 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
             Some(advice) => advice,
             None if is_practice && setting.name == "practice" => words::PRACTICE_KINDS.to_owned(),
             None if is_practice && setting.name == "seed" => words::PRACTICE_SEED.to_owned(),
-            None if link::is_meant(part) => words::ONE_TARGET.to_owned(),
+            None if link::starts_with_part(part) => words::ONE_TARGET.to_owned(),
             None if setting.is_known() => words::SETTINGS_ALONE.to_owned(),
             None => words::unknown(&setting.name, &setting.suggestion(&link::PARTS)),
         }

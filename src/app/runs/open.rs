@@ -9,11 +9,9 @@ use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::{Opening, played};
-use crate::app::{BrowserFailure, Msg, Panel, Request, Snapshot, Tone};
-use crate::lesson;
+use crate::app::{BrowserFailure, FileKind, Msg, Panel, Request, Snapshot, Tone};
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
-use crate::notation;
 use crate::scenario::{self, CommandLog, Player};
 use crate::scene::{KeysChoice, StageView, ValueKind};
 use crate::text::{self, log};
@@ -42,7 +40,7 @@ pub fn opens_lessons(text: &str) -> bool {
 
 pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
-        Opens::Run(run) => lesson::is_meant(run),
+        Opens::Run(run) => FileKind::of(run) == FileKind::Lesson,
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
         Opens::Teaching(TeachingLink { .. }) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => false,
@@ -103,11 +101,13 @@ impl Model {
             return self.open_text(&link);
         }
         match text {
-            Ok(text) if link::is_meant(&text) => return self.open_text(&text),
-            Ok(text) if notation::is_meant(&text) => {
-                return self.open_link(read_story("", text.into_owned()));
-            }
-            Ok(text) => self.open_run(&text, &PageLink::to(Opens::Run(String::new()))),
+            Ok(text) => match FileKind::of(&text) {
+                FileKind::Link => return self.open_text(&text),
+                FileKind::Story => return self.open_link(read_story("", text.into_owned())),
+                FileKind::Lesson | FileKind::Lecture | FileKind::Scenario => {
+                    self.open_run(&text, &PageLink::to(Opens::Run(String::new())));
+                }
+            },
             Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
         }
         Vec::new()
@@ -159,13 +159,13 @@ impl Model {
     }
 
     fn open_run(&mut self, run: &str, link: &PageLink) {
-        if lesson::is_meant(run) {
-            return self.open_own_lesson(run, link.step.unwrap_or(1), None);
+        match FileKind::of(run) {
+            FileKind::Lesson => self.open_own_lesson(run, link.step.unwrap_or(1), None),
+            FileKind::Lecture => self.open_lecture(LecturePlan::parse(run), 1, link),
+            FileKind::Scenario | FileKind::Link | FileKind::Story => {
+                self.open_scenario(run, link, None)
+            }
         }
-        if LecturePlan::is_meant(run) {
-            return self.open_lecture(LecturePlan::parse(run), 1, link);
-        }
-        self.open_scenario(run, link, None);
     }
 
     pub(in crate::app) fn open_scenario(

@@ -3,7 +3,7 @@
 use super::{Ending, good, print, read};
 use crate::limits::SCENARIO_BYTES_MAX;
 use crate::notation::known::KEYWORDS;
-use crate::notation::{from_link, is_meant};
+use crate::notation::{from_link, reads_like_story};
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::STEPS_MAX;
 use crate::text::page::story_text::HELP;
@@ -55,7 +55,7 @@ fn no_mutation_panics_and_what_is_read_prints() {
             }
             text += &(own.join(if below(8) == 0 { "" } else { " " }) + "\n");
         }
-        is_meant(&from_link(&text));
+        reads_like_story(&from_link(&text));
         let mut reading = read(&text);
         assert!(reading.remarks.0.iter().all(|it| it.line() >= 1), "{text}");
         let (run, played) = reading.play();
