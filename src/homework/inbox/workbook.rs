@@ -1,4 +1,7 @@
 //! Reads the cells of Excel's and OpenDocument's sheets as text.
+//!
+//! The `calamine` crate doesn't fit the page. It takes about 225 KB compressed, and 53 KB of that is data, which always
+//! goes into the first part (docs/contributing/performance.md).
 
 use super::Cause;
 use super::archive::{Budget, Entry};
