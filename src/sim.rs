@@ -18,6 +18,7 @@ pub mod ledger;
 pub(crate) mod letters;
 pub mod names;
 pub mod network_preset;
+pub(crate) mod positions;
 pub(crate) mod preview;
 pub mod random;
 pub mod setup;

@@ -101,7 +101,16 @@ pub fn setup(nodes: u16, latency_ms: u64) -> Setup {
     };
     let policy = Policy::default();
     assert_eq!((policy.quorum.n, policy.quorum.writes()), (3, 2));
-    Setup { seed: 1, names, policy, leader: None, preference: Vec::new(), network: Some(network) }
+    Setup {
+        seed: 1,
+        names,
+        policy,
+        positions: Default::default(),
+        data_centers: None,
+        leader: None,
+        preference: Vec::new(),
+        network: Some(network),
+    }
 }
 
 /// A world driven directly, with a full trace.

@@ -176,7 +176,7 @@ impl Model {
             Milestone::Fault(_) | Milestone::Arrival(_) => true,
         };
         let can_change = finished.catch(&self.history).is_some();
-        let wording = Wording { names, ledger };
+        let wording = Wording::new(self.history.world(), ledger);
         let places: Vec<_> = finished
             .milestones()
             .filter(|(_, it)| can_change && is_shown(it))

@@ -63,7 +63,7 @@ impl Model {
         let selection = self.selection.without_picks();
         match OtherSystem::new(&self.header, &self.history, self.time, preset, selection) {
             Ok(replay) => self.other_system.insert(Box::new(replay)).build(&self.history),
-            Err(_) if self.header.setup.names.data_centers.is_some() => {
+            Err(_) if self.header.setup.data_centers.is_some() => {
                 self.notify(Tone::Warning, log::CENTERS_NEED_CASSANDRA);
             }
             Err(problem) => self.notify(Tone::Error, refusal(&problem)),

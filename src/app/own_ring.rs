@@ -11,8 +11,8 @@ use crate::scenario::format::{Cluster, Nodes, Tokens};
 use crate::scenario::{self, Problem, Scenario};
 use crate::scene::StageView;
 use crate::sim::history::History;
-use crate::sim::names::Names;
 use crate::sim::setup::Setup;
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::page::own_ring as words;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ impl Model {
         let world = self.history.world();
         let names = world.names();
         let cluster = world.cluster();
-        let given = names.numbered_ring();
+        let given = world.positions().numbered_ring();
         let n = cluster.policy.quorum.n;
         let key = |(name, position): &(Rc<str>, i64)| {
             let replicas = cluster.view.ring.primaries(names.key_or_unused(name), n);
@@ -71,7 +71,7 @@ impl Model {
             summary: given.map(|given| words::summary(given.from, given.to, n)),
             keys: keys.map(key).collect(),
             selected_key: Rc::clone(&self.selection.key),
-            join: next_given_node(names).map(|name| words::join(name)),
+            join: next_given_node(world).map(|name| words::join(name)),
         }
     }
 
@@ -79,7 +79,7 @@ impl Model {
     /// already applied the typed ring and then opened a different ring, returns the opened ring's text.
     fn ring_text(&self) -> String {
         let (RingForm { text, used, .. }, setup) = (&self.ring_form, &self.header.setup);
-        match (text, setup.names.numbered_ring()) {
+        match (text, setup.positions.numbered_ring()) {
             (Some(text), None) => text.clone(),
             (Some(text), Some(given)) if used.as_ref().is_none_or(|used| used == given) => {
                 text.clone()
@@ -99,7 +99,7 @@ impl Model {
         let typed =
             TypedRing::parse(&text).map_err(|(line, mistake)| words::mistake(line, &mistake));
         let scenario = typed.and_then(|typed| self.scenario_of(typed).map_err(|it| it.to_string()));
-        let used = scenario.as_ref().ok().and_then(|it| it.setup().names.given_ring.clone());
+        let used = scenario.as_ref().ok().and_then(|it| it.setup().positions.given_ring().cloned());
         self.ring_form =
             RingForm { text: Some(text), problem: scenario.as_ref().err().cloned(), used };
         let Ok(scenario) = scenario else { return false };
@@ -136,9 +136,9 @@ impl Model {
 }
 
 /// Returns the first node whose tokens the setup specifies, and that hasn't joined yet.
-fn next_given_node(names: &Names) -> Option<&Rc<str>> {
-    let mut given = names.numbered_ring()?.tokens.iter().map(|(name, _)| name);
-    given.find(|name| !names.nodes.contains(name))
+fn next_given_node(world: &World) -> Option<&Rc<str>> {
+    let mut given = world.positions().numbered_ring()?.tokens.iter().map(|(name, _)| name);
+    given.find(|name| !world.names().nodes.contains(name))
 }
 
 /// Returns the quorum for a ring that the user typed. It stays `now` if N is unchanged and the user typed neither R nor W.

@@ -76,7 +76,7 @@ pub(crate) fn lines(
         return Vec::new();
     }
     let lost: Vec<_> = lost.iter().map(|lost| OpId(lost.op)).collect();
-    let wording = Wording { names: history.world().names(), ledger };
+    let wording = Wording::new(history.world(), ledger);
     let found = findings.newest(history, ledger, key, &lost);
     found.iter().map(|(op, finding)| line(*op, finding, wording, history.world())).collect()
 }

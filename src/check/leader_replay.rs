@@ -27,12 +27,12 @@ impl LeaderReplay {
         let (own, nodes) = (&start.cluster().policy, start.hosts().len());
         let presets = [nearest_preset(own, nodes).0.name(), Self::SYSTEM.name()];
         let rules = Rules::new(presets[0], presets[1]);
-        let mut names = start.names().as_ref().clone();
-        names.data_centers = None;
         let setup = Setup {
             seed: start.random_seed(),
-            names,
+            names: start.names().as_ref().clone(),
             policy: rules.start(own, nodes, &mut Vec::new()),
+            positions: start.positions().clone(),
+            data_centers: None,
             leader: Some(NodeId(0)),
             preference: Vec::new(),
             network: start.network().cloned(),

@@ -60,6 +60,11 @@ impl DataCenters {
         narrow(self.centers.len().saturating_sub(1))
     }
 
+    /// Returns these data centers if there are at least two.
+    pub fn several(&self) -> Option<&Self> {
+        (self.last() > 0).then_some(self)
+    }
+
     pub fn name(&self, center: CenterId) -> &str {
         self.centers.get(usize::from(center)).map_or("?", |center| &center.name)
     }
@@ -134,19 +139,20 @@ impl DataCenters {
         (0..self.racks.len()).filter(|rack| in_rack[*rack] > 0_u16).min_by_key(size).unwrap_or(0)
     }
 
-    /// Moves the newest node to the rack of the node that it replaces.
+    /// Puts the node with the next ID in the rack of the node that it replaces.
     pub fn replace(&mut self, old: NodeId) {
         let rack = self.nodes.get(usize::from(old.0)).map_or(0, |slot| slot.rack);
-        if let Some(new) = self.nodes.last_mut() {
-            new.rack = rack;
-        }
-        self.remove(old);
+        self.nodes.push(Slot { rack, stays: true });
+        self.vacate(&[old]);
     }
 
-    /// Stops counting a node toward its rack's size. The node stays assigned to its rack, because it still sends messages.
-    pub fn remove(&mut self, node: NodeId) {
-        if let Some(slot) = self.nodes.get_mut(usize::from(node.0)) {
-            slot.stays = false;
+    /// Stops counting the nodes toward their racks' sizes. They stay assigned to their racks, because they still send
+    /// messages.
+    pub fn vacate(&mut self, nodes: &[NodeId]) {
+        for node in nodes {
+            if let Some(slot) = self.nodes.get_mut(usize::from(node.0)) {
+                slot.stays = false;
+            }
         }
     }
 }

@@ -24,7 +24,7 @@ pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepRes
     let is_request = |it: &(&Step, &PlayedStep)| it.0.command.request().is_some();
     let requests = Vec::from_iter(played.iter().filter(is_request).filter_map(|it| it.1.op));
     let judged = Verdicts::default().judge(run, &ledger, world, &requests);
-    let wording = Wording { names: world.names(), ledger: &ledger };
+    let wording = Wording::new(world, &ledger);
     let result = |(step, own): (&Step, &PlayedStep)| {
         if let (None, Some(blocker)) = (own.command, own.blocker) {
             let reason =

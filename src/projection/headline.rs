@@ -149,7 +149,7 @@ impl<'a> Headlines<'a> {
             _ => return None,
         };
         let lost = self.lost.iter().find(|lost| lost.op == write.0)?;
-        let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
+        let words = Wording::new(self.history.world(), &self.index.ledger);
         let by_time = || page::lost_to_timestamp(lost, self.wrong_clock(write, lost));
         let by_tie = || {
             // A read's own line names the tie, and has the result too.

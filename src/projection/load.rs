@@ -128,7 +128,7 @@ fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool))
     let is_working = host.health == Health::Up && is_member;
     NodeLoad {
         name: world.names().node(id).clone(),
-        center: world.names().several_centers().map(|all| all.name(all.center_of(id)).into()),
+        center: world.several_centers().map(|all| all.name(all.center_of(id)).into()),
         reads,
         writes,
         waiting: if is_over { narrow(typical.unwrap_or(0)) } else { host.jobs.waiting() },

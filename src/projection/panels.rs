@@ -73,7 +73,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         level: count.level(quorum),
         choices: count.choices(policy),
     };
-    let centers = world.names().data_centers.iter();
+    let centers = world.cluster().data_centers.iter();
     let outages = Margins::of(world).outages;
     QuorumPanel {
         n: quorum.n,

@@ -13,7 +13,7 @@ const HASHED_MAX: usize = 4;
 pub(super) fn of_node(world: &World, node: NodeId) -> Vec<String> {
     let cluster = world.cluster();
     let (ranges, boundary) = (cluster.view.ring.ranges_of(node), cluster.policy.boundary);
-    let Some(given) = &world.names().given_ring else {
+    let Some(given) = world.positions().given_ring() else {
         if ranges.len() > HASHED_MAX {
             return vec![words::range_count(ranges.len())];
         }

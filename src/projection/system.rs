@@ -18,7 +18,7 @@ fn ring_sizes(policy: &Policy, setup: &Setup) -> Option<RingSizes> {
             choices.insert(at, (partitions, tokens));
         }
     }
-    setup.names.given_ring.is_none().then_some(RingSizes { choices })
+    setup.positions.given_ring().is_none().then_some(RingSizes { choices })
 }
 
 /// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for
@@ -38,7 +38,7 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
     };
     let mut knobs: Vec<KnobRow> = Knob::ALL.iter().map(row).collect();
     // A given ring overrides the policy's placement.
-    if let Some(given) = &setup.names.given_ring
+    if let Some(given) = setup.positions.given_ring()
         && let Some(row) = knobs.iter_mut().find(|row| row.knob == Knob::Placement)
     {
         row.value =
@@ -63,7 +63,7 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         virtual_nodes: policy.virtual_nodes,
         partitions: ring_sizes(policy, setup),
         seed: setup.seed,
-        places: match setup.names.data_centers.as_ref() {
+        places: match setup.data_centers.as_ref() {
             None => Some(Places::OneDataCenter),
             Some(all) if all.centers.len() == 2 => Some(Places::TwoRegions),
             Some(all) => {

@@ -40,7 +40,7 @@ pub(crate) type Counterparts = [Option<OpId>; 2];
 
 impl<'a> Side<'a> {
     fn words(self) -> Wording<'a> {
-        Wording { names: self.history.world().names(), ledger: self.ledger }
+        Wording::new(self.history.world(), self.ledger)
     }
 
     fn is_lost(self, op: OpId) -> bool {

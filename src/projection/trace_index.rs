@@ -38,6 +38,7 @@ pub use versions::WrittenVersion;
 
 use crate::check::findings::Finding;
 use crate::dynamo::clock::Dot;
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::value::Value;
@@ -156,7 +157,10 @@ pub struct TraceIndex {
 /// The event being indexed and the trace around it.
 #[derive(Clone, Copy)]
 struct EventContext<'a> {
+    /// The names as of this event.
     names: &'a Names,
+    /// The data centers, with every node that the run has so far. A node never changes its rack.
+    centers: Option<&'a DataCenters>,
     /// All earlier events.
     read: &'a [TraceEvent],
     /// The current event and all later ones.
@@ -233,6 +237,7 @@ impl TraceIndex {
         if names.nodes != self.nodes {
             Rc::make_mut(&mut names).nodes.clone_from(&self.nodes);
         }
+        let centers = history.edge_world().cluster().data_centers.as_deref();
         for at in place(trace, self.read)..trace.len() {
             let (read, rest) = trace.split_at(at);
             let TraceEvent { number: event, at, .. } = rest[0];
@@ -243,8 +248,8 @@ impl TraceIndex {
             {
                 self.nodes.clone_from(&names.nodes);
             }
-            let context = EventContext { names: &names, read, rest, event, at };
-            self.log_handovers(&context, history.edge_world().begun_changes());
+            let context = EventContext { names: &names, centers, read, rest, event, at };
+            self.log_handovers(&context, history.edge_world());
             self.take(&context);
             let is_landmark = self.moments.last().is_some_and(|moment| moment.event == event);
             self.activities.iter_mut().for_each(|one| one.take(&rest[0], is_landmark));

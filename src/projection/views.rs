@@ -99,7 +99,7 @@ pub(super) fn draw(
 ) -> Rc<Picture> {
     let world = moment.history.world();
     let drawn = match moment.selection.view {
-        StageView::Ring if world.names().data_centers.is_some() => {
+        StageView::Ring if world.cluster().data_centers.is_some() => {
             places::draw(moment, facts, stage)
         }
         StageView::Ring if has_ring(world) => {

@@ -24,7 +24,7 @@ const OUTCOME_ROWS_MAX: usize = 3;
 
 pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
     let (question, world) = (inquiry.question(), inquiry.world());
-    let words = Wording { names: world.names(), ledger: inquiry.ledger() };
+    let words = Wording::new(world, inquiry.ledger());
     let steps = inquiry.steps().unwrap_or_default();
     let cause = |(number, step): (u8, &Step)| Cause {
         number,
@@ -105,7 +105,7 @@ pub fn prompts(
     world: &World,
     now: SimTime,
 ) -> Vec<Prompt> {
-    let words = Wording { names: world.names(), ledger };
+    let words = Wording::new(world, ledger);
     let prompt = |question: Question| {
         let text = words.question(question, &question.answer(ledger, world, now)).into();
         Prompt { question, text }
@@ -173,7 +173,7 @@ pub fn outcomes(
     played: [(&World, &Ledger); 2],
 ) -> Vec<OutcomeRow> {
     let question = inquiry.question();
-    let words = Wording { names: inquiry.world().names(), ledger: inquiry.ledger() };
+    let words = Wording::new(inquiry.world(), inquiry.ledger());
     let [(run, run_ledger), (fork, fork_ledger)] = played;
     let row = |op: OpId| {
         let answers = [(op, run_ledger, run), (*trial.ops.get(&op)?, fork_ledger, fork)];

@@ -86,7 +86,9 @@ fn keep_members(cluster: &mut Cluster, world: &World) {
         list.retain(|it| nodes.contains(it));
     }
     let listed = cluster.data_centers.iter_mut().flat_map(|all| &mut all.0);
-    for ((_, center), (id, all)) in listed.zip((0..).zip(names.data_centers.iter().cycle())) {
+    for ((_, center), (id, all)) in
+        listed.zip((0..).zip(world.cluster().data_centers.iter().cycle()))
+    {
         let racks = all.racks.iter().enumerate().filter(|(_, rack)| rack.center == id);
         center.racks.0 = Vec::from_iter(racks.filter_map(|(at, rack)| {
             let own = members.iter().filter(|it| all.rack_of(**it) == at);

@@ -109,7 +109,6 @@ impl CommandLog {
         let nodes = scenario.setup.names.nodes.clone();
         let mut names = Names::clone(&self.names);
         names.nodes = nodes;
-        names.data_centers.clone_from(&scenario.setup.names.data_centers);
         let mut operations = Operations::of(&self.commands, &self.contexts);
         let mut script = Vec::new();
         let mut has_clocks = scenario.setup.policy.has_clocks();

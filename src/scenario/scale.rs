@@ -30,7 +30,7 @@ impl ScalePlan {
     pub(crate) fn new(scenario: &Scenario, policy: &Policy) -> Result<Self, String> {
         if scenario.setup.network.is_none() {
             return Err(MANUAL.to_owned());
-        } else if scenario.setup.names.data_centers.is_some() {
+        } else if scenario.setup.data_centers.is_some() {
             return Err(DATA_CENTERS.to_owned());
         }
         let limited = |mut policy: Policy, capacity| {

@@ -7,13 +7,11 @@ pub(crate) use direction::{
 };
 
 use super::fill::Filled;
-use super::letters::letter_name;
+use super::positions::Positions;
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, VectorClock};
-use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
-use crate::dynamo::ring::given::GivenRing;
 use crate::dynamo::ring::position_of;
 use crate::limits::{KEYS_NAMED_MAX, NODES_MAX, SHOPPERS_MAX};
 use crate::sim::command::Command;
@@ -62,14 +60,10 @@ pub struct Names {
     pub clients: Vec<Rc<str>>,
     /// Vector clock actors that are neither nodes nor clients.
     pub actors: Vec<Rc<str>>,
-    /// The hash that places keys on the ring.
+    /// The hash that places keys on the ring. A run takes it from its policy.
     pub hash: KeyHash,
-    /// The positions that the scenario gives to nodes and keys, by name.
-    pub(crate) given_ring: Option<Rc<GivenRing>>,
-    /// The positions that the scenario gives to some keys, on a ring whose tokens the simulator places.
-    pub(crate) given_keys: Option<Rc<GivenRing>>,
-    /// Where the nodes and clients are, if the cluster has data centers.
-    pub(crate) data_centers: Option<Rc<DataCenters>>,
+    /// The exceptions to that hash. A run takes them from its setup.
+    pub(super) positions: Positions,
     /// The shoppers' names. Empty until the shop opens.
     shoppers: Rc<[Rc<str>]>,
     /// The placeholder for unknown IDs.
@@ -93,9 +87,6 @@ impl Names {
         let is_taken = self.nodes.contains(name) || self.nodes.len() >= usize::from(NODES_MAX);
         let node = NodeId(u16::try_from(self.nodes.len()).ok().filter(|_| !is_taken)?);
         self.nodes.push(Rc::clone(name));
-        if let Some(centers) = &mut self.data_centers {
-            Rc::make_mut(centers).add_node(name);
-        }
         Some(node)
     }
 
@@ -107,32 +98,6 @@ impl Names {
             .any(|it| it.eq_ignore_ascii_case(name))
     }
 
-    /// Removes the leaving `nodes` from their racks, which makes room there for new nodes.
-    pub(crate) fn vacate(&mut self, nodes: &[NodeId]) {
-        if let Some(centers) = &mut self.data_centers {
-            nodes.iter().for_each(|node| Rc::make_mut(centers).remove(*node));
-        }
-    }
-
-    /// Returns the data centers if there are at least two.
-    pub(crate) fn several_centers(&self) -> Option<&DataCenters> {
-        self.data_centers.as_deref().filter(|all| all.last() > 0)
-    }
-
-    /// Returns true if `one` and `other` are in different data centers.
-    pub(crate) fn are_apart(&self, one: Endpoint, other: Endpoint) -> bool {
-        self.data_centers.as_ref().is_some_and(|centers| centers.are_apart(one, other))
-    }
-
-    /// Returns the unused names for nodes that join: first those on the scenario's own ring, then the default letters.
-    pub(crate) fn free_node_names(&self) -> impl Iterator<Item = Rc<str>> + '_ {
-        let given = || self.given_ring.iter().flat_map(|ring| &ring.tokens).map(|(name, _)| name);
-        let letters = (0..=u16::MAX).map(|node| Rc::from(letter_name(node)));
-        let names =
-            given().cloned().chain(letters.filter(move |it| given().all(|name| name != it)));
-        names.filter(|name| !self.nodes.contains(name) && !self.clients.contains(name))
-    }
-
     /// Adds a replacement for `old`. If it reuses the name, the old node is shown as "old NAME", including in
     /// clocks.
     pub fn replace_node(&mut self, old: NodeId, name: &Rc<str>) -> Option<NodeId> {
@@ -141,23 +106,15 @@ impl Names {
         if has_room && self.nodes.get(place)? == name {
             self.nodes[place] = self.old_name(name);
         }
-        let node = self.add_node(name)?;
-        if let Some(centers) = &mut self.data_centers {
-            Rc::make_mut(centers).replace(old);
-        }
-        Some(node)
+        self.add_node(name)
     }
 
-    /// Applies the joins, replacements and departures in `command`, for callers that have no `World`. Returns true if a
+    /// Applies the joins and replacements in `command`, for callers that have no `World`. Returns true if a
     /// name changed.
     pub fn follow(&mut self, command: &Command) -> bool {
         match command {
             Command::Join(names) => names.iter().filter_map(|name| self.add_node(name)).count() > 0,
             Command::Replace(old, name) => self.replace_node(*old, name).is_some(),
-            Command::Leave(nodes) => {
-                self.vacate(nodes);
-                false
-            }
             _ => false,
         }
     }
@@ -220,40 +177,13 @@ impl Names {
     /// Returns a key's ring position, even if the key isn't in use.
     pub fn position_of(&self, name: &str) -> Position {
         let name = composed(name);
-        let hash = position_of(self.hash, &name);
-        let given = self.given_ring.as_ref().or_else(|| self.listing(&name));
-        given.map_or(hash, |given| given.key_position(&name, hash))
-    }
-
-    /// Returns true if the scenario gives this key its position.
-    pub(crate) fn has_given_position(&self, name: &str) -> bool {
-        self.listing(name).is_some()
-    }
-
-    fn listing(&self, name: &str) -> Option<&Rc<GivenRing>> {
-        let given = self.given_positions()?;
-        given.positions.binary_search_by(|(key, _)| (**key).cmp(name)).ok().map(|_| given)
-    }
-
-    fn given_positions(&self) -> Option<&Rc<GivenRing>> {
-        self.given_ring.as_ref().or(self.given_keys.as_ref())
-    }
-
-    /// Converts a ring position to the scenario's own numbering. Returns `None` if the scenario gives no ring.
-    pub(crate) fn number_at(&self, position: Position) -> Option<i64> {
-        self.given_ring.as_ref().map(|given| given.number_at(position))
-    }
-
-    /// Returns the ring positions that the scenario specifies, if they include the nodes' tokens. Only then does the stage
-    /// show positions as numbers.
-    pub(crate) fn numbered_ring(&self) -> Option<&Rc<GivenRing>> {
-        self.given_ring.as_ref().filter(|given| !given.tokens.is_empty())
+        self.positions.of_key(&name, position_of(self.hash, &name))
     }
 
     /// Returns the key to show by default: the first key used, or else the first key that the scenario places on the ring.
     /// The shop's carts and keys from a bulk fill come last.
     pub(in crate::sim) fn first_key(&self, filled: &Filled) -> Option<&Rc<str>> {
-        let given = || self.given_positions()?.positions.first().map(|(name, _)| name);
+        let given = || self.positions.keys().first().map(|(name, _)| name);
         let mut used = self.keys.iter().map(|(name, _)| name);
         let is_of_shop =
             |name: &str| !self.shoppers.is_empty() && traffic::cart_number(name).is_some();

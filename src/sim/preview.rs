@@ -142,7 +142,7 @@ impl<'a> Placed<'a> {
         let members = with_tokens(members);
         let hashes = (choice.is_modulo || choice.tokens.is_some()).then(|| hashes(world, &keys));
         for (key, hash) in keys.iter_mut().zip(hashes.iter().flatten()) {
-            if !world.names().has_given_position(world.names().key(key.id)) {
+            if !world.positions().has_key(world.names().key(key.id)) {
                 key.position = *hash;
             }
         }
@@ -290,10 +290,10 @@ impl<'a> Placed<'a> {
 /// Returns each key's true hash. A key's ring position can differ from its hash, because a scenario's custom ring rounds or
 /// replaces it.
 fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
-    let names = world.names();
+    let (names, positions) = (world.names(), world.positions());
     let hash = |key: &Key| {
         let name = names.key(key.id);
-        let is_given = names.given_ring.is_some() || names.has_given_position(name);
+        let is_given = positions.given_ring().is_some() || positions.has_key(name);
         if is_given { position_of(names.hash, name) } else { key.position }
     };
     keys.iter().map(hash).collect()
@@ -302,7 +302,7 @@ fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
 /// Adds nodes, or removes the newest, until there are `count`. Appends the new nodes' names.
 fn resized(world: &World, now: &Members, count: usize, names: &mut Vec<Rc<str>>) -> Members {
     let Members { mut ring, mut nodes } = now.clone();
-    for name in world.names().free_node_names().take(count.saturating_sub(nodes.len())) {
+    for name in world.free_node_names().take(count.saturating_sub(nodes.len())) {
         let node = NodeId(narrow(names.len()));
         names.push(name);
         ring = world.ring_with(&ring, &nodes, node, names).into();

@@ -1,9 +1,11 @@
-//! A run's initial configuration: names, policy, network and seed.
+//! A run's initial configuration: names, policy, places, network and seed.
 
 use super::latency::Latency;
 use super::names::Names;
+use super::positions::Positions;
 use super::random::{Stream, StreamPurpose};
 use crate::checked::narrow;
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::{Ring, placement};
@@ -59,6 +61,10 @@ pub struct Setup {
     /// Node and client names, plus any keys with preassigned IDs.
     pub names: Names,
     pub policy: Policy,
+    /// The ring positions that the scenario gives.
+    pub(crate) positions: Positions,
+    /// Where the nodes and clients are, if the cluster has data centers.
+    pub(crate) data_centers: Option<Rc<DataCenters>>,
     /// The initial leader in a single-leader cluster.
     pub leader: Option<NodeId>,
     /// Explicit preference lists, each for one key or (with `None`) for all keys.
@@ -72,15 +78,15 @@ impl Setup {
     pub fn ring(&self) -> (Ring, Names) {
         let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
         let nodes = narrow::<u16>(self.names.nodes.len());
-        let mut ring = match &self.names.given_ring {
+        let mut ring = match self.positions.given_ring() {
             Some(given) => placement::under(&self.policy, given.ring(&self.names.nodes)),
             None => {
-                let centers = self.names.data_centers.as_deref();
+                let centers = self.data_centers.as_deref();
                 placement::ring_in(&self.policy, nodes, centers, || stream.next_u128())
             }
         };
         let mut names = self.names.clone();
-        names.hash = self.policy.hash;
+        (names.hash, names.positions) = (self.policy.hash, self.positions.clone());
         // With a single leader, all keys share one preference list.
         if let Some(leader) = self.leader {
             let followers = (0..nodes).map(NodeId).filter(|node| *node != leader);
@@ -90,6 +96,6 @@ impl Setup {
             let key = key.as_ref().map(|name| names.add_key(name).id);
             ring.fix_walk(key, walk.clone());
         }
-        (ring.in_data_centers(names.data_centers.as_ref()), names)
+        (ring.in_data_centers(self.data_centers.as_ref()), names)
     }
 }

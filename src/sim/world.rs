@@ -40,13 +40,15 @@ use super::fill::Filled;
 use super::flight::{Flight, FlightId};
 use super::job::JobQueue;
 use super::names::Names;
+use super::positions::Positions;
 use super::random::Stream;
 use super::setup::{Network, Setup};
 use super::trace::Connection;
 use super::traffic::Shop;
 use super::usage::Usage;
 use crate::checked::narrow;
-use crate::dynamo::ids::{ClientId, NodeId, OpId};
+use crate::dynamo::data_centers::DataCenters;
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView};
 use crate::dynamo::node::{Cluster, Node, Timer};
 use crate::dynamo::store::Hint;
@@ -174,7 +176,7 @@ impl World {
         let leader = setup.leader.map(|leader| (leader, 0));
         let host = |node| Host::new(NodeId(node), setup.seed, &view, leader);
         let hosts = (0..nodes).map(host).collect();
-        let (manual, data_centers) = (setup.network.is_none(), names.data_centers.clone());
+        let (manual, data_centers) = (setup.network.is_none(), setup.data_centers.clone());
         let capacities = BTreeMap::new();
         let cluster =
             Cluster { policy, view, manual, paces_hints: false, data_centers, capacities };
@@ -245,6 +247,26 @@ impl World {
     /// Returns the names behind the ids of nodes, clients and keys.
     pub fn names(&self) -> &Rc<Names> {
         &self.names
+    }
+
+    /// Returns the ring positions that the run's setup gives.
+    pub(crate) fn positions(&self) -> &Positions {
+        &self.names.positions
+    }
+
+    /// Returns the unused names for nodes that join.
+    pub(crate) fn free_node_names(&self) -> impl Iterator<Item = Rc<str>> + '_ {
+        self.positions().free_node_names(&self.names)
+    }
+
+    /// Returns the data centers if there are at least two.
+    pub(crate) fn several_centers(&self) -> Option<&DataCenters> {
+        self.cluster.data_centers.as_ref()?.several()
+    }
+
+    /// Returns true if `one` and `other` are in different data centers.
+    pub(crate) fn are_apart(&self, one: Endpoint, other: Endpoint) -> bool {
+        self.cluster.data_centers.as_ref().is_some_and(|centers| centers.are_apart(one, other))
     }
 
     /// Returns the partitions and link rules in force.

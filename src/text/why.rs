@@ -20,6 +20,7 @@ use super::log::{self, quoted};
 use super::terms::Terms;
 use crate::check::lost_updates::lost_updates_of;
 use crate::check::why::{Answer, Inquiry, Question, Step, returned_items};
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::value::Value;
@@ -129,10 +130,19 @@ pub fn what_if(change: &str) -> String {
 #[derive(Clone, Copy)]
 pub struct Wording<'a> {
     pub names: &'a Names,
+    pub centers: Option<&'a DataCenters>,
     pub ledger: &'a Ledger,
 }
 
 impl<'a> Wording<'a> {
+    pub fn new(world: &'a World, ledger: &'a Ledger) -> Self {
+        Self { names: world.names(), centers: world.cluster().data_centers.as_deref(), ledger }
+    }
+
+    fn several_centers(self) -> Option<&'a DataCenters> {
+        self.centers?.several()
+    }
+
     /// Puts the question behind an explanation into words. If the request took long, also asks why.
     pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
         if let (true, Some(op)) = (inquiry.is_about_delay(), inquiry.question().op()) {

@@ -211,7 +211,7 @@ fn explained(name: &str, history: &History) -> Inquiry {
     while !inquiry.is_done() {
         inquiry.advance(history, u32::MAX);
     }
-    let words = Wording { names: world.names(), ledger: inquiry.ledger() };
+    let words = Wording::new(world, inquiry.ledger());
     let mut lines = vec![scene_of(history).headline.expect("a headline").text.to_string()];
     lines.extend(inquiry.steps().into_iter().flatten().map(|step| words.step(step)));
     lines.extend(inquiry.alternatives().filter_map(|(change, trial)| {

@@ -76,7 +76,7 @@ fn check(topic: &str) {
         while !inquiry.is_done() {
             inquiry.advance(&history, 7);
         }
-        let words = Wording { names: world.names(), ledger: inquiry.ledger() };
+        let words = Wording::new(world, inquiry.ledger());
         let steps = inquiry.steps().unwrap();
         let mut lines = vec![words.question(question, inquiry.answer())];
         lines.extend(steps.iter().map(|step| {

@@ -174,7 +174,7 @@ fn an_action_that_changes_the_answer_is_named() {
         };
         let inquiry = Inquiry::explain(&run.history, run.ended_at, question).expect("a request");
         let (steps, text) = (inquiry.steps().unwrap(), inquiry.to_string());
-        let words = Wording { names: run.history.world().names(), ledger: inquiry.ledger() };
+        let words = Wording::new(run.history.world(), inquiry.ledger());
         let names =
             |step: &Step| part.names.iter().any(|it| words.step(step).to_lowercase().contains(it));
         played_count += 1;

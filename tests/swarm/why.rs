@@ -69,7 +69,7 @@ fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
         let background = steps.iter().filter(|step| step.is_background()).count();
         assert!((1..=5).contains(&steps.len()), "{place}: {steps:#?}");
         for step in steps {
-            let sentence = Wording { names: world.names(), ledger: inquiry.ledger() }.step(step);
+            let sentence = Wording::new(world, inquiry.ledger()).step(step);
             assert!(sentence.ends_with('.') && !step.places.is_empty(), "{place}: {step:?}");
             let Some(proof) = &step.proof else { continue };
             let trial = inquiry.trial(proof).unwrap();

@@ -9,6 +9,7 @@ use crate::lab::pbs::LatencyFit;
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
+use crate::sim::positions::Positions;
 use crate::sim::setup::{Network, Probability, Setup};
 use crate::sim::trace::Trace;
 use crate::sim::world::World;
@@ -53,6 +54,8 @@ fn world(quorum: Quorum, fit: LatencyFit) -> World {
         seed: 2012,
         names: Names::new(nodes, clients),
         policy: policy(quorum),
+        positions: Positions::Automatic,
+        data_centers: None,
         leader: None,
         preference: vec![(None, (0..u16::from(quorum.n)).map(NodeId).collect())],
         network: Some(network),

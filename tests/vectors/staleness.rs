@@ -9,6 +9,7 @@ use crate::dynamo::policy::Policy;
 use crate::lab::pbs::{LatencyFit, Legs, ONE, Runners, within_versions};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
+use crate::sim::positions::Positions;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::setup::Setup;
 use crate::time::SimDuration;
@@ -106,6 +107,8 @@ fn links(n: u8) -> Vec<Link> {
         seed: SEED,
         names: Names::new(nodes, Vec::new()),
         policy: Policy::default(),
+        positions: Positions::Automatic,
+        data_centers: None,
         leader: None,
         preference: Vec::new(),
         network: None,

@@ -331,7 +331,7 @@ impl Model {
             self.notify(Tone::Warning, log::no_more_nodes(NODES_MAX));
             return false;
         }
-        let Some(name) = world.names().free_node_names().next() else { return false };
+        let Some(name) = world.free_node_names().next() else { return false };
         self.act(Command::Join(vec![name]))
     }
 
@@ -344,7 +344,7 @@ impl Model {
         if members.binary_search(&id).is_err() || self.is_removal_queued(id) {
             return false;
         }
-        if members.len() <= usize::from(n) && world.names().data_centers.is_none() {
+        if members.len() <= usize::from(n) && world.cluster().data_centers.is_none() {
             let name = world.names().node(id);
             self.notify(Tone::Warning, log::must_stay(name, n));
             return false;
@@ -354,7 +354,7 @@ impl Model {
 
     /// Removes the nodes from the cluster. Warns and returns false if a data center would become too small.
     pub(in crate::app) fn remove_nodes(&mut self, nodes: Vec<NodeId>) -> bool {
-        if let Some(all) = self.history.world().names().data_centers.clone() {
+        if let Some(all) = self.history.world().cluster().data_centers.clone() {
             let before = all.staying();
             let mut after = all.staying();
             after.retain(|node| !nodes.contains(node));

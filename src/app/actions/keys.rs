@@ -49,7 +49,7 @@ impl Model {
         /// The slider's token counts. They're densest at the low end, where one more token makes the most difference.
         const TOKENS: [u16; 16] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256];
         let world = self.history.world();
-        let (given, now) = (world.names().given_ring.as_ref(), Members::of(world));
+        let (given, now) = (world.positions().given_ring(), Members::of(world));
         let stops = Vec::from_iter(given.map(|_| None).into_iter().chain(TOKENS.map(Some)));
         if let (Some(given), None) = (given, self.selection.keys.tokens) {
             let label = crate::text::page::keys::own_tokens(!given.tokens.is_empty()).to_owned();

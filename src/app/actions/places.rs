@@ -49,7 +49,7 @@ impl Model {
     /// or the action would change nothing.
     pub(in crate::app) fn act_at_place(&mut self, action: PlaceAction) -> bool {
         let world = self.history.world();
-        let Some(all) = &world.names().data_centers else { return false };
+        let Some(all) = &world.cluster().data_centers else { return false };
         let nodes = |place: Place, is_down: bool| {
             let hosts = nodes_at(world, all, place);
             let hosts = hosts.filter(|host| (host.health == Health::Down) == is_down);

@@ -28,7 +28,7 @@ fn between_data_centers(world: &World) -> Option<[Vec<Endpoint>; 2]> {
     let nodes = members.iter().copied().map(Endpoint::Node);
     let clients = world.clients().iter().map(|client| Endpoint::Client(client.id));
     let (far, near): (Vec<_>, Vec<_>) =
-        nodes.chain(clients).partition(|end| world.names().are_apart(first, *end));
+        nodes.chain(clients).partition(|end| world.are_apart(first, *end));
     (!far.is_empty()).then_some([near, far])
 }
 

@@ -53,7 +53,7 @@ impl Model {
     /// number can't say which nodes must answer.
     pub(crate) fn has_levels(&self) -> bool {
         System::named(self.header.preset) == Some(System::Cassandra)
-            || self.history.world().names().data_centers.is_some()
+            || self.history.world().cluster().data_centers.is_some()
     }
 
     /// Returns true if the run uses last write wins although its preset uses vector clocks.
@@ -106,7 +106,7 @@ impl Model {
         // Asking for tokens by number replaces a given ring, which would override the placement.
         let places_anew = knob == Knob::Placement
             && knob.value(&policy) == value
-            && self.header.setup.names.given_ring.is_some();
+            && self.header.setup.positions.given_ring().is_some();
         let virtual_nodes = places_anew.then_some(policy.virtual_nodes);
         let changes = Changes { policy: Some(&policy), virtual_nodes, ..Changes::default() };
         self.start_new_run(changes, log::begun_anew())
@@ -134,7 +134,7 @@ impl Model {
     /// Starts a new run with this preset.
     pub(in crate::app) fn choose_preset(&mut self, preset: &str) -> bool {
         let mut policy = Policy::of_new_cluster(preset);
-        if let Some(given) = self.header.setup.names.numbered_ring() {
+        if let Some(given) = self.header.setup.positions.numbered_ring() {
             // The tokens stay, so the same nodes must own the keys on them.
             policy.boundary = given.boundary;
         }

@@ -157,8 +157,7 @@ impl Model {
     fn open_fork(&mut self, index: usize) -> Option<()> {
         self.pause();
         let why = self.why.as_deref_mut()?;
-        let words =
-            words::Wording { names: why.inquiry.world().names(), ledger: why.inquiry.ledger() };
+        let words = words::Wording::new(why.inquiry.world(), why.inquiry.ledger());
         let (label, trial) =
             words.what_ifs(&why.inquiry, self.history.whole_trace()).into_iter().nth(index)?;
         let change = label.into();

@@ -94,7 +94,14 @@ impl OpenLesson {
             self.offer.has_sloppy_switch = self.offer.names(Rule::Knob(Knob::QuorumMode));
         }
         // With several regions, R and W are the consistency levels.
-        if self.lesson.scenario().setup().names.several_centers().is_some() {
+        if self
+            .lesson
+            .scenario()
+            .setup()
+            .data_centers
+            .as_ref()
+            .is_some_and(|all| all.several().is_some())
+        {
             self.offer.counts[1..].fill(true);
         }
         // These charts name the settings of each panel themselves.

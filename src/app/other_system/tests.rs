@@ -274,7 +274,7 @@ fn replays_everywhere(model: &Model, name: &Path) {
         let (run, selection) = (&model.history, model.selection.clone());
         let about = format!("{} on {preset}", name.display());
         // Only Cassandra has data centers.
-        if model.header.setup.names.data_centers.is_some() {
+        if model.header.setup.data_centers.is_some() {
             let replay = OtherSystem::new(&model.header, run, model.time, preset, selection);
             assert!(replay.is_err(), "{about}");
             continue;

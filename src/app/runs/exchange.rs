@@ -58,8 +58,9 @@ impl Model {
                 .as_ref()
                 .is_some_and(|it| it.begun_with == run.history.commands().len());
         // Typing a ring is work too, but it must not evict a run with commands.
-        let is_typed =
-            |header: &Header| !header.has_script && header.setup.names.numbered_ring().is_some();
+        let is_typed = |header: &Header| {
+            !header.has_script && header.setup.positions.numbered_ring().is_some()
+        };
         let is_worth_keeping = (is_typed(&run.header) || is_typed(&self.header))
             && self.replaced.as_ref().is_none_or(|earlier| !earlier.run.has_commands());
         if (run.has_commands() && !is_example) || is_worth_keeping {

@@ -10,6 +10,7 @@ use crate::scenario::{
 };
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
+use crate::sim::positions::Positions;
 use crate::sim::setup::{Network, Probability, Setup};
 use crate::sim::story::PlayedStory;
 use crate::time::SimDuration;
@@ -78,9 +79,9 @@ impl Header {
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
         let policy =
             Policy { virtual_nodes: 1, merkle_tree: TreeShape::Binary8, ..Policy::default() };
-        let mut names = Names::new(nodes, vec!["Alice".into(), "Bob".into()]);
+        let names = Names::new(nodes, vec!["Alice".into(), "Bob".into()]);
         // Positions are degrees. The cart is between A and B, and before a node that joins there.
-        names.given_ring = Some(Rc::new(GivenRing {
+        let positions = Positions::Ring(Rc::new(GivenRing {
             from: 0,
             to: 359,
             boundary: policy.boundary,
@@ -91,6 +92,8 @@ impl Header {
             seed: 42,
             names,
             policy,
+            positions,
+            data_centers: None,
             leader: None,
             preference: Vec::new(),
             network: Some(Network {

@@ -32,9 +32,10 @@ impl Header {
         let count = count.filter(|it| (1..=NODES_MAX.into()).contains(it))?;
         let known = self.earlier_nodes().map_or(&names.nodes, |it| &it.names);
         let known = known.iter().filter(|it| !names.clients.contains(it)).cloned();
-        let nodes = Vec::from_iter(known.chain(names.free_node_names()).take(count));
+        let nodes =
+            Vec::from_iter(known.chain(self.setup.positions.free_node_names(names)).take(count));
         let draft = ClusterDraft { nodes: nodes.join(", "), ..ClusterDraft::default() };
-        names.data_centers.is_none().then_some(draft)
+        self.setup.data_centers.is_none().then_some(draft)
     }
 
     /// Returns a header for `scenario`, like [`Self::with`]. If nodes were removed, it also remembers their names and the

@@ -206,7 +206,7 @@ fn lost_in(ending: &Ending<'_>) -> BTreeSet<OpId> {
 }
 
 fn result(ending: &Ending<'_>, op: OpId, lost: &BTreeSet<OpId>) -> String {
-    let words = Wording { names: ending.world.names(), ledger: &ending.ledger };
+    let words = Wording::new(ending.world, &ending.ledger);
     steps::result(words, op, ending.world, lost.contains(&op)).0
 }
 

@@ -138,7 +138,7 @@ impl Known<'_> {
         else {
             return;
         };
-        let wording = Wording { names: self.world.names(), ledger: self.ledger };
+        let wording = Wording::new(self.world, self.ledger);
         let (text, tone) = words::result(wording, op, self.world, judged.lost.contains(&op));
         row.verdict =
             judged.findings.get(&op).map(|it| verdicts::line(op, it, wording, self.world));

@@ -190,7 +190,7 @@ impl Model {
             },
         };
         // The steps may name racks, regions or their distance.
-        let has_places = |header: &Header| header.setup.names.data_centers.is_some();
+        let has_places = |header: &Header| header.setup.data_centers.is_some();
         let Some(header) = header.filter(|it| has_places(it) == has_places(&self.header)) else {
             dispatch(self, msg);
             return false;

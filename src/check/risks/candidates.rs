@@ -43,16 +43,16 @@ fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Candidate> {
     let mut candidates =
         Vec::from_iter(orders.iter().map(|it| request(Cause::OutOfReach, &[], it[0])));
     for mut order in orders {
-        let (first, names) = (order[0], roles.first.names());
+        let first = order[0];
         if count > order.len() {
             order.clone_from(&roles.walk);
         }
         // The first replica stays up to coordinate, unless a leader or a data center must go first.
-        if !policy.has_leaders() && names.several_centers().is_none() {
+        if !policy.has_leaders() && roles.first.several_centers().is_none() {
             order.reverse();
         }
         let down = &order[..count.min(order.len())];
-        let is_far = |it: &NodeId| names.are_apart(first.into(), (*it).into());
+        let is_far = |it: &NodeId| roles.first.are_apart(first.into(), (*it).into());
         // Another data center doesn't serve a local request, so its client can only try a dead node.
         let can_serve = |it: &NodeId| !(level.is_local() && is_far(it));
         let via = roles.all_but(down).into_iter().filter(can_serve).min_by_key(is_far);

@@ -106,8 +106,7 @@ impl Roles {
     pub fn clients(&self, [first, second]: [NodeId; 2]) -> [ClientId; 2] {
         let near = |node: NodeId, taken: Option<ClientId>| {
             let free = self.first.clients().iter().map(|it| it.id).filter(|it| Some(*it) != taken);
-            let is_far =
-                |it: &ClientId| self.first.names().are_apart(Endpoint::Client(*it), node.into());
+            let is_far = |it: &ClientId| self.first.are_apart(Endpoint::Client(*it), node.into());
             free.min_by_key(is_far).unwrap_or_default()
         };
         let one = near(first, None);

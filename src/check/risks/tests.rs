@@ -9,6 +9,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::sim::letters::letter_name;
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
+use crate::sim::positions::Positions;
 use crate::sim::setup::Setup;
 
 fn setup(mut policy: Policy, nodes: u8, seed: u64) -> Setup {
@@ -17,6 +18,8 @@ fn setup(mut policy: Policy, nodes: u8, seed: u64) -> Setup {
     Setup {
         seed,
         names: Names::new(nodes, ["Ada", "Ben", "Cy"].map(Into::into).to_vec()),
+        positions: Positions::Automatic,
+        data_centers: None,
         leader: (policy.topology == Topology::SingleLeader).then_some(NodeId(0)),
         policy,
         preference: Vec::new(),

@@ -41,7 +41,7 @@ pub(crate) struct Plan {
 impl Plan {
     pub(super) fn new(history: &History) -> Self {
         let end = Rc::clone(history.edge_world());
-        if end.names().several_centers().is_some() {
+        if end.several_centers().is_some() {
             return Self {
                 settings: Setting::levels(end.cluster().policy.quorum),
                 commands: Vec::new(),
@@ -80,7 +80,7 @@ impl Plan {
 
     /// Returns the data centers, if there are several. The comparison then uses consistency levels instead of numbers.
     pub fn centers(&self) -> Option<&DataCenters> {
-        self.start.names().several_centers()
+        self.start.several_centers()
     }
 
     /// Returns how many shoppers' visits are replayed under each of the compared settings.

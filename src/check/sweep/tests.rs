@@ -6,6 +6,7 @@ use crate::sim::command::{Command, Restoration};
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
+use crate::sim::positions::Positions;
 use crate::sim::setup::Setup;
 use crate::sim::traffic::{Totals, Traffic};
 use crate::time::SimTime;
@@ -25,7 +26,16 @@ fn policy(n: u8, r: u8, w: u8) -> Policy {
 fn cluster(policy: Policy) -> History {
     let names = Names::new(["A", "B", "C", "D"].map(Into::into).into(), Vec::new());
     let network = Some(NetworkPreset::Breeze.network());
-    History::new(&Setup { seed: 7, names, policy, leader: None, preference: Vec::new(), network })
+    History::new(&Setup {
+        seed: 7,
+        names,
+        policy,
+        positions: Positions::Automatic,
+        data_centers: None,
+        leader: None,
+        preference: Vec::new(),
+        network,
+    })
 }
 
 fn act(history: &mut History, ms: u64, command: Command) {

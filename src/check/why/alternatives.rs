@@ -214,7 +214,7 @@ impl Candidates<'_> {
             Some(update) => policy.offers_type(update.data_type()),
             None => op.intent.is_none() || policy.checks_conditions(),
         };
-        (self.run.world.names().data_centers.is_none()
+        (self.run.world.cluster().data_centers.is_none()
             || policy.conflict_with_data_centers().is_none()
                 && policy.quorum.n == self.policy.quorum.n)
             && policy.conflict_with_clients().is_none()
@@ -228,7 +228,7 @@ impl Candidates<'_> {
             || matches!(self.run.question, Question::LostWrite(_));
         let write = write.filter(|write| loses_write && write.is_acknowledged());
         // Neighboring levels differ in kind, so two of them are worth trying.
-        let has_levels = self.run.world.names().several_centers().is_some();
+        let has_levels = self.run.world.several_centers().is_some();
         let most = if has_levels && self.missed.is_none() { 2 } else { 1 };
         let mut all = Vec::new();
         let mut add = |changes: Vec<Change>, listing| {

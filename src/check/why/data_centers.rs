@@ -23,7 +23,7 @@ impl Candidates<'_> {
     /// Returns how a request counts its answers: its consistency level, its quorum and its local data center. Returns
     /// `None` unless there are several data centers.
     pub fn counting(&self, op: OpId) -> Option<Counting> {
-        let (all, record) = (self.run.world.names().several_centers()?, self.ledger.get(op)?);
+        let (all, record) = (self.run.world.several_centers()?, self.ledger.get(op)?);
         let (start, decided) = (record.invoked_event, self.decided_at(record));
         let sent = self.sent(record)?;
         let accepted = self.notes(start..decided + 1).rev().find_map(|(.., note)| match note {
@@ -43,7 +43,7 @@ impl Candidates<'_> {
     /// Returns false if the request's level ignores the node's data center.
     pub fn counts_for(&self, request: &OpRecord, node: NodeId) -> bool {
         let local = self.counting(request.op).filter(|it| it.is_local());
-        let all = self.run.world.names().several_centers();
+        let all = self.run.world.several_centers();
         local.zip(all).is_none_or(|(it, all)| all.center_of(node) == it.local)
     }
 
@@ -99,7 +99,7 @@ impl Candidates<'_> {
         cargo: Cargo,
         until: u32,
     ) -> Option<()> {
-        self.run.world.names().several_centers()?;
+        self.run.world.several_centers()?;
         let flight = self.events(write.invoked_event..until).iter().find_map(|event| {
             let TraceKind::Sent(flight) = &event.kind else { return None };
             let Message::Relay(relayed) = &flight.envelope.message else { return None };

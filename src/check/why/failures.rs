@@ -88,7 +88,7 @@ impl Candidates<'_> {
     /// Returns true if an answer from `node` could have helped `request` reach its quorum. Returns false if the answer
     /// wouldn't have counted, or if the request lacked answers from a data center other than the node's.
     fn could_help(&self, request: &OpRecord, node: NodeId) -> bool {
-        let Some(all) = self.run.world.names().several_centers() else { return true };
+        let Some(all) = self.run.world.several_centers() else { return true };
         match self.decision(request) {
             Some((_, by, Fact::TooFew { shortfall: Shortfall::DataCenter { center, .. }, .. })) => {
                 node == by || all.center_of(node) == center

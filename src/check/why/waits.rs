@@ -114,7 +114,7 @@ impl<'a> Candidates<'a> {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         self.history.beginning().network().is_some_and(|network| {
             let remote = network.remote_latency.as_ref();
-            let remote = remote.filter(|_| self.run.world.names().are_apart(from, to));
+            let remote = remote.filter(|_| self.run.world.are_apart(from, to));
             let usual = remote.unwrap_or(network.local_latency(from, to));
             took.as_us() > usual.mean().as_us().saturating_mul(SLOW)
         })
@@ -127,7 +127,7 @@ impl<'a> Candidates<'a> {
         request: &OpRecord,
         path: &[(&TraceEvent, SimDuration)],
     ) -> Option<()> {
-        let (all, coordinator) = (self.run.world.names().several_centers()?, request.coordinator?);
+        let (all, coordinator) = (self.run.world.several_centers()?, request.coordinator?);
         let (event, node, one_way, is_vote) = path.iter().find_map(|(event, length)| {
             let TraceKind::Delivered(flight) = &event.kind else { return None };
             let Endpoint::Node(from) = flight.envelope.from else { return None };

@@ -59,7 +59,7 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         (policy.quorum.w, policy.quorum.r) = (Level::Count(0), Level::Count(0));
         policy.quorum.n =
             if own.policy.topology == Topology::SingleLeader { own.policy.quorum.n } else { 0 };
-        if own.names.given_ring.is_some() {
+        if own.positions.given_ring().is_some() {
             policy.placement = own.policy.placement;
         } else if own.policy.virtual_nodes != policy.virtual_nodes {
             first.push(words::tokens(own.policy.virtual_nodes));

@@ -51,7 +51,7 @@ pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<N
     if replicas(edge, key).len() == edge.hosts().len() && !moment.extras.purpose.is_lesson() {
         holders.order();
     }
-    if let Some(all) = edge.names().several_centers() {
+    if let Some(all) = edge.several_centers() {
         holders.order_by_key(|node| all.center_of(*node));
     }
     holders

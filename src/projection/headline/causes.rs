@@ -79,7 +79,7 @@ impl<'a> Headlines<'a> {
         let is_plain = !policy.has_leaders()
             && !world.is_manual()
             && request.intent.is_none()
-            && world.names().several_centers().is_none();
+            && world.several_centers().is_none();
         let required = request.required(policy);
         let replicas = self.replicas(operation);
         let within_reach =
@@ -157,7 +157,7 @@ impl<'a> Headlines<'a> {
     /// Describes the quorum that a request missed, as (the replicas that could count toward it, the answers needed).
     fn short_among(self, operation: &RequestRecord) -> (Vec<NodeId>, u8) {
         let mut replicas = self.replicas(operation);
-        match (operation.shortfall, self.history.world().names().several_centers()) {
+        match (operation.shortfall, self.history.world().several_centers()) {
             (Some(Shortfall::DataCenter { center, needed, .. }), Some(all)) => {
                 replicas.retain(|node| all.center_of(*node) == center);
                 (replicas, needed)

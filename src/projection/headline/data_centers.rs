@@ -10,7 +10,7 @@ impl Headlines<'_> {
     /// Says where a write was saved, if it was acknowledged before any other data center had it.
     pub(super) fn saved_locally(self, operation: &RequestRecord) -> Option<String> {
         let (world, op) = (self.history.world(), operation.request.op);
-        let (all, local) = (world.names().several_centers()?, operation.counting?.local);
+        let (all, local) = (world.several_centers()?, operation.counting?.local);
         let write = self.index.ledger.get(op)?;
         let copies =
             |center, until| all.count_in(center, write.stores_before(until).map(|it| it.node));
@@ -43,7 +43,7 @@ impl Headlines<'_> {
         read: &RequestRecord,
         write: &RequestRecord,
     ) -> Option<String> {
-        let (all, counting) = (self.history.world().names().several_centers()?, read.counting?);
+        let (all, counting) = (self.history.world().several_centers()?, read.counting?);
         (counting.is_local() && counting.local != write.counting?.local)
             .then(|| log::counts_only(counting.level, all.name(counting.local)))
     }

@@ -17,7 +17,7 @@ impl Headlines<'_> {
         if headline.tone == CardTone::Bad || self.is_problem_since(&headline, fault) {
             return headline;
         }
-        let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
+        let words = Wording::new(self.history.world(), &self.index.ledger);
         // A pinned count of siblings may be older than the loss, and no longer true.
         let counts_siblings =
             self.standing_pin().is_some_and(|pin| matches!(pin.subject, Subject::Siblings(..)));

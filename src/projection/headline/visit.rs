@@ -28,7 +28,7 @@ impl Headlines<'_> {
 
     fn of_loss(self, Sample { op, ended, .. }: Sample) -> Headline {
         let (world, ledger) = (self.history.world(), &self.index.ledger);
-        let words = Wording { names: world.names(), ledger };
+        let words = Wording::new(world, ledger);
         // The shop follows one item, and the checkers whole puts. They can blame different puts that had it.
         let events = self.history.trace().iter().rev().take_while(|event| event.at >= ended);
         let holder = events.clone().find_map(|event| match event.kind {

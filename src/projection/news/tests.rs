@@ -6,6 +6,7 @@ use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
+use crate::sim::positions::Positions;
 use crate::sim::setup::{Network, Probability, Setup};
 use crate::sim::trace::TraceKind;
 use crate::time::SimTime;
@@ -21,7 +22,16 @@ fn run(seed: u64, nodes: u64, mut policy: Policy) -> History {
     let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
     let (loss, duplicate) = (Probability::NONE, Probability::NONE);
     let network = Some(Network { latency, loss, duplicate, ..NetworkPreset::Breeze.network() });
-    History::new(&Setup { seed, names, policy, leader, preference: Vec::new(), network })
+    History::new(&Setup {
+        seed,
+        names,
+        policy,
+        positions: Positions::Automatic,
+        data_centers: None,
+        leader,
+        preference: Vec::new(),
+        network,
+    })
 }
 
 fn gossiping(seed: u64, nodes: u64, gossip_only: bool) -> History {

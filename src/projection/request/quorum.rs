@@ -140,7 +140,7 @@ impl RequestView<'_> {
 
     fn by_data_center(&self, world: &World, counted: &[Replica]) -> Vec<Condition> {
         let Some((counting, all)) =
-            self.operation.counting.zip(world.names().data_centers.as_ref())
+            self.operation.counting.zip(world.cluster().data_centers.as_ref())
         else {
             return Vec::new();
         };

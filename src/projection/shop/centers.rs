@@ -17,7 +17,7 @@ pub(super) struct Centers<'a> {
 
 impl<'a> Centers<'a> {
     pub fn of(world: &'a World) -> Option<Self> {
-        Some(Self { world, centers: world.names().several_centers()? })
+        Some(Self { world, centers: world.several_centers()? })
     }
 
     /// Returns the data center that consists of exactly these nodes.

@@ -215,7 +215,8 @@ impl TraceIndex {
         let Some(key) = self.ledger.get(write).filter(is_now).map(|it| it.key) else {
             return false;
         };
-        let words = Wording { names: context.names, ledger: &self.ledger };
+        let words =
+            Wording { names: context.names, centers: context.centers, ledger: &self.ledger };
         let Some(text) = words.lost_by_skip(write) else { return false };
         let now = context.event..context.event + 1;
         let subject = match recent_lost_updates(&self.ledger, key, now).any(|it| it.write == write)
@@ -230,7 +231,8 @@ impl TraceIndex {
 
     /// Logs the puts that have just dropped acknowledged items.
     pub(super) fn log_lost_updates(&mut self, context: &EventContext<'_>, key: KeyId) {
-        let words = Wording { names: context.names, ledger: &self.ledger };
+        let words =
+            Wording { names: context.names, centers: context.centers, ledger: &self.ledger };
         let now = context.event..context.event + 1;
         let updates =
             recent_lost_updates(&self.ledger, key, now).filter(|it| it.event == context.event);

@@ -1,6 +1,7 @@
 //! Logs what is particular to clusters with data centers.
 
 use super::{EventContext, TraceIndex};
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::policy::Policy;
@@ -9,12 +10,16 @@ use crate::scene::Importance;
 use crate::text::log;
 
 impl<'a> EventContext<'a> {
+    pub(super) fn several_centers(&self) -> Option<&'a DataCenters> {
+        self.centers?.several()
+    }
+
     pub(super) fn center(&self, center: u8) -> &'a str {
-        self.names.data_centers.as_ref().map_or("?", |all| all.name(center))
+        self.centers.map_or("?", |all| all.name(center))
     }
 
     fn center_of(&self, node: NodeId) -> &'a str {
-        self.center(self.names.data_centers.as_ref().map_or(0, |all| all.center_of(node)))
+        self.center(self.centers.map_or(0, |all| all.center_of(node)))
     }
 
     pub(super) fn counting(
@@ -23,7 +28,7 @@ impl<'a> EventContext<'a> {
         policy: &Policy,
         node: NodeId,
     ) -> Option<Counting> {
-        Counting::of(self.names.several_centers(), request, policy, node.into())
+        Counting::of(self.several_centers(), request, policy, node.into())
     }
 
     /// Returns how many replicas can count toward the request's quorum. That's N, or only the coordinator's data center's N
@@ -35,13 +40,13 @@ impl<'a> EventContext<'a> {
         node: NodeId,
     ) -> u8 {
         let local = self.counting(request, policy, node).filter(|it| it.is_local());
-        let local = local.zip(self.names.several_centers());
+        let local = local.zip(self.several_centers());
         local.map_or(request.counts_by(policy).n, |(it, all)| all.centers[usize::from(it.local)].n)
     }
 
     /// Adds the racks of `count` joining nodes to their log line.
     pub(super) fn with_racks(&self, text: String, first: NodeId, count: usize) -> String {
-        let Some(all) = &self.names.data_centers else { return text };
+        let Some(all) = self.centers else { return text };
         (first.0..).take(count).map(NodeId).fold(text, |text, node| {
             let rack = &all.racks[all.rack_of(node)].name;
             log::with_rack(&text, self.node(node), rack, self.center_of(node))

@@ -81,7 +81,11 @@ impl TraceIndex {
                 }
                 let update = update.as_ref().and_then(|it| self.update(context, it, *is_inherited));
                 let text = words::begins(node, ask, *phase, (update.as_deref(), *needed));
-                match voters(context.names, *center).filter(|_| *phase == Phase::Prepare) {
+                match context
+                    .several_centers()
+                    .map(|all| voters(all, *center))
+                    .filter(|_| *phase == Phase::Prepare)
+                {
                     Some(voters) => format!("{text} {voters}"),
                     None => text,
                 }

@@ -4,7 +4,7 @@ use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ring::ranges::Handover;
 use crate::scene::{CardTone, Importance};
-use crate::sim::world::BegunChange;
+use crate::sim::world::World;
 use crate::text::page::ranges::{self, Handed, Length};
 use std::rc::Rc;
 
@@ -20,10 +20,10 @@ pub(super) struct Handovers {
 impl TraceIndex {
     /// Logs the ranges that each membership change hands over. Covers the changes that have begun by this event and aren't
     /// logged yet.
-    pub(super) fn log_handovers(&mut self, context: &EventContext<'_>, all: &[BegunChange]) {
-        while let Some(change) = all.get(self.handovers.logged)
+    pub(super) fn log_handovers(&mut self, context: &EventContext<'_>, edge: &World) {
+        while let Some(change) = edge.begun_changes().get(self.handovers.logged)
             && change.event <= context.event
-            && let Some(given) = context.names.numbered_ring()
+            && let Some(given) = edge.positions().numbered_ring()
         {
             self.handovers = Handovers { logged: self.handovers.logged + 1, headline: None };
             let named = |Handover { range, from, to }: &Handover| {

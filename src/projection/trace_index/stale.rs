@@ -48,7 +48,8 @@ impl TraceIndex {
         let is_simple = !answered().any(got_write) && !self.ledger.before(op).any(is_newer);
         let (what, names) =
             (self.missed(context.names, missed), context.nodes(&by_number(answered().collect())));
-        let words = Wording { names: context.names, ledger: &self.ledger };
+        let words =
+            Wording { names: context.names, centers: context.centers, ledger: &self.ledger };
         let mut returned = read.record.iter().flat_map(|record| &record.siblings);
         let lost_to = |kept: &Rc<Version>| {
             words.lost_tie(write.op, kept.origin).or_else(|| words.lost_as_older(write.op, kept))

@@ -46,7 +46,7 @@ pub(crate) fn nodes_at<'a>(
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let world = moment.history.world();
     let selection = moment.selection;
-    let all = world.names().data_centers.as_ref()?;
+    let all = world.cluster().data_centers.as_ref()?;
     let state = State { world, all, is_node_down: &|node| facts.is_down(node) };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
     // Under traffic, every node has a share to show.
@@ -81,7 +81,7 @@ pub(crate) fn place_buttons(
     is_node_down: &dyn Fn(NodeId) -> bool,
 ) -> Vec<PlaceButton> {
     world
-        .names()
+        .cluster()
         .data_centers
         .as_deref()
         .map(|all| State { world, all, is_node_down }.buttons())

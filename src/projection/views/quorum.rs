@@ -32,7 +32,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let bands = Bands::of(moment);
     let verdict = Conclusion::of(moment, facts, &bands);
     let row = stored::holders(moment, facts);
-    let has_centers = moment.history.world().names().several_centers().is_some();
+    let has_centers = moment.history.world().several_centers().is_some();
     let (mut layout, mut places) =
         place::arrange(stage, &row, has_centers, !moment.omitted.has(Omit::Sentences))?;
     let mut remarks = notes::remarks(facts, &bands, &row);

@@ -20,6 +20,7 @@ use crate::scenario::place::Place;
 use crate::scenario::wording::{several_names, unknown_word};
 use crate::sim::letters::letter_name;
 use crate::sim::names::Names;
+use crate::sim::positions::Positions;
 use crate::sim::setup::Setup;
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +41,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let cluster = file.cluster.as_ref().unwrap_or(&default);
     let listed = data_centers::listed_nodes(cluster);
     let nodes = node_names(cluster.nodes.as_ref().or(listed.as_ref()), problems);
-    let mut names = Names::new(nodes, client_names(file, problems));
+    let names = Names::new(nodes, client_names(file, problems));
     no_name_twice(&names, problems);
     let nodes = narrow::<u16>(names.nodes.len());
     let mut policy = preset(cluster.preset.as_deref(), problems);
@@ -51,15 +52,16 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     }
     placement(cluster, &mut policy, nodes, problems);
     let given = given_ring(cluster, &names, &mut policy, problems).map(Rc::new);
-    match cluster.places_only_keys() {
-        true => names.given_keys = given,
-        false => names.given_ring = given,
-    }
+    let positions = match given {
+        None => Positions::Automatic,
+        Some(given) if cluster.places_only_keys() => Positions::Keys(given),
+        Some(given) => Positions::Ring(given),
+    };
     policy.count_replicas(usize::from(nodes));
-    names.data_centers = data_centers(cluster, &names, &mut policy, problems).map(Rc::new);
+    let data_centers = data_centers(cluster, &names, &mut policy, problems).map(Rc::new);
     // The network's problems are reported after the cluster's.
     let mut of_network = Problems::default();
-    let network = network(file.network.as_ref(), &names, &mut of_network);
+    let network = network(file.network.as_ref(), data_centers.as_deref(), &mut of_network);
     if capacity::is_limited(cluster) {
         policy.allow_for_queues();
         if network.is_none() {
@@ -70,7 +72,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
         data_centers::allow_for_distance(&mut policy, remote);
     }
     // Invalid data centers leave N unknown.
-    if cluster.data_centers.is_none() || names.data_centers.is_some() {
+    if cluster.data_centers.is_none() || data_centers.is_some() {
         rules(cluster, &mut policy, (nodes, is_keyspace(cluster)), &CLUSTER, problems);
     }
     if cluster.quorum.is_some() && nodes > 0 {
@@ -79,7 +81,16 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let preference = preference(cluster.preference.as_ref(), &names, problems);
     let leader = leader(cluster.leader.as_deref(), &policy, &names, &preference, problems);
     of_network.into_vec().into_iter().for_each(|problem| problems.push(problem));
-    Setup { seed: file.seed.unwrap_or_default(), names, policy, leader, preference, network }
+    Setup {
+        seed: file.seed.unwrap_or_default(),
+        names,
+        policy,
+        positions,
+        data_centers,
+        leader,
+        preference,
+        network,
+    }
 }
 
 fn node_names(nodes: Option<&Nodes>, problems: &mut Problems) -> Vec<Rc<str>> {

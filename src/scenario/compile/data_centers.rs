@@ -231,7 +231,7 @@ pub(super) fn not_with_data_centers(name: &str) -> String {
 /// Warns about a node that a rack lists, but that neither starts in the cluster nor joins it. A file without steps gets no
 /// warning, because it only sets up a cluster, and the user may still add the node on the page.
 pub(super) fn check_later_nodes(scope: &mut Scope<'_>, steps: &[&Step]) {
-    let Some(all) = scope.names.data_centers.clone() else { return };
+    let Some(all) = scope.data_centers.clone() else { return };
     let joins = |name: &Rc<str>| {
         steps.iter().any(|step| {
             matches!(&step.action, Action::Join(names) if names.iter().any(|it| **it == **name))

@@ -22,8 +22,10 @@ impl Scope<'_> {
                 self.cluster_error(place, sentence);
             } else if self.names.nodes.len() >= usize::from(NODES_MAX) {
                 self.cluster_error(place, too_many());
-            } else {
-                self.names.add_node(&name);
+            } else if self.names.add_node(&name).is_some()
+                && let Some(centers) = &mut self.data_centers
+            {
+                Rc::make_mut(centers).add_node(&name);
             }
             joined.push(name);
         }
@@ -67,7 +69,11 @@ impl Scope<'_> {
         } else if self.names.nodes.len() >= usize::from(NODES_MAX) {
             self.cluster_error(place, too_many());
         } else {
-            self.names.replace_node(node, &name);
+            if self.names.replace_node(node, &name).is_some()
+                && let Some(centers) = &mut self.data_centers
+            {
+                Rc::make_mut(centers).replace(node);
+            }
             self.leaves(node);
         }
         (node, name)
@@ -89,8 +95,9 @@ impl Scope<'_> {
                 self.leaves(*node);
             }
         }
-        if let Some(centers) = self.names.data_centers.clone() {
-            self.names.vacate(&leaves);
+        if let Some(changed) = &mut self.data_centers {
+            let centers = Rc::clone(changed);
+            Rc::make_mut(changed).vacate(&leaves);
             let before = centers.staying();
             let after: Vec<NodeId> =
                 before.iter().copied().filter(|it| !self.left.contains(it)).collect();

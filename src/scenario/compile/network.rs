@@ -1,13 +1,13 @@
 //! Compiles network settings.
 
 use super::scope::Scope;
+use crate::dynamo::data_centers::DataCenters;
 use crate::limits::RUN_US_MAX;
 use crate::scenario::error::Problems;
 use crate::scenario::format::{self, Conditions, Exponential};
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::sim::latency::Latency;
-use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Network;
 use crate::time::SimDuration;
@@ -20,7 +20,7 @@ const REMOTE: Latency = Latency::Uniform(SimDuration::from_ms(40), SimDuration::
 /// Compiles the file's network. Returns `None` for a manual network.
 pub(super) fn network(
     given: Option<&format::Network>,
-    names: &Names,
+    centers: Option<&DataCenters>,
     problems: &mut Problems,
 ) -> Option<Network> {
     let default = Conditions::default();
@@ -31,8 +31,8 @@ pub(super) fn network(
     };
     let mut network = NetworkPreset::Calm.network();
     take(given, &mut network, &NETWORK, problems);
-    let remote = remote_latency(given, names, &NETWORK, problems);
-    network.remote_latency = remote.or(has_distance(names).then_some(REMOTE));
+    let remote = remote_latency(given, centers, &NETWORK, problems);
+    network.remote_latency = remote.or(has_distance(centers).then_some(REMOTE));
     if given.client_latency.is_none() {
         network.client_latency = network.latency.clone();
     }
@@ -58,28 +58,29 @@ pub(super) fn change(
     }
     take(given, &mut network, place, scope.problems);
     // An omitted value stays out of the command, so that a saved run replays the same command.
-    network.remote_latency = remote_latency(given, &scope.names, place, scope.problems);
+    network.remote_latency =
+        remote_latency(given, scope.data_centers.as_deref(), place, scope.problems);
     scope.network = Some(network.clone());
     Some(Command::Network(Box::new(network)))
 }
 
-fn has_distance(names: &Names) -> bool {
-    names.data_centers.as_ref().is_some_and(|all| all.centers.len() > 1)
+fn has_distance(centers: Option<&DataCenters>) -> bool {
+    centers.and_then(DataCenters::several).is_some()
 }
 
 fn remote_latency(
     given: &Conditions,
-    names: &Names,
+    centers: Option<&DataCenters>,
     place: &Place<'_>,
     problems: &mut Problems,
 ) -> Option<Latency> {
     let place = &place.field("remote_latency");
     let remote = latency(given.remote_latency.as_ref()?, place, problems);
-    if !has_distance(names) {
+    if !has_distance(centers) {
         problems
             .warn(place, "this has no effect without two or more \"data_centers\" in \"cluster\"");
     }
-    has_distance(names).then_some(remote)
+    has_distance(centers).then_some(remote)
 }
 
 /// Copies the given fields into `network`, except the latency between data centers.

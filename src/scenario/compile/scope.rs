@@ -4,6 +4,7 @@ use super::cluster::no_node;
 use super::expect::{BindingScope, steps_of};
 use crate::checked::saturate;
 use crate::dynamo::clock::Actor;
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::Ring;
@@ -27,6 +28,8 @@ use std::rc::Rc;
 /// The names that steps may use, and the cluster state known at compile time.
 pub struct Scope<'a> {
     pub(super) names: Names,
+    /// The data centers as of the current step.
+    pub(super) data_centers: Option<Rc<DataCenters>>,
     /// The policy as of the current step.
     pub(super) policy: Policy,
     pub(super) problems: &'a mut Problems,
@@ -149,6 +152,7 @@ impl<'a> Scope<'a> {
             fills: filled > 0,
             is_shop_open: false,
             names: setup.names.clone(),
+            data_centers: setup.data_centers.clone(),
             policy: setup.policy.clone(),
             unread: Unread { cluster: unread.cluster || setup.names.nodes.is_empty(), ..unread },
             knows_steps,

@@ -1,11 +1,11 @@
 //! What the steps of a script have changed, as far as the compiler knows.
 
 use super::scope::Scope;
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::scenario::expect::OpIndex;
 use crate::sim::key_types::KeyTypes;
-use crate::sim::names::Names;
 use crate::sim::setup::Network;
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +14,8 @@ use std::rc::Rc;
 /// The compiler's state after some steps, from which it can compile more. Each field is a copy of the [`Scope`]'s.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) struct SoFar {
-    names: Names,
+    nodes: Vec<Rc<str>>,
+    data_centers: Option<Rc<DataCenters>>,
     policy: Policy,
     network: Option<Network>,
     ops: BTreeMap<String, OpIndex>,
@@ -36,7 +37,8 @@ pub(in crate::scenario) struct SoFar {
 impl Scope<'_> {
     pub(super) fn so_far(&self) -> SoFar {
         SoFar {
-            names: self.names.clone(),
+            nodes: self.names.nodes.clone(),
+            data_centers: self.data_centers.clone(),
             policy: self.policy.clone(),
             network: self.network.clone(),
             ops: self.ops.clone(),
@@ -57,8 +59,8 @@ impl Scope<'_> {
 
     pub(super) fn go_on_from(&mut self, so_far: SoFar) {
         // Actors stay, because a run and its copies share one list of them.
-        self.names.nodes = so_far.names.nodes;
-        self.names.data_centers = so_far.names.data_centers;
+        self.names.nodes = so_far.nodes;
+        self.data_centers = so_far.data_centers;
         self.policy = so_far.policy;
         self.network = so_far.network;
         self.ops = so_far.ops;

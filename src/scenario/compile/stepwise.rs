@@ -49,6 +49,7 @@ impl StepCompiler {
         let mut left = Vec::new();
         if let Some(world) = world {
             setup.names = Names::clone(world.names());
+            setup.data_centers.clone_from(&world.cluster().data_centers);
             setup.names.clients.clone_from(&scenario.setup.names.clients);
             (setup.policy, setup.network) =
                 (world.cluster().policy.clone(), world.network().cloned());
@@ -88,12 +89,13 @@ impl StepCompiler {
         scope.default_key = Some(Rc::from(key));
         let task = step::step(&mut scope, given, &Place::Root).map(|it| it.task);
         let (members, so_far) = (scope.members(), scope.so_far());
-        let Scope { names, policy, network, .. } = scope;
+        let Scope { names, data_centers, policy, network, .. } = scope;
         let mut warnings = problems.into_vec();
         if let Some(first) = warnings.iter().position(|it| it.kind() == ProblemKind::Error) {
             return Err(warnings.swap_remove(first));
         }
         (self.setup.names, self.setup.policy, self.setup.network) = (names, policy, network);
+        self.setup.data_centers = data_centers;
         (self.members, self.so_far) = (members, so_far);
         let (command, source) = match task {
             Some(Task::Invoke { mut invocation, context: ContextSource::Operation(op) }) => {

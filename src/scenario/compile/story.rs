@@ -112,8 +112,12 @@ impl Scenario {
         let names = &mut setup.names;
         if let Some(nodes) = saved.nodes.as_deref().map(shared) {
             // Every node of a cluster with racks needs one.
-            if names.data_centers.is_some() {
-                names.follow(&Command::Join(nodes.get(names.nodes.len()..)?.to_vec()));
+            if let Some(centers) = &mut setup.data_centers {
+                for name in nodes.get(names.nodes.len()..)? {
+                    if names.add_node(name).is_some() {
+                        Rc::make_mut(centers).add_node(name);
+                    }
+                }
             }
             names.nodes = nodes;
         }

@@ -43,7 +43,7 @@ impl TypicalLoads {
             keys: placed.keys.clone(),
             copies: placed.choice.copies,
             policy: placed.world.cluster().policy.clone(),
-            centers: placed.world.names().data_centers.clone(),
+            centers: placed.world.cluster().data_centers.clone(),
         });
         if self.cluster != cluster {
             *self = Self { cluster, known: Vec::new() };

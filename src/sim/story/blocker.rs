@@ -34,7 +34,7 @@ fn stopped(world: &World, node: NodeId) -> Option<Blocker> {
 
 fn reroute(request: &Invocation, world: &World) -> Option<Blocker> {
     let from = request.via.filter(|node| !request.fails_over && stopped(world, *node).is_some())?;
-    let center = |node| world.names().several_centers().map(|all| all.center_of(node));
+    let center = |node| world.several_centers().map(|all| all.center_of(node));
     let can_serve = |node: &&NodeId| {
         is(world, **node, Health::Up)
             && center(**node) == center(from)

@@ -135,7 +135,7 @@ impl World {
         }
         let nodes = narrow::<u16>(self.hosts.len());
         let (view, now) = (Rc::clone(&self.cluster.view), self.now);
-        let (centers, own) = (self.names.data_centers.clone(), Endpoint::Client(client));
+        let (centers, own) = (self.cluster.data_centers.clone(), Endpoint::Client(client));
         let is_near = |node| centers.as_ref().is_none_or(|it| !it.are_apart(own, node));
         let state = self.client_mut(client)?;
         state.pick(kind, nodes, now, |node| {
@@ -146,7 +146,7 @@ impl World {
     /// Returns the nodes that a client may ask, in the order of the key's walk around the ring.
     pub(crate) fn coordinators_for(&self, client: ClientId, key: Key) -> Vec<NodeId> {
         let view = &self.cluster.view;
-        let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
+        let is_near = |node: NodeId| !self.are_apart(Endpoint::Client(client), node.into());
         let mut nodes = view.nodes_from(key);
         nodes.retain(|node| view.serves(*node) && is_near(*node));
         nodes
@@ -215,7 +215,7 @@ impl World {
     pub(super) fn can_ask_another(&self, client: ClientId, op: OpId) -> bool {
         let Some(pending) = self.pending(client, op) else { return false };
         let is_left = |node: NodeId| node != pending.asked && !pending.tried.contains(&node);
-        let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
+        let is_near = |node: NodeId| !self.are_apart(Endpoint::Client(client), node.into());
         let hosts = self.hosts.iter().map(|host| host.node.id());
         let mut serving = hosts.filter(|node| self.cluster.view.serves(*node) && is_near(*node));
         !pending.is_named && !self.is_manual() && serving.any(is_left)

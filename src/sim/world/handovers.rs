@@ -23,7 +23,7 @@ impl World {
     }
 
     pub(super) fn record_handovers(&mut self, before: &Ring, after: &Ring, wanted: &ChangeRequest) {
-        if self.names.numbered_ring().is_some() && !after.has_full_replicas() {
+        if self.positions().numbered_ring().is_some() && !after.has_full_replicas() {
             let handovers = wanted.replaces.is_empty().then(|| before.handovers(after));
             let handovers = handovers.unwrap_or_default().into();
             let change = BegunChange { event: self.trace_length(), handovers };

@@ -2,6 +2,7 @@
 //! dead node is the exception: the current change restarts with the removal merged in.
 
 use super::{Event, Health, Host, World};
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::membership::{ChangePhase, ChangeRequest, MembershipView};
 use crate::dynamo::node::{Input, Timer};
@@ -15,6 +16,7 @@ impl World {
         let mut joins = Vec::new();
         for name in names {
             let Some(node) = Rc::make_mut(&mut self.names).add_node(name) else { continue };
+            self.change_centers(|centers| centers.add_node(name));
             self.start_empty(node, cause, trace);
             joins.push(node);
         }
@@ -26,6 +28,7 @@ impl World {
     pub(super) fn replace(&mut self, old: NodeId, name: &Rc<str>, cause: u32, trace: &mut Trace) {
         let is_renamed = self.names.node(old) != name;
         let Some(node) = Rc::make_mut(&mut self.names).replace_node(old, name) else { return };
+        self.change_centers(|centers| centers.replace(old));
         if !is_renamed {
             // Reusing the name means reusing the address, so the new node inherits the network faults.
             let (old, new) = (Endpoint::Node(old), Endpoint::Node(node));
@@ -41,10 +44,16 @@ impl World {
         self.change(wanted, cause, trace);
     }
 
-    fn start_empty(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
-        if self.names.data_centers.is_some() {
-            Rc::make_mut(&mut self.cluster).data_centers = self.names.data_centers.clone();
+    /// Applies `change` to the data centers, if the cluster has any.
+    fn change_centers(&mut self, change: impl FnOnce(&mut DataCenters)) {
+        if self.cluster.data_centers.is_some()
+            && let Some(centers) = &mut Rc::make_mut(&mut self.cluster).data_centers
+        {
+            change(Rc::make_mut(centers));
         }
+    }
+
+    fn start_empty(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let mut host = Host::new(node, self.seed, &self.cluster.view, self.leader());
         // The new node has missed all earlier writes.
         Rc::make_mut(&mut host.node).ask_for_what_is_missing(&self.cluster.policy);
@@ -60,9 +69,7 @@ impl World {
     }
 
     pub(super) fn leave(&mut self, nodes: &[NodeId], cause: u32, trace: &mut Trace) {
-        if self.names.data_centers.is_some() {
-            Rc::make_mut(&mut self.names).vacate(nodes);
-        }
+        self.change_centers(|centers| centers.vacate(nodes));
         self.change(
             ChangeRequest { leaves: nodes.to_vec(), ..ChangeRequest::default() },
             cause,
@@ -214,7 +221,7 @@ impl World {
         let stay = (view.members.len() + wanted.joins.len()).saturating_sub(wanted.leaves.len());
         let is_change = !wanted.joins.is_empty() || !wanted.leaves.is_empty();
         wanted.dead.retain(|node| wanted.leaves.contains(node) && self.is_down(*node));
-        let has_enough = match &self.names.data_centers {
+        let has_enough = match &self.cluster.data_centers {
             Some(centers) => {
                 let mut after = [&view.members, wanted.joins.as_slice()].concat();
                 after.retain(|node| !wanted.leaves.contains(node));

@@ -90,7 +90,7 @@ impl World {
         names: &[Rc<str>],
     ) -> Ring {
         let mut stream = Stream::new(self.seed, StreamPurpose::Joins(node.0));
-        let ring = match &self.names.given_ring {
+        let ring = match self.positions().given_ring() {
             Some(given) => given.joined(ring, node, names),
             None => {
                 // Balanced tokens depend on the new node's rack.
@@ -104,7 +104,7 @@ impl World {
     /// Places a ring's replicas by rack, if the cluster has data centers. `names` is indexed by node ID, and
     /// may include nodes that only join in a preview.
     pub(in crate::sim) fn with_racks(&self, ring: Ring, names: &[Rc<str>]) -> Ring {
-        let Some(mut centers) = self.names.data_centers.clone() else { return ring };
+        let Some(mut centers) = self.cluster.data_centers.clone() else { return ring };
         for name in names.iter().skip(centers.node_count()) {
             Rc::make_mut(&mut centers).add_node(name);
         }
@@ -119,7 +119,7 @@ impl World {
         node: NodeId,
     ) -> Ring {
         let mut stream = Stream::new(self.seed, StreamPurpose::Leaves(node.0));
-        let ring = match &self.names.given_ring {
+        let ring = match self.positions().given_ring() {
             Some(_) => change::without_tokens(ring, node),
             None => change::left(&self.cluster.policy, ring, members, node, || stream.next_u128()),
         };

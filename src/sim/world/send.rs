@@ -103,6 +103,10 @@ impl World {
             Some(LinkEffect::Delay(longer)) => (*longer, false),
             effect => (SimDuration::ZERO, effect == Some(&LinkEffect::Drop)),
         };
+        let latency = match &network.remote_latency {
+            Some(far) if self.are_apart(from, to) => far,
+            _ => network.local_latency(from, to),
+        };
         let links = match (from, &mut self.shop) {
             (Endpoint::Node(node), _) => Rc::make_mut(&mut self.hosts[usize::from(node.0)].links),
             (Endpoint::Client(client), Some(shop)) if is_shopper(client) => &mut shop.links,
@@ -112,10 +116,6 @@ impl World {
         };
         let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
         let stream = links.entry(number(to)).or_insert_with(new_stream);
-        let latency = match &network.remote_latency {
-            Some(far) if self.names.are_apart(from, to) => far,
-            _ => network.local_latency(from, to),
-        };
         let travel = self.faults.conditions_at((from, to), kind, network, latency);
         let after = travel.latency.draw(stream) + longer;
         let lost = travel.loss.draw(stream);

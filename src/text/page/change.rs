@@ -120,7 +120,7 @@ pub(crate) fn comparison(
     flight: &Flight,
     fate: &Fate,
 ) -> String {
-    let words = Wording { names: original.world.names(), ledger: &original.ledger };
+    let words = Wording::new(original.world, &original.ledger);
     let verb = match fate {
         Fate::Dropped => "dropped",
         Fate::After(..) => "delayed",

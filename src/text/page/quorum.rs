@@ -1,8 +1,8 @@
 //! The words of the Quorum view. A list of wordings is ordered longest first.
 
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::client::OpKind;
-use crate::sim::names::Names;
 use crate::text::log::list;
 use std::fmt;
 
@@ -208,7 +208,7 @@ pub(crate) fn status(
     progress: Progress,
     members: &[&str],
     (count, needed): (usize, u8),
-    names: &Names,
+    centers: Option<&DataCenters>,
 ) -> String {
     let verb = request.verb();
     match progress {
@@ -234,7 +234,7 @@ pub(crate) fn status(
                 Shortfall::Majority => "too few replicas seemed up for a majority".to_owned(),
                 Shortfall::Primaries { .. } => "too few primaries seemed to be up".to_owned(),
                 Shortfall::DataCenter { center, .. } => {
-                    let center = names.several_centers().map_or("?", |all| all.name(center));
+                    let center = centers.map_or("?", |all| all.name(center));
                     format!("too few replicas seemed to be up in {center}")
                 }
                 Shortfall::PendingReplicas => {

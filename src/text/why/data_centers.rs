@@ -11,7 +11,7 @@ impl Wording<'_> {
     /// Describes one step of an explanation, in a cluster with several data centers. Returns `None` if the wording for a
     /// single data center fits.
     pub(super) fn across_centers(self, who: &str, step: &Step) -> Option<String> {
-        let all = self.names.several_centers()?;
+        let all = self.several_centers()?;
         let center = |end: Endpoint| all.name(all.center_of(end));
         if let Fact::NoReply(op) = step.fact {
             let request =
@@ -47,11 +47,7 @@ impl Wording<'_> {
     }
 
     pub(super) fn center_of(self, end: Endpoint) -> String {
-        self.names
-            .data_centers
-            .as_ref()
-            .map(|all| all.name(all.center_of(end)).to_owned())
-            .unwrap_or_default()
+        self.centers.map(|all| all.name(all.center_of(end)).to_owned()).unwrap_or_default()
     }
 
     pub(super) fn relayed(self, relay: Endpoint, one_way: Option<SimDuration>) -> String {
@@ -67,7 +63,7 @@ impl Wording<'_> {
     /// also says why.
     pub(super) fn distant(self, step: &Step, op: OpId, one_way: SimDuration) -> String {
         let (who, far) = (self.ends(&step.places), self.center_of(step.places[0]));
-        let rule = step.counting.zip(self.names.several_centers()).and_then(|(counting, all)| {
+        let rule = step.counting.zip(self.several_centers()).and_then(|(counting, all)| {
             let (local, needed) = (&all.centers[usize::from(counting.local)], counting.total());
             let level = if counting.level.word().is_some() {
                 level_name(counting.level)

@@ -285,7 +285,7 @@ impl Wording<'_> {
             Fact::Suspected(peer) => {
                 format!("{who} didn't hear from {} in time", self.names.node(peer))
             }
-            Fact::Placement if self.names.data_centers.is_none() => {
+            Fact::Placement if self.centers.is_none() => {
                 format!("{who} {} first on the ring after the key", agree(step, "comes", "come"))
             }
             Fact::Distant { .. } => {
@@ -304,7 +304,7 @@ impl Wording<'_> {
 
     /// Says how many answers a coordinator needed, and how many it had when it timed out.
     fn unheard(self, who: &str, roll: &RollCall, filled: u8, shortfall: Shortfall) -> String {
-        match (shortfall, self.names.data_centers.as_ref()) {
+        match (shortfall, self.centers) {
             (Shortfall::Answers, _) if roll.goal != Goal::Forward && filled < roll.needed => {
                 let answers = if roll.needed == 1 { "answer" } else { "answers" };
                 format!("{who} needed {} {answers} but counted {filled}", roll.needed)

@@ -12,7 +12,7 @@ pub(crate) fn step(number: u8, text: &str, at: &str, is_background: bool) -> Str
 /// inquiry has only its question.
 impl fmt::Display for Inquiry {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words = Wording { names: self.world().names(), ledger: self.ledger() };
+        let words = Wording::new(self.world(), self.ledger());
         formatter.write_str(&words.asked(self))?;
         if let Some(lead) = words.lead(self) {
             write!(formatter, "\n  {lead}")?;

@@ -32,7 +32,7 @@ impl Wording<'_> {
     }
 
     pub(super) fn placement(self, who: &str, count: usize) -> String {
-        match (self.names.data_centers.is_some(), count) {
+        match (self.centers.is_some(), count) {
             (true, _) => format!(
                 "Going clockwise, each data center takes nodes from as many racks as it can: {who}."
             ),
@@ -154,7 +154,7 @@ impl Wording<'_> {
                 )
             }
             Shortfall::DataCenter { center, filled, needed } => {
-                let center = self.names.data_centers.as_ref().map_or("?", |all| all.name(center));
+                let center = self.centers.map_or("?", |all| all.name(center));
                 let level =
                     step.counting.map_or_else(|| self.request(op), |it| log::level_name(it.level));
                 format!("{level} needed {needed} of the replicas in {center}, but {}.", had(filled))

@@ -75,7 +75,7 @@ fn push(list: &mut Value, item: Value) {
 /// Gives some requests a consistency level that counts by data center, such as `LocalQuorum`. Also removes the commands and
 /// quorum overrides that a scenario file would reject.
 pub fn adapt(commands: &mut Vec<Command>, world: &World, dice: &mut Dice) {
-    let Some(centers) = &world.names().data_centers else { return };
+    let Some(centers) = &world.cluster().data_centers else { return };
     commands.retain_mut(|command| match command {
         Command::Invoke(invocation) => {
             let mut answers = invocation.needed.answers;
@@ -121,7 +121,7 @@ mod tests {
             let saved = scenario::parse(&scenario::save(&drawn, &history)).expect("a valid file");
             let again = scenario::play(&saved).history;
             assert_eq!(again.commands().len(), history.commands().len(), "seed {seed}");
-            let racks = [&again, &history].map(|run| &run.edge_world().names().data_centers);
+            let racks = [&again, &history].map(|run| &run.edge_world().cluster().data_centers);
             assert_eq!(racks[0], racks[1], "seed {seed}");
         }
         assert!(checked >= 50, "only {checked} pairs of a read and a write were checked");

@@ -144,7 +144,7 @@ impl OneRule {
             let level = asking.request.needed.answers.unwrap_or(rule.w);
             let is_local = matches!(level, Level::LocalOne | Level::LocalQuorum);
             let counts =
-                |it: &&NodeId| !(is_local && world.names().are_apart(node.into(), (**it).into()));
+                |it: &&NodeId| !(is_local && world.are_apart(node.into(), (**it).into()));
             let more = besides.iter().filter(counts).count();
             let is_unawaited = asking.request.condition().is_some()
                 && Required::of_write(asking.request.needed, *rule).hint_is_enough;

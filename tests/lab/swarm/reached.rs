@@ -138,9 +138,8 @@ impl Reached {
                         true => leaders,
                         false => [leaders, others].concat(),
                     };
-                    let is_near = |node: NodeId| {
-                        !world.names().are_apart(Endpoint::Client(*client), node.into())
-                    };
+                    let is_near =
+                        |node: NodeId| !world.are_apart(Endpoint::Client(*client), node.into());
                     let is_left = |node: NodeId| is_near(node) && !open.asked.contains(&node);
                     !open.is_named && meant.iter().any(|node| is_left(node.id()))
                 };

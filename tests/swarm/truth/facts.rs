@@ -8,7 +8,7 @@ use crate::sim::world::{Health, World};
 use crate::text::why::Wording;
 
 pub fn check_explanation(place: &str, history: &History, inquiry: &Inquiry, claims: &mut Claims) {
-    let words = Wording { names: history.world().names(), ledger: inquiry.ledger() };
+    let words = Wording::new(history.world(), inquiry.ledger());
     let run = Run { history, inquiry, now: history.world().trace_length() };
     let mut texts = vec![words.question(inquiry.question(), inquiry.answer())];
     texts.extend(inquiry.steps().unwrap().iter().map(|step| words.step(step)));

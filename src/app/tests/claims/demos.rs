@@ -48,7 +48,7 @@ fn varied(
 fn changes_of(model: &Model) -> Vec<Vec<ClusterMsg>> {
     let world = model.history.world();
     let mut levels = Vec::from_iter((1..=world.cluster().policy.quorum.n).map(Level::Count));
-    if world.names().several_centers().is_some() {
+    if world.several_centers().is_some() {
         levels = vec![
             Level::Count(1),
             Level::LocalOne,

@@ -51,7 +51,7 @@ impl Sides {
 
 /// Lists the sets of nodes that are just enough to save a put: replicas alone, and then with stand-ins.
 fn write_quorums(roles: &Roles) -> Vec<(Sides, Cause)> {
-    let (policy, names) = (roles.policy(), roles.first.names());
+    let policy = roles.policy();
     let (quorum, replicas) = (policy.quorum, roles.replicas());
     let cause = match () {
         () if policy.has_leaders() => Cause::FollowerBehind,
@@ -62,7 +62,7 @@ fn write_quorums(roles: &Roles) -> Vec<(Sides, Cause)> {
     let mut all = Vec::new();
     for (order, count) in roles.write_orders() {
         let sides = Sides::new(&order, count.max(roles.voters()), roles);
-        let is_far = |it: &NodeId| names.are_apart((*it).into(), sides.outside.into());
+        let is_far = |it: &NodeId| roles.first.are_apart((*it).into(), sides.outside.into());
         let crosses = quorum.counts_by_center() && sides.insiders.iter().all(is_far);
         all.push((sides, if crosses { Cause::OtherCenter } else { cause }));
     }

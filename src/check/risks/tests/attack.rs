@@ -65,7 +65,7 @@ fn random_centers(dice: &mut Dice, seed: u64) -> Setup {
     let r = dice.pick(&[One, LocalOne, LocalQuorum, Level::Quorum, EachQuorum, All]);
     let w = dice.pick(&[Any, LocalOne, LocalQuorum, Level::Quorum, EachQuorum, All]);
     setup.policy.quorum = Quorum { r, w, centers: all.copies(), ..Quorum::of(n, 1, 1) };
-    setup.names.data_centers = Some(Rc::new(all));
+    setup.data_centers = Some(Rc::new(all));
     setup
 }
 

@@ -234,7 +234,7 @@ impl<'a> KeyStats<'a> {
         let most = |loads: &[usize]| loads.iter().copied().max();
         let count = most(&self.loads).expect_or_default();
         let busiest = Busiest { count, of: self.copies, copies: choice.copies };
-        let given = self.placed.world.names().given_ring.as_ref();
+        let given = self.placed.world.positions().given_ring();
         let is_even = given.is_some_and(|ring| ring.tokens.is_empty())
             && self.placed.world.cluster().view.version == RingVersion::default();
         if let Some(typical) = self.typical {

@@ -181,7 +181,7 @@ impl<'a> Band<'a> {
         let is_refused =
             matches!(progress, Progress::Refused(Some(why)) if why != Shortfall::Majority);
         let level = if is_refused { needed } else { level };
-        let (centers, client) = (world.names().several_centers(), Endpoint::Client(record.client));
+        let (centers, client) = (world.several_centers(), Endpoint::Client(record.client));
         let counting =
             operation.counting.or(Counting::of(centers, request, &world.cluster().policy, client));
         let quorum =

@@ -115,7 +115,7 @@ impl Painter<'_> {
                 heading.level = words::unknown_level(letter)
             }
             (Some(Withheld::Value), Side::Write) => {}
-            _ if world.names().several_centers().is_some() => {
+            _ if world.several_centers().is_some() => {
                 heading.level = quorum_centers::needs(Counting { level, local: 0, quorum })
             }
             (_, Side::Write) if level == Level::Any => heading.level = words::W_ANY.to_owned(),

@@ -25,7 +25,7 @@ fn share(all: &DataCenters, band: &Band<'_>, center: u8) -> Share {
 
 /// Returns one sentence for each data center, for screen readers.
 pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
-    let Some(all) = moment.history.world().names().several_centers() else { return Vec::new() };
+    let Some(all) = moment.history.world().several_centers() else { return Vec::new() };
     let sentence = |id| words::share(all.name(id), share(all, band, id)).swap_remove(0) + ".";
     all.copies().ids().map(sentence).collect()
 }
@@ -38,7 +38,7 @@ pub(super) fn next_read(
     replicas: &[NodeId],
 ) -> Option<String> {
     let world = moment.history.world();
-    let (all, quorum) = (world.names().several_centers()?, world.cluster().policy.quorum);
+    let (all, quorum) = (world.several_centers()?, world.cluster().policy.quorum);
     quorum.centers.needed(quorum.r)?;
     let can_miss = |local: &u8| {
         let read = Counting { level: quorum.r, local: *local, quorum };
@@ -67,7 +67,7 @@ impl Painter<'_> {
 
     /// Draws the borders between data centers.
     pub(super) fn borders(&self) -> Option<Shape> {
-        let groups = self.groups(self.moment.history.world().names().several_centers()?);
+        let groups = self.groups(self.moment.history.world().several_centers()?);
         let (write, read) = (self.places.write_bar, self.places.read_bar);
         let (top, bottom) = (write.bottom() - self.places.centers, read.top + self.places.centers);
         let border = |&(_, x, _): &(u8, i32, i32)| {
@@ -78,7 +78,7 @@ impl Painter<'_> {
 
     /// Draws the line of text that names the data centers and counts their answers, in the write's or the read's bar.
     pub(super) fn write_shares(&mut self, side: Side, band: Option<&Band<'_>>) {
-        let Some(all) = self.moment.history.world().names().several_centers() else { return };
+        let Some(all) = self.moment.history.world().several_centers() else { return };
         let layout = self.layout;
         let bar = self.bar(side);
         let font = layout.font(12.0, 650);

@@ -11,6 +11,7 @@ use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::sim::trace::find;
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
@@ -24,7 +25,8 @@ pub(super) struct Conclusion {
 
 impl Conclusion {
     pub fn of(moment: Moment<'_>, facts: &Facts, bands: &Bands<'_>) -> Self {
-        let names = moment.history.world().names();
+        let world = moment.history.world();
+        let names = world.names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => {
                 (Hue::Neutral, words::no_key(moment.extras.purpose.is_export()))
@@ -34,7 +36,7 @@ impl Conclusion {
             (Some(write), None)
                 if moment.omitted.has(Omit::Verdict) || moment.omitted.has(Omit::Outlook) =>
             {
-                status(names, write)
+                status(world, write)
             }
             (None, None) => (Hue::Neutral, words::no_request()),
             (Some(write), None) => write_alone(moment, facts, write),
@@ -47,7 +49,7 @@ impl Conclusion {
             (Some(write), Some(read)) if !has_failed(read) => {
                 Pair { names, bands, write, read }.verdict(moment)
             }
-            (_, Some(read)) => read_alone(names, read),
+            (_, Some(read)) => read_alone(world, read),
         };
         Self { sentences, hue }
     }
@@ -91,10 +93,11 @@ fn result(read: &Band<'_>) -> Option<String> {
     read.ended.filter(|(_, it)| *it == Outcome::Ok).map(|_| words::quoted(&values(live)))
 }
 
-fn status(names: &Names, band: &Band<'_>) -> (Hue, Vec<String>) {
+fn status(world: &World, band: &Band<'_>) -> (Hue, Vec<String>) {
+    let (names, centers) = (world.names(), world.several_centers());
     let (request, members) = (request(names, band), holders(names, &band.members));
     let answers = (band.members.len(), band.needed);
-    let mut sentences = vec![words::status(request, band.progress, &members, answers, names)];
+    let mut sentences = vec![words::status(request, band.progress, &members, answers, centers)];
     if band.progress == Progress::Met && has_failed(band) {
         sentences.push(words::reply_missed(request.client));
         return (Hue::Warning, sentences);
@@ -102,15 +105,16 @@ fn status(names: &Names, band: &Band<'_>) -> (Hue, Vec<String>) {
     (hue_of_failure(band.progress).unwrap_or(Hue::Neutral), sentences)
 }
 
-fn read_alone(names: &Names, read: &Band<'_>) -> (Hue, Vec<String>) {
-    let (hue, mut sentences) = status(names, read);
-    sentences.extend(result(read).map(|got| words::gets(request(names, read).client, &got)));
+fn read_alone(world: &World, read: &Band<'_>) -> (Hue, Vec<String>) {
+    let (hue, mut sentences) = status(world, read);
+    sentences
+        .extend(result(read).map(|got| words::gets(request(world.names(), read).client, &got)));
     (hue, sentences)
 }
 
 fn write_alone(moment: Moment<'_>, facts: &Facts, write: &Band<'_>) -> (Hue, Vec<String>) {
     let world = moment.history.world();
-    let (hue, mut sentences) = status(world.names(), write);
+    let (hue, mut sentences) = status(world, write);
     let (policy, replicas) = (&world.cluster().policy, &facts.replicas);
     let counted = replicas.iter().filter(|node| write.has(**node)).count();
     // A leader, or the only replica, leaves a read no choice of nodes.
@@ -158,7 +162,7 @@ impl Pair<'_> {
         let (writing, reader) = (request(names, write), request(names, read).client);
         let got = result(read);
         if let Progress::Unsent | Progress::Refused(_) = write.progress {
-            let (hue, mut sentences) = status(names, write);
+            let (hue, mut sentences) = status(moment.history.world(), write);
             sentences.extend(got.map(|got| words::gets(reader, &got)));
             return (hue, sentences);
         }
@@ -191,7 +195,7 @@ impl Pair<'_> {
         };
         let mut sentences = words::finding(writing, reader, &shared, finding);
         if let (Finding::Missed(_), Some(all), Some(it)) =
-            (finding, names.several_centers(), read.counting)
+            (finding, moment.history.world().several_centers(), read.counting)
             && it.is_local()
             && all.count_in(it.local, write.members.iter().map(|it| it.replica.holder)) == 0
         {

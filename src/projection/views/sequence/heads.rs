@@ -49,14 +49,15 @@ fn disc_start(layout: &Layout) -> f64 {
 
 impl Heads {
     pub fn of(moment: Moment<'_>, stage: &Layout) -> Self {
-        let names = moment.history.edge_world().names();
+        let world = moment.history.edge_world();
+        let names = world.names();
         let widest =
             |style, names: &[Rc<str>]| names.iter().map(|it| width(style, it)).fold(0.0, f64::max);
         let node = widest(SMALL, &names.nodes);
         let has_names = node > 0.8 * DISC;
         let disc = disc_start(stage) + DISC;
-        let all = (0..).take(names.nodes.len().max(moment.history.edge_world().hosts().len()));
-        let centers = Vec::from_iter(all.filter_map(|it| center_of(names, End::Node(it)).cloned()));
+        let all = (0..).take(names.nodes.len().max(world.hosts().len()));
+        let centers = Vec::from_iter(all.filter_map(|it| center_of(world, End::Node(it)).cloned()));
         let words = widest(SMALL, &centers).max(if has_names { node } else { 0.0 });
         let nodes = if words > 0.0 { disc + WORD_GAP + words } else { disc };
         let shoppers = if stage.has_shoppers { width(CLIENT, shop::SHOPPERS) } else { 0.0 };
@@ -67,7 +68,7 @@ impl Heads {
             has_names,
             centers,
             center_names: ShortNames::of(
-                names
+                world
                     .several_centers()
                     .iter()
                     .flat_map(|all| &all.centers)

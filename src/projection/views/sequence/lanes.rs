@@ -9,7 +9,7 @@ use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
 use crate::projection::why::end;
 use crate::scene::End;
-use crate::sim::names::Names;
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
@@ -59,8 +59,8 @@ pub(super) struct Lanes {
 }
 
 /// Returns a lane's data center, if there are several.
-pub(super) fn center_of(names: &Names, owner: End) -> Option<&Rc<str>> {
-    let all = names.several_centers()?;
+pub(super) fn center_of(world: &World, owner: End) -> Option<&Rc<str>> {
+    let all = world.several_centers()?;
     let center = match owner {
         End::Node(node) => all.center_of(NodeId(node)),
         End::Client(client) => all.center_of(Endpoint::Client(ClientId(client))),
@@ -141,9 +141,9 @@ impl Lanes {
             }
         }
         // A data center's nodes lie together, and those of the top lane's come first.
-        let names = moment.history.edge_world().names();
-        let home = owners.first().and_then(|it| center_of(names, *it));
-        owners.order_by_key(|it| center_of(names, *it).filter(|own| Some(*own) != home));
+        let world = moment.history.edge_world();
+        let home = owners.first().and_then(|it| center_of(world, *it));
+        owners.order_by_key(|it| center_of(world, *it).filter(|own| Some(*own) != home));
         owners.extend(clients);
         let lane = |owner| {
             let height = if matches!(owner, End::Node(_)) { BAND } else { BAR };

@@ -43,10 +43,10 @@ pub(super) fn of(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> String
 }
 
 fn voters_of(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
-    let names = moment.history.edge_world().names();
+    let all = moment.history.edge_world().several_centers()?;
     let operation = moment.index.operations.get(&transaction.record.op)?;
-    let center = names.several_centers()?.center_of(operation.coordinator?);
-    voters(names, operation.votes_locally.then_some(center))
+    let center = all.center_of(operation.coordinator?);
+    Some(voters(all, operation.votes_locally.then_some(center)))
 }
 
 /// Returns a sentence saying that the transaction's Paxos proposal is unfinished. Returns `None` unless a replica still

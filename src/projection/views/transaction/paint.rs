@@ -147,8 +147,7 @@ pub(super) fn paint(
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
     // With several regions, the caption also says which of them vote.
-    let voters =
-        if moment.history.world().names().several_centers().is_some() { LINE } else { 0.0 };
+    let voters = if moment.history.world().several_centers().is_some() { LINE } else { 0.0 };
     let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 } + voters + 10.0;
     let choices = [
         Heights { heading: full, buttons: BUTTON + 4.0, under },

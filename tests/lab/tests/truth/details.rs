@@ -306,7 +306,7 @@ impl<'a> Witness<'a> {
         let TraceKind::Delivered(flight) = &self.record()?.kind else { return None };
         Some(
             flight.envelope.from == self.place
-                && self.inquiry.world().names().are_apart(self.place, flight.envelope.to)
+                && self.inquiry.world().are_apart(self.place, flight.envelope.to)
                 && self.step.at.since(flight.sent_at) == one_way,
         )
     }
