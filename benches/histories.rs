@@ -4,7 +4,7 @@
 //! Each file is judged by `quorumscope history`, and by stateright's linearizability tester. Both run as child
 //! processes of this program, so that a search can be stopped.
 
-use quorumscope::app::{FileMsg, Model, update};
+use quorumscope::workloads::page::Page;
 use rand_core::{RngCore, SeedableRng};
 use rand_pcg::Pcg64;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
@@ -60,16 +60,14 @@ fn random_history(requests: usize, seed: u64) -> String {
 }
 
 fn time_typed(requests: usize, histories: u64) -> Duration {
-    let mut model = Model::new();
+    let mut page = Page::default();
     let time = |seed| {
         let link = format!("history={}", random_history(requests, seed));
         // The least of three leaves out the machine's own pauses.
         let once = |_| {
-            update(&mut model, FileMsg::OpenText("history=A:W(x)1".to_owned()));
-            black_box(model.scene());
+            black_box(page.open("history=A:W(x)1"));
             let start = Instant::now();
-            update(&mut model, FileMsg::OpenText(link.clone()));
-            assert!(model.scene().stage.drawing.description.contains("(k"), "{link}");
+            assert!(page.open(&link).contains("(k"), "{link}");
             start.elapsed()
         };
         (0..3).map(once).min().expect("three times")

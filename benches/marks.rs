@@ -2,7 +2,9 @@
 //!
 //! The command runs as a child process of this program. It fails if ten times the students cost over 15 times as much.
 
-use quorumscope::link;
+#[path = "../tests/shared/packed.rs"]
+mod packed;
+
 use serde_json::json;
 use std::path::Path;
 use std::process::{Command, ExitCode};
@@ -31,7 +33,7 @@ fn time(students: usize) -> Duration {
         let name = format!("Zoë Guest{number}");
         let hand_in =
             json!({"assignment": {"lessons": [{"key": "quorum"}]}, "work": {"student": name}});
-        form += &format!("{name},#handin={}\n", link::pack(&hand_in.to_string()));
+        form += &format!("{name},#handin={}\n", packed::pack(&hand_in.to_string()));
         book += &format!("José Member{number},s{number}@example.org,\n");
     }
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));

@@ -130,5 +130,9 @@ mod lab;
 #[path = "../tests/inside.rs"]
 #[warn(dead_code)]
 mod tests;
+#[cfg(feature = "workloads")]
+#[doc(hidden)]
+#[path = "../tests/workloads/mod.rs"]
+pub mod workloads;
 
 pub use run::{Reply, Run, Sibling};

@@ -3,10 +3,15 @@
 
 mod checkers;
 mod it;
+mod manual;
 #[path = "shared/scenarios.rs"]
-mod scenarios;
+pub(crate) mod scenarios;
+#[path = "shared/scripts.rs"]
+mod scripts;
 mod small_scope;
 #[path = "shared/snapshot.rs"]
 mod snapshot;
 mod swarm;
 mod vectors;
+#[cfg(feature = "workloads")]
+mod why_time;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use turmoil::net::UdpSocket;
 use turmoil::{Builder, Sim};
 
-use crate::puts::{Draws, REPLICAS, VALUE};
+use quorumscope::workloads::puts::{Draws, REPLICAS, VALUE};
 
 const NODES: u32 = 5;
 const PORT: u16 = 7_000;
@@ -99,7 +99,7 @@ async fn bind() -> std::io::Result<UdpSocket> {
 async fn put(puts: u32) -> Result<(), Failure> {
     let socket = bind().await?;
     let nodes = addresses();
-    let mut draws = Draws::new();
+    let mut draws = Draws::default();
     let mut buffer = [0; BYTES_MAX];
     for op in 0..puts {
         let key = draws.key();

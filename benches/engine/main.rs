@@ -8,16 +8,13 @@
 //! shop's traffic with the quorum writes in the same way. To run only those: `cargo bench -p benches --bench engine -- none`.
 
 mod hosts;
-#[path = "../../examples/engine_rate/puts.rs"]
-mod puts;
-mod traffic;
 
-use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use criterion::{BatchSize, BenchmarkId, Criterion, Throughput, criterion_group};
-use puts::{Engine, MESSAGES_PER_PUT};
-use quorumscope::sim::history::{Cursor, History};
+use quorumscope::workloads::puts::{Engine, MESSAGES_PER_PUT};
+use quorumscope::workloads::seek::LongRun;
+use quorumscope::workloads::traffic;
 
 /// Puts per measured run.
 const PUTS: u32 = 2_000;
@@ -63,28 +60,17 @@ fn growth(criterion: &mut Criterion) {
 fn seek(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("seek");
     for nodes in NODES {
-        let mut history = history(nodes, LATENCIES_MS[0]);
-        let end = history.edge();
-        assert!(end >= Cursor(EVENTS), "a run of {nodes} nodes can't hold {EVENTS} events");
-        for (name, to) in [("one event back", end.0 - 1), ("the middle", end.0 / 2)] {
+        let mut run = LongRun::new(nodes, LATENCIES_MS[0], EVENTS);
+        let end = run.events();
+        assert!(end >= EVENTS, "a run of {nodes} nodes can't hold {EVENTS} events");
+        for (name, to) in [("one event back", end - 1), ("the middle", end / 2)] {
             let id = BenchmarkId::new(name, nodes);
             group.bench_function(id, |bencher| {
-                bencher.iter(|| there_and_back(&mut history, Cursor(to), end));
+                bencher.iter(|| run.there_and_back(to));
             });
         }
     }
     group.finish();
-}
-
-/// Builds a history of at least [`EVENTS`] events, stopping early if it fills up.
-fn history(nodes: u16, latency_ms: u64) -> History {
-    let mut history = History::new(&puts::setup(nodes, latency_ms));
-    let mut requests = puts::Requests::new(history.world());
-    while history.edge() < Cursor(EVENTS) && !history.is_full() {
-        history.act(history.world().now(), requests.next());
-        while !history.world().clients()[0].pending.is_empty() && history.step() {}
-    }
-    history
 }
 
 fn run_engine(mut engine: Engine) -> Engine {
@@ -95,12 +81,6 @@ fn run_engine(mut engine: Engine) -> Engine {
 fn run_turmoil(mut simulation: turmoil::Sim<'static>) -> turmoil::Sim<'static> {
     simulation.run().expect("no host fails");
     simulation
-}
-
-fn there_and_back(history: &mut History, to: Cursor, end: Cursor) {
-    history.seek(to);
-    black_box(history.world());
-    history.seek(end);
 }
 
 /// Checks that both simulators do the expected work: six messages and four hops per put.
@@ -140,8 +120,8 @@ fn compare_traffic(shop: &traffic::Shop, latency_ms: u64) {
     for _ in 0..ROUNDS {
         let mut engine = Engine::new(5, latency_ms);
         let writes = rate(timed(&mut || engine.run(u64::from(PUTS))));
-        let mut world = shop.world();
-        let visits = messages / timed(&mut || traffic::run(&mut world)).as_secs_f64();
+        let mut open = shop.open();
+        let visits = messages / timed(&mut || open.run()).as_secs_f64();
         rows.push((visits, writes, visits / writes));
     }
     println!(

@@ -1,5 +1,5 @@
 // Prints the wasm engine's median throughput in messages per second. The argument is the wasm-bindgen module
-// for `examples/engine_rate`.
+// for `benches/engine_rate.rs`.
 const { messages } = require(process.argv[2]);
 
 const PUTS = 2_000;

@@ -78,7 +78,35 @@ fn without_spaces(json: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::without_spaces;
+    use super::{link, without_spaces};
+    use crate::app::{FileMsg, Model, Request, update};
+    use crate::effort;
+    use crate::tests::scenarios::files;
+    use percent_encoding::percent_decode_str;
+
+    /// Opens a link in the page's model, without a browser.
+    fn opened(link: &str) -> Model {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(link.to_owned()));
+        assert!(model.notices().is_empty(), "{:?}: {link}", model.notices());
+        model
+    }
+
+    #[test]
+    fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
+        for path in effort::thinned(files(), 31) {
+            let file = path.to_str().expect("a name in ASCII");
+            let link = link(file, None, None).output;
+            let plain = percent_decode_str(link.trim_end()).decode_utf8().expect("a text");
+            // A fingerprint mismatch would show a notice.
+            let mut model = opened(&plain);
+            let Some(Request::CopyLink(shared)) = update(&mut model, FileMsg::Share).pop() else {
+                panic!("{file}: no link")
+            };
+            let again = opened(&shared);
+            assert_eq!(again.title(), model.title(), "{file}");
+        }
+    }
 
     #[test]
     fn strips_whitespace_outside_strings() {

@@ -1,8 +1,7 @@
 //! Reads the exports with XML, CSV and PNG readers.
 
+use crate::packed::pack;
 use crate::{piped, written};
-use quorumscope::export::Picture;
-use quorumscope::scene::Size;
 use resvg::tiny_skia::Pixmap;
 use roxmltree::{Document, Node};
 use serde_json::json;
@@ -98,7 +97,7 @@ fn no_csv_cell_is_a_formula() {
 #[test]
 fn the_view_comes_from_the_flag_or_else_the_link_or_else_the_file() {
     let file = ODD_NAMES.replacen('{', r#"{"view": "versions","#, 1);
-    let link = format!("#view=quorum&z={}", quorumscope::link::pack(&file));
+    let link = format!("#view=quorum&z={}", pack(&file));
     let drawn = |source: &str, flags: &[&str]| {
         let (name, input) = if source.starts_with('#') { (source, "") } else { ("-", source) };
         let ended = piped(&[&["export", name, "--to", "stage.svg"], flags].concat(), input);
@@ -153,14 +152,6 @@ fn a_still_has_lanes_only_for_the_requests_in_view() {
     let requests = texts.iter().filter(|it| it.starts_with("get")).count();
     assert_eq!(requests, 12, "{texts:?}");
     assert_eq!(lanes, Vec::from_iter(64 - requests..64));
-}
-
-#[test]
-fn a_huge_picture_is_scaled_down_and_keeps_its_shape() {
-    let size = Size { width: 76_160, height: 42_840 };
-    let [width, height] = Picture { size, title: String::new(), figures: Vec::new() }.png_size();
-    assert!((16_600_000..=16_700_000).contains(&(width * height)), "{width} × {height}");
-    assert!((width * 9 / 16).abs_diff(height) <= 1, "{width} × {height}");
 }
 
 #[test]

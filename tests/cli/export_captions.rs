@@ -1,20 +1,9 @@
 //! A caption is about its picture's key, and about its slide's step.
 
-use crate::pictures::{Still, run};
-use crate::snapshot;
-use quorumscope::projection::{Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::StageView;
-use quorumscope::text::log;
+use crate::pictures::Still;
+use crate::scripts::{run, two_keys};
+use crate::{piped, snapshot};
 use serde_json::json;
-
-fn two_keys() -> String {
-    let steps = [
-        json!({"put": {"client": "Alice", "key": "apples", "value": "7"}}),
-        json!({"get": {"client": "Bob", "key": "pears"}}),
-    ];
-    run(&json!({"nodes": 3}), &steps)
-}
 
 #[test]
 fn picture_and_caption_have_one_key_and_the_picture_names_it() {
@@ -48,20 +37,6 @@ fn the_program_says_that_a_diagram_lacks_the_other_keys() {
 }
 
 #[test]
-fn on_the_page_a_headline_about_another_key_names_the_pictures_too() {
-    let history = scenario::play(&scenario::parse(&two_keys()).expect("a run")).history;
-    let headline = |key: &str, view| {
-        let selection = Selection { key: key.into(), view, ..Selection::default() };
-        let view = View { history: &history, time: history.world().now(), selection: &selection };
-        scene(&view).headline.expect("a headline").text
-    };
-    let own = headline("pears", StageView::Sequence);
-    assert!(!own.contains("apples") && headline("apples", StageView::Gossip) == own, "{own}");
-    let other = headline("apples", StageView::Sequence);
-    snapshot::sentence("headlines: about another key", &other, &[&own, "apples"]);
-}
-
-#[test]
 fn each_steps_caption_names_that_step() {
     let steps = [
         json!({"put": {"client": "Alice", "key": "x", "value": "1", "via": "A"}}),
@@ -74,8 +49,12 @@ fn each_steps_caption_names_that_step() {
     ];
     let text = run(&json!({"preset": "cassandra", "nodes": 3}), &steps);
     let caption = |step: usize| Still::of(&text, &format!("--steps {step}")).caption();
-    assert!(caption(2).starts_with(&log::crashed(&["C"])), "{}", caption(2));
-    assert!(caption(5).starts_with(&log::restarted(&["C"])), "{}", caption(5));
+    let log = piped(&["export", "-", "--to", "log.txt"], &text).output;
+    for (step, word) in [(2, "down"), (5, " up")] {
+        let mut sentences = log.lines().filter_map(|line| Some(line.split_once("  ")?.1.trim()));
+        let logged = sentences.find(|it| it.starts_with("C ") && it.contains(word)).expect(&log);
+        assert!(caption(step).starts_with(logged), "{}", caption(step));
+    }
     assert_eq!(caption(6), Still::of(&text, "").caption());
     let after_wait = run(&json!({"preset": "cassandra", "nodes": 3}), &steps[..4]);
     assert_eq!(caption(4), Still::of(&after_wait, "").caption());

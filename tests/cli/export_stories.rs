@@ -1,25 +1,41 @@
 //! A still of the Sequence view has the whole story, or says what it leaves out.
 
-use crate::pictures::{Still, run};
+use crate::pictures::Still;
+use crate::scripts::run;
 use crate::{effort, scenarios, snapshot};
 use quorumscope::dynamo::ids::NodeId;
-use quorumscope::scenario;
+use quorumscope::scenario::{self, Played};
 use quorumscope::sim::command::Command;
 use quorumscope::sim::history::History;
+use quorumscope::sim::trace::TraceKind;
 use rand_core::{RngCore, SeedableRng};
 use rand_pcg::Pcg32;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 const SEQUENCE: &str = "--view sequence --no-caption";
 /// How far a text on a lane can be from the lane's name, in pixels.
 const LANE_REACH: f64 = 40.0;
 
-fn play(text: &str) -> History {
-    scenario::play(&scenario::parse(text).expect(text)).history
+fn commands(history: &History) -> impl Iterator<Item = &Command> {
+    history.trace().iter().filter_map(|event| match &event.kind {
+        TraceKind::Commanded(command) => Some(&**command),
+        _ => None,
+    })
 }
 
 fn requests(history: &History) -> usize {
-    history.commands().iter().filter(|it| matches!(*it.command, Command::Invoke(_))).count()
+    commands(history).filter(|it| matches!(it, Command::Invoke(_))).count()
+}
+
+/// Counts the keys that a request asked for, or that a node holds at the end.
+fn keys(played: &Played) -> usize {
+    let report = json!(scenario::report(played));
+    let asked =
+        report["ops"].as_array().expect("a list").iter().filter_map(|it| it["key"].as_str());
+    let nodes = report["nodes"].as_object().expect("the nodes").values();
+    let held = nodes.flat_map(|it| it["keys"].as_object().expect("the keys").keys());
+    BTreeSet::from_iter(asked.chain(held.map(String::as_str))).len()
 }
 
 /// Returns true if one of `words` appears on the lane of the node `name`, or in a note that names that node.
@@ -33,20 +49,21 @@ fn is_said_of(still: &Still, name: &str, words: &[&str]) -> bool {
 }
 
 fn assert_whole(text: &str) {
-    let (history, still) = (play(text), Still::of(text, SEQUENCE));
+    let scenario = scenario::parse(text).expect(text);
+    let (history, still) = (scenario::play(&scenario).history, Still::of(text, SEQUENCE));
     let place = format!("{text}\n{:?}", still.words());
     assert_eq!(still.warnings, "", "{place}");
     assert_eq!(still.requests(), requests(&history), "{place}");
     for text in &still.texts {
         assert!(text.x <= still.width && text.y <= still.height, "{text:?} in {place}");
     }
-    let names = history.edge_world().names();
+    let names = &scenario.setup().names.nodes;
     let on = |nodes: &[NodeId], words: &[&str]| {
-        nodes.iter().all(|node| is_said_of(&still, names.node(*node), words))
+        nodes.iter().all(|node| is_said_of(&still, &names[usize::from(node.0)], words))
     };
     let mut partitions = 0;
-    for logged in history.commands() {
-        let is_shown = match &*logged.command {
+    for command in commands(&history) {
+        let is_shown = match command {
             Command::Kill(nodes) | Command::Crash(nodes) => on(nodes, &["down"]),
             Command::Pause(nodes) => on(nodes, &["paused"]),
             Command::Wipe(nodes, _) => on(nodes, &["wiped"]),
@@ -60,7 +77,7 @@ fn assert_whole(text: &str) {
             }
             _ => true,
         };
-        assert!(is_shown, "{:?} in {place}", logged.command);
+        assert!(is_shown, "{command:?} in {place}");
     }
     let is_partition =
         |it: &&str| (it.contains("partition") || it.contains("one way")) && !it.contains("healed");
@@ -75,8 +92,8 @@ fn each_short_example_with_one_key_exports_all_its_requests_and_faults() {
         if text.contains(r#""traffic""#) {
             continue;
         }
-        let history = play(&text);
-        if history.edge_world().names().keys().count() == 1 && requests(&history) <= 12 {
+        let played = scenario::play(&scenario::parse(&text).expect(&text));
+        if keys(&played) == 1 && requests(&played.history) <= 12 {
             assert_whole(&text);
             checked += 1;
         }

@@ -3,8 +3,6 @@
 use crate::effort;
 use crate::scenarios::{files, read};
 use crate::{Ended, quorumscope, snapshot};
-use percent_encoding::percent_decode_str;
-use quorumscope::app::{FileMsg, Model, Request, update};
 use quorumscope::scenario;
 use serde_json::Value;
 
@@ -74,30 +72,6 @@ fn every_file_runs_as_it_expects_and_its_link_is_the_same_run() {
         let behind = quorumscope(&["run", &format!("https://example.org/#{link}"), "--json"]);
         assert_eq!((behind.code, behind.complaints.as_str()), (expected, ""), "{file}");
         assert_eq!(fingerprint(&behind.output), fingerprint(&run.output), "{file}");
-    }
-}
-
-/// Opens a link in the page's model, without a browser.
-fn opened(link: &str) -> Model {
-    let mut model = Model::new();
-    update(&mut model, FileMsg::OpenText(link.to_owned()));
-    assert!(model.notices().is_empty(), "{:?}: {link}", model.notices());
-    model
-}
-
-#[test]
-fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
-    for path in effort::thinned(files(), 31) {
-        let file = path.to_str().expect("a name in ASCII");
-        let link = link_of(file);
-        let plain = percent_decode_str(&link).decode_utf8().expect("a text");
-        // A fingerprint mismatch would show a notice.
-        let mut model = opened(&plain);
-        let Some(Request::CopyLink(shared)) = update(&mut model, FileMsg::Share).pop() else {
-            panic!("{file}: no link")
-        };
-        let again = opened(&shared);
-        assert_eq!(again.title(), model.title(), "{file}");
     }
 }
 

@@ -8,7 +8,7 @@ const PLAIN: &str = r#"{"version": 1, "title": "Week 3", "lecture": [{"plays": {
 
 #[test]
 fn a_saved_lecture_and_its_link_pass_the_check() {
-    let file = "tests/released/5fffe91d/lecture/lecture.json";
+    let file = "tests/released/0.4.0/lecture/lecture.json";
     let link = quorumscope(&["link", file]).output;
     assert!(link.starts_with("lecture="), "{link}");
     let second = format!("{}&part=2", link.trim());

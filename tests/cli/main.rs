@@ -15,19 +15,21 @@ mod gradebook;
 mod history;
 mod lectures;
 mod log_causes;
-mod long_texts;
 mod marks;
 mod mistakes;
 mod mixed_classes;
 mod output;
 mod output_file;
+#[path = "../shared/packed.rs"]
+mod packed;
 mod pictures;
-mod posters;
 mod prevented;
 mod risks;
 mod scale;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
+#[path = "../shared/scripts.rs"]
+mod scripts;
 #[path = "../shared/snapshot.rs"]
 mod snapshot;
 mod stories;

@@ -1,7 +1,7 @@
 //! Tests `quorumscope marks` on released receipts, and on files as people hand them in.
 
+use crate::packed::{pack, unpack};
 use crate::quorumscope;
-use quorumscope::link;
 use rawzip::ZipArchiveWriter;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -45,18 +45,18 @@ fn released() -> Vec<Value> {
         let path = format!("{}/tests/released/{release}/receipts.json", env!("CARGO_MANIFEST_DIR"));
         serde_json::from_slice::<Vec<Value>>(&fs::read(path).expect("a file")).expect("JSON")
     };
-    ["006572b", "479f356a"].into_iter().flat_map(read).collect()
+    ["0.1.0", "0.2.0"].into_iter().flat_map(read).collect()
 }
 
 /// Returns the JSON of a learner's answers to `lesson`, as an earlier release encoded them.
 pub fn receipt(lesson: &str) -> Value {
     let found = released().into_iter().find(|it| it["lesson"] == lesson).expect("a receipt");
     let code = found["link"].as_str().and_then(|it| it.strip_prefix("receipt=")).expect("a link");
-    serde_json::from_str(&link::unpack(code).expect("a code")).expect("JSON")
+    serde_json::from_str(&unpack(code)).expect("JSON")
 }
 
 pub fn address(name: &str, json: &Value) -> String {
-    format!("https://example.org/#{name}={}", link::pack(&json.to_string()))
+    format!("https://example.org/#{name}={}", pack(&json.to_string()))
 }
 
 fn assignment(title: &str) -> Value {

@@ -2,7 +2,6 @@
 
 use crate::piped;
 use roxmltree::Document;
-use serde_json::{Value, json};
 
 #[derive(Debug)]
 pub struct Text {
@@ -70,20 +69,4 @@ impl Still {
             |it: &&Text| it.words.split(' ').next().is_some_and(|it| verbs.contains(&it));
         self.texts.iter().filter(is_request).count()
     }
-}
-
-/// Returns a scenario file with the clients Alice and Bob, in which each step has a second to finish. Alice sends every
-/// request that names no client.
-pub fn run(cluster: &Value, steps: &[Value]) -> String {
-    let mut script = Vec::new();
-    for mut step in steps.iter().cloned() {
-        for verb in ["put", "get"] {
-            if let Some(request) = step.get_mut(verb).and_then(Value::as_object_mut) {
-                request.entry("client").or_insert("Alice".into());
-            }
-        }
-        script.extend([step, json!({"advance": "1s"})]);
-    }
-    json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script})
-        .to_string()
 }

@@ -1,17 +1,9 @@
 //! Pictures and explanations say what really happened.
 
-use crate::pictures::{Still, run};
+use crate::pictures::Still;
+use crate::scripts::{run, two_reads};
 use crate::{piped, snapshot};
-use quorumscope::projection::{Selection, View, scene};
-use quorumscope::scenario;
-use quorumscope::scene::{CardTone, Hue, Mark, Scene, StageView};
-use serde_json::{Value, json};
-
-fn scene_of(text: &str, view: StageView) -> Scene {
-    let history = scenario::play(&scenario::parse(text).expect("a run")).history;
-    let selection = Selection { key: "x".into(), view, ..Selection::default() };
-    scene(&View { history: &history, time: history.world().now(), selection: &selection })
-}
+use serde_json::json;
 
 /// Returns a scenario in which Alice and then Bob put with the same timestamp on all replicas, and then Bob reads. `puts`
 /// has each put's value and time to live.
@@ -76,38 +68,12 @@ fn a_shortened_row_never_gives_one_cell_anothers_value() {
     }
 }
 
-/// Returns a scenario in which a put reaches only B. Then the client `reader` gets from B, and Bob gets from the node
-/// `second`.
-fn two_reads(reader: &str, second: &str) -> String {
-    let cluster = json!({"nodes": 3, "versioning": "last-write-wins", "read_repair": "none",
-        "quorum": {"n": 3, "r": 1, "w": 3}});
-    let script = json!([
-        {"seed": {"key": "x", "value": "old"}},
-        {"put": {"id": "w", "client": "Alice", "key": "x", "via": "B", "value": "new"}},
-        {"deliver": {"op": "w", "to": ["B"]}},
-        {"get": {"id": "first", "client": reader, "key": "x", "via": "B"}},
-        {"deliver": {"op": "first", "to": ["B"]}},
-        {"get": {"id": "second", "client": "Bob", "key": "x", "via": second}},
-        {"deliver": {"op": "second", "to": [second]}}
-    ]);
-    json!({"version": 1, "cluster": cluster, "network": "manual",
-        "clients": ["Alice", "Bob", "Carol"], "script": script})
-    .to_string()
-}
-
 #[test]
 fn a_read_with_a_verdict_is_never_green() {
     let good = Still::of(&two_reads("Bob", "B"), "--view quorum");
     let green = &good.texts.iter().find(|it| it.words == "Found").expect("a result").color;
     for (name, reader) in [("back in time", "Bob"), ("not linearizable", "Carol")] {
         let text = two_reads(reader, "A");
-        for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
-            let scene = scene_of(&text, view);
-            let headline = scene.headline.expect("a headline");
-            assert_eq!(headline.tone, CardTone::Warning, "{name}");
-            assert_eq!(scene.stage.clients[1].tone, CardTone::Warning, "{name}");
-            snapshot::sentence(&format!("headlines: {name}"), &headline.text, &["Bob", "old"]);
-        }
         for view in ["ring", "quorum"] {
             let still = Still::of(&text, &format!("--view {view} --no-caption"));
             let greens = still.texts.iter().filter(|it| it.color == *green).count();
@@ -120,34 +86,6 @@ fn a_read_with_a_verdict_is_never_green() {
             );
         }
     }
-    let headline = scene_of(&two_reads("Bob", "B"), StageView::Ring).headline;
-    assert_eq!(headline.map(|it| it.tone), Some(CardTone::Idle));
-}
-
-#[test]
-fn where_every_node_is_a_replica_the_quorum_view_keeps_the_clusters_order() {
-    for nodes in 3..=6 {
-        let cluster = json!({"nodes": nodes, "quorum": {"n": nodes, "r": 2, "w": 2}});
-        let text = run(&cluster, &[json!({"put": {"key": "x", "value": "1"}})]);
-        let stage = scene_of(&text, StageView::Quorum).stage;
-        assert!(stage.nodes.is_sorted_by_key(|it| it.area.left), "{nodes} nodes");
-    }
-}
-
-#[test]
-fn a_red_arrow_leaves_a_seed_that_a_truncated_clock_no_longer_covers() {
-    let has_red_arrow = |limit: Value| {
-        let cluster = json!({"nodes": 3, "versioning": "vector-clock", "clock_limit": limit});
-        let steps = [
-            json!({"seed": {"key": "x", "value": "old", "clock": {"B": 1, "C": 4}}}),
-            json!({"get": {"key": "x", "via": "A"}}),
-            json!({"put": {"key": "x", "via": "A", "value": "new"}}),
-        ];
-        let drawing = scene_of(&run(&cluster, &steps), StageView::Versions).stage.drawing;
-        let red = drawing.below.iter().chain(&drawing.above).filter(|it| it.hue == Hue::Bad);
-        red.flat_map(|it| &it.marks).any(|it| matches!(it, Mark::Path { .. }))
-    };
-    assert_eq!([json!(2), json!(3)].map(has_red_arrow), [true, false]);
 }
 
 #[test]

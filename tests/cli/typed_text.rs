@@ -1,7 +1,8 @@
 //! Text that people type or paste into a file.
 
+use crate::packed::{pack, run_of};
 use crate::{piped, quorumscope, written};
-use quorumscope::{link, scenario};
+use md5::{Digest, Md5};
 use serde_json::{Value, json};
 
 #[test]
@@ -37,7 +38,7 @@ const LESSON: &str = r#"{"version": 1, "Title": "^Shop", "clients": ["~Al"], "le
 const CONTROL: &str = "\u{202b}";
 
 fn saved(prose: &str, elsewhere: &str) -> String {
-    scenario::as_json(&LESSON.replace('^', prose).replace('~', elsewhere)).unwrap().into_owned()
+    run_of(&piped(&["link", "-"], &LESSON.replace('^', prose).replace('~', elsewhere)).output)
 }
 
 #[test]
@@ -51,7 +52,7 @@ fn work_keeps_its_marks_with_or_without_direction_controls() {
     for (control, cart) in [("", ["jam", "tea"]), (CONTROL, ["tea", "\u{202b}jam"])] {
         let text = saved(control, "");
         let canonical = serde_json::from_str::<Value>(&text).unwrap().to_string();
-        let digest = quorumscope::dynamo::hash::md5(canonical.as_bytes());
+        let digest: [u8; 16] = Md5::digest(canonical).into();
         let key = format!("{:032x}", u128::from_be_bytes(digest));
         let answers = json!({"2": {"values": [cart]}});
         let hand_in = json!({
@@ -61,7 +62,7 @@ fn work_keeps_its_marks_with_or_without_direction_controls() {
         for (kind, work) in
             [("handin", hand_in), ("receipt", json!({"text": text, "answers": answers}))]
         {
-            let address = format!("https://example.org/#{kind}={}", link::pack(&work.to_string()));
+            let address = format!("https://example.org/#{kind}={}", pack(&work.to_string()));
             let file = written("directed-work.txt", &address);
             let ended = quorumscope(&[
                 "marks",

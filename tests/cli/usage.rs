@@ -2,7 +2,7 @@
 
 use crate::mistakes::has_place;
 use crate::{piped, quorumscope, snapshot};
-use quorumscope::scenario;
+use boon::{Compiler, Schemas};
 use serde_json::Value;
 
 const CLAIMS: &str = r#"{
@@ -95,7 +95,22 @@ fn the_schema_is_the_one_of_the_files() {
     let ended = quorumscope(&["schema"]);
     assert_eq!((ended.code, ended.complaints.as_str()), (0, ""));
     let printed: Value = serde_json::from_str(&ended.output).expect("JSON");
-    assert_eq!(printed, serde_json::to_value(scenario::schema()).expect("JSON"));
+    let (mut compiler, mut schemas) = (Compiler::new(), Schemas::new());
+    compiler.add_resource("scenario.schema.json", printed).expect("a resource");
+    let schema = compiler.compile("scenario.schema.json", &mut schemas).expect("a schema");
+    let mut file: Value =
+        serde_json::from_str(include_str!("../../runs/quorum.json")).expect("JSON");
+    assert!(schemas.validate(&file, schema).is_ok());
+    file["script"] = 7.into();
+    assert!(schemas.validate(&file, schema).is_err());
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn the_posters_are_printed_for_the_build() {
+    let posters: Vec<Value> =
+        serde_json::from_str(&quorumscope(&["posters"]).output).expect("JSON");
+    assert!(!posters.is_empty() && posters.iter().all(|it| it["pictures"][0].is_object()));
 }
 
 #[test]

@@ -16,7 +16,7 @@ fn commands_work() {
         "`cargo xtask missing`",
         "`cargo xtask dist --missing`",
         "`cargo test --test missing`",
-        "`cargo test --test it no_such_test`",
+        "`cargo test --lib no_such_test`",
         "```sh\nmissing\n```",
     ];
     check(&bad, |page| {
@@ -94,7 +94,12 @@ fn targets_exist(arguments: &[&str], target: &str) -> bool {
         [] | ["--", ..] => return true,
         ["--release" | "--workspace" | "--doc", rest @ ..] => return targets_exist(rest, target),
         ["-p", "benches", rest @ ..] => return targets_exist(rest, target),
-        ["--lib", rest @ ..] => ("src".to_owned(), rest),
+        ["--features", name, rest @ ..] => {
+            return read("Cargo.toml").contains(&format!("\n{name} = ["))
+                && targets_exist(rest, target);
+        }
+        // The library's tests are in both `src` and `tests`.
+        ["--lib", rest @ ..] => return targets_exist(rest, ""),
         ["--test", name, rest @ ..] => (format!("tests/{name}"), rest),
         ["--bench", name, rest @ ..] => (format!("benches/{name}"), rest),
         ["--example", name, rest @ ..] => (format!("examples/{name}"), rest),

@@ -1,4 +1,5 @@
-//! Checks the README, ARCHITECTURE.md, CHANGELOG.md and `docs/` against the code.
+//! Checks the README, ARCHITECTURE.md, CHANGELOG.md and `docs/` against the code. The checks that need private items are in
+//! `tests/manual`.
 
 #[path = "../../build/article.rs"]
 mod article;
@@ -8,4 +9,3 @@ mod pages;
 mod readme;
 mod references;
 mod rendered;
-mod tables;

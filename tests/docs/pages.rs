@@ -1,5 +1,7 @@
 //! Loads the Markdown pages and lists the repository's files.
 
+#![allow(dead_code, reason = "each test program uses a part")]
+
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::fs;
 use std::path::Path;

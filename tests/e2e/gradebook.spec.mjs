@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 
-const HAND_INS = ['mixed', 'right'].map((name) => new URL(`../released/5fffe91d/homework/hand-ins/${name}.txt`, import.meta.url));
+const HAND_INS = ['mixed', 'right'].map((name) => new URL(`../released/0.4.0/homework/hand-ins/${name}.txt`, import.meta.url));
 
 /** @type {(bo: string, zoe: string) => string} */
 const sheet = (bo, zoe) => `Name,Lab (72 points),Quiz (72 points)\nBo Li,${bo},\nZoë Ünal,${zoe},\n`;

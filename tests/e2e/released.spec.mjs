@@ -1,4 +1,4 @@
-// Browser storage from the releases still loads. `tests/released` checks the same files without a
+// Browser storage from the releases still loads. `tests/it/released` checks the same files without a
 // browser.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { reveal } from './places.mjs';
 import { press } from './runs.mjs';
 
 const FIXTURES = new URL('../released/', import.meta.url);
-const FILES = ['storage/', '479f356a/storage/', '7db9626f/storage/', 'dab2db23/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
+const FILES = ['storage/', '0.2.0/storage/', '0.3.0/storage/', '0.5.0/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
 
 /** Returns the action names in a run's script. */
 function actions(run) {
@@ -88,7 +88,7 @@ for (const file of FILES) {
   });
 }
 
-const read = (name) => readFileSync(new URL(`dab2db23/${name}`, FIXTURES), 'utf8');
+const read = (name) => readFileSync(new URL(`0.5.0/${name}`, FIXTURES), 'utf8');
 const store = (page, entries) => page.addInitScript((all) => Object.assign(localStorage, all), entries);
 
 test('a displaced run is still offered', async ({ page }) => {

@@ -1,4 +1,4 @@
-// Homework from the releases still opens. The library doesn't expose these pages, so `tests/released` can't see them.
+// Homework from the releases still opens.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { programPath } from './browser.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
-const pathOf = (name) => fileURLToPath(new URL(`../released/7db9626f/${name}`, import.meta.url));
+const pathOf = (name) => fileURLToPath(new URL(`../released/0.3.0/${name}`, import.meta.url));
 const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
 
 /** Returns each hand-in's student and marks. It omits the maximum, because resumed work gains a lesson's new questions. */
@@ -34,7 +34,7 @@ test('stored homework resumes for both students, and earns the marks of their ha
   expect(marksOf(names.map((name) => info.outputPath(name)))).toEqual(marksOf(names.map((name) => pathOf(`homework/hand-ins/${name}`))));
 });
 
-const LINKS = ['links.json', '../5fffe91d/links.json'].flatMap((name) => JSON.parse(read(name)));
+const LINKS = ['links.json', '../0.4.0/links.json'].flatMap((name) => JSON.parse(read(name)));
 
 for (const [at, { link, elements }] of LINKS.filter((row) => row.elements).entries()) {
   test(`link ${at + 1} opens its page: ${link.split('=')[0]}`, async ({ page }) => {

@@ -1,11 +1,11 @@
-// Lectures and drafts from the releases keep every text. The library doesn't expose these forms, so `tests/released` can't see them.
+// Lectures and drafts from the releases keep every text.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
-const pathOf = (name) => fileURLToPath(new URL(`../released/5fffe91d/lecture/${name}`, import.meta.url));
+const pathOf = (name) => fileURLToPath(new URL(`../released/0.4.0/lecture/${name}`, import.meta.url));
 const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
 
 const LINK = read('link.txt');

@@ -72,7 +72,7 @@ export const TASKS = {
   presenter: (page) => visit(page, 'example=stale-read&present=1', 616),
   async marking(page) {
     await visit(page, 'marks', 760);
-    const path = (name) => fileURLToPath(new URL(`../released/5fffe91d/homework/hand-ins/${name}.txt`, import.meta.url));
+    const path = (name) => fileURLToPath(new URL(`../released/0.4.0/homework/hand-ins/${name}.txt`, import.meta.url));
     await page.getByTestId('marks-files').setInputFiles(['mixed', 'right'].map(path));
     await expect(page.getByTestId('marks-row')).toHaveCount(2);
     await page.getByTestId('marks-summary').evaluate((summary) => summary.scrollIntoView());

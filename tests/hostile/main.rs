@@ -5,6 +5,9 @@
 mod change;
 #[path = "../shared/effort.rs"]
 mod effort;
+#[allow(dead_code, reason = "these tests need only some of the limits")]
+#[path = "../../src/limits.rs"]
+mod limits;
 #[path = "../shared/many_keys.rs"]
 mod many_keys;
 mod pictures;

@@ -1,11 +1,11 @@
 //! Draws every view and explains a put and a get, with each count at its limit.
 
-use crate::{ALLOCATOR, ALONE, effort};
-use quorumscope::Run;
-use quorumscope::limits::{
+use crate::limits::{
     CLIENTS_MAX, GROUPS_MAX, ITEMS_MAX, KEYS_MAX, NAME_BYTES_MAX, NODES_MAX, REPLICAS_MAX,
     VALUE_BYTES_MAX, VIRTUAL_NODES_MAX,
 };
+use crate::{ALLOCATOR, ALONE, effort};
+use quorumscope::Run;
 use serde_json::{Value, json};
 
 /// The peak memory allowed for playing, drawing and explaining one run.

@@ -1,7 +1,8 @@
 //! Names in decomposed and composed Unicode form. The page normalizes them with the browser and native builds
 //! with a library, and the two must agree.
 
-use quorumscope::sim::names::composed;
+use quorumscope::Run;
+use serde_json::json;
 
 const NAMES: [(&str, &str); 5] = [
     ("Zoe\u{308}", "Zo\u{eb}"),
@@ -11,6 +12,14 @@ const NAMES: [(&str, &str); 5] = [
     ("\u{1112}\u{1161}\u{11ab}", "\u{d55c}"),
     ("👩 \u{5d0}\u{5b7}", "👩 \u{5d0}\u{5b7}"),
 ];
+
+/// Returns `name` as a run has it, after reading it from a file as an item of a cart.
+fn composed(name: &str) -> String {
+    let script = json!([{"put": {"key": "cart", "value": [name]}}, {"advance": "1s"}]);
+    let file = json!({"version": 1, "clients": ["Alice"], "script": script});
+    let mut run = Run::from_json(&file.to_string()).expect("a scenario");
+    run.get("Alice", "cart").expect("a reply").siblings[0].items().concat()
+}
 
 /// Asserts that each test name normalizes to its composed Unicode form, whether it starts out composed or decomposed.
 pub fn assert_composed() {

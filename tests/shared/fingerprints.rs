@@ -17,6 +17,11 @@ fn line(seed: u64) -> String {
     let text = BUSY.replace("\"seed\": 0", &format!("\"seed\": {seed}"));
     let scenario = scenario::parse(&text).expect("the busy scenario is well formed");
     let played = scenario::play(&scenario);
-    let events = played.history.edge_world().trace_length();
-    format!("{seed} {events} {:016x}\n", played.history.fingerprint())
+    let events = played.history.trace().last().expect("an event").number + 1;
+    let report = serde_json::json!(scenario::report(&played));
+    format!(
+        "{seed} {events} {}
+",
+        report["fingerprint"].as_str().expect("a fingerprint")
+    )
 }

@@ -1,8 +1,9 @@
 //! The work whose cost is compared between 400 and 4,000 keys: time in `benches/keys.rs`, memory in
 //! `tests/hostile`.
 
-use quorumscope::projection::{self, Selection, View};
-use quorumscope::scenario;
+#![allow(dead_code, reason = "each test program uses a part")]
+
+use quorumscope::Run;
 use std::hint::black_box;
 
 pub const FEW: u16 = 400;
@@ -21,19 +22,16 @@ pub const WORKLOADS: [(&str, &str); 4] = [
     ),
 ];
 
-/// Parses and plays a workload on six nodes, and builds the scene at its end.
-pub fn run(carts: u16, steps: &str) {
-    let text = format!(
+/// Returns the scenario of a workload on six nodes.
+pub fn file(carts: u16, steps: &str) -> String {
+    format!(
         r#"{{"version": 1, "cluster": {{"nodes": 6, "virtual_nodes": 64}},
             "script": [{{"fill": {carts}}}, {steps}]}}"#
-    );
-    let history = scenario::play(&scenario::parse(&text).expect("a well-formed file")).history;
-    let world = history.world();
-    assert!(!history.is_full() && world.is_quiet() && world.cluster().view.is_settled());
-    let selection = Selection { key: "cart:1".into(), node: Some(0), ..Selection::default() };
-    black_box(projection::scene(&View {
-        history: &history,
-        time: world.now(),
-        selection: &selection,
-    }));
+    )
+}
+
+/// Parses and plays a workload, and draws its end.
+pub fn run(carts: u16, steps: &str) {
+    let run = Run::from_json(&file(carts, steps)).expect("a well-formed file");
+    black_box(run.svg("cart:1", "ring").expect("a picture"));
 }

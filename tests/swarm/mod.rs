@@ -7,6 +7,7 @@ mod drift;
 mod one_leader;
 mod planted;
 mod stale_reads;
+mod sweep;
 mod truth;
 mod version_clocks;
 mod waits;

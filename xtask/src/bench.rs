@@ -47,6 +47,8 @@ pub fn run(options: &Options) -> Result<()> {
     if options.engine || all {
         println!("=== Engine");
         rust::cargo(["bench", "--package", "benches"]).run()?;
+        let why = ["--features=workloads", "--lib", "why_time", "--", "--nocapture"];
+        rust::cargo([&["test", "--release"], &why[..]].concat()).run()?;
     }
     if options.rate || all {
         println!("=== Engine, natively and as wasm");

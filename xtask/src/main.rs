@@ -1,6 +1,5 @@
 //! Development tasks: `cargo xtask COMMAND`.
 
-mod api;
 #[path = "../../build/article.rs"]
 mod article;
 #[path = "../../build/assemble.rs"]
@@ -74,8 +73,6 @@ enum Command {
     E2e(e2e::Options),
     /// Update the sentence snapshot after a wording change
     Sentences(sentences::Options),
-    /// Compare the library's public paths with their list
-    Api(api::Options),
     /// Rewrite the license notices that ship with the page
     Licenses,
     /// Test the main flows in Firefox and WebKit against dist/
@@ -99,7 +96,7 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    match api::rustdoc::run_as_wrapper().unwrap_or_else(|| run(Arguments::parse().command)) {
+    match run(Arguments::parse().command) {
         Ok(passed) => ExitCode::from(u8::from(!passed)),
         Err(error) => {
             eprintln!("error: {error:#}");
@@ -118,7 +115,6 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Rerun => return rerun::run(),
         Command::E2e(options) => e2e::run(&options)?,
         Command::Sentences(options) => sentences::run(&options)?,
-        Command::Api(options) => api::run(&options)?,
         Command::Licenses => licenses::write()?,
         Command::Browsers(options) => browsers::run(&options)?,
         Command::Installed(options) => installed::run(&options)?,
@@ -144,16 +140,12 @@ mod tests {
     }
 
     #[test]
-    fn e2e_and_swarm_forward_their_arguments() {
+    fn e2e_forwards_its_arguments() {
         let given = |words: &[&str]| Arguments::parse_from([&["xtask"], words].concat()).command;
         let Command::E2e(options) = given(&["e2e", "--grep", "boot", "--workers=1"]) else {
             panic!("parsed as the wrong command");
         };
         assert_eq!(options.arguments, ["--grep", "boot", "--workers=1"]);
-        let Command::Swarm(options) = given(&["swarm", "--seeds", "100"]) else {
-            panic!("parsed as the wrong command");
-        };
-        assert_eq!(options.arguments, ["--seeds", "100"]);
     }
 
     #[test]

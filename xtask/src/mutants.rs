@@ -11,12 +11,10 @@ use std::path::Path;
 /// The files to mutate.
 const RULES: [&str; 4] =
     ["src/dynamo.rs", "src/dynamo/**/*.rs", "src/check.rs", "src/check/**/*.rs"];
-/// The tests run on each mutant: the fast suites and the pinned swarm seeds.
-const TESTS: [&str; 5] =
-    ["--lib", "--test=it", "--test=checkers", "--test=vectors", "--test=swarm"];
-/// The tests that mutation testing skips: the statistical tests, and two exhaustive tests of error messages and layout.
+/// The library's tests that mutation testing skips: the statistical ones and the exhaustive ones.
 /// They take longer than all the others combined.
-const LEFT_OUT: [&str; 4] = ["balance", "staleness", "mistakes_anywhere", "stage_boxes"];
+const LEFT_OUT: [&str; 5] =
+    ["balance", "staleness", "mistakes_anywhere", "stage_boxes", "tests::small_scope::"];
 /// The number of random seeds for the swarm (the randomized tests), in addition to the pinned ones.
 const SEEDS: &str = "10";
 /// Minimum percentage of mutants that must be caught.
@@ -119,8 +117,7 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     words.extend(["--profile", "dev"]);
     words.extend(RULES.iter().flat_map(|file| ["--file", file]));
     words.extend(shard.iter().flat_map(|shard| ["--sharding", "round-robin", "--shard", shard]));
-    let tests = TESTS.map(|test| format!("--cargo-arg={test}"));
-    words.extend(tests.iter().map(String::as_str));
+    words.push("--cargo-arg=--lib");
     let mut words: Vec<OsString> = words.into_iter().map(OsString::from).collect();
     words.extend(["--output".into(), folder.as_os_str().to_owned(), "--".into(), "--".into()]);
     words.push("--include-ignored".into());

@@ -19,15 +19,17 @@ pub struct Options {
 }
 
 /// The stages of the quick check, in the order they run. Cheap ones come first, so that most mistakes show within a minute.
-const STAGES: [Stage; 8] = [
+const STAGES: [Stage; 10] = [
     Stage::Format,
     Stage::JavaScript,
     Stage::ClippyNative,
     Stage::ClippyWasm,
+    Stage::DeadCode,
     Stage::Manual,
+    Stage::ManualTables,
     Stage::UnitTests,
     Stage::IntegrationTests,
-    Stage::PublicPaths,
+    Stage::Rustdoc,
 ];
 
 /// Returns true if every stage passes.
@@ -74,33 +76,38 @@ fn stages_for(files: &[&str]) -> Vec<Stage> {
 /// Returns the check stages that a change to `file` could break. An unknown file affects all of them.
 fn affected_by(file: &str) -> &'static [Stage] {
     use Stage::{
-        ClippyNative, ClippyWasm, Format, IntegrationTests, JavaScript, Manual, UnitTests,
+        ClippyNative, ClippyWasm, DeadCode, Format, IntegrationTests, JavaScript, Manual,
+        ManualTables, UnitTests,
     };
     let is_in = |folder| Path::new(file).starts_with(folder);
     match Path::new(file).extension().and_then(|ending| ending.to_str()) {
-        Some("md" | "png" | "gif") => &[Manual],
+        Some("md" | "png" | "gif") => &[Manual, ManualTables],
         Some("js" | "mjs") => &[JavaScript],
         // Native tests read the style sheets, and the page's sources for their layers.
         Some("css" | "html") => &[IntegrationTests],
-        Some("rs") if is_in("src/ui") => &[Format, ClippyWasm, IntegrationTests],
+        Some("rs") if is_in("src/ui") => &[Format, ClippyWasm, DeadCode, IntegrationTests],
         Some("rs") if is_in("xtask") || is_in("benches") => &[Format, ClippyNative, Manual],
         Some("rs") if is_in("tests/it") => &[Format, ClippyNative, IntegrationTests],
-        Some("json") if is_in("lessons") || is_in("runs") => &[Manual, UnitTests, IntegrationTests],
+        Some("json") if is_in("lessons") || is_in("runs") => {
+            &[Manual, ManualTables, UnitTests, IntegrationTests]
+        }
         _ => &STAGES,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Stage::{self, ClippyWasm, Format, IntegrationTests, JavaScript, Manual};
+    use super::Stage::{
+        self, ClippyWasm, DeadCode, Format, IntegrationTests, JavaScript, Manual, ManualTables,
+    };
     use super::{STAGES, stages_for};
 
     #[test]
     fn the_changed_files_choose_the_stages() {
         let cases: [(&[&str], &[Stage]); 6] = [
-            (&["docs/contributing/testing.md"], &[Manual]),
-            (&["www/boot.js", "README.md"], &[JavaScript, Manual]),
-            (&["src/ui/app.rs", "www/base.css"], &[Format, ClippyWasm, IntegrationTests]),
+            (&["docs/contributing/testing.md"], &[Manual, ManualTables]),
+            (&["www/boot.js", "README.md"], &[JavaScript, Manual, ManualTables]),
+            (&["src/ui/app.rs", "www/base.css"], &[Format, ClippyWasm, DeadCode, IntegrationTests]),
             (&["README.md", "src/dynamo/ring.rs"], &STAGES),
             (&["Cargo.lock"], &STAGES),
             (&[], &STAGES),

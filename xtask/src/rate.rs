@@ -18,7 +18,7 @@ const ROUNDS: usize = 5;
 /// Fails if a build fails or wasm reaches less than half the native rate.
 pub fn run() -> Result<()> {
     let glue = wasm()?;
-    rust::cargo(["build", "--release", "--example", EXAMPLE]).run()?;
+    rust::cargo(["build", "--release", "--package=benches", "--example", EXAMPLE]).run()?;
     let native = target()?.join("release").join("examples").join(EXAMPLE);
     let script = workspace::root().join("benches").join("engine").join("rate.cjs");
     let node = Node::find()?;
@@ -42,7 +42,15 @@ pub fn run() -> Result<()> {
 /// Builds the wasm with the page's settings and returns the path of its JavaScript module.
 fn wasm() -> Result<PathBuf> {
     rust::ready_for_wasm()?;
-    let example = ["build", "--profile", "page", "--target", rust::WASM, "--example", EXAMPLE];
+    let example = [
+        "build",
+        "--package=benches",
+        "--profile=page",
+        "--target",
+        rust::WASM,
+        "--example",
+        EXAMPLE,
+    ];
     rust::cargo(example).run()?;
     let built = target()?.join(rust::WASM).join("page").join("examples");
     let folder = workspace::scratch()?.join("rate");

@@ -49,9 +49,11 @@ pub fn run(options: &Options) -> Result<()> {
 fn record(options: &Options) -> Result<()> {
     let filters = options.filters.iter().cloned();
     if options.native || options.filters.is_empty() {
+        let words = ["test", "--no-fail-fast", "--lib", "--test", "cli", "--", "--include-ignored"];
+        // These folders take long, and have no sentences.
+        let skipped = ["tests::small_scope::", "tests::vectors::"].map(|it| ["--skip", it]);
         let words =
-            ["test", "--no-fail-fast", "--test", "it", "--test", "cli", "--", "--include-ignored"];
-        let words = words.map(OsString::from).into_iter().chain(filters.clone());
+            words.iter().chain(skipped.as_flattened()).map(OsString::from).chain(filters.clone());
         Effort::Normal.apply_to(rust::cargo(words)).env("UPDATE_EXPECTED", "sentences").run()?;
     }
     if options.native {

@@ -1,12 +1,13 @@
 //! The checks that `quick`, `test` and `rerun` choose from.
 
 mod libtest;
+mod lints;
 mod report;
 
 pub use report::{FailedTests, Failures, Report};
 
 use crate::{
-    api, browser, browsers, budget, dist, e2e, installed, javascript, rust, sources, split, tools,
+    browser, browsers, budget, dist, e2e, installed, javascript, rust, sources, split, tools,
     workspace,
 };
 use anyhow::{Context, Result};
@@ -57,12 +58,16 @@ pub enum Stage {
     ClippyNative,
     ClippyWasm,
     JavaScript,
-    PublicPaths,
-    /// All of `cargo test`. `UnitTests`, `IntegrationTests` and `Manual` each run a part of it.
+    /// Finds the items that neither the program nor the page uses, from the builds of the two clippy stages.
+    DeadCode,
+    Rustdoc,
+    /// All of `cargo test`. `UnitTests`, `IntegrationTests`, `Manual` and `ManualTables` each run a part of it.
     NativeTests,
     UnitTests,
     IntegrationTests,
     Manual,
+    /// The tests of the docs that are compiled into the library.
+    ManualTables,
     XtaskTests,
     Page,
     /// Builds `dist/` incrementally and barely optimized.
@@ -85,11 +90,13 @@ impl Stage {
             Self::ClippyNative => "clippy, native",
             Self::ClippyWasm => "clippy, wasm32",
             Self::JavaScript => "JavaScript",
-            Self::PublicPaths => "docs and public paths",
+            Self::DeadCode => "dead code",
+            Self::Rustdoc => "cargo doc",
             Self::UnitTests => "unit tests",
             Self::IntegrationTests => "integration tests",
             Self::NativeTests => "cargo test",
             Self::Manual => "the docs' tests",
+            Self::ManualTables => "the docs' tables",
             Self::XtaskTests => "xtask's tests",
             Self::Page => "page",
             Self::Preview => "preview",
@@ -115,15 +122,21 @@ impl Stage {
     fn run(self, effort: Effort, only: &[String]) -> Result<()> {
         match self {
             Self::Format => format(),
-            Self::ClippyNative | Self::ClippyWasm => self.clippy(effort),
+            Self::ClippyNative => lints::native(effort).map(drop),
+            Self::ClippyWasm => lints::wasm(effort).map(drop),
+            Self::DeadCode => lints::dead_code(effort),
             Self::JavaScript => javascript::check(),
-            Self::PublicPaths => api::run(&api::Options::default()),
+            Self::Rustdoc => lints::rustdoc(),
             Self::NativeTests
             | Self::UnitTests
             | Self::IntegrationTests
             | Self::Manual
+            | Self::ManualTables
             | Self::XtaskTests => {
-                let selection = libtest::selection(only, effort);
+                let mut selection = libtest::selection(only, effort);
+                if only.is_empty() {
+                    selection.extend(self.filters());
+                }
                 libtest::run(&effort.apply_to(self.cargo_test(effort, &selection)), only)
             }
             Self::Page => dist::build(),
@@ -142,12 +155,21 @@ impl Stage {
         }
     }
 
+    /// Returns the arguments that select the stage's part of the library's tests.
+    fn filters(self) -> Vec<&'static str> {
+        match self {
+            Self::UnitTests => INSIDE.iter().flat_map(|folder| ["--skip", folder]).collect(),
+            Self::IntegrationTests => vec!["tests::it::"],
+            Self::ManualTables => vec!["tests::manual::"],
+            _ => Vec::new(),
+        }
+    }
+
     fn cargo_test(self, effort: Effort, rest: &[&str]) -> Expression {
         let is_quick = effort == Effort::Quick;
         let targets = match self {
             Self::NativeTests => Vec::new(),
-            Self::UnitTests => vec!["--lib"],
-            Self::IntegrationTests => vec!["--test=it"],
+            Self::UnitTests | Self::IntegrationTests | Self::ManualTables => vec!["--lib"],
             Self::Manual => vec!["--test=docs"],
             // This is how `cargo xtask` itself was just built.
             Self::XtaskTests => vec!["--package=xtask", "--profile=dev"],
@@ -158,24 +180,17 @@ impl Stage {
         let keep_going = if is_quick { None } else { Some("--no-fail-fast") };
         rust::cargo([&["test"], keep_going.as_slice(), &targets, rest].concat())
     }
-
-    fn clippy(self, effort: Effort) -> Result<()> {
-        rust::ready_for_lints()?;
-        let targets = if self == Self::ClippyWasm {
-            rust::ready_for_wasm()?;
-            // Each profile shares its macros with a build of the page. Only the preview is incremental.
-            let profile = if effort == Effort::Quick { "preview" } else { "page" };
-            [&["--lib", "--bins", "--profile", profile], &WASM_TESTS[..]].concat()
-        } else if effort == Effort::Thorough {
-            vec!["--workspace", "--all-targets"]
-        } else {
-            // Only the benchmarks need criterion and turmoil.
-            vec!["--workspace", "--lib", "--bins", "--tests", "--examples"]
-        };
-        rust::cargo([&["clippy"], &targets[..], &["--", "-D", "warnings"]].concat()).run()?;
-        Ok(())
-    }
 }
+
+/// The folders of tests that `tests/inside.rs` compiles into the library.
+const INSIDE: [&str; 6] = [
+    "tests::checkers::",
+    "tests::it::",
+    "tests::manual::",
+    "tests::small_scope::",
+    "tests::swarm::",
+    "tests::vectors::",
+];
 
 /// Cargo arguments for `tests/browser`.
 const WASM_TESTS: [&str; 4] = ["--package=quorumscope", "--test=browser", "--target", rust::WASM];

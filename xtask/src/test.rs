@@ -28,9 +28,9 @@ pub struct Options {
 }
 
 const NATIVE_CHECKS: [Stage; 4] =
-    [Stage::Format, Stage::ClippyNative, Stage::PublicPaths, Stage::XtaskTests];
+    [Stage::Format, Stage::ClippyNative, Stage::Rustdoc, Stage::XtaskTests];
 /// The lint stages for the page's code. They can run before the page is built.
-const PAGE_LINTS: [Stage; 2] = [Stage::JavaScript, Stage::ClippyWasm];
+const PAGE_LINTS: [Stage; 3] = [Stage::JavaScript, Stage::ClippyWasm, Stage::DeadCode];
 const PAGE_CHECKS: [Stage; 2] = [Stage::PageSize, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
 const HAS_WEBKIT: bool = cfg!(target_os = "linux");

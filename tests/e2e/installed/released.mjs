@@ -1,4 +1,4 @@
-// Scripts written for commit 006572b can still use `serve` and `open`. Only an installed program has the page,
+// Scripts written for version 0.1.0 can still use `serve` and `open`. Only an installed program has the page,
 // so `tests/released` can check no more than their arguments.
 
 import { spawn, spawnSync } from 'node:child_process';

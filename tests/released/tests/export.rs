@@ -1,8 +1,8 @@
 //! `quorumscope export` still writes each format, and its flags still have their effect. The drawings and the
 //! wording may change.
 
+use crate::fixtures::{read, read_json};
 use crate::program::quorumscope;
-use crate::{read, read_json};
 use resvg::tiny_skia::Pixmap;
 use roxmltree::Document;
 use std::collections::BTreeSet;
@@ -10,9 +10,9 @@ use std::path::Path;
 
 const CARTS: &str = "scenarios/two-carts-at-a-fixed-pace.json";
 /// A released scenario that opens in the Keys view.
-const KEYS: &str = "479f356a/scenarios/filled-carts.json";
+const KEYS: &str = "0.2.0/scenarios/filled-carts.json";
 /// A released scenario with six steps: two puts around a partition, two more puts and a get.
-const STEPS: &str = "cc616a0b/scenarios/a-put-spares-a-write-that-its-client-never-saw.json";
+const STEPS: &str = "0.6.0/scenarios/a-put-spares-a-write-that-its-client-never-saw.json";
 
 fn export(source: &str, format: &str, flags: &[&str]) -> String {
     let ended = quorumscope(&[&["export", source, "--to", format], flags].concat(), "");
@@ -93,7 +93,7 @@ fn each_word_of_a_preview_changes_the_keys_view() {
 #[test]
 fn the_csv_log_keeps_its_columns_with_traffic_regions_and_given_rings() {
     for name in ["traffic", "two-regions", "given-ring"] {
-        let log = export(&format!("479f356a/scenarios/{name}.json"), "log.csv", &[]);
+        let log = export(&format!("0.2.0/scenarios/{name}.json"), "log.csv", &[]);
         assert!(!rows(&log).is_empty(), "{name}");
     }
 }

@@ -1,9 +1,9 @@
 //! Released hand-ins keep their marks. They hold only answers, so their marks also pin each student's practice
 //! seeds and every generator of questions.
 
+use crate::fixtures::read;
 use crate::held::hold;
 use crate::program::quorumscope;
-use crate::read;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -33,10 +33,10 @@ fn hold_marks(folder: &str, options: &[&str]) {
 
 #[test]
 fn every_lesson_and_kind_of_question_keeps_its_marks() {
-    hold_marks("7db9626f/homework", &[]);
-    hold_marks("5fffe91d/homework", &[]);
-    hold_marks("dab2db23/homework", &[]);
-    hold_marks("cc616a0b/homework", &[]);
+    hold_marks("0.3.0/homework", &[]);
+    hold_marks("0.4.0/homework", &[]);
+    hold_marks("0.5.0/homework", &[]);
+    hold_marks("0.6.0/homework", &[]);
 }
 
 #[test]
@@ -46,20 +46,20 @@ fn homework_with_a_recorded_lesson_keeps_its_marks() {
 
 #[test]
 fn a_mailbox_keeps_its_marks() {
-    hold_marks("dab2db23/mailbox", &[]);
+    hold_marks("0.5.0/mailbox", &[]);
 }
 
 /// Compares the filled-in gradebook with the released one exactly, because a learning management system imports the file.
 #[test]
 fn a_gradebook_is_filled_in_as_it_was() {
-    let [hand_ins, assignment] = ["5fffe91d/homework/hand-ins", "5fffe91d/homework/assignment.txt"];
+    let [hand_ins, assignment] = ["0.4.0/homework/hand-ins", "0.4.0/homework/assignment.txt"];
     for (sheet, column) in [("canvas", "Week 5"), ("semicolons", "Mark")] {
-        let gradebook = format!("5fffe91d/gradebook/{sheet}.csv");
+        let gradebook = format!("0.4.0/gradebook/{sheet}.csv");
         let marks = ["marks", hand_ins, "--assignment", assignment];
         let options = ["--gradebook", gradebook.as_str(), "--column", column];
         let ended = quorumscope(&[marks, options].concat(), "");
         assert_eq!(ended.code, 0, "{sheet}: {}", ended.complaints);
-        let name = format!("5fffe91d/gradebook/{sheet}-filled.csv");
+        let name = format!("0.4.0/gradebook/{sheet}-filled.csv");
         let lines = |text: &str| json!({"lines": Vec::from_iter(text.split('\n'))});
         hold(&name, &lines(&read(&name)), &lines(&ended.output));
     }
@@ -69,20 +69,19 @@ fn a_gradebook_is_filled_in_as_it_was() {
 fn a_gradebook_is_filled_in_where_it_is() {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-gradebook.csv");
     let path = file.to_str().expect("a path");
-    let marks = ["marks", "5fffe91d/homework/hand-ins", "--gradebook", path, "--column", "Mark"];
+    let marks = ["marks", "0.4.0/homework/hand-ins", "--gradebook", path, "--column", "Mark"];
     for flag in ["--output", "-o"] {
-        std::fs::write(&file, read("5fffe91d/gradebook/semicolons.csv"))
-            .expect("a writable folder");
+        std::fs::write(&file, read("0.4.0/gradebook/semicolons.csv")).expect("a writable folder");
         let ended = quorumscope(&[&marks[..], &[flag, path]].concat(), "");
         assert_eq!((ended.code, &*ended.output), (0, ""), "{}", ended.complaints);
-        assert_eq!(read(path), read("5fffe91d/gradebook/semicolons-filled.csv"));
+        assert_eq!(read(path), read("0.4.0/gradebook/semicolons-filled.csv"));
     }
 }
 
 #[test]
 fn a_teachers_own_lesson_keeps_its_marks() {
-    let assignment = "7db9626f/own-lesson/assignment.txt";
+    let assignment = "0.3.0/own-lesson/assignment.txt";
     for given in [assignment, read(assignment).trim_end()] {
-        hold_marks("7db9626f/own-lesson", &["--assignment", given]);
+        hold_marks("0.3.0/own-lesson", &["--assignment", given]);
     }
 }

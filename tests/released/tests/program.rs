@@ -1,8 +1,8 @@
-//! Runs the commands in `commands.json`, and the examples, as a script would.
+//! Runs the commands in `commands.json`, and the example, as a script would.
 
+use crate::fixtures::{entries_of, path, read, read_json};
 use crate::held::hold;
 use crate::shape::hold_shape;
-use crate::{entries_of, path, read, read_json};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -92,7 +92,7 @@ fn each_command_ends_and_prints_as_it_did() {
 
 #[test]
 fn why_explains_the_chosen_request() {
-    let file = "479f356a/scenarios/two-regions.json";
+    let file = "0.2.0/scenarios/two-regions.json";
     let question =
         |op| quorumscope(&["why", file, "--json", "--op", op], "").json()["question"].take();
     assert_ne!(question("save"), question("reload"));
@@ -107,18 +107,8 @@ fn the_default_port_stays_the_same() {
 }
 
 #[test]
-fn the_released_swarm_runs_its_seeds() {
-    let swarm = |words: &[&str]| ended(executable("released_swarm"), words, "");
-    assert_eq!(swarm(&["--seeds", "2", "--further"]).code, 0);
-    assert!(swarm(&["--seed", "7", "--fingerprints"]).output.starts_with("7 "));
-}
-
-#[test]
 fn the_example_prints_what_run_does() {
-    ["replay", "released_replay"].map(executable).into_iter().for_each(check_replay);
-}
-
-fn check_replay(replay: &str) {
+    let replay = executable("replay");
     let carts = "two-carts-at-a-fixed-pace.json";
     let ended_well = ended(replay, &[&format!("scenarios/{carts}")], "");
     hold("replay", &read_json(&format!("results/{carts}")), &ended_well.json());

@@ -122,7 +122,7 @@ fn a_hand_ins_file_opens_whatever_address_it_has() {
 fn the_marking_page_comes_back_whole_after_a_reload() {
     let mut teacher = Browser::at("marks");
     for file in ["homework/hand-ins/right.txt", "homework/hand-ins/mixed.txt", "receipts.json"] {
-        let text = read(&format!("tests/released/7db9626f/{file}"));
+        let text = read(&format!("tests/released/0.3.0/{file}"));
         teacher.send(HomeworkMsg::AddFiles(Submission::read(file, text.as_bytes())));
     }
     teacher.send(HomeworkMsg::AddFiles(Submission::read("note.txt", b"Sorry, I was ill.")));

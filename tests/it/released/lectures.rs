@@ -1,0 +1,65 @@
+//! A released lecture still plays each of its parts. `tests/e2e/released_teaching.spec.mjs` checks the
+//! teacher's texts.
+
+use super::fixtures::{read, read_json};
+use super::links::{card, open};
+use crate::app::examples::LECTURE;
+use crate::app::{Model, Tone};
+use serde_json::Value;
+
+const FILE: &str = "0.4.0/lecture/lecture.json";
+
+fn opened(text: &str) -> Model {
+    let mut model = Model::new();
+    open(&mut model, text);
+    assert!(model.notices().iter().all(|notice| notice.tone != Tone::Error), "{text}");
+    model
+}
+
+/// Asserts that the app is playing `part`, the JSON of one part of a lecture file.
+fn assert_plays(model: &Model, part: &Value) {
+    let plays = &part["plays"];
+    assert_eq!(model.is_in_lesson(), plays["scene"].is_null() && plays["run"].is_null(), "{plays}");
+    if let Some(name) = plays["scene"].as_str() {
+        let scene = model.lecture().expect("a scene");
+        assert_eq!(LECTURE[scene.number].example.name, name);
+        assert_eq!(scene.watch.as_deref(), part["question"].as_str());
+    } else if let Some(run) = plays.get("run") {
+        assert_eq!(model.saved_run(), opened(&run.to_string()).saved_run());
+    } else {
+        let alone = match plays["lesson"].as_str() {
+            Some(name) => format!("lesson={name}"),
+            None => plays["own_lesson"].to_string(),
+        };
+        let (card, alone) = (card(model), card(&opened(&alone)));
+        assert_eq!((&card.title, &card.say, card.steps), (&alone.title, &alone.say, alone.steps));
+    }
+}
+
+#[test]
+fn a_lectures_link_opens_each_part() {
+    let address = read("0.4.0/lecture/link.txt");
+    let (_, link) = address.trim_end().split_once('#').expect("a fragment");
+    let file = read_json(FILE);
+    let parts = file["lecture"].as_array().expect("parts");
+    assert_plays(&opened(link), &parts[0]);
+    for (at, part) in parts.iter().enumerate() {
+        assert_plays(&opened(&format!("{link}&part={}", at + 1)), part);
+    }
+}
+
+#[test]
+fn a_lectures_file_opens_its_first_part() {
+    assert_plays(&opened(&read(FILE)), &read_json(FILE)["lecture"][0]);
+}
+
+#[test]
+fn an_own_run_opens_where_its_question_is() {
+    let address = read("0.5.0/lecture/link.txt");
+    let (_, link) = address.trim_end().split_once('#').expect("a fragment");
+    for text in [link, &read("0.5.0/lecture/lecture.json")] {
+        let scene = opened(text).scene();
+        assert!(scene.stage.nodes.iter().any(|node| !node.holds.is_empty()), "Alice has put");
+        assert!(scene.now.as_us() <= 38_150, "Bob's get is still to come");
+    }
+}
