@@ -6,7 +6,7 @@ mod binaryen;
 mod page;
 mod posters;
 
-pub use page::{CARD, LESSON_PART, PROGRAM, TWO_PARTS, add_meta, add_meta_to, is_split};
+pub use page::{CARD, LESSON_PART, PROGRAM, TWO_PARTS, add_meta_to, is_split};
 pub use posters::add_posters;
 
 use crate::node::Node;
