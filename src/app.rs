@@ -88,7 +88,7 @@ pub(crate) use runs::earlier::{EarlierRun, EarlierRuns};
 pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
-pub use runs::open::{keeps_workbench, opens_lessons};
+pub use runs::open::opens_lessons;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 pub(crate) use state::export::{ExportMsg, ExportPreview, ExportSettings};

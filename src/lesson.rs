@@ -60,7 +60,6 @@ use keys::StepKeys;
 pub struct Lesson {
     scenario: Scenario,
     question: String,
-    minutes: u8,
     needs: Vec<String>,
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
@@ -216,10 +215,6 @@ impl Lesson {
 
     pub fn question(&self) -> &str {
         &self.question
-    }
-
-    pub fn minutes(&self) -> u8 {
-        self.minutes
     }
 
     /// Returns the names of the prerequisite lessons.

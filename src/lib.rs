@@ -51,7 +51,7 @@
 //! | choose N, R, W, the seed or another system's rules | [`Run::from_json`] |
 //! | delete, pause, add a node, or overlap requests | [`Run::step`] |
 //! | open a run in the page | [`Run::to_json`], or [`link::write`] for a link |
-//! | check all of a file's `expect` steps | [`scenario::play()`] |
+//! | check all of a file's `expect` steps | [`scenario::parse`], then [`scenario::play()`] or [`scenario::play_at_most`] |
 //! | get all results and verdicts, ready for serde | [`scenario::report()`] |
 //! | see every message and its cause | [`Run::history`], then [`History::trace`](sim::history::History::trace) |
 //! | rewind and branch | a [`History`](sim::history::History) of your own |
@@ -60,8 +60,8 @@
 //!
 //! # Compatibility
 //!
-//! Public paths stay, and so do the results of old files. Since 0.5.0, a documented struct that you can write as a
-//! literal gains no field. Enums may grow, even without `#[non_exhaustive]`.
+//! The names on this page and in [`Run`]'s documentation keep working, with the types that they need. The changelog gives
+//! the upgrade step for any exception.
 //!
 //! - Match enums with a `_` arm. These grow most often: [`Command`](sim::command::Command),
 //!   [`TraceKind`](sim::trace::TraceKind), [`Message`](dynamo::message::Message), [`Note`](dynamo::note::Note),
@@ -71,9 +71,6 @@
 //! - Get a [`Setup`](sim::setup::Setup) or a [`Policy`](dynamo::policy::Policy) from a scenario, then change its
 //!   fields.
 //! - Don't parse sentences. Their wording can change in any version.
-//!
-//! The modules of the page, its lessons, the command line and our own experiments are hidden here, and so are the
-//! protocol's inner parts. Their paths stay too, but their structs may gain fields.
 
 // `as` drops bits silently, so conversions go through `checked` (invariant 14 in ARCHITECTURE.md).
 #![cfg_attr(

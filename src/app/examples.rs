@@ -37,26 +37,6 @@ pub(super) static QUORUM_LIMITS: [Example; 3] = [
     },
 ];
 
-/// Returns a link to an example in which a quorum with this `verdict` gives a surprising answer.
-pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
-    match verdict {
-        QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
-            "example=new-then-old&at=156000"
-        }
-        QuorumVerdict::SloppyOverlap { .. } => "example=sloppy-read&at=248000",
-        QuorumVerdict::ByDataCenter { .. } => "example=other-region&at=23000",
-        QuorumVerdict::Gap | QuorumVerdict::FollowerReads => "example=stale-read&at=145000",
-        QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
-            "example=failover"
-        }
-    }
-}
-
-/// Looks up an example or a lecture scene by name.
-pub fn example(name: &str) -> Option<&'static Example> {
-    all().find(|example| example.name == name)
-}
-
 fn all() -> impl Iterator<Item = &'static Example> {
     let limits = QUORUM_LIMITS.iter().filter(|it| it.name != NEW_THEN_OLD.example.name);
     LECTURE.iter().map(|demo| &demo.example).chain(&EXAMPLES).chain(limits)

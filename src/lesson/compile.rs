@@ -35,21 +35,11 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody {
-            question,
-            minutes,
-            needs,
-            steps,
-            puzzle,
-            point,
-            table,
-            recap,
-            has_leader_replay,
-        } = told;
+        let LessonBody { question, needs, steps, puzzle, point, table, recap, has_leader_replay } =
+            told;
         Lesson {
             scenario,
             question,
-            minutes,
             needs,
             steps,
             puzzle,
@@ -66,7 +56,6 @@ pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem
 /// A lesson without its scenario.
 struct LessonBody {
     question: String,
-    minutes: u8,
     needs: Vec<String>,
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
@@ -109,7 +98,6 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
     Text::brief(&head.question, scope, &place.field("question"));
     Some(LessonBody {
         question: head.question,
-        minutes: head.minutes,
         needs: head.needs.unwrap_or_default(),
         has_leader_replay: head.beside_one_leader == Some(true),
         steps,

@@ -83,12 +83,4 @@ impl Question {
             _ => why::Question::Reply(request.op),
         })
     }
-
-    /// Returns the trace event of each step in the explanation of this question's answer, in order.
-    pub fn story(&self, _: &Prediction, moment: &Moment<'_>) -> Vec<u32> {
-        let history = moment.observed().history();
-        let inquiry =
-            self.why(moment).and_then(|it| Inquiry::explain(history, history.world().now(), it));
-        inquiry.iter().filter_map(Inquiry::steps).flatten().map(|step| step.event).collect()
-    }
 }

@@ -86,7 +86,8 @@ pub fn play_within(scenario: &Scenario, bytes_most: u64) -> Played {
     run(scenario, (bytes_most, RUN_STEPS_MAX), None)
 }
 
-/// Runs the script with a limit on simulation steps.
+/// Works like [`play`], but ends the run after `steps_most` steps of the simulation. Use it for files that you don't trust
+/// to end soon.
 pub fn play_at_most(scenario: &Scenario, steps_most: u64) -> Played {
     run(scenario, (PLAYED_BYTES_MAX, steps_most), None)
 }

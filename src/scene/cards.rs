@@ -150,13 +150,6 @@ impl HeldValue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionLetter(pub u8);
 
-impl VersionLetter {
-    /// Returns the character, starting from `a`.
-    pub fn letter(self) -> char {
-        char::from(b'a' + self.0 % 26)
-    }
-}
-
 /// A node's leadership state. All false in a masterless cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LeaderRole {

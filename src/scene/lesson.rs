@@ -149,13 +149,6 @@ pub struct StoryMessage {
     pub role: FlightRole,
 }
 
-impl Spotlight {
-    /// Returns true if anything is highlighted.
-    pub fn is_on(&self) -> bool {
-        !(self.nodes.is_empty() && self.clients.is_empty() && self.panels.is_empty())
-    }
-}
-
 /// A part of the page that a lesson can highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LessonPanel {
@@ -167,7 +160,6 @@ pub enum LessonPanel {
     /// N, R and W.
     Quorum,
     Request,
-    Versions,
     Replicas,
     /// The timeline.
     Diagram,

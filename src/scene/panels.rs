@@ -227,9 +227,6 @@ pub struct HopChain {
     pub coordinates: bool,
 }
 
-/// The former name of [`HopChain`].
-pub type Way = HopChain;
-
 /// One transfer of a request to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hop {

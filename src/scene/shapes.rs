@@ -112,13 +112,6 @@ pub struct StageButton {
 /// What a [`StageButton`] does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageAction {
-    SetQuorum {
-        n: u8,
-        r: u8,
-        w: u8,
-    },
-    /// Sets W or R to a consistency level.
-    SetLevel(QuorumCount, Level),
     /// Picks a version as one of the two that are compared.
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),

@@ -22,11 +22,6 @@ pub struct TimeScale {
 }
 
 impl TimeScale {
-    /// Builds a scale from `knots`, which pair a time with its x coordinate. Skips any knot that doesn't increase in both.
-    pub fn new(knots: impl IntoIterator<Item = Knot>) -> Self {
-        Self { knots: rising(knots, SimTime::lt), playhead: None }
-    }
-
     pub(crate) fn with_steps(
         knots: impl IntoIterator<Item = Knot>,
         playhead: Option<Knot>,
@@ -114,7 +109,7 @@ mod tests {
                 knot = Knot { at: knot.at + SimDuration::from_us(long), x: knot.x + wide };
                 knots.push(knot);
             }
-            TimeScale::new(knots)
+            TimeScale::with_steps(knots, None)
         })
     }
 
@@ -136,10 +131,10 @@ mod tests {
     #[test]
     fn out_of_range_values_are_clamped() {
         let knots = [(10, 0), (10, 5), (20, 100), (15, 200)];
-        let scale = TimeScale::new(knots.map(|(at, x)| Knot { at: SimTime(at), x }));
+        let scale = TimeScale::with_steps(knots.map(|(at, x)| Knot { at: SimTime(at), x }), None);
         assert_eq!([0, 10, 15, 20, 99].map(|us| scale.x_of(SimTime(us))), [0, 0, 50, 100, 100]);
         assert_eq!([-9, 0, 51, 100, 101].map(|x| scale.time_at(x).as_us()), [10, 10, 16, 20, 20]);
         assert!(scale.shows(SimTime(20)) && !scale.shows(SimTime(21)) && !scale.shows(SimTime(9)));
-        assert_eq!(TimeScale::new([]).x_of(SimTime(7)), 0);
+        assert_eq!(TimeScale::with_steps([], None).x_of(SimTime(7)), 0);
     }
 }

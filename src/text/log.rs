@@ -475,10 +475,6 @@ pub fn picture(at: &str) -> String {
     format!("The cluster at {at}")
 }
 
-pub fn lost(kind: MessageKind, from: &str, to: &str, loss: Loss) -> String {
-    lost_named(message(kind), from, to, loss)
-}
-
 pub(crate) fn lost_named(what: &str, from: &str, to: &str, loss: Loss) -> String {
     match loss {
         Loss::Chance => format!("The network drops the {what} from {from} to {to}."),

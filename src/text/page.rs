@@ -251,10 +251,6 @@ pub fn node_state_since(state: NodeState, since: SimTime) -> String {
     format!("{} since {}", node_state(state), time(since))
 }
 
-pub fn and_more(text: &str, more: u32) -> String {
-    format!("{text} and {more}{MORE}")
-}
-
 pub fn held(value: &HeldValue) -> Cow<'_, str> {
     match value.tombstone {
         true if value.is_expired => Cow::Borrowed("× expired"),
@@ -293,15 +289,6 @@ pub fn node_button(
 
 pub fn ask_through(client: &str, request: &str, node: &str) -> String {
     format!("{client}: {request} through node {node}")
-}
-
-/// Returns the badge for a hidden client panel, or an empty string if there's nothing to flag.
-pub fn client_news(siblings: usize, is_stale: bool) -> String {
-    match siblings {
-        2.. => format!("{siblings} siblings"),
-        _ if is_stale => "stale".to_owned(),
-        _ => String::new(),
-    }
 }
 
 pub const LEADER: &str = "leader";

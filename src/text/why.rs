@@ -85,16 +85,8 @@ pub(crate) fn with_delay(difference: &str, delay: crate::time::SimDuration) -> S
     format!("{difference} With the change, later steps and faults wait {delay} for replies.")
 }
 
-pub fn sends(from: &str, kind: MessageKind, to: &str) -> String {
-    sends_named(from, kind.noun(), to)
-}
-
 pub(crate) fn sends_named(from: &str, message: &str, to: &str) -> String {
     format!("{from} sends its {message} to {to}")
-}
-
-pub fn receives(to: &str, kind: MessageKind, from: &str) -> String {
-    receives_named(to, kind.noun(), from)
 }
 
 pub(crate) fn receives_named(to: &str, message: &str, from: &str) -> String {

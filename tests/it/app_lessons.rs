@@ -2,7 +2,7 @@
 
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
-    RecordField, RecordMsg, Request, Tab, TimeMsg, Tone, update,
+    RecordMsg, Request, StepEdit, Tab, TeachMsg, TimeMsg, Tone, update,
 };
 use crate::effort;
 use crate::scene::{AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal};
@@ -306,10 +306,15 @@ fn the_list_says_what_the_lessons_say() {
         let one = listed.iter().find(|one| *one.name == *name).expect("a line");
         assert_eq!(&*one.title, told.title(), "{name}");
         assert_eq!(&*one.question, told.question(), "{name}");
-        assert_eq!(one.minutes, u32::from(told.minutes()), "{name}");
+        let file: serde_json::Value = serde_json::from_str(&read(&path)).expect("JSON");
+        assert_eq!(file["lesson"]["minutes"], one.minutes, "{name}");
         let needs: Vec<&str> = one.needs.iter().map(|needed| &**needed).collect();
         assert_eq!(needs, told.needs(), "{name}");
     }
+}
+
+pub fn edit_step(model: &mut Model, at: usize, edit: StepEdit) {
+    update(model, TeachMsg::EditStep(at, edit));
 }
 
 pub fn record(model: &mut Model, msg: RecordMsg) -> Vec<Request> {
@@ -329,15 +334,13 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
     record(&mut model, RecordMsg::Begin);
     let Some(LessonList::Recording(panel)) = model.lesson_list() else { panic!("a recording") };
     assert_eq!(panel.steps.len(), 3, "what was done at once is one step: {:?}", panel.steps);
-    let field = |model: &mut Model, field, text: &str| {
-        record(model, RecordMsg::Type(field, text.to_owned()));
-    };
-    field(&mut model, RecordField::Ask(2), "What does Bob read?");
+    record(&mut model, RecordMsg::SetAsking(2, true));
+    edit_step(&mut model, 2, StepEdit::Ask("What does Bob read?".to_owned()));
     assert_eq!(record(&mut model, RecordMsg::Save), [], "a question needs an explanation");
     let Some(LessonList::Recording(panel)) = model.lesson_list() else { panic!("a recording") };
     assert_eq!(panel.faults.len(), 1, "{:?}", panel.faults);
-    field(&mut model, RecordField::Wrong(2), "nothing");
-    field(&mut model, RecordField::Because(2), "C was one of three.");
+    edit_step(&mut model, 2, StepEdit::Wrong(0, "nothing".to_owned()));
+    edit_step(&mut model, 2, StepEdit::Because(0, "C was one of three.".to_owned()));
     let requests = record(&mut model, RecordMsg::Save);
     let [Request::SaveFile { text, .. }] = &*requests else { panic!("a file, not {requests:?}") };
     assert_eq!(lesson::check(text, None), []);

@@ -167,7 +167,7 @@ fn the_form_says_why_it_cannot_be_applied() {
     assert_eq!(problem(&model, &draft), Some(PartitionProblem::OneGroup));
     draft = draft.with(End::Node(5), 2).with(End::Node(4), 3);
     assert_eq!(problem(&model, &draft), None);
-    let msg = draft.msg(&model.scene().partition);
+    let msg = draft.sides(&model.scene().partition);
     assert_eq!(update(&mut model, msg).len(), 1);
     assert_eq!(model.scene().partition.groups.len(), 3);
     assert_eq!(problem(&model, &draft), Some(PartitionProblem::ApartAlready));

@@ -1,6 +1,6 @@
 //! Links that people write by hand open what they meant, or one notice says what wasn't understood.
 
-use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update};
+use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Request, Tone, update};
 use crate::effort;
 use crate::scenario;
 use crate::tests::snapshot;
@@ -54,7 +54,6 @@ fn each_link_opens_its_cluster_and_names_what_it_ignored() {
             "{link}: {:?}",
             model.notices()
         );
-        assert!(!keeps_workbench(link), "{link}");
         if let Some(notice) = model.notices().first() {
             assert_eq!(notice.tone, Tone::Warning, "{link}");
             snapshot::sentence(&format!("notices: the link {link}"), &notice.text, named);

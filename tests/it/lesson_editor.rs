@@ -1,11 +1,11 @@
 //! Every entry in the editor's menus produces a valid lesson.
 
 use crate::app::{
-    ClientMsg, FileMsg, LessonMsg, Model, Msg, RecordField, RecordMsg, Request, Tab, update,
+    ClientMsg, FileMsg, LessonMsg, Model, Msg, RecordMsg, Request, StepEdit, Tab, update,
 };
 use crate::lesson::{self, Act};
 use crate::scene::{LessonList, RecordingPanel};
-use crate::tests::it::app_lessons::{record, watch};
+use crate::tests::it::app_lessons::{edit_step, record, watch};
 use std::rc::Rc;
 
 fn panel(model: &Model) -> Rc<RecordingPanel> {
@@ -41,13 +41,10 @@ fn every_offered_answer_is_wrong_and_can_be_saved() {
             assert!(!step.wrong_answers.is_empty(), "{preset}: {step:?}");
             record(&mut model, RecordMsg::SetAsking(at, true));
             assert_eq!(record(&mut model, RecordMsg::Save), [], "the explanation is missing");
-            record(&mut model, RecordMsg::Type(RecordField::Because(at), "No.".to_owned()));
+            edit_step(&mut model, at, StepEdit::Because(0, "No.".to_owned()));
             for answer in &step.wrong_answers {
                 assert_ne!(answer.text, step.right);
-                record(
-                    &mut model,
-                    RecordMsg::Type(RecordField::Wrong(at), answer.value.to_string()),
-                );
+                edit_step(&mut model, at, StepEdit::Wrong(0, answer.value.to_string()));
                 assert_eq!(saved_questions(&mut model), 1);
             }
             record(&mut model, RecordMsg::SetAsking(at, false));

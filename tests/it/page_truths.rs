@@ -128,7 +128,7 @@ fn another_system_starts_with_new_carts_and_its_own_ring() {
 fn the_partition_form_shows_the_current_groups() {
     let mut model = Model::new();
     let draft = PartitionDraft::default().with(End::Node(4), 2).with(End::Client(1), 2);
-    let msg = draft.msg(&model.scene().partition);
+    let msg = draft.sides(&model.scene().partition);
     update(&mut model, msg);
     let standing = PartitionDraft::standing(&model.scene().partition);
     let apart = |end: End| standing.group_of(end) != standing.group_of(End::Node(0));

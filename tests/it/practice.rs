@@ -192,7 +192,9 @@ fn an_open_question_hides_what_the_answered_one_explains() {
             for node in stage.nodes.iter() {
                 assert!(node.replica.is_none() && node.holds.is_empty() && node.status.is_none());
             }
-            assert!(!lesson.light.is_on() && lesson.panel.is_none(), "{kind} {seed}");
+            assert!(lesson.panel.is_none(), "{kind} {seed}");
+            let light = &lesson.light;
+            assert!(light.nodes.is_empty() && light.clients.is_empty() && light.panels.is_empty());
             assert!(stage.drawing.buttons.is_empty(), "{kind} {seed}");
             look_up(&mut model);
             let explained = words_of(&model.scene().stage);

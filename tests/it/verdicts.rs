@@ -1,6 +1,5 @@
 //! The verdicts card agrees with the full checkers, and follows the cursor.
 
-use crate::app::examples::quorum_limit;
 use crate::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::check::findings::{Finding, Findings};
 use crate::check::judge::{initial, judge};
@@ -70,12 +69,12 @@ fn each_quorum_example_shows_its_finding_and_undo_restores_the_run() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     let own = model.saved_run();
-    for (verdict, kind) in [
-        (QuorumVerdict::Gap, "stale-read"),
-        (QuorumVerdict::Overlap { by: 1 }, "impossible-order"),
-        (QuorumVerdict::SloppyOverlap { by: 1 }, "stale-read"),
+    for (link, kind) in [
+        ("example=stale-read&at=145000", "stale-read"),
+        ("example=new-then-old&at=156000", "impossible-order"),
+        ("example=sloppy-read&at=248000", "stale-read"),
     ] {
-        update(&mut model, FileMsg::OpenText(quorum_limit(verdict).to_owned()));
+        update(&mut model, FileMsg::OpenText(link.to_owned()));
         assert_eq!(kinds(&model), [kind]);
         update(&mut model, TimeMsg::StepBack);
         assert!(kinds(&model).is_empty());

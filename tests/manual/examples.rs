@@ -28,8 +28,9 @@ fn is_scenario_part(json: &str) -> bool {
 fn example_links_open() {
     check(&["`#example=missing`", "`#workbench&theme=missing`", "`#nodes=2&r=9`"], |page| {
         let spans = page.spans.iter().map(|span| &span.code);
-        let links = spans
-            .filter(|code| code.starts_with('#') && (link::starts_with_part(code) || code.contains('=')));
+        let links = spans.filter(|code| {
+            code.starts_with('#') && (link::starts_with_part(code) || code.contains('='))
+        });
         links.filter(|code| !opens(code)).cloned().collect()
     });
 }

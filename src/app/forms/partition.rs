@@ -113,11 +113,6 @@ impl PartitionDraft {
     pub(crate) fn sides(&self, panel: &PartitionPanel) -> ClusterMsg {
         ClusterMsg::Sides(Sides { groups: self.groups(panel), is_one_way: self.is_one_way })
     }
-
-    /// Returns the message that adds the form's partition.
-    pub fn msg(&self, panel: &PartitionPanel) -> ClusterMsg {
-        ClusterMsg::Partition { groups: self.groups(panel), one_way: self.is_one_way }
-    }
 }
 
 /// Returns true if `from` currently can't reach `to`.

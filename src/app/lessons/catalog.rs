@@ -97,7 +97,6 @@ const CORE_COURSE: [&str; 8] = [
     "vector-clocks",
     "siblings",
 ];
-const TOUR: &str = "tour";
 
 /// The list of lessons, and its loading state.
 #[derive(Clone, Debug, Default)]

@@ -15,16 +15,10 @@ pub enum RecordMsg {
     Try,
 }
 
-/// A text field in the lesson editor. The `usize` is a step index.
+/// A text field in the lesson editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordField {
     Title,
     /// The question the whole lesson answers.
     Question,
-    Say(usize),
-    Ask(usize),
-    /// The wrong answer that the step's question offers.
-    Wrong(usize),
-    /// The explanation shown for the wrong answer.
-    Because(usize),
 }

@@ -61,6 +61,4 @@ pub enum WindowMove {
     Span(SimTime, SimTime),
     /// Zooms to fit the selected request. If already zoomed to it, shows the whole run.
     Fit,
-    /// Zooms so that the visible messages fill the width.
-    Fill,
 }

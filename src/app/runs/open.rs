@@ -24,11 +24,6 @@ const STEPS_AT_ONCE: u64 = 100_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StopLoading;
 
-/// Returns true if opening this link leaves the workbench run unchanged.
-pub fn keeps_workbench(text: &str) -> bool {
-    read_link(text).is_ok_and(|read| is_beside_workbench(&read.link.opens))
-}
-
 fn is_beside_workbench(opens: &Opens) -> bool {
     matches!(opens, Opens::Nothing | Opens::Clocks(_) | Opens::History(_)) || is_lesson(opens)
 }

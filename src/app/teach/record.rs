@@ -109,23 +109,7 @@ impl Recording {
         match field {
             RecordField::Title => self.file.title = Some(text),
             RecordField::Question => self.lesson.question = text,
-            RecordField::Say(at) => self.edit(at, StepEdit::Say(text)),
-            RecordField::Ask(at) => {
-                self.set_asking(at, true);
-                self.edit(at, StepEdit::Ask(text));
-            }
-            RecordField::Wrong(at) => self.edit_first_option(at, StepEdit::Wrong(0, text)),
-            RecordField::Because(at) => self.edit_first_option(at, StepEdit::Because(0, text)),
         }
-    }
-
-    /// Applies `edit` to the question of step `at`, even if the question is switched off. A program that uses this library
-    /// may fill in a question before switching it on.
-    fn edit_first_option(&mut self, at: usize, edit: StepEdit) {
-        let is_asking = self.is_asking(at);
-        self.set_asking(at, true);
-        self.edit(at, edit);
-        self.set_asking(at, is_asking);
     }
 
     fn is_asking(&self, at: usize) -> bool {

@@ -36,7 +36,6 @@ impl Model {
                 let (from, to) = (time.start_of(from.min(to)), time.end_of(from.max(to)));
                 Stretch { from, length: (to - from).max(1) }
             }
-            WindowMove::Fill => return self.fill_window(),
             WindowMove::Fit => match fit {
                 Some((from, to)) => Stretch::around(time.start_of(from), time.end_of(to), MARGIN),
                 None => Stretch::whole(&time, edge.max(self.time)),
@@ -55,16 +54,6 @@ impl Model {
             _ if next.length >= whole => TimeWindow::Whole,
             _ => window,
         };
-    }
-
-    fn fill_window(&mut self) {
-        let picture = &self.scene().timeline;
-        let times = || picture.strokes.iter().flat_map(|stroke| [stroke.times.0, stroke.times.1]);
-        let is_fitted = matches!(self.selection.window, TimeWindow::Around(..));
-        if let Some((from, to)) = times().min().zip(times().max()).filter(|_| !is_fitted) {
-            self.selection.window =
-                TimeWindow::Around(from.max(picture.shown.0), to.min(picture.shown.1));
-        }
     }
 
     /// Returns the times of the selected request's first and last events.

@@ -122,7 +122,7 @@ impl Folds {
     /// Returns the mapping between simulated time and timeline positions that these folds define. The arguments are those
     /// of [`FoldedTime::new`].
     pub fn time(&self, idle_since: Option<SimTime>, edge: SimTime) -> FoldedTime<'_> {
-        FoldedTime::magnified(&self.placed, self.magnification(), idle_since, edge)
+        FoldedTime::new(&self.placed, self.magnification(), idle_since, edge)
     }
 }
 
@@ -141,13 +141,8 @@ pub struct FoldedTime<'a> {
 }
 
 impl<'a> FoldedTime<'a> {
-    /// Creates the mapping for a run ending at `edge`. If the run is idle, `idle_since` is the time of its
-    /// last activity.
-    pub fn new(folds: &'a [Fold], idle_since: Option<SimTime>, edge: SimTime) -> Self {
-        Self::magnified(folds, 1, idle_since, edge)
-    }
-
-    fn magnified(
+    /// Creates the mapping for a run ending at `edge`. If the run is idle, `idle_since` is the time of its last activity.
+    pub(super) fn new(
         folds: &'a [Fold],
         magnification: u64,
         idle_since: Option<SimTime>,
@@ -252,7 +247,7 @@ mod tests {
             let since = times.last().copied();
             let edge = since.unwrap_or_default() + SimDuration::from_us(rest);
             for idle_since in [None, since] {
-                let time = FoldedTime::new(&folds, idle_since, edge);
+                let time = FoldedTime::new(&folds, 1, idle_since, edge);
                 let [first, second] = at.map(SimTime);
                 let (first, second) = (first.min(second), first.max(second));
                 let (left, right) = (time.place_of(first), time.place_of(second));
@@ -266,7 +261,7 @@ mod tests {
         #[test]
         fn only_idle_periods_are_folded(times in happenings()) {
             let folds = folds(&times);
-            let time = FoldedTime::new(&folds, None, SimTime::ZERO);
+            let time = FoldedTime::new(&folds, 1, None, SimTime::ZERO);
             for pair in times.windows(2) {
                 let length = pair[1].since(pair[0]);
                 let drawn = time.place_of(pair[1]) - time.place_of(pair[0]);
@@ -280,7 +275,7 @@ mod tests {
     fn idle_time_at_the_live_edge_has_bounded_width() {
         let since = SimTime(5_000);
         let place = |edge: u64, at: u64| {
-            FoldedTime::new(&[], Some(since), SimTime(edge)).place_of(SimTime(at))
+            FoldedTime::new(&[], 1, Some(since), SimTime(edge)).place_of(SimTime(at))
         };
         assert_eq!(place(5_000, 9_000), 9_000);
         assert_eq!(place(5_000, 900_000), 21_000);

@@ -211,7 +211,7 @@ mod tests {
 
         #[test]
         fn a_page_shows_the_playhead_and_recent_history(place in 0_u64..90_000_000, zoom in 10_000_u64..900_000) {
-            let time = FoldedTime::new(&[], None, SimTime::ZERO);
+            let time = FoldedTime::new(&[], 1, None, SimTime::ZERO);
             let page = TimeWindow::Page(Zoom(zoom)).stretch(&time, WIDTH, SimTime(place), SimTime::ZERO);
             let x = page.place_in(place, WIDTH).expect("the playhead is visible");
             prop_assert!(x <= WIDTH / 10 * 9 + 10 && (page.from == 0 || x >= WIDTH / 10 * 4 - 10));
@@ -219,7 +219,7 @@ mod tests {
 
         #[test]
         fn a_window_round_trips(stretch in stretches()) {
-            let time = FoldedTime::new(&[], None, SimTime::ZERO);
+            let time = FoldedTime::new(&[], 1, None, SimTime::ZERO);
             let window = TimeWindow::of(stretch, &time, WIDTH);
             let again = window.stretch(&time, WIDTH, SimTime::ZERO, SimTime::ZERO);
             prop_assert_eq!(again.from, stretch.from);

@@ -25,7 +25,6 @@ pub struct WrittenVersion {
     /// The event where it first appeared.
     pub event: u32,
     pub author: Rc<str>,
-    pub coordinator: Option<NodeId>,
     /// The indexes of the versions that this one directly supersedes. For a row merged from several writes, the indexes of
     /// those writes.
     pub parents: Vec<usize>,
@@ -145,17 +144,8 @@ impl TraceIndex {
             let author = self.author(context.names, key, version);
             let short = Rc::from(log::mixed(&log::value(&version.value)));
             let (event, version) = (context.event, Rc::clone(version));
-            let (coordinator, mixed, letter) = (None, true, VersionLetter(0));
-            let written = WrittenVersion {
-                version,
-                event,
-                author,
-                coordinator,
-                parents,
-                short,
-                mixed,
-                letter,
-            };
+            let (mixed, letter) = (true, VersionLetter(0));
+            let written = WrittenVersion { version, event, author, parents, short, mixed, letter };
             self.versions.entry(key).or_default().push(written);
         }
     }
@@ -228,10 +218,6 @@ impl TraceIndex {
     ) {
         let author = self.client(context.names, version.origin);
         let operation = self.operations.get(&version.origin);
-        let coordinator = match version.dot.map(|dot| dot.actor) {
-            Some(Actor::Node(node, _)) => Some(node),
-            _ => operation.and_then(|operation| operation.coordinator),
-        };
         let writer = (operation.map(|one| one.request.client), context.names.clients.len());
         let parents = self.parents(key, before, version);
         let all = self.versions.entry(key).or_default();
@@ -248,16 +234,7 @@ impl TraceIndex {
         let versioning = self.policy.versioning_of_copies();
         let letter =
             self.letters.entry(key).or_default().assign(versioning, &version, beside, writer);
-        all.push(WrittenVersion {
-            version,
-            event,
-            author,
-            coordinator,
-            parents,
-            short,
-            mixed,
-            letter,
-        });
+        all.push(WrittenVersion { version, event, author, parents, short, mixed, letter });
     }
 
     /// Returns the versions that this one directly supersedes. Without a dot, falls back to those it

@@ -37,20 +37,6 @@ pub fn lost_at_once(ask: RequestSubject<'_>) -> String {
     format!("Lost: no node kept {}. {} was told “saved”.", ask.of(), ask.client)
 }
 
-/// Reports a read that missed an acknowledged write. `answered` lists the nodes whose replies it used.
-pub fn stale_read<T: AsRef<str>>(
-    found: &str,
-    missed: &str,
-    before: SimDuration,
-    answered: &[T],
-) -> String {
-    let who = if answered.is_empty() { "the answer".to_owned() } else { list(answered) };
-    let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
-    format!(
-        "Stale read: {who} didn't have the latest write. {missed} was saved {when} before. {found}"
-    )
-}
-
 pub fn stale(missed: &str, before: SimDuration) -> String {
     if before == SimDuration::ZERO {
         return format!("stale: missed {missed}, acknowledged just before the read");

@@ -90,17 +90,6 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
     format!("New settings for messages{kind} from {from} to {to}. {}.", parts.join(". "))
 }
 
-/// Describes a manual action on a message. `until` is the time left before it's due.
-pub fn handled(
-    kind: MessageKind,
-    from: &str,
-    to: &str,
-    handling: Handling,
-    until: Option<SimDuration>,
-) -> String {
-    handled_named(message(kind), from, to, handling, until)
-}
-
 pub(crate) fn handled_named(
     what: &str,
     from: &str,

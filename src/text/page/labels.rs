@@ -6,7 +6,6 @@ pub const SHARE_TIP: &str = "Copy a link to this point in the run";
 pub const SAVE: &str = "Save";
 pub const SAVE_TIP: &str = "Save this run as a file";
 pub const OPEN: &str = "Open a file";
-pub const OPEN_TIP: &str = "Open a saved run";
 pub const THEME_SYSTEM: &str = "Match system";
 pub const THEME_LIGHT: &str = "Light";
 pub const THEME_DARK: &str = "Dark";
@@ -22,7 +21,6 @@ pub const BLANK_END: &str = "Unblank the screen";
 pub const CLOSE: &str = "Close";
 pub const CANCEL: &str = "Cancel";
 
-pub const LEFT: &str = "Clients and quorum";
 pub const STAGE: &str = "The cluster";
 pub const RIGHT: &str = "Inspectors";
 pub const TIME: &str = "Time";
@@ -74,7 +72,6 @@ pub const STALE: &str = "ok, but stale";
 pub const SHOW_MISSED: &str = "Show the missed write";
 pub const ANSWERED_BY: &str = "answered by";
 pub const VERSIONS: &str = "Versions";
-pub const VERSION_TIP: &str = "Show the request that wrote it";
 pub const VERSIONS_EMPTY: &str = "No versions yet. A put creates one.";
 pub const REPLICAS: &str = "Replicas";
 pub const HOLDS_NOTHING: &str = "no copy";
@@ -173,8 +170,6 @@ pub const LANDMARKS: &str = "Key moments";
 pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender to receiver. Click to go back in time; drag to look at a span.";
 
 pub const SYSTEM: &str = "System";
-pub const SYSTEM_TIP: &str = "Change the system, the nodes and other rules";
-pub const PRESETS: &str = "System presets";
 pub const SYSTEMS_LINK: &str = "What each system models";
 /// The prefix for a preset's description, shown once the user's settings differ from the preset.
 pub(crate) const UNCHANGED: &str = "Without changes: ";

@@ -11,14 +11,10 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 pub const WORKBENCH: &str = "Workbench";
-/// The workbench's old name. The page no longer uses it, but it's part of the released API.
-#[doc(hidden)]
-pub const SANDBOX: &str = "Sandbox";
 pub const LESSONS: &str = "Lessons";
 pub const TABS: &str = "Pages";
 pub const ABOUT: &str =
     "Make a prediction, watch what happens, and find out why. Then solve a puzzle.";
-pub const PATHS: &str = "How much time you have";
 pub const COMING: &str = "Loading the lessons…";
 pub const LIST_FAILED: &str = "Couldn't load the lessons. Check your connection.";
 pub const TRY_AGAIN: &str = "Try again";
@@ -343,11 +339,6 @@ pub fn summary(end: &LessonEnd) -> String {
     });
     let parts: Vec<String> = answered.into_iter().chain(puzzle.map(str::to_owned)).collect();
     if parts.is_empty() { String::new() } else { format!("{}.", parts.join(", ")) }
-}
-
-/// Summarizes predictions only. Kept for API compatibility; the page uses [`summary`].
-pub fn predicted(predictions: u32, as_predicted: u32) -> String {
-    format!("{as_predicted} of {predictions} right.")
 }
 
 /// Formats the student's answer to one question on a receipt. Adds the right answer if the student's was wrong.

@@ -2,7 +2,6 @@
 
 use crate::scene::LessonProgress;
 
-pub const OWN: &str = "Your own lesson";
 pub const PUZZLE: &str = "The puzzle";
 /// Replaces the puzzle's result in a learner's receipt (their record of a lesson), if the puzzle has changed since.
 pub const SOLUTION_GIVEN: &str = "A solution was submitted";
@@ -22,14 +21,6 @@ pub(crate) fn go_on(progress: LessonProgress, is_first: bool) -> &'static str {
         LessonProgress::Begun(_) => "Continue your lesson",
         _ if is_first => "Start the first lesson",
         _ => "Start the next lesson",
-    }
-}
-
-/// Labels a button that starts or continues a lesson. The page no longer uses it, but it was released.
-pub fn go(progress: LessonProgress, number: usize) -> String {
-    match progress {
-        LessonProgress::Begun(_) => format!("Continue lesson {number}"),
-        LessonProgress::New | LessonProgress::Done => format!("Start lesson {number}"),
     }
 }
 

@@ -26,7 +26,6 @@ pub(crate) const OTHER_RUN: &str =
 pub(crate) const NO_NEW_STEPS: &str =
     "The workbench has no new steps. Do more there, and come back through Lessons.";
 pub(crate) const USE_IN_HOMEWORK: &str = "Add to homework";
-pub const NOTHING: &str = "nothing";
 /// The item to use in a wrong answer if the run has no items.
 pub const SOME_ITEM: &str = "milk";
 pub const TRY: &str = "Try it";

@@ -12,31 +12,6 @@ use crate::time::SimDuration;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-pub fn live_versions(live: u32) -> Cow<'static, str> {
-    match live {
-        0 => Cow::Borrowed("none yet"),
-        1 => Cow::Borrowed("one version"),
-        _ => Cow::Owned(format!("{live} siblings")),
-    }
-}
-
-pub fn lost_write(lost: &LostWrite) -> String {
-    let LostWrite { client, value, by, .. } = lost;
-    match by {
-        None => format!("{client}'s write ({value}) was acknowledged, but no node has it anymore."),
-        Some(by) => {
-            let (winner, loser) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
-            let LostTo { author, value: instead, .. } = by;
-            let order = if by.stamp_us == by.lost_stamp_us {
-                "wins the tiebreak against"
-            } else {
-                "wins over"
-            };
-            format!("{author}'s {instead} ({winner}) {order} {client}'s {value} ({loser}).")
-        }
-    }
-}
-
 /// Formats a timestamp exactly, in units that fit it: "1 µs", "0.012 s" or "10 d + 40.012 s".
 pub fn time_stamp(us: i64) -> String {
     time_with_decimals(us, if us % 1_000 == 0 { 3 } else { 6 })
@@ -135,14 +110,6 @@ pub fn version_clock(shown: &VersionClock) -> String {
     }
 }
 
-/// Wraps text at word boundaries to `letters` characters per line. Longer words aren't split.
-pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
-    let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
-    let text = words.join(" ");
-    let lines = wrap(&text, " ", &|line| line.chars().count() <= letters);
-    lines.into_iter().filter(|line| !line.is_empty()).map(str::to_owned).collect()
-}
-
 pub fn siblings_held(count: usize) -> String {
     format!("{count} siblings from concurrent writes. Merge them, or keep one:")
 }
@@ -180,25 +147,6 @@ pub fn written_by(author: &str) -> String {
 
 pub fn keep_sibling(author: &str, items: &str) -> String {
     format!("Keep only this, by {author}: {items}")
-}
-
-/// The maximum number of lines for a value in the version graph.
-const TITLE_LINES: usize = 3;
-
-/// Wraps a version's value and author to `letters` characters per line.
-pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<String> {
-    let mut title = wrapped(text, letters);
-    if title.len() > TITLE_LINES {
-        title.truncate(TITLE_LINES);
-        title[TITLE_LINES - 1].push_str(" …");
-    }
-    let Some(author) = author else { return title };
-    let beside = title.last().map(|last| format!("{last} · {author}"));
-    match (title.last_mut(), beside) {
-        (Some(last), Some(beside)) if beside.chars().count() <= letters => *last = beside,
-        _ => title.push(written_by(author)),
-    }
-    title
 }
 
 pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> Option<String> {

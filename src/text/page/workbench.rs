@@ -13,17 +13,13 @@ pub const FIRST_STEP: &str = "Put a cart, or kill a node.";
 pub const MORE: &str = "More";
 pub const DETAILS: &str = "Details";
 pub const SHOW: &str = "Show";
-pub const MESSAGES: &str = "Messages";
 pub const MERGE: &str = "Merge";
-pub const CLUSTER: &str = "Cluster";
-pub const VERSIONS: &str = "Versions and clocks";
 pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A put that is saved now survives fewer wiped disks.";
 pub(crate) const RIAK_LOWERS_DW: &str =
     "At W = 1, DW is 1 here too. Real Riak waits for a majority unless you lower DW.";
 pub(crate) const FOLLOWERS_CAN_LAG: &str =
     "Real MySQL followers can lag even at W = N. They confirm a write before applying it.";
 pub const LINKS: &str = "Delays and losses";
-pub const CAN_FAIL: &str = "Worst case: how many can fail?";
 pub const HIDE: &str = "Hide one kind of message";
 pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (None, "All messages"),
@@ -44,40 +40,12 @@ pub fn split(text: &str) -> (&str, &str) {
     text.split_at(text.find(". ").map_or(text.len(), |end| end + 1))
 }
 
-pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
-    let state = match panel.weather {
-        _ if is_partitioned => "split",
-        _ if panel.is_yours || panel.weathers.is_empty() => "manual",
-        Some(known) if panel.links.is_empty() => network_preset(known).0,
-        _ => "custom",
-    };
-    format!("Network: {}", state.to_ascii_lowercase())
-}
-
-/// Returns the title of the collapsible section on quorum guarantees.
-pub const fn promises(is_sloppy: bool) -> &'static str {
-    if is_sloppy {
-        "Sloppy quorum (on) and the R + W rule"
-    } else {
-        "Sloppy quorum (off) and the R + W rule"
-    }
-}
-
 /// Returns the accessible name of the button that opens a client's panel.
 pub fn client_panel(name: &str) -> String {
     format!("{name}: key, coordinator and context")
 }
 
 // A released name.
-#[doc(hidden)]
-pub fn more_items(count: usize) -> String {
-    format!("Show the whole cart: {count} more")
-}
-
-/// Labels a version's timestamp, which is in microseconds.
-pub fn stamped(us: i64) -> String {
-    format!("timestamp {}", super::time_stamp(us))
-}
 
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
@@ -104,10 +72,6 @@ pub(crate) fn cluster(panel: &SystemPanel) -> String {
 }
 
 pub const VERDICTS: &str = "Verdicts";
-
-pub fn newest_finding(title: &str, others: usize) -> String {
-    if others == 0 { title.to_owned() } else { format!("{title} +{others}") }
-}
 
 /// The Steps list's remark on a put that caused a lost update. "Lost update" alone would suggest that this put was the lost
 /// one.
@@ -168,24 +132,6 @@ fn client_of(op: OpId, words: Wording<'_>) -> &str {
 fn result(op: OpId, words: Wording<'_>, world: &World) -> String {
     let is_delete = words.ledger.get(op).is_some_and(OpRecord::is_delete);
     if is_delete { "nothing".to_owned() } else { words.outcome(op, world) }
-}
-
-pub const EXAMPLE_TIP: &str = "Opens an example. Undo brings your run back";
-
-/// Labels the button that opens an example of what the quorum doesn't guarantee.
-pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
-    match verdict {
-        QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
-            "See two reads disagree in Dynamo"
-        }
-        QuorumVerdict::SloppyOverlap { .. } => "See a stale read despite R + W > N",
-        QuorumVerdict::Gap => "See a stale read",
-        QuorumVerdict::ByDataCenter { .. } => "See a stale read in another region",
-        QuorumVerdict::FollowerReads => "See a stale read in Dynamo",
-        QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
-            "See a failover in MySQL"
-        }
-    }
 }
 
 pub(crate) const EARLIER_RUNS: &str = "Earlier runs";

@@ -177,7 +177,7 @@ impl App {
                     <WaitCard />
                 </>
             },
-            LessonPanel::Key | LessonPanel::Versions | LessonPanel::Diagram => Html::default(),
+            LessonPanel::Key | LessonPanel::Diagram => Html::default(),
         }
     }
 }
@@ -213,7 +213,6 @@ fn name(panel: LessonPanel, scene: &Scene) -> (String, AttrValue) {
         LessonPanel::Messages => ("messages", labels::IN_FLIGHT),
         LessonPanel::Quorum => ("quorum", labels::QUORUM),
         LessonPanel::Request => ("request", labels::REQUEST),
-        LessonPanel::Versions => ("versions", labels::VERSIONS),
         LessonPanel::Replicas => ("replicas", labels::REPLICAS),
         LessonPanel::Diagram => ("diagram", words::TIMELINE),
         LessonPanel::Rules => ("rules", labels::RULES),

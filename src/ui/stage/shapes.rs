@@ -88,9 +88,7 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
     let link = use_link();
     let button = |button: &StageButton| {
         let msg: Msg = match button.action {
-            StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
-            StageAction::SetLevel(count, level) => ClusterMsg::SetCount(count, Some(level)).into(),
             StageAction::CrashAt(crash) => ClusterMsg::CrashAt(crash).into(),
             StageAction::AddNode => ClusterMsg::AddNode.into(),
             StageAction::RunPoint(index) => LoadMsg::RunPoint(index).into(),
