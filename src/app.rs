@@ -4,7 +4,7 @@
 //! Every change goes through `update`, which returns side effects (copy, save, store) as `Request` values for
 //! the page to perform.
 
-pub use crate::link::{Theme, WORKBENCH};
+pub(crate) use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
 
 mod actions;
@@ -48,7 +48,7 @@ mod visit;
 pub(crate) use crate::dynamo::crdt::DataType;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::lesson::Rule;
-pub use crate::scenario::format::MoveWord;
+pub(crate) use crate::scenario::format::MoveWord;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::sim::names::without_overrides;
 pub(crate) use actions::updates::UpdateMsg;
@@ -57,7 +57,6 @@ pub(crate) use actions::updates::usual_item;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use compare::{ComparePanel, CompareState};
 pub use drafts::Draft;
-pub use examples::Example;
 pub(crate) use file_kind::FileKind;
 pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
@@ -89,7 +88,7 @@ pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::opens_lessons;
-pub use shortcuts::{KeyChoice, SHORTCUTS};
+pub use shortcuts::KeyChoice;
 pub use state::export::{ExportChoice, ExportedFile};
 pub(crate) use state::export::{ExportMsg, ExportPreview, ExportSettings};
 pub use state::panel::Panel;

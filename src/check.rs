@@ -13,14 +13,14 @@ use crate::checked::narrow;
 mod compare_and_set;
 pub(crate) mod consistency;
 pub(crate) mod contrast;
-pub mod durability;
-pub mod findings;
+pub(crate) mod durability;
+pub(crate) mod findings;
 pub(crate) mod forecast;
 mod history;
-pub mod judge;
+pub(crate) mod judge;
 pub(crate) mod leader_replay;
 mod linearizable;
-pub mod load;
+pub(crate) mod load;
 mod lost;
 pub(crate) mod lost_updates;
 pub(crate) mod merging;
@@ -38,22 +38,25 @@ mod table;
 pub mod why;
 mod zones;
 
-pub use history::{
-    HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, OperationOutcome,
-    ValueId,
+pub(crate) use history::{
+    HistoryError, KeyHistory, Moment, Operation, OperationKind, OperationOutcome,
 };
-pub use linearizable::{Judgement, Linearizability, STEP_LIMIT, linearizable, linearizable_within};
-pub use lost::{ResurrectedDelete, lost_acknowledged_writes, resurrected_deletes};
-pub use order::VersionOrder;
-pub use regular::{IrregularRead, Irregularity, Regularity, regular};
-pub use session::{
-    BackwardRead, DetachedWrite, ForgottenWrite, SessionGuarantees, session_guarantees,
-};
-pub use staleness::{StaleRead, stale_reads};
+pub use history::{OperationId, ValueId};
+pub use linearizable::{Judgement, Linearizability};
+pub(crate) use linearizable::{linearizable, linearizable_within};
+pub use lost::ResurrectedDelete;
+pub(crate) use lost::{lost_acknowledged_writes, resurrected_deletes};
+pub(crate) use order::VersionOrder;
+pub(crate) use regular::regular;
+pub use regular::{IrregularRead, Irregularity, Regularity};
+pub(crate) use session::session_guarantees;
+pub use session::{BackwardRead, DetachedWrite, ForgottenWrite, SessionGuarantees};
+pub use staleness::StaleRead;
+pub(crate) use staleness::stale_reads;
 
 /// A key's state at the end of its history, and the rule for replacing its versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ending {
+pub(crate) struct Ending {
     /// The writes that some replica or hint holds, tombstones included;
     /// [`OperationId::INITIAL`] if one holds the initial value.
     pub surviving: BTreeSet<OperationId>,
@@ -65,6 +68,7 @@ pub struct Ending {
 
 /// The results of all checkers for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Verdict {
     /// Whether the operations have a valid total order.
     pub linearizability: Linearizability,
@@ -83,7 +87,7 @@ pub struct Verdict {
 }
 
 /// Runs all checkers on one key.
-pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
+pub(crate) fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
     let mut verdict = Verdict {
         linearizability: linearizable(history),
         regularity: regular(history),
@@ -104,7 +108,7 @@ pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
 }
 
 /// Returns true if all copies are equal according to `same`, or if there are none.
-pub fn converged<T: Copy>(
+pub(crate) fn converged<T: Copy>(
     copies: impl IntoIterator<Item = T>,
     same: impl Fn(T, T) -> bool,
 ) -> bool {

@@ -78,6 +78,7 @@ pub struct PageLink {
 
 /// What a link opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Opens {
     /// A scenario, as text.
     Run(String),
@@ -135,6 +136,7 @@ impl Theme {
 
 /// Why a link can't be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum LinkFault {
     /// The link has nothing to open.
     NoRun,
@@ -225,10 +227,10 @@ pub(crate) fn starts_with_part(text: &str) -> bool {
 }
 
 /// The link that opens the workbench, even on a first visit.
-pub const WORKBENCH: &str = "workbench";
+pub(crate) const WORKBENCH: &str = "workbench";
 
 /// The link that opens the list of lessons.
-pub const LESSONS: &str = "lessons";
+pub(crate) const LESSONS: &str = "lessons";
 
 /// Makes a link open in `view`. Options go first, because `run=` must be last.
 pub(crate) fn with_view(link: &str, view: Option<StageView>) -> String {
@@ -241,7 +243,7 @@ pub(crate) fn with_preview(link: String, preview: &str) -> String {
 }
 
 /// Writes the link that opens a step of a lesson.
-pub fn to_lesson(name: &str, step: u32) -> String {
+pub(crate) fn to_lesson(name: &str, step: u32) -> String {
     match step {
         0 | 1 => format!("lesson={name}"),
         _ => format!("lesson={name}&step={step}"),
@@ -254,7 +256,7 @@ pub(crate) fn to_practice(kind: &str, seed: u32) -> String {
 }
 
 /// Writes a link that embeds a custom lesson and opens it at `step`.
-pub fn to_own_lesson(text: &str, step: u32) -> String {
+pub(crate) fn to_own_lesson(text: &str, step: u32) -> String {
     let link = if step > 1 { format!("step={step}&") } else { String::new() };
     let readable = format!("{link}run={text}");
     shorter(link, text, readable)
@@ -274,7 +276,7 @@ pub fn write(run: &str, at: Option<SimTime>, fingerprint: Option<u64>) -> String
 }
 
 /// Writes the shortest link to a run at time `at`, for a QR code.
-pub fn write_shortest(run: &str, at: SimTime) -> String {
+pub(crate) fn write_shortest(run: &str, at: SimTime) -> String {
     let link = format!("at={}&", at.as_us());
     let readable = format!("{link}run={run}");
     shorter(link, run, readable)
@@ -291,7 +293,7 @@ pub(crate) fn to_history(text: &str) -> String {
 }
 
 /// Writes a link that carries `text`, a student's homework receipt.
-pub fn to_receipt(text: &str) -> String {
+pub(crate) fn to_receipt(text: &str) -> String {
     format!("receipt={}", pack(text))
 }
 
@@ -304,7 +306,7 @@ fn encoded_length(text: &str) -> usize {
 
 /// Compresses text and encodes it as base64url. The result ends in a letter or digit, because Markdown and
 /// chat apps cut punctuation off the end of a link.
-pub fn pack(run: &str) -> String {
+pub(crate) fn pack(run: &str) -> String {
     let bytes = compress_to_vec(run.as_bytes(), EFFORT);
     let packed = BASE64.encode(&bytes);
     if !packed.ends_with(['_', '-']) {
@@ -318,7 +320,7 @@ pub fn pack(run: &str) -> String {
 ///
 /// # Errors
 /// Fails if the data is corrupt or exceeds the limit.
-pub fn unpack(packed: &str) -> Result<String, LinkFault> {
+pub(crate) fn unpack(packed: &str) -> Result<String, LinkFault> {
     if packed.len() > LINK_PACKED_MAX {
         return Err(LinkFault::TooLarge);
     }

@@ -53,19 +53,19 @@ mod waits;
 mod ways;
 pub(crate) mod why;
 
-pub use cache::{SceneCache, scene, whole_log};
+pub use cache::{SceneCache, whole_log};
 pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;
 pub(crate) use headline::Headlines;
-pub use messages::role;
 pub(crate) use network::panel as network_panel;
 pub(crate) use overlap::caveat;
 pub(crate) use panels::quorum as quorum_panel;
 pub use ring::color;
 pub use system::system;
 pub(crate) use timeline::{Focus, OverlayDrawing, times_of_steps};
-pub use timeline::{FoldedTime, Stretch, TimeWindow, Zoom};
+pub use timeline::{Stretch, TimeWindow};
 pub use view::{Selection, View};
-pub(crate) use views::versions::lanes;
-pub(crate) use views::{nodes_at, place_buttons};
+pub(crate) use views::{nodes_at, place_buttons, versions::lanes};
+#[cfg(test)]
+pub(crate) use {cache::scene, timeline::Zoom};

@@ -33,42 +33,37 @@ mod wording;
 mod words;
 mod written;
 
-/// A backward-compatible alias for [`blank_from`].
-pub use blank::{Changes, blank_from};
-pub(crate) use blank::{blank_on_ring, blank_on_system};
+pub(crate) use blank::{Changes, blank_from, blank_on_ring, blank_on_system};
 pub(crate) use compile::{
-    NO_TRAFFIC, StepCompiler, allow_for_distance, read_step, why_clients_conflict,
+    NO_TRAFFIC, Scope, StepCompiler, allow_for_distance, letter_name, read_step,
+    why_clients_conflict,
 };
-pub use compile::{Scope, letter_name};
-pub use compiled::{Claims, Scenario, Script};
-pub use document::text_of;
-pub(crate) use document::{Decoded, Encoding, decode};
-pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};
-pub use error::{Problem, ProblemKind, unknown};
-pub(crate) use error::{did_you_mean, nearest_names};
-pub use expect::{Finding, Observed, OpIndex};
+pub use compiled::Scenario;
+pub(crate) use compiled::{Claims, Script};
+pub(crate) use document::{Decoded, Encoding, decode, text_of};
+pub use duration::SignedDuration;
+pub(crate) use duration::{read_share, read_signed_us, read_us, write_us};
+pub use error::{Problem, ProblemKind};
+pub(crate) use error::{did_you_mean, nearest_names, unknown};
+pub use expect::Finding;
+pub(crate) use expect::{Observed, OpIndex};
 pub(crate) use format::story::LecturePart;
-pub use place::Place;
-pub(crate) use play::LiveScript;
-pub use play::{
-    CheckedExpectation, Moment, Performance, Played, Player, play, play_at_most, play_until,
-    play_within,
-};
+pub(crate) use place::Place;
+pub use play::{CheckedExpectation, Played, play, play_at_most};
+pub(crate) use play::{LiveScript, Moment, Performance, Player, play_within};
 pub use rate::DriftRate;
-pub use read::LessonParts;
-pub(crate) use read::read_as;
+pub(crate) use read::{LessonParts, read_as};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
-pub(crate) use save::{CommandLog, action_under};
-pub use save::{save, saved, written_for_people};
-#[cfg(not(target_arch = "wasm32"))]
-pub use schema::schema;
+pub(crate) use save::{CommandLog, action_under, save, written_for_people};
 pub(crate) use setting::Setting;
 pub(crate) use story::{MoreNodes, StoryToSave};
 pub(crate) use wording::other_systems::other_names;
 pub(crate) use words::{seen, spelled_number};
 pub(crate) use written::EmbeddedFile;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use {duration::parse_time, play::play_until, save::saved, schema::schema};
 
 use document::WrittenText;
 use error::Problems;
@@ -98,7 +93,7 @@ pub fn parse(text: &str) -> Result<Scenario, Problem> {
 
 /// Returns the problems in a file. Invalid JSON yields only the first syntax error. Otherwise the list has
 /// the first structural error in each part, followed by every invalid name and number.
-pub fn check(text: &str) -> Vec<Problem> {
+pub(crate) fn check(text: &str) -> Vec<Problem> {
     match read_and_compile(text, |_, _| ()) {
         Err(problem) => vec![problem],
         Ok((_, _, problems)) => problems,
@@ -110,7 +105,7 @@ pub fn check(text: &str) -> Vec<Problem> {
 ///
 /// # Errors
 /// If the text can't be read as JSON.
-pub fn read_lesson<T>(
+pub(crate) fn read_lesson<T>(
     text: &str,
     compile_lesson: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
 ) -> Result<(Scenario, Option<T>, Vec<Problem>), Problem> {
@@ -122,7 +117,7 @@ pub fn read_lesson<T>(
 ///
 /// # Errors
 /// Reports the first ambiguity in `text`.
-pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
+pub(crate) fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
     let json = WrittenText::read(text)?.into_json();
     let read = |is_strict| {
         File::<_, _, _, _, format::Lesson>::deserialize(WrittenValue {
@@ -145,20 +140,20 @@ pub(crate) fn fields_of(text: &str) -> Option<File> {
 }
 
 /// Returns true if the file has a non-null top-level field called `name`.
-pub fn has_field(text: &str, name: &str) -> bool {
+pub(crate) fn has_field(text: &str, name: &str) -> bool {
     let text = WrittenText::read(text);
     text.is_ok_and(|text| text.document().field(name).is_some_and(|value| value != "null"))
 }
 
 /// Deserializes `value` as if it appeared under `field` in a file.
-pub fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -> Option<T> {
+pub(crate) fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -> Option<T> {
     let text = value.to_string();
     let place = Place::Root.field(field);
     T::deserialize(WrittenValue { text: &text, place, is_strict: false }).ok()
 }
 
 /// Creates a problem and looks up its line and column in `text`.
-pub fn problem_at(
+pub(crate) fn problem_at(
     text: &str,
     place: &Place<'_>,
     kind: ProblemKind,
@@ -175,7 +170,7 @@ fn located(text: &str, problem: Problem) -> Problem {
 }
 
 /// Returns the 1-based line and column of a script step.
-pub fn step_position(text: &str, step: usize) -> Option<(usize, usize)> {
+pub(crate) fn step_position(text: &str, step: usize) -> Option<(usize, usize)> {
     let path = Place::Root.field("script").item(step).path();
     let problem = Problem::new(ProblemKind::Warning, path, "");
     let located = WrittenText::read(text).ok()?.document().locate(problem);

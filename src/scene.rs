@@ -54,7 +54,7 @@ pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};
-pub use flights::*;
+pub(crate) use flights::*;
 pub(crate) use focus::{Extras, Focus, Purpose};
 pub(crate) use headline::Cure;
 pub use headline::{Headline, LectureCard};

@@ -5,7 +5,7 @@
 //! [`ledger::Ledger`] lists the requests and their results.
 
 mod causes;
-pub mod client;
+pub(crate) mod client;
 pub mod command;
 pub mod faults;
 pub(crate) mod fill;
@@ -14,17 +14,17 @@ pub mod history;
 pub mod job;
 pub(crate) mod key_types;
 pub mod latency;
-pub mod ledger;
+pub(crate) mod ledger;
 pub(crate) mod letters;
 pub mod names;
-pub mod network_preset;
+pub(crate) mod network_preset;
 pub(crate) mod positions;
 pub(crate) mod preview;
-pub mod random;
+pub(crate) mod random;
 pub mod setup;
 pub(crate) mod story;
 pub mod summary;
-pub mod thin;
+pub(crate) mod thin;
 pub mod trace;
 pub mod traffic;
 pub(crate) mod translator;

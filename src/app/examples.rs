@@ -1,6 +1,6 @@
 //! Built-in example scenarios.
 
-use crate::scene::{QuorumVerdict, StageView};
+use crate::scene::StageView;
 use crate::text::page::lecture::{self as words, DemoWords, Points};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -69,7 +69,7 @@ pub struct StaleRead {
 
 /// Lists the reads of a register that missed a write acknowledged before they began. For a store with
 /// siblings, use [`super::verdict`].
-pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
+pub(crate) fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
     let table = Table::new(history);
     table.reads.iter().filter_map(register(history, &table)).collect()
 }
@@ -115,7 +115,7 @@ fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
 
 /// An acknowledged write that a read missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Missed {
+pub(crate) struct Missed {
     pub write: OpId,
     /// The time from the write's acknowledgment to the start of the read.
     pub before: SimDuration,
@@ -123,7 +123,7 @@ pub struct Missed {
 
 /// Returns the acknowledged write that a read missed, if any. `initial` is the key's value before the first
 /// operation.
-pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
+pub(crate) fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
     let read = ledger.get(read)?;
     let answered = read.completed_event.filter(|_| read.outcome.is_some_and(Outcome::is_answer))?;
     // A failed condition has read, even if its earlier attempt may have written.

@@ -46,8 +46,7 @@ pub use action::{Action, Undo};
 pub(crate) use action::{ActionKind, Role};
 pub use change::{Change, Rule};
 pub use details::{Cargo, Deciding, ForkResult, Obstacle, QueueEffect, Wait};
-pub(crate) use evidence::{Scripted, has_received, key_of};
-pub use evidence::{removed_items, returned_items};
+pub(crate) use evidence::{Scripted, has_received, key_of, removed_items, returned_items};
 pub use fact::Fact;
 pub use fork::Trial;
 pub use merging::MergingFact;
@@ -71,9 +70,9 @@ use fork::Fork;
 use ranking::Suspects;
 
 /// The most steps in an explanation.
-pub const STEPS_MAX: usize = 5;
+pub(crate) const STEPS_MAX: usize = 5;
 /// The most background steps in an explanation. A background step is neither a cause nor a fault.
-pub const BACKGROUND_MAX: usize = 2;
+pub(crate) const BACKGROUND_MAX: usize = 2;
 
 /// One question about a run, and its explanation. Call [`Self::explain`], then print the result or read its
 /// [`Self::steps`].
@@ -163,7 +162,7 @@ impl Inquiry {
         self.ledger().get(op).and_then(|request| request.completed_at).unwrap_or(self.evidence.now)
     }
 
-    pub fn ledger(&self) -> &Ledger {
+    pub(crate) fn ledger(&self) -> &Ledger {
         &self.evidence.ledger
     }
 

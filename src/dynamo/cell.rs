@@ -24,7 +24,7 @@ use std::rc::Rc;
 /// The content of a cell. The derived order breaks timestamp ties: a tombstone beats an expiring value, which
 /// beats a plain one (CASSANDRA-14592). Then the later expiry wins, then the larger value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Content {
+pub(crate) enum Content {
     Live(Value),
     /// A value with a time to live, which turns into a tombstone.
     Expiring {
@@ -39,7 +39,7 @@ pub enum Content {
 /// [`Content`], then write time (a tombstone's `localDeletionTime`). The operation id comes last. Real stores
 /// don't have it, but it makes replicas agree on the writer when everything else is equal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// The timestamp in microseconds. The writer can choose any value.
     pub timestamp_us: i64,
     pub content: Content,
@@ -88,7 +88,7 @@ impl Cell {
 /// The metadata of one write. The derived order decides between two row deletions: the larger timestamp wins,
 /// then the later deletion.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Stamp {
+pub(crate) struct Stamp {
     /// The writer's time in microseconds (`markedForDeleteAt` of a deletion).
     pub timestamp_us: i64,
     /// The time of the write (`localDeletionTime` of a deletion).
@@ -111,7 +111,7 @@ const UNNAMED: &str = "";
 
 impl Row {
     /// Creates a row from a single write.
-    pub fn written(value: &Value, stamp: Stamp) -> Self {
+    pub(crate) fn written(value: &Value, stamp: Stamp) -> Self {
         let mut row = Self::default();
         let cell = |value: Value| Cell {
             timestamp_us: stamp.timestamp_us,
@@ -174,12 +174,12 @@ impl Row {
         writes
     }
 
-    /// Writes one cell, unless it loses to an existing cell or the row deletion.
-    pub fn write(&mut self, name: &Rc<str>, cell: Cell) {
+    #[cfg(test)]
+    pub(crate) fn write(&mut self, name: &Rc<str>, cell: Cell) {
         self.write_lapsed(name, cell, None);
     }
 
-    /// Works like [`Self::write`], for a cell that may have expired. `lapsed` is the content that the cell held before it
+    /// Writes one cell, unless it loses to an existing cell or the row deletion. `lapsed` is the content that the cell held before it
     /// expired.
     fn write_lapsed(&mut self, name: &Rc<str>, cell: Cell, lapsed: Option<&Content>) {
         if self.deletion.is_some_and(|deletion| cell.timestamp_us <= deletion.timestamp_us) {
@@ -197,7 +197,7 @@ impl Row {
     }
 
     /// Deletes the row as of a timestamp. Cells with larger timestamps survive.
-    pub fn delete(&mut self, deletion: Stamp) {
+    pub(crate) fn delete(&mut self, deletion: Stamp) {
         let kept = self.deletion.map_or(deletion, |kept| kept.max(deletion));
         self.deletion = Some(kept);
         self.cells.retain(|_, cell| cell.timestamp_us > kept.timestamp_us);
@@ -247,12 +247,12 @@ impl Row {
         self.deletion.map(|deletion| deletion.timestamp_us)
     }
 
-    pub fn deletion(&self) -> Option<Stamp> {
+    pub(crate) fn deletion(&self) -> Option<Stamp> {
         self.deletion
     }
 
     /// Returns all cells, including tombstones.
-    pub fn cells(&self) -> &BTreeMap<Rc<str>, Cell> {
+    pub(crate) fn cells(&self) -> &BTreeMap<Rc<str>, Cell> {
         &self.cells
     }
 
@@ -300,12 +300,12 @@ impl Row {
     }
 
     /// Returns the stamp of the newest surviving write, which identifies the row.
-    pub fn newest(&self) -> Stamp {
+    pub(crate) fn newest(&self) -> Stamp {
         self.stamps().max().unwrap_or_default()
     }
 
     /// Returns one stamp per cell, plus the deletion's.
-    pub fn stamps(&self) -> impl Iterator<Item = Stamp> + '_ {
+    pub(crate) fn stamps(&self) -> impl Iterator<Item = Stamp> + '_ {
         self.cells.values().map(Cell::stamp).chain(self.deletion)
     }
 

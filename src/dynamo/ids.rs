@@ -25,7 +25,7 @@ impl NodeId {
 }
 
 /// Sorts nodes by id and removes duplicates.
-pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+pub(crate) fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes.order();
     nodes.dedup();
     nodes

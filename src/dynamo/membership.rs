@@ -44,6 +44,7 @@ pub enum ChangePhase {
 
 /// A membership change in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Change {
     pub stage: ChangePhase,
     /// The ring that reads don't use: the new ring while transferring, and the old ring while handing over.
@@ -68,7 +69,7 @@ pub struct MembershipView {
 
 /// A requested membership change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ChangeRequest {
+pub(crate) struct ChangeRequest {
     pub joins: Vec<NodeId>,
     pub leaves: Vec<NodeId>,
     /// The leaving nodes that are dead.
@@ -106,14 +107,14 @@ type Found<'a> = dyn Fn(&[NodeId], &[NodeId]) -> Vec<NodeId> + 'a;
 
 impl MembershipView {
     /// Creates the initial view, which all nodes share.
-    pub fn first(ring: Rc<Ring>, nodes: u16) -> Self {
+    pub(crate) fn first(ring: Rc<Ring>, nodes: u16) -> Self {
         let members = (0..nodes).map(NodeId).collect();
         Self { ring, members, ..Self::default() }
     }
 
     /// Returns the view that starts a change. No other change may be in progress.
     #[must_use]
-    pub fn begin(&self, ring: Ring, wanted: &ChangeRequest, n: u8) -> Self {
+    pub(crate) fn begin(&self, ring: Ring, wanted: &ChangeRequest, n: u8) -> Self {
         let members = by_number([&self.members, wanted.joins.as_slice()].concat());
         let mut view = Self {
             version: self.version.next(),
@@ -138,7 +139,7 @@ impl MembershipView {
     /// Returns the view after a change that takes effect at once. It's for clusters in which every member holds every
     /// key: no ranges move, and new nodes fetch their data from the leader.
     #[must_use]
-    pub fn changed(&self, ring: Ring, wanted: &ChangeRequest) -> Self {
+    pub(crate) fn changed(&self, ring: Ring, wanted: &ChangeRequest) -> Self {
         let members = [&self.members, wanted.joins.as_slice()].concat();
         let stays = |node: &NodeId| !wanted.leaves.contains(node);
         Self {
@@ -151,7 +152,7 @@ impl MembershipView {
 
     /// Aborts a change that is still transferring, and returns the old ring without the joining nodes.
     /// Returns `None` if there is no such change.
-    pub fn before_change(&self) -> Option<Self> {
+    pub(crate) fn before_change(&self) -> Option<Self> {
         let change = self.change.as_ref()?;
         let stays = |node: &NodeId| !change.joins.contains(node);
         let members = self.members.iter().copied().filter(stays).collect();
@@ -163,7 +164,7 @@ impl MembershipView {
 
     /// Returns the view after `node` has finished its work in the current stage of a membership change, or `None` if the
     /// change isn't waiting for that node.
-    pub fn without(&self, node: NodeId, n: u8) -> Option<Self> {
+    pub(crate) fn without(&self, node: NodeId, n: u8) -> Option<Self> {
         let change = self.change.as_ref()?;
         let place = change.awaited.binary_search(&node).ok()?;
         let mut view = self.clone();
@@ -172,7 +173,7 @@ impl MembershipView {
     }
 
     /// Merges two views. Returns `None` if `other` adds nothing.
-    pub fn merged(&self, other: &Self, n: u8) -> Option<Self> {
+    pub(crate) fn merged(&self, other: &Self, n: u8) -> Option<Self> {
         if other.version > self.version {
             return Some(other.clone());
         }
@@ -188,7 +189,7 @@ impl MembershipView {
 
     /// Returns true if this view has a higher version than `other`. On a tie, the newer view is the one whose membership
     /// change waits for fewer nodes.
-    pub fn is_newer_than(&self, other: &Self) -> bool {
+    pub(crate) fn is_newer_than(&self, other: &Self) -> bool {
         let awaited = |view: &Self| view.change.as_ref().map_or(0, |change| change.awaited.len());
         (self.version, awaited(other)) > (other.version, awaited(self))
     }
@@ -214,7 +215,7 @@ impl MembershipView {
     }
 
     /// Returns true if no change is in progress.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.change.is_none()
     }
 
@@ -227,7 +228,7 @@ impl MembershipView {
     }
 
     /// Returns true if the node serves requests: it's a member and is neither bootstrapping nor leaving.
-    pub fn serves(&self, node: NodeId) -> bool {
+    pub(crate) fn serves(&self, node: NodeId) -> bool {
         let is_member = self.members.binary_search(&node).is_ok();
         is_member
             && self.change.as_ref().is_none_or(|change| {
@@ -239,7 +240,7 @@ impl MembershipView {
 
     /// Returns the pending replicas: the nodes that gain or lose the key during a change. A write goes to them
     /// as well as to the key's replicas.
-    pub fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
+    pub(crate) fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let read = self.ring.primaries(key, n);
         let mut others = change.other.primaries(key, n);
@@ -251,7 +252,7 @@ impl MembershipView {
     /// copy, streams it. But every replica streams it to a dead node's successor, because the dead node may have
     /// acknowledged a write that only one other replica holds. Every replica also streams it to a new replica, if the key
     /// had fewer than N.
-    pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
+    pub(crate) fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
             return Vec::new();
         }
@@ -298,7 +299,7 @@ impl MembershipView {
     }
 
     /// Returns the nodes that the current change depends on, both senders and receivers.
-    pub fn needed(&self, n: u8) -> Vec<NodeId> {
+    pub(crate) fn needed(&self, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let gainers = match change.stage {
             ChangePhase::Transferring => self.everywhere(n, &|old, new| {
@@ -336,7 +337,13 @@ impl MembershipView {
 
     /// Returns true if `node` refuses a write sent under the outdated ring `version`. It refuses unless it's a replica of
     /// the key on every ring now in use. Accepting would let the coordinator count a copy that readers won't look at.
-    pub fn refuses_write(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
+    pub(crate) fn refuses_write(
+        &self,
+        node: NodeId,
+        key: Key,
+        n: u8,
+        version: RingVersion,
+    ) -> bool {
         if version >= self.joint_since() {
             return false;
         }
@@ -345,7 +352,7 @@ impl MembershipView {
     }
 
     /// Returns true if `node` refuses a read sent with this ring version.
-    pub fn refuses_read(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
+    pub(crate) fn refuses_read(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }
 

@@ -15,8 +15,9 @@
 mod exchange;
 mod object;
 
-pub use exchange::{Answer, Compared, Difference, Exchange, TreeQuestion};
-pub use object::object_hash;
+pub use exchange::{Answer, TreeQuestion};
+pub(crate) use exchange::{Difference, Exchange};
+pub(crate) use object::object_hash;
 
 use super::hash::md5;
 use super::ids::Key;
@@ -25,11 +26,11 @@ use crate::checked::narrow;
 use std::collections::BTreeMap;
 
 /// The hash of an empty subtree.
-pub const EMPTY: u64 = 0;
+pub(crate) const EMPTY: u64 = 0;
 
 /// The fan-out and height of a tree. Only trees of the same shape can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Shape {
+pub(crate) struct Shape {
     width: u16,
     levels: u8,
 }
@@ -95,7 +96,7 @@ type Leaf = (u32, Vec<(Key, u64)>);
 
 /// An immutable snapshot of a set of keys and their object hashes. It doesn't reflect later writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MerkleTree {
+pub(crate) struct MerkleTree {
     shape: Shape,
     /// The hashes other than [`EMPTY`] on each level, root first, sorted by index.
     levels: Vec<Vec<(u32, u64)>>,

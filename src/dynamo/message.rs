@@ -8,7 +8,8 @@ mod request;
 
 pub use comparison::ExchangeStep;
 pub use gossip::{EndpointState, GossipMessage, Heartbeat, RingDigest};
-pub use kind::{MessageKind, MessageRole};
+pub use kind::MessageKind;
+pub(crate) use kind::MessageRole;
 pub use outcome::RequestOutcome;
 pub use request::ClientRequest;
 
@@ -136,6 +137,7 @@ pub enum Purpose {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Message {
     /// A request, sent by a client or forwarded by a node.
     Request(Rc<ClientRequest>),

@@ -39,20 +39,19 @@ mod transaction;
 mod transfer;
 mod update;
 
-pub use anti_entropy::{AntiEntropy, Comparison, Progress};
+pub(crate) use anti_entropy::{AntiEntropy, Comparison, Progress};
 pub use backup::Backup;
-pub use forward::Forwarded;
-pub use gossip::Gossip;
-pub use in_flight::{Coordination, RequestInFlight};
-pub(crate) use input::{Effect, Effects};
-pub use input::{Input, Timer};
-pub use leader::{Following, Leadership};
+pub(crate) use forward::Forwarded;
+pub(crate) use gossip::Gossip;
+pub(crate) use in_flight::{Coordination, RequestInFlight};
+pub use input::Timer;
+pub(crate) use input::{Effect, Effects, Input};
+pub(crate) use leader::Leadership;
 pub(crate) use net_tick::NET_TICK_TIMEOUT;
-pub use own_write::OwnWrite;
-pub use semi_sync::SemiSync;
-pub use term::{Seat, Seats, TermPhase, Waiting};
-pub(crate) use transfer::KEYS_AT_ONCE;
-pub use transfer::Moves;
+pub(crate) use own_write::OwnWrite;
+pub(crate) use semi_sync::SemiSync;
+pub(crate) use term::{Seat, Seats};
+pub(crate) use transfer::{KEYS_AT_ONCE, Moves};
 
 use super::data_centers::DataCenters;
 use super::failure_detector::Beliefs;
@@ -72,7 +71,7 @@ use std::rc::Rc;
 
 /// The state that all nodes of a cluster share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub policy: Policy,
     /// The newest membership view on any node, as an operator sees it. Each node acts on its own view.
     pub view: Rc<MembershipView>,
@@ -110,7 +109,7 @@ impl Env<'_> {
 
 /// One server. Its own fields survive a crash, and `volatile` holds what a crash loses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Node {
+pub(crate) struct Node {
     id: NodeId,
     store: Store,
     view: Rc<MembershipView>,
@@ -201,10 +200,12 @@ impl Node {
     }
 
     /// Returns the wall clock's offset when it was last set, in microseconds. A drifting clock has moved on since.
+    #[cfg(test)]
     pub fn skew_us(&self) -> i64 {
         self.clock.skew_us
     }
 
+    #[cfg(test)]
     pub fn set_skew_us(&mut self, skew_us: i64) {
         self.clock.skew_us = skew_us;
     }
@@ -248,6 +249,7 @@ impl Node {
     }
 
     /// Returns the keys whose tombstones are scheduled for removal.
+    #[cfg(test)]
     pub fn reaping(&self) -> impl Iterator<Item = KeyId> + '_ {
         self.volatile.reaping.keys().copied()
     }

@@ -52,6 +52,7 @@ impl fmt::Display for HintFate {
 /// An event reported by a node. In all variants, `filled` is the number of answers that count toward the
 /// quorum so far, and `needed` is the size of the quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Note {
     /// The node started coordinating a request.
     Coordinates {

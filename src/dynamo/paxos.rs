@@ -26,7 +26,7 @@ impl fmt::Display for Ballot {
 /// One round trip of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Phase {
+pub enum Phase {
     Prepare,
     Read,
     Propose,

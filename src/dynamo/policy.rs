@@ -11,9 +11,9 @@ mod presets;
 mod text;
 
 pub use super::quorum::centers::CenterCopies;
-pub use counts::QuorumCount;
+pub(crate) use counts::QuorumCount;
 pub use fields::*;
-pub use knobs::{Knob, KnobValue};
+pub(crate) use knobs::{Knob, KnobValue};
 pub use offers::Offers;
 pub(crate) use presets::{KEYSPACE_PRESET, System};
 pub use presets::{PRESETS, Preset};
@@ -44,31 +44,31 @@ pub struct Quorum {
 
 impl Quorum {
     /// Creates a quorum without PR, PW or DW.
-    pub const fn of(n: u8, r: u8, w: u8) -> Self {
+    pub(crate) const fn of(n: u8, r: u8, w: u8) -> Self {
         let (r, w) = (Level::Count(r), Level::Count(w));
         Self { n, r, w, pr: None, pw: None, dw: None, centers: CenterCopies::NONE }
     }
 
     /// Caps N, R and W at `most`.
     #[must_use]
-    pub fn at_most(self, most: u8) -> Self {
+    pub(crate) fn at_most(self, most: u8) -> Self {
         let (n, r, w) = (self.n.min(most), self.reads().min(most), self.writes().min(most));
         Self { pr: self.pr, pw: self.pw, dw: self.dw, ..Self::of(n, r, w) }
     }
 
     /// Returns R as a number.
-    pub const fn reads(self) -> u8 {
+    pub(crate) const fn reads(self) -> u8 {
         self.count(self.r)
     }
 
     /// Returns the larger of W and DW as a number.
-    pub fn writes(self) -> u8 {
+    pub(crate) fn writes(self) -> u8 {
         self.count(self.w).max(self.dw.map_or(0, |level| level.of(self.n)))
     }
 
     /// Returns the fewest replicas that any read quorum shares with any write quorum. Hints don't count, because reads
     /// can't see them. With data centers, it takes the worst placement of the two coordinators.
-    pub fn overlap(self) -> u8 {
+    pub(crate) fn overlap(self) -> u8 {
         let centers = self.centers;
         let pairs =
             centers.ids().flat_map(|writer| centers.ids().map(move |reader| (writer, reader)));
@@ -78,7 +78,7 @@ impl Quorum {
     }
 
     /// Returns the minimum number of replicas that hold an acknowledged put. That's 0 if a hint is enough.
-    pub fn stored(self) -> u8 {
+    pub(crate) fn stored(self) -> u8 {
         if self.w == Level::Any && self.dw.is_none() { 0 } else { self.writes() }
     }
 }
@@ -91,6 +91,7 @@ impl From<&Policy> for Quorum {
 
 /// A token placement strategy (section 6.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Placement {
     /// Strategy 1: random tokens, one partition per token range.
     RandomTokens,
@@ -111,7 +112,7 @@ pub enum Placement {
 impl Placement {
     /// Creates a claim placement, rounding up to a ring size that Riak accepts: a power of two from 8 to 1024
     /// (riak_core `priv/riak_core.schema`).
-    pub fn claim(partitions: u32) -> Self {
+    pub(crate) fn claim(partitions: u32) -> Self {
         let size = partitions.clamp(8, u32::from(LARGEST_RING)).next_power_of_two();
         Self::Claim { partitions: narrow::<u16>(size) }
     }
@@ -119,7 +120,7 @@ impl Placement {
 
 /// The versions that a client can expect its write to replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Replacing {
+pub(crate) enum Replacing {
     /// The write replaces the versions in the client's context.
     Seen,
     /// The write replaces the versions in its context, but only if the coordinator holds no others. Otherwise all are kept.
@@ -132,14 +133,14 @@ pub enum Replacing {
 
 impl Policy {
     /// Sets N to the member count if there's a single leader, because every member then holds every key.
-    pub fn count_replicas(&mut self, members: usize) {
+    pub(crate) fn count_replicas(&mut self, members: usize) {
         if self.topology == Topology::SingleLeader {
             self.quorum.n = saturate(members);
         }
     }
 
     /// Returns the minimum cluster size needed to fully replicate every key.
-    pub fn members_min(&self) -> u8 {
+    pub(crate) fn members_min(&self) -> u8 {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
 
@@ -173,11 +174,11 @@ impl Policy {
 
     /// Returns true if a delete without a context reads one first. Leaders don't need to, because their
     /// writes supersede everything they hold.
-    pub fn reads_before_deletes(&self) -> bool {
+    pub(crate) fn reads_before_deletes(&self) -> bool {
         self.delete_reads && !self.has_leaders()
     }
 
-    pub fn replacing(&self) -> Replacing {
+    pub(crate) fn replacing(&self) -> Replacing {
         match self.versioning {
             _ if self.has_leaders() => Replacing::Anything,
             Versioning::DottedVersionVector | Versioning::ClockPerVersion => Replacing::Seen,
@@ -188,11 +189,11 @@ impl Policy {
     }
 
     /// Returns how long a failed connection attempt takes.
-    pub fn connect_timeout(&self) -> SimDuration {
+    pub(crate) fn connect_timeout(&self) -> SimDuration {
         self.connect_timeout.unwrap_or(self.replica_timeout)
     }
 
-    pub fn has_clocks(&self) -> bool {
+    pub(crate) fn has_clocks(&self) -> bool {
         match self.versioning {
             Versioning::VectorClock
             | Versioning::DottedVersionVector
@@ -205,23 +206,23 @@ impl Policy {
     /// as the first acknowledgement. Vector clocks need this because the coordinator increments its own copy,
     /// and leaders need it to order writes. Riak also does it for last-arrival-wins (`riak_kv_vnode` with
     /// `last_write_wins`). Cassandra's timestamped writes don't need it.
-    pub fn stores_first(&self) -> bool {
+    pub(crate) fn stores_first(&self) -> bool {
         self.versioning != Versioning::LastWriteWins || self.has_leaders()
     }
 
-    pub fn has_leaders(&self) -> bool {
+    pub(crate) fn has_leaders(&self) -> bool {
         matches!(self.topology, Topology::SingleLeader | Topology::LeaderPerPartition)
     }
 
     /// Returns true if anti-entropy is allowed. With a single leader it isn't, because it could bring a
     /// former leader's writes back to the followers.
-    pub fn compares_copies(&self) -> bool {
+    pub(crate) fn compares_copies(&self) -> bool {
         self.topology != Topology::SingleLeader
     }
 
     /// Returns the rule that replicas use to merge copies. With leaders, last-arrival-wins becomes last-write-wins, because
     /// the network can reorder a leader's messages.
-    pub fn versioning_of_copies(&self) -> Versioning {
+    pub(crate) fn versioning_of_copies(&self) -> Versioning {
         match self.versioning {
             Versioning::LastArrivalWins if self.has_leaders() => Versioning::LastWriteWins,
             other => other,
@@ -230,35 +231,35 @@ impl Policy {
 
     /// Returns true if coordinators store hints. Leaders always do, because hints model their replication
     /// log.
-    pub fn keeps_hints(&self) -> bool {
+    pub(crate) fn keeps_hints(&self) -> bool {
         self.has_leaders() || (self.hinted_handoff && self.hint_holder == HintHolder::Coordinator)
     }
 
     /// Returns true if the accrual detector is in use. It needs gossip for its heartbeats.
-    pub fn judges_by_heartbeats(&self) -> bool {
+    pub(crate) fn judges_by_heartbeats(&self) -> bool {
         self.detector == Detector::Phi && self.gossip.is_some()
     }
 
     /// Returns true if a tombstone is eventually reaped after a read finds it on all primaries.
-    pub fn forgets_tombstones(&self) -> bool {
+    pub(crate) fn forgets_tombstones(&self) -> bool {
         self.reaps_tombstones && self.tombstone_grace.is_some()
     }
 
     /// Returns the lifetime of a coordinator's hint, or `None` for no limit. A hint must not outlive a
     /// tombstone. A leader's log never expires, because followers need all of its writes and deletes, in
     /// order.
-    pub fn hint_grace(&self) -> Option<SimDuration> {
+    pub(crate) fn hint_grace(&self) -> Option<SimDuration> {
         self.tombstone_grace.filter(|_| !self.has_leaders())
     }
 
     /// Returns how long a coordinator keeps creating hints for a silent node, or `None` for no limit. A
     /// leader's log has no limit.
-    pub fn hint_window(&self) -> Option<SimDuration> {
+    pub(crate) fn hint_window(&self) -> Option<SimDuration> {
         self.max_hint_window.filter(|_| !self.has_leaders())
     }
 
     /// Returns the rule for reusing stand-ins, or `None` if the policy has no stand-ins.
-    pub fn stand_ins(&self) -> Option<Repeats> {
+    pub(crate) fn stand_ins(&self) -> Option<Repeats> {
         self.uses_stand_ins().then_some(self.repeats)
     }
 
@@ -269,7 +270,7 @@ impl Policy {
     }
 
     /// Returns true if stand-ins replace suspected primaries.
-    pub fn uses_stand_ins(&self) -> bool {
+    pub(crate) fn uses_stand_ins(&self) -> bool {
         self.quorum_mode == QuorumMode::Sloppy
             && self.hinted_handoff
             && self.hint_holder == HintHolder::StandIn

@@ -3,9 +3,9 @@
 
 pub(crate) mod centers;
 pub(crate) mod counting;
-pub mod get;
+pub(crate) mod get;
 pub mod level;
 mod limits;
 pub mod plan;
-pub mod put;
+pub(crate) mod put;
 mod read_repair;

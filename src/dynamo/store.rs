@@ -5,8 +5,9 @@
 mod hints;
 mod unacknowledged;
 
-pub use hints::{Hint, HintLife, Hints};
-pub use unacknowledged::{OpenWrite, Unacknowledged};
+pub use hints::HintLife;
+pub(crate) use hints::{Hint, Hints};
+pub(crate) use unacknowledged::{OpenWrite, Unacknowledged};
 
 use super::ids::{Key, KeyId, NodeId, OpId, Position};
 use super::paxos::Acceptor;
@@ -30,7 +31,7 @@ struct StoredCopy {
 
 /// The copies on one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Store {
+pub(crate) struct Store {
     own: BTreeMap<KeyId, StoredCopy>,
     hinted: BTreeMap<(NodeId, KeyId), StoredCopy>,
     hints: Hints,

@@ -16,7 +16,7 @@ pub struct Term {
 
 impl Term {
     #[must_use]
-    pub const fn next(self, leader: NodeId) -> Self {
+    pub(crate) const fn next(self, leader: NodeId) -> Self {
         Self { number: self.number.saturating_add(1), leader }
     }
 }

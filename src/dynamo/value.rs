@@ -53,7 +53,7 @@ pub(crate) fn seat_number(key: &str) -> Option<&str> {
 }
 
 /// Sorts a cart's items for comparison.
-pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
+pub(crate) fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     if items.is_sorted() {
         return Cow::Borrowed(items);
     }

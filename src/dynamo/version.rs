@@ -178,7 +178,7 @@ pub(crate) fn joined_clock<'a>(versions: impl IntoIterator<Item = &'a Rc<Version
 
 /// The number of recent writes that a leader tracks per key for deduplication. An older request is treated as
 /// new, like a DynamoDB idempotency token after ten minutes.
-pub const TAKEN_MAX: usize = 64;
+pub(crate) const TAKEN_MAX: usize = 64;
 
 /// A replica's copy of one key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

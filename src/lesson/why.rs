@@ -2,8 +2,7 @@
 
 use super::Question;
 use super::answer::Measure;
-use super::predict::Prediction;
-use crate::check::why::{self, Inquiry};
+use crate::check::why::{self};
 use crate::dynamo::message::Outcome;
 use crate::scenario::Moment;
 use crate::scenario::format::FactWord;

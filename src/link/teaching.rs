@@ -32,12 +32,12 @@ pub enum TeachingPage {
 }
 
 impl TeachingPage {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.into()
     }
 
     /// Writes the link to this page.
-    pub fn link(self, code: &str) -> String {
+    pub(crate) fn link(self, code: &str) -> String {
         if code.is_empty() { self.name().to_owned() } else { format!("{}={code}", self.name()) }
     }
 }

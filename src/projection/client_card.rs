@@ -21,8 +21,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::conditions::seat_number;
 use crate::scene::{
-    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Point, Purpose, RequestKind,
-    RequestOutcome, Size,
+    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Purpose, RequestKind, RequestOutcome,
 };
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;

@@ -24,7 +24,7 @@ use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
     Activity, Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState,
-    NodeStatus, Omissions, Omit, QuorumResult, Size, StageView, Withheld,
+    NodeStatus, Omissions, Omit, QuorumResult, StageView, Withheld,
 };
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};

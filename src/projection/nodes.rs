@@ -13,7 +13,7 @@ use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::scene::{
     Activity, Area, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
-    NodeStatus, Point, RequestKind,
+    NodeStatus, RequestKind,
 };
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;

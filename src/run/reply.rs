@@ -12,6 +12,7 @@ use std::time::Duration;
 
 /// How a request ended for its client.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Reply {
     /// Whether it succeeded. A write with an unknown outcome may still be stored.
     pub outcome: RequestOutcome,

@@ -23,14 +23,14 @@ mod traffic;
 mod update;
 mod value;
 
-pub use crate::stage_view::{Chart, RungWord};
 pub use capacity::{JobRate, NodeCapacity};
 pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
-pub use count::{AmongCount, Count, CountWords, ReadCount, WriteCount};
+pub use count::{AmongCount, Count, ReadCount, WriteCount};
 pub use data_centers::{DataCenter, InOrder};
+pub(crate) use expect::Form;
 pub use expect::{
-    Amount, BeliefWord, Bounds, Expect, Form, KeyCounts, KindWord, Knows, LiveVersions, Measure,
+    Amount, BeliefWord, Bounds, Expect, KeyCounts, KindWord, Knows, LiveVersions, Measure,
     MeasureBounds, Messages, Millionths, MostSiblings, Moved, Order, OutcomeWord, Plan,
     PreferenceList, QuorumInForce, Relation, RelationWord, Resurrected, RingLoad, Session,
     SomeOperations, Stored, Trial, Verdict, VisitCounts, Written,
@@ -38,18 +38,19 @@ pub use expect::{
 pub use fault::{
     Belief, Drift, Heal, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe,
 };
-pub use forms::field_names;
+pub(crate) use forms::field_names;
 pub use given::Nullable;
-pub use lesson::{
+pub(crate) use lesson::{
     CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, Mistake, ModelWord,
-    MoveWord, OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction,
-    PredictionForm, Puzzle, QuorumWord, Recap, ShowWord, Stop, TrafficWord,
+    MoveWord, OfHistory, OtherAnswer, PlayUntil, Prediction, Puzzle, QuorumWord, Recap, ShowWord,
+    Stop, TrafficWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,
     MessageClass, OfMessage, OfOperation, Promote, Reply,
 };
-pub use network::{Conditions, Exponential, Latency, Manual, Network};
+pub(crate) use network::Network;
+pub use network::{Conditions, Exponential, Latency};
 pub use request::{Condition, Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
@@ -73,6 +74,7 @@ use serde::{Deserialize, Serialize};
         deserialize = "C: Deserialize<'de>, N: Deserialize<'de>, L: Deserialize<'de>, S: Deserialize<'de>, T: Deserialize<'de>"
     )
 )]
+#[non_exhaustive]
 pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Lesson> {
     /// The path or URL of the JSON Schema, for editors.
     #[serde(rename = "$schema")]

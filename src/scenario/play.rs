@@ -41,6 +41,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The result of running a script.
+#[non_exhaustive]
 pub struct Played {
     /// The run, with its cursor at the end.
     pub history: History,
@@ -60,7 +61,7 @@ pub struct CheckedExpectation {
     /// The 0-based index of the script step.
     pub step: usize,
     /// The expectation, or `None` for a step's implicit check.
-    pub expected: Option<format::Expect>,
+    pub(crate) expected: Option<format::Expect>,
     pub finding: Finding,
 }
 

@@ -1,8 +1,6 @@
 //! Node and client cards on the stage.
 
-use super::{
-    Area, Gauge, Mark, MemberStatus, NodeColor, NodeState, Point, RequestKind, RequestOutcome, Size,
-};
+use super::{Area, Gauge, Mark, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome};
 use std::rc::Rc;
 
 /// A client card's level of detail.

@@ -3,7 +3,7 @@
 use super::{Point, RequestKind, RequestOutcome, VersionLetter, curved_line, polyline};
 use std::rc::Rc;
 
-pub use crate::dynamo::message::MessageRole as FlightRole;
+pub(crate) use crate::dynamo::message::MessageRole as FlightRole;
 
 /// The line a message travels along.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Network partitions, in the panel and on the stage.
 
-use super::{Area, Mark, Point};
+use super::{Area, Mark};
 use std::rc::Rc;
 
 /// A message endpoint: a node or client ID.

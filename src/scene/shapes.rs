@@ -3,8 +3,7 @@
 use super::{
     Area, Mark, NodeColor, PlaceAction, PlaceButton, Point, ShownTrees, TreePlace, VersionLetter,
 };
-use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
-use crate::dynamo::quorum::level::Level;
+use crate::dynamo::policy::{Knob, KnobValue};
 use std::rc::Rc;
 
 /// The part of the stage that is specific to the current view: its shapes, buttons and clickable areas.

@@ -1,8 +1,8 @@
 //! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
-    Anchor, Area, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label,
-    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StagePieces, StageView,
+    ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label, LinkMark,
+    NodeGlyph, PartitionTag, Point, Shape, Size, StagePieces, StageView,
 };
 use crate::dynamo::ids::ClientId;
 use crate::sim::traffic::is_shopper;

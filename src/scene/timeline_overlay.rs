@@ -1,7 +1,6 @@
 //! Highlights, labels and the selected span, drawn on top of the timeline's lanes.
 
-use super::{Area, FlightRole, LogLine, Point, Stroke};
-use crate::time::SimTime;
+use super::{Area, FlightRole, Point, Stroke};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

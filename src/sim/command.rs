@@ -43,6 +43,7 @@ pub enum MergeRule {
 
 /// An operation for a client to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ClientOp {
     Get {
         /// If set, read only from these nodes.
@@ -189,6 +190,7 @@ impl Seed {
 
 /// An external action on the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Command {
     Invoke(Invocation),
     /// Stores initial data.

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// A one-way partition that blocks all messages from `from` to `to`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cut {
+pub(crate) struct Cut {
     pub from: Vec<Endpoint>,
     pub to: Vec<Endpoint>,
 }
@@ -92,7 +92,7 @@ impl LinkConditions {
 
 /// The network conditions that apply to one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Travel<'a> {
+pub(crate) struct Travel<'a> {
     pub latency: &'a Latency,
     pub loss: Probability,
     pub duplicate: Probability,
@@ -100,7 +100,7 @@ pub struct Travel<'a> {
 
 /// The active network faults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Faults {
+pub(crate) struct Faults {
     /// Partitions.
     pub cuts: Vec<Cut>,
     /// Oldest first. If two rules match a message, the later one wins.
@@ -166,6 +166,7 @@ impl Faults {
     }
 
     /// Returns the network's conditions with the link's overrides applied.
+    #[cfg(test)]
     pub fn conditions<'a>(
         &'a self,
         from: Endpoint,
@@ -243,7 +244,7 @@ impl Faults {
 }
 
 /// Returns the endpoints that belong to more than one group.
-pub fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
+pub(crate) fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
     let count = |end: &Endpoint| groups.iter().filter(|group| group.contains(end)).count();
     groups.iter().flatten().filter(|end| count(end) > 1).copied().collect()
 }

@@ -96,24 +96,24 @@ impl Flight {
     }
 
     /// Returns true unless delivery is instant. An instant message can't be lost in transit.
-    pub fn takes_time(&self) -> bool {
+    pub(crate) fn takes_time(&self) -> bool {
         self.ends_at.is_none_or(|ends| ends > self.sent_at)
     }
 
     /// The full distance from sender to receiver, in thousandths.
-    pub const WHOLE_WAY: u16 = 1_000;
+    pub(crate) const WHOLE_WAY: u16 = 1_000;
     const HALF_WAY: u16 = 500;
     /// Where a message is drawn if it was held as soon as it was sent, in thousandths of the way to its receiver. The value
     /// keeps the message visible.
     const HELD: u16 = 420;
 
     /// Returns how far the message travels before it arrives or is lost, in thousandths of the distance to its receiver.
-    pub fn way(&self) -> u16 {
+    pub(crate) fn way(&self) -> u16 {
         if self.drop_reason.is_some() { Self::HALF_WAY } else { Self::WHOLE_WAY }
     }
 
     /// Returns how far the message has traveled at time `at`, in thousandths of the distance to its receiver.
-    pub fn gone_at(&self, at: SimTime) -> u16 {
+    pub(crate) fn gone_at(&self, at: SimTime) -> u16 {
         let Some(ends) = self.ends_at else {
             return self.resumed.map_or(Self::HELD, |(_, gone)| gone);
         };

@@ -15,7 +15,7 @@ mod roots;
 mod undo;
 
 pub use branches::BranchSummary;
-pub use undo::TakenBack;
+pub(crate) use undo::TakenBack;
 
 use super::command::Command;
 use super::setup::Setup;
@@ -97,13 +97,13 @@ impl History {
 
     /// Sets the approximate memory limit for all branches together.
     #[must_use]
-    pub fn within(self, max_bytes: u64) -> Self {
+    pub(crate) fn within(self, max_bytes: u64) -> Self {
         Self { max_bytes, ..self }
     }
 
     /// Sets the step limit per branch.
     #[must_use]
-    pub fn at_most(self, max_steps: u64) -> Self {
+    pub(crate) fn at_most(self, max_steps: u64) -> Self {
         Self { max_steps: max_steps.min(RUN_STEPS_MAX), ..self }
     }
 
@@ -128,7 +128,7 @@ impl History {
     }
 
     /// Returns the current branch's world as of `time`.
-    pub fn world_as_of(&self, time: SimTime) -> Rc<World> {
+    pub(crate) fn world_as_of(&self, time: SimTime) -> Rc<World> {
         if time >= self.here.now() && self.is_at_edge() {
             return Rc::clone(&self.here);
         }
@@ -156,7 +156,7 @@ impl History {
     }
 
     /// Returns the branch's fingerprint (the hash of its trace), as if all events still due at its latest time had run.
-    pub fn fingerprint_when_over(&self) -> u64 {
+    pub(crate) fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
         let mut rest = Trace::new();
         while world.next_event_at().is_some_and(|next| next <= self.branch().last_at) {
@@ -180,7 +180,7 @@ impl History {
 
     /// Returns the event number from which the trace is complete. Before it, the events of idle background rounds may have
     /// been dropped.
-    pub fn whole_from(&self) -> u32 {
+    pub(crate) fn whole_from(&self) -> u32 {
         self.branch().trace.whole_from()
     }
 
@@ -232,17 +232,18 @@ impl History {
     }
 
     /// Returns the run's estimated memory use.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the estimated size of the current branch's checkpoints.
-    pub fn bytes_of_copies(&self) -> u64 {
+    pub(crate) fn bytes_of_copies(&self) -> u64 {
         self.branch().checkpoints.bytes()
     }
 
     /// Returns the number of checkpoints on the current branch.
-    pub fn copies(&self) -> usize {
+    #[cfg(test)]
+    pub(crate) fn copies(&self) -> usize {
         self.branch().checkpoints.len()
     }
 

@@ -24,7 +24,7 @@ pub enum Latency {
 
 /// The distribution type, without its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LatencyKind {
+pub(crate) enum LatencyKind {
     Fixed,
     Uniform,
     Exponential,
@@ -38,7 +38,7 @@ impl LatencyKind {
 
 impl Latency {
     /// Returns the type of this distribution.
-    pub fn kind(&self) -> LatencyKind {
+    pub(crate) fn kind(&self) -> LatencyKind {
         match self {
             Self::Fixed(_) => LatencyKind::Fixed,
             Self::Uniform(..) => LatencyKind::Uniform,
@@ -50,7 +50,7 @@ impl Latency {
     /// Converts to another distribution with the same mean and, if possible, the same minimum. Converting to
     /// `Table` changes nothing.
     #[must_use]
-    pub fn under(&self, kind: LatencyKind) -> Self {
+    pub(crate) fn under(&self, kind: LatencyKind) -> Self {
         let (least, mean) = (self.least(), self.mean());
         match kind {
             LatencyKind::Fixed => Self::Fixed(mean),
@@ -104,7 +104,7 @@ impl Latency {
         }
     }
 
-    pub fn draw(&self, stream: &mut Stream) -> SimDuration {
+    pub(crate) fn draw(&self, stream: &mut Stream) -> SimDuration {
         match self {
             Self::Fixed(delay) => *delay,
             Self::Uniform(low, high) => {

@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 /// Normalizes `name` to Unicode NFC, so that composed and decomposed accents compare equal. macOS uses the
 /// decomposed form.
-pub fn composed(name: &str) -> Cow<'_, str> {
+pub(crate) fn composed(name: &str) -> Cow<'_, str> {
     // Text with only code points below U+0300 is already normalized.
     if name.chars().all(|letter| letter < '\u{300}') {
         return Cow::Borrowed(name);
@@ -83,7 +83,7 @@ impl Names {
     }
 
     /// Adds a node. Returns `None` if the name is taken or the node limit is reached.
-    pub fn add_node(&mut self, name: &Rc<str>) -> Option<NodeId> {
+    pub(crate) fn add_node(&mut self, name: &Rc<str>) -> Option<NodeId> {
         let is_taken = self.nodes.contains(name) || self.nodes.len() >= usize::from(NODES_MAX);
         let node = NodeId(u16::try_from(self.nodes.len()).ok().filter(|_| !is_taken)?);
         self.nodes.push(Rc::clone(name));
@@ -100,7 +100,7 @@ impl Names {
 
     /// Adds a replacement for `old`. If it reuses the name, the old node is shown as "old NAME", including in
     /// clocks.
-    pub fn replace_node(&mut self, old: NodeId, name: &Rc<str>) -> Option<NodeId> {
+    pub(crate) fn replace_node(&mut self, old: NodeId, name: &Rc<str>) -> Option<NodeId> {
         let place = usize::from(old.0);
         let has_room = self.nodes.len() < usize::from(NODES_MAX);
         if has_room && self.nodes.get(place)? == name {
@@ -111,7 +111,7 @@ impl Names {
 
     /// Applies the joins and replacements in `command`, for callers that have no `World`. Returns true if a
     /// name changed.
-    pub fn follow(&mut self, command: &Command) -> bool {
+    pub(crate) fn follow(&mut self, command: &Command) -> bool {
         match command {
             Command::Join(names) => names.iter().filter_map(|name| self.add_node(name)).count() > 0,
             Command::Replace(old, name) => self.replace_node(*old, name).is_some(),
@@ -169,13 +169,13 @@ impl Names {
     }
 
     /// Returns the key with this name. A key that isn't in use has a ring position but no valid id.
-    pub fn key_or_unused(&self, name: &str) -> Key {
+    pub(crate) fn key_or_unused(&self, name: &str) -> Key {
         self.find_key(name)
             .unwrap_or_else(|| Key { id: KeyId(u32::MAX), position: self.position_of(name) })
     }
 
     /// Returns a key's ring position, even if the key isn't in use.
-    pub fn position_of(&self, name: &str) -> Position {
+    pub(crate) fn position_of(&self, name: &str) -> Position {
         let name = composed(name);
         self.positions.of_key(&name, position_of(self.hash, &name))
     }
@@ -194,7 +194,7 @@ impl Names {
     }
 
     /// Returns the key with this name, adding it if necessary.
-    pub fn add_key(&mut self, name: &str) -> Key {
+    pub(crate) fn add_key(&mut self, name: &str) -> Key {
         self.find_key(name).unwrap_or_else(|| {
             let id = KeyId(narrow(self.keys.len()));
             let key = Key { id, position: self.position_of(name) };

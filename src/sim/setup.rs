@@ -24,7 +24,7 @@ impl Probability {
 
     /// Returns true with this probability. A zero probability consumes no random number, so it doesn't affect
     /// later draws.
-    pub fn draw(self, stream: &mut Stream) -> bool {
+    pub(crate) fn draw(self, stream: &mut Stream) -> bool {
         self.of > 0 && stream.below(u64::from(self.out_of)) < u64::from(self.of)
     }
 }
@@ -55,6 +55,7 @@ impl Network {
 
 /// The configuration a run starts with.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Setup {
     /// The seed for all random streams.
     pub seed: u64,

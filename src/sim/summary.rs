@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 /// Returns a run's fingerprint: the 64-bit FNV-1a hash of its trace's text.
-pub fn fingerprint(events: &[TraceEvent]) -> u64 {
+#[cfg(test)]
+pub(crate) fn fingerprint(events: &[TraceEvent]) -> u64 {
     let mut hash = Fnv::default();
     events.iter().for_each(|event| hash.take(event));
     hash.0

@@ -6,7 +6,7 @@ mod text;
 use super::command::Command;
 use super::flight::{Flight, Handling, Loss};
 use super::job::{Job, JobStep};
-pub use super::summary::{Summary, fingerprint};
+pub use super::summary::Summary;
 use super::traffic::Watch;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Message, Outcome};
@@ -28,6 +28,7 @@ pub struct Connection {
 
 /// What happened in an event. New features add variants.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum TraceKind {
     Commanded(Rc<Command>),
     /// A client started a request through this node.
@@ -58,6 +59,7 @@ pub enum TraceKind {
 
 /// One thing that happened in a run, with its time and cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct TraceEvent {
     /// The sequence number, starting at 0. It equals the event's index until the trace is thinned
     /// or the run has traffic.
@@ -89,7 +91,7 @@ impl TraceEvent {
     }
 
     /// Estimates the memory this event adds to the run.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let record = match &self.kind {
             TraceKind::Noted(_, Note::Stored { record, .. }) => Some(record),
             TraceKind::Answered(_, reply, _) => reply.record.as_ref(),
@@ -125,7 +127,7 @@ impl TraceEvent {
 
 /// A run's event list. Old events that changed nothing are thinned out ([`super::thin`]).
 #[derive(Debug, Default)]
-pub struct Trace {
+pub(crate) struct Trace {
     pub(super) events: Vec<TraceEvent>,
     pub(super) summary: Summary,
     muted: bool,
@@ -189,7 +191,7 @@ impl Trace {
 }
 
 /// Returns the event with this number, unless it was thinned out.
-pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
+pub(crate) fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
     match events.get(number as usize) {
         Some(event) if event.number == number => Some(event),
         _ => {
@@ -200,7 +202,7 @@ pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
 }
 
 /// Returns the index of the first event numbered `number` or higher.
-pub fn place(events: &[TraceEvent], number: u32) -> usize {
+pub(crate) fn place(events: &[TraceEvent], number: u32) -> usize {
     match events.get(number as usize) {
         Some(event) if event.number == number => number as usize,
         _ => events.partition_point(|event| event.number < number),
@@ -208,6 +210,6 @@ pub fn place(events: &[TraceEvent], number: u32) -> usize {
 }
 
 /// Returns the outcome's name in scenarios and exports.
-pub const fn name(outcome: Outcome) -> &'static str {
+pub(crate) const fn name(outcome: Outcome) -> &'static str {
     crate::dynamo::message::RequestOutcome::of(outcome).name()
 }

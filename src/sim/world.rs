@@ -29,7 +29,7 @@ mod visits;
 mod wait;
 mod weight;
 
-pub use ahead::Ahead;
+pub(crate) use ahead::Ahead;
 pub(crate) use handovers::BegunChange;
 pub(crate) use placement::LastChange;
 pub(crate) use quiet::RECOVERY_MAX;
@@ -62,7 +62,7 @@ use wait::Wait;
 
 /// Whether a node is running, crashed or paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Health {
+pub(crate) enum Health {
     Up,
     Down,
     Paused,
@@ -70,7 +70,7 @@ pub enum Health {
 
 /// A simulated machine: a node, its health and its outgoing links.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Host {
+pub(crate) struct Host {
     pub node: Rc<Node>,
     pub health: Health,
     /// When `health` last changed.
@@ -167,7 +167,7 @@ pub struct World {
 }
 
 impl World {
-    pub fn new(setup: &Setup) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         let (ring, names) = setup.ring();
         let nodes = narrow::<u16>(names.nodes.len());
         let mut policy = setup.policy.clone();
@@ -240,7 +240,7 @@ impl World {
     }
 
     /// Returns the policy and the operator's view of the ring.
-    pub fn cluster(&self) -> &Rc<Cluster> {
+    pub(crate) fn cluster(&self) -> &Rc<Cluster> {
         &self.cluster
     }
 
@@ -270,33 +270,33 @@ impl World {
     }
 
     /// Returns the partitions and link rules in force.
-    pub fn faults(&self) -> &Rc<Faults> {
+    pub(crate) fn faults(&self) -> &Rc<Faults> {
         &self.faults
     }
 
     /// Returns the network conditions, or `None` with manual delivery.
-    pub fn network(&self) -> Option<&Network> {
+    pub(crate) fn network(&self) -> Option<&Network> {
         self.network.as_deref()
     }
 
     /// Returns true if the run uses manual delivery: it has no network, and a script delivers each message.
-    pub fn is_manual(&self) -> bool {
+    pub(crate) fn is_manual(&self) -> bool {
         self.network.is_none()
     }
 
     /// Returns the hosts, indexed by node ID.
-    pub fn hosts(&self) -> &[Host] {
+    pub(crate) fn hosts(&self) -> &[Host] {
         &self.hosts
     }
 
     /// Returns a node's state, including its [store](Node::store), even while it's down.
-    pub fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
+    pub(crate) fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
         let own = || self.coordinator_of(node.client()?);
         self.hosts.get(usize::from(node.0)).map(|host| &host.node).or_else(own)
     }
 
     /// Returns the most recently promoted node, other than `node`, that believes it's the single leader.
-    pub fn leader_besides(&self, node: NodeId) -> Option<NodeId> {
+    pub(crate) fn leader_besides(&self, node: NodeId) -> Option<NodeId> {
         self.last_promoted(|other| other.id() != node)
     }
 
@@ -312,12 +312,12 @@ impl World {
     }
 
     /// Returns the clients, indexed by ID.
-    pub fn clients(&self) -> &[Rc<Client>] {
+    pub(crate) fn clients(&self) -> &[Rc<Client>] {
         &self.clients
     }
 
     /// Returns the messages in flight, in order of arrival.
-    pub fn flights(&self) -> impl Iterator<Item = &Rc<Flight>> {
+    pub(crate) fn flights(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.queue.iter().filter_map(|due| match &due.event {
             Event::Flight(flight) => Some(flight),
             _ => None,
@@ -325,27 +325,27 @@ impl World {
     }
 
     /// Returns the held messages in the order they were sent.
-    pub fn held(&self) -> impl Iterator<Item = &Rc<Flight>> {
+    pub(crate) fn held(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.held.values()
     }
 
     /// Returns all outstanding messages: in flight, held, unread, or in a queue.
-    pub fn messages(&self) -> impl Iterator<Item = &Rc<Flight>> {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.flights().chain(self.held()).chain(self.stalled()).chain(self.queued())
     }
 
     /// Returns the queued membership changes.
-    pub fn waiting(&self) -> &[ChangeRequest] {
+    pub(crate) fn waiting(&self) -> &[ChangeRequest] {
         &self.waiting
     }
 
     /// Returns when the next event is due, skipping canceled events.
-    pub fn next_event_at(&self) -> Option<SimTime> {
+    pub(crate) fn next_event_at(&self) -> Option<SimTime> {
         self.queue.iter().find(|due| !self.is_canceled(&due.event)).map(|due| due.at)
     }
 
     /// Returns the node's hints that haven't expired by `at`.
-    pub fn valid_hints<'a>(
+    pub(crate) fn valid_hints<'a>(
         &self,
         node: &'a Node,
         at: SimTime,

@@ -22,7 +22,7 @@ use crate::check::lost_updates::lost_updates_of;
 use crate::check::why::{Answer, Inquiry, Question, Step, returned_items};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{MessageKind, Outcome};
+use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::Ledger;

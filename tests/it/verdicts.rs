@@ -5,7 +5,6 @@ use crate::check::findings::{Finding, Findings};
 use crate::check::judge::{initial, judge};
 use crate::effort;
 use crate::scenario;
-use crate::scene::QuorumVerdict;
 use crate::sim::ledger::Ledger;
 use crate::tests::scenarios;
 use std::collections::BTreeSet;

@@ -16,7 +16,7 @@ mod why;
 use super::snapshot;
 use crate::effort;
 use crate::lab::swarm::{self, Failure};
-use crate::sim::trace::fingerprint;
+use crate::sim::summary::fingerprint;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 

@@ -2,13 +2,8 @@
 
 use crate::app::{FileMsg, Model, update};
 
+#[derive(Default)]
 pub struct Page(Model);
-
-impl Default for Page {
-    fn default() -> Self {
-        Self(Model::new())
-    }
-}
 
 impl Page {
     /// Opens a link, builds its picture, and returns the picture's description.

@@ -1,6 +1,6 @@
 //! Messages that open, save or share a run.
 
-use crate::app::{ClusterDraft, ExportChoice, ExportMsg};
+use crate::app::{ClusterDraft, ExportMsg};
 
 /// An action that opens, saves or shares a run, or the browser's reply to one.
 #[derive(Clone, Debug, PartialEq, Eq)]

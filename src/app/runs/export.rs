@@ -1,8 +1,6 @@
 //! Exports the run at the playhead.
 
-use crate::app::{
-    ExportChoice, ExportMsg, ExportPreview, ExportSettings, ExportedFile, Model, Request,
-};
+use crate::app::{ExportMsg, ExportPreview, ExportSettings, ExportedFile, Model, Request};
 use crate::export::{Content, FORMATS, Series, SeriesKind, SlideStyle};
 use crate::projection::View;
 use crate::text::page::export::file_name;

@@ -43,31 +43,31 @@ pub struct Undo {
 }
 
 impl Undo {
-    pub fn test(actions: &[Rc<Action>]) -> Change {
+    pub(crate) fn test(actions: &[Rc<Action>]) -> Change {
         Change::Undo(Self { actions: actions.to_vec(), keeps_draws: true })
     }
 
-    pub fn what_if(actions: &[Rc<Action>]) -> Change {
+    pub(crate) fn what_if(actions: &[Rc<Action>]) -> Change {
         Change::Undo(Self { actions: actions.to_vec(), keeps_draws: false })
     }
 
-    pub fn commands(&self) -> impl Iterator<Item = &Scripted> {
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Scripted> {
         self.actions.iter().filter_map(|action| action.scripted())
     }
 
-    pub fn adjustments(&self) -> impl Iterator<Item = &Adjustment> {
+    pub(crate) fn adjustments(&self) -> impl Iterator<Item = &Adjustment> {
         self.actions.iter().filter_map(|action| action.adjustment())
     }
 
     /// Returns true if this undoes only a change to the setting `knob`.
-    pub fn is_only(&self, knob: Knob) -> bool {
+    pub(crate) fn is_only(&self, knob: Knob) -> bool {
         self.actions.len() == 1
             && self.adjustments().any(|it| it.parameter == Parameter::Knob(knob))
     }
 
     /// Returns the command at `event` as it should be in the replay that undoes these actions. Returns `None` to leave it
     /// out.
-    pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
+    pub(crate) fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let Command::Set(policy) = &mut command {
             let lasting = self.adjustments().filter(|it| it.events.contains(&event));
             lasting.for_each(|it| it.put_back(policy));
@@ -77,11 +77,11 @@ impl Undo {
 }
 
 impl Action {
-    pub fn scripted(&self) -> Option<&Scripted> {
+    pub(crate) fn scripted(&self) -> Option<&Scripted> {
         if let ActionKind::Command(scripted, _) = &self.kind { Some(scripted) } else { None }
     }
 
-    pub fn adjustment(&self) -> Option<&Adjustment> {
+    pub(crate) fn adjustment(&self) -> Option<&Adjustment> {
         if let ActionKind::Setting(adjustment) = &self.kind { Some(adjustment) } else { None }
     }
 

@@ -34,7 +34,7 @@ impl Candidates<'_> {
             self.add_origins(copy);
             return None;
         };
-        let fact = Fact::from(Fact::CellsOutranked { write: write.op, winner, lost, kept });
+        let fact = Fact::CellsOutranked { write: write.op, winner, lost, kept };
         self.add_write(winner);
         self.add(write.made_event(), Endpoint::Client(write.client), fact, []);
         for writer in self.ledger.get(winner).into_iter().chain([write]) {

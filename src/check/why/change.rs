@@ -13,6 +13,7 @@ use std::rc::Rc;
 
 /// One what-if change to a run. It identifies a command by the number of its trace event.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Change {
     Skip(Vec<u32>),
     /// Keeps nodes up. Each pair is the trace event of a crash or pause, and a node that this fault now spares. The fault's
@@ -52,6 +53,7 @@ pub enum Change {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Rule {
     Strict,
     Sloppy,

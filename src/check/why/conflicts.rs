@@ -132,7 +132,7 @@ impl Candidates<'_> {
         let test = Change::ReadFirst { write: put.op, other, context: merged, value };
         let (siblings, has_context) = (left.len(), !context.is_empty());
         let fact = Fact::Unmerged { put: put.op, siblings, has_context };
-        self.add(put.invoked_event, Endpoint::Client(put.client), fact.into(), [test]);
+        self.add(put.invoked_event, Endpoint::Client(put.client), fact, [test]);
         Some(())
     }
 

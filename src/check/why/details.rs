@@ -10,6 +10,7 @@ use crate::time::SimDuration;
 /// One thing that happened while a node was deciding a conditional put or a serial read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(strum::IntoStaticStr, strum::VariantNames))]
+#[non_exhaustive]
 pub enum Deciding {
     /// The condition was true for this value.
     Held(Option<Value>),
@@ -51,6 +52,7 @@ pub enum Deciding {
 
 /// What a queue did to a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum QueueEffect {
     Dropped,
     /// The job was still in the queue when the answer was decided.
@@ -61,6 +63,7 @@ pub enum QueueEffect {
 
 /// How a fork (a replay with one change) ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ForkResult {
     Answer(Question, Answer),
     /// The action only supplied the value that was read, so there's no need to say what a replay without it gives.
@@ -71,6 +74,7 @@ pub enum ForkResult {
 
 /// What a node or client was waiting for: a message, a connection or a time-out.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Wait {
     Message {
         from: Endpoint,
@@ -83,6 +87,7 @@ pub enum Wait {
 
 /// The payload of a message that didn't arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Cargo {
     Copy,
     Tombstone,
@@ -95,6 +100,7 @@ pub enum Cargo {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantNames))]
+#[non_exhaustive]
 pub enum Obstacle {
     Down,
     PeerDown,

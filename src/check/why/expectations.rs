@@ -95,7 +95,7 @@ impl<'a> Candidates<'a> {
             return None;
         }
         let fact = Fact::ReadMissed { read: read.op, write: unseen.op };
-        self.add(read.invoked_event, Endpoint::Client(read.client), fact.into(), []);
+        self.add(read.invoked_event, Endpoint::Client(read.client), fact, []);
         for replica in &read.told_by {
             self.explain_absence(replica.holder, unseen, self.read_at(read, replica.holder));
         }

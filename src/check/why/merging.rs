@@ -15,6 +15,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantNames))]
+#[non_exhaustive]
 pub enum MergingFact {
     Tagged {
         add: OpId,

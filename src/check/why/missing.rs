@@ -108,7 +108,7 @@ impl<'a> Candidates<'a> {
         });
         let fact = Fact::GraceOver { write: write.op, is_purged: purge.is_some() };
         let event = purge.map_or(until - 1, |(event, ..)| event);
-        let added = self.add(event, node, fact.into(), [Change::Rule(Rule::KeepTombstones)]);
+        let added = self.add(event, node, fact, [Change::Rule(Rule::KeepTombstones)]);
         if purge.is_none() {
             added.mark_as_guess();
         }

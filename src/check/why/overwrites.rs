@@ -234,7 +234,7 @@ impl Candidates<'_> {
         let drifted = Fact::Drifted { write, offset_us, wait: waits.max() };
         let command = self.add_command(cause, of);
         if matters(gained_us) {
-            self.add(stamped, of, drifted.into(), [Change::Skip(vec![cause.event])]);
+            self.add(stamped, of, drifted, [Change::Skip(vec![cause.event])]);
         } else {
             command.mark_as_guess();
         }

@@ -20,6 +20,7 @@ use std::rc::Rc;
 /// What an [`Inquiry`](super::Inquiry) can explain. New features add variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
 pub enum Question {
     /// Why did this request end as it did?
     Reply(OpId),
@@ -52,6 +53,7 @@ pub enum Question {
 
 /// The fact that a [`Question`] asks about, as it turned out in one run, such as the values that a read returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Answer {
     /// The values that a read returned or a node holds, sorted. A tombstone is listed only if one of its siblings is a
     /// value.
@@ -69,7 +71,7 @@ pub enum Answer {
 
 impl Question {
     /// Lists what can be asked about a node, the most surprising first.
-    pub fn about(
+    pub(crate) fn about(
         node: NodeId,
         key: Key,
         ledger: &Ledger,
@@ -165,7 +167,7 @@ impl Question {
         Some(self)
     }
 
-    pub fn answer(self, ledger: &Ledger, world: &World, now: SimTime) -> Answer {
+    pub(crate) fn answer(self, ledger: &Ledger, world: &World, now: SimTime) -> Answer {
         self.try_answer(ledger, world, now).unwrap_or(Answer::Absent)
     }
 

@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 /// One numbered step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Step {
     /// The trace event that best shows the step's fact.
     pub event: u32,

@@ -26,6 +26,7 @@ pub enum TreeQuestion {
 
 /// The answer to a [`TreeQuestion`] of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Answer {
     Hash(u64),
     /// The leaf's keys in ascending order, each with its object hash.

@@ -44,7 +44,7 @@ macro_rules! message_kinds {
             }
 
             /// Returns the default role for this message kind.
-            pub const fn role(self) -> MessageRole {
+            pub(crate) const fn role(self) -> MessageRole {
                 match self { $(Self::$kind => MessageRole::$role,)+ }
             }
         }

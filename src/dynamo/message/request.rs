@@ -100,7 +100,7 @@ impl ClientRequest {
     }
 
     /// Returns the number of answers the request needs under this policy.
-    pub fn required(&self, policy: &Policy) -> Required {
+    pub(crate) fn required(&self, policy: &Policy) -> Required {
         let quorum = self.counts_by(policy);
         match self.ask {
             RequestBody::Put { .. } => Required::of_write(self.needed, quorum),

@@ -24,7 +24,7 @@ pub struct Backup {
 
 impl Backup {
     /// Counts the copies, including hinted ones.
-    pub fn copies(&self) -> usize {
+    pub(crate) fn copies(&self) -> usize {
         self.store.own().count() + self.store.hinted().count()
     }
 }

@@ -40,6 +40,7 @@ impl Forwarded {
     }
 
     /// Returns when the wait for the latest forwarding target times out, assuming the connection to it succeeded.
+    #[cfg(test)]
     pub fn until(&self) -> SimTime {
         self.until
     }

@@ -93,6 +93,7 @@ impl Node {
 
     /// Returns (answers needed, answers counted so far) for the current Paxos phase of each of this node's transactions. A
     /// transaction appears in [`Self::work`] only once it commits.
+    #[cfg(test)]
     pub fn paxos_progress(&self) -> impl Iterator<Item = (u8, u8)> {
         self.volatile.transactions.values().map(|it| (it.needed, it.filled()))
     }

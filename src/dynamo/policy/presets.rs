@@ -157,7 +157,7 @@ impl Policy {
 
     /// Returns the preset's policy, adjusted for a new cluster on the page. Scenario files start from the unmodified
     /// preset, so a saved cluster lists these adjustments explicitly.
-    pub fn of_new_cluster(name: &str) -> Self {
+    pub(crate) fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
         // Courses teach binary trees, and eight leaves fit on a slide.
         policy.merkle_tree = TreeShape::Binary8;
@@ -186,7 +186,7 @@ impl Policy {
     /// Raises the request time-out to 30 s if the policy has a single leader. Requests then last long enough for users to
     /// see the ten-second semi-sync time-out.
     #[must_use]
-    pub fn watchable(self) -> Self {
+    pub(crate) fn watchable(self) -> Self {
         match self.topology {
             Topology::SingleLeader => Self { request_timeout: SimDuration::from_s(30), ..self },
             _ => self,

@@ -217,10 +217,6 @@ impl GetQuorum {
         saturate(self.answers().filter(counts).count())
     }
 
-    pub fn primaries_needed(&self) -> u8 {
-        self.primaries_needed
-    }
-
     /// Returns why the read failed. Reports missing primaries if R is met or PR is at least R
     /// (`riak_kv_get_core:response`).
     pub fn shortfall(&self) -> Shortfall {

@@ -110,7 +110,7 @@ impl Needed {
 
 /// A request's quorum, resolved to numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Required {
+pub(crate) struct Required {
     pub answers: u8,
     /// How many of the answers must come from primaries.
     pub primaries: u8,

@@ -21,18 +21,18 @@ pub struct Replica {
 
 impl Replica {
     /// Creates a `Replica` for a primary that holds its own copy, with no stand-in.
-    pub const fn own(node: NodeId) -> Self {
+    pub(crate) const fn own(node: NodeId) -> Self {
         Self { holder: node, primary: node }
     }
 
-    pub fn is_stand_in(self) -> bool {
+    pub(crate) fn is_stand_in(self) -> bool {
         self.holder != self.primary
     }
 }
 
 /// Returns the replicas to contact. `trusts` is the coordinator's failure detector. If `stand_ins` is `None`,
 /// suspected primaries are left out instead of replaced.
-pub fn plan(
+pub(crate) fn plan(
     ring: &Ring,
     key: Key,
     n: u8,
@@ -67,19 +67,6 @@ pub(crate) fn plan_avoiding(
         plan.extend(missing.map(|(primary, holder)| Replica { holder, primary }));
     }
     plan
-}
-
-/// Returns a stand-in for a primary that timed out: the next trusted node that hasn't been asked. If repeats
-/// are allowed, it's the node that a fresh plan would choose.
-pub fn next_stand_in(
-    ring: &Ring,
-    key: Key,
-    n: u8,
-    (primary, repeats): (NodeId, Repeats),
-    asked: &[AskedReplica],
-    trusts: impl Fn(NodeId) -> bool,
-) -> Option<Replica> {
-    next_stand_in_avoiding(ring, key, n, (primary, repeats), asked, trusts, None)
 }
 
 /// Picks a stand-in like [`next_stand_in`], but avoids the peers that `avoided` marks as silent. It picks one of those only

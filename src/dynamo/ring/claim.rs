@@ -13,7 +13,7 @@
 use crate::dynamo::ids::NodeId;
 
 /// The largest ring Riak accepts.
-pub const LARGEST_RING: u16 = crate::limits::PARTITIONS_MAX;
+pub(crate) const LARGEST_RING: u16 = crate::limits::PARTITIONS_MAX;
 
 /// The distance, in partitions, that Riak's claim algorithm aims for between a node's partitions (`target_n_val`). It
 /// doesn't depend on a bucket's N.
@@ -24,7 +24,7 @@ pub(super) const COPIES_APART: u16 = 4;
 ///
 /// Any `max(copies, 4)` consecutive partitions have distinct owners. If that's impossible, the spacing is as
 /// large as it can be.
-pub fn claim(partitions: u16, nodes: u16, copies: u16) -> Vec<NodeId> {
+pub(crate) fn claim(partitions: u16, nodes: u16, copies: u16) -> Vec<NodeId> {
     if nodes == 0 {
         return Vec::new();
     }
@@ -44,7 +44,7 @@ pub fn claim(partitions: u16, nodes: u16, copies: u16) -> Vec<NodeId> {
 
 /// Returns the partitions whose preference list contains a node twice, in ascending order ("tail violation"
 /// in riak_core `docs/claim-fixes.md`).
-pub fn crowded_partitions<N: Copy + Eq>(owners: &[N], copies: u16) -> Vec<u16> {
+pub(crate) fn crowded_partitions<N: Copy + Eq>(owners: &[N], copies: u16) -> Vec<u16> {
     let copies = usize::from(copies).min(owners.len());
     let is_crowded = |first: &u16| {
         let walk = owners.iter().cycle().skip(usize::from(*first));

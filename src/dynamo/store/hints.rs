@@ -36,7 +36,7 @@ pub struct HintLife {
 
 impl HintLife {
     /// Returns true if the hint hasn't expired. `grace` is the current tombstone grace period.
-    pub fn lasts(self, now: SimTime, grace: Option<SimDuration>) -> bool {
+    pub(crate) fn lasts(self, now: SimTime, grace: Option<SimDuration>) -> bool {
         self.end(grace).is_none_or(|end| now < end)
     }
 
@@ -182,12 +182,6 @@ impl Hints {
         key: KeyId,
     ) -> Option<(u64, (KeyId, OpId))> {
         self.queue(target)?.last_before(position, key)
-    }
-
-    /// Returns the target's unsent hints and marks them as sent.
-    pub fn send(&mut self, target: NodeId) -> Vec<(Key, Rc<Record>, HintLife)> {
-        let due = self.send_first(usize::MAX, target).into_iter();
-        due.map(|hint| (hint.key, hint.record, hint.life)).collect()
     }
 
     /// Marks the target's first `count` hints as sent, along with any that come earlier in a single leader's log.

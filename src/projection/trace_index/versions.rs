@@ -6,8 +6,8 @@
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::cell::{Row, Stamp};
-use crate::dynamo::clock::{Actor, VectorClock};
-use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};

@@ -205,7 +205,7 @@ pub enum Nodes {
 
 impl Nodes {
     /// Returns the number of nodes, or `None` if it exceeds 255.
-    pub fn count(&self) -> Option<u8> {
+    pub(crate) fn count(&self) -> Option<u8> {
         match self {
             Self::Count(count) => u8::try_from(*count).ok(),
             Self::Names(names) => u8::try_from(names.len()).ok(),
@@ -280,7 +280,7 @@ fn replicas<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<NonZero
 }
 
 impl Quorum {
-    pub fn of(quorum: policy::Quorum) -> Self {
+    pub(crate) fn of(quorum: policy::Quorum) -> Self {
         let policy::Quorum { n, r, w, pr, pw, dw, .. } = quorum;
         let among = |level: Option<Level>| level.map(AmongCount::of);
         let (pr, pw, dw) = (among(pr), among(pw), among(dw));

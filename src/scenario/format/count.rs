@@ -92,7 +92,7 @@ pub type WriteCount = Count<Acknowledgements>;
 pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {
-    pub const fn of(level: Level) -> Self {
+    pub(crate) const fn of(level: Level) -> Self {
         Self { level, kind: PhantomData }
     }
 }

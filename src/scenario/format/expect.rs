@@ -136,16 +136,8 @@ pub struct Form {
 }
 
 impl Expect {
-    /// Returns the fields as JSON.
-    ///
-    /// # Panics
-    /// If serializing fails, which is a bug.
-    pub fn fields(&self) -> serde_json::Value {
-        json!(self)
-    }
-
     /// Every kind of expectation. If a kind has no `claims`, its `head` field holds the expected value.
-    pub const FORMS: &[Form] = &[
+    pub(crate) const FORMS: &[Form] = &[
         Form { head: "op", about: &[], claims: &["outcome", "values", "clock", "acks"] },
         Form {
             head: "node",

@@ -7,8 +7,7 @@ mod staging;
 
 pub use keys::{KeysShown, KeysWord};
 pub use prediction::{
-    CountedWord, FactWord, ModelWord, OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing,
-    Prediction, PredictionForm, QuorumWord, TrafficWord,
+    CountedWord, FactWord, ModelWord, OfHistory, OtherAnswer, Prediction, QuorumWord, TrafficWord,
 };
 pub use puzzle::{Mistake, MoveWord, Puzzle};
 pub use staging::{Recap, ShowWord, Stop};

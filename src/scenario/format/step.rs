@@ -58,6 +58,7 @@ pub struct Step {
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
+#[non_exhaustive]
 pub enum Action {
     /// Writes a value.
     Put(Box<Put>),

@@ -51,7 +51,7 @@ kinds::deserialize!(Value);
 
 impl Value {
     /// Converts a stored value for serialization. Returns `None` for a tombstone.
-    pub fn of(value: &dynamo::value::Value) -> Option<Self> {
+    pub(crate) fn of(value: &dynamo::value::Value) -> Option<Self> {
         let texts =
             |items: &[std::rc::Rc<str>]| items.iter().map(|item| item.to_string()).collect();
         match value {
@@ -67,7 +67,7 @@ impl Value {
 
     /// Sorts and deduplicates a cart's items, so that carts compare as sets.
     #[must_use]
-    pub fn sorted(mut self) -> Self {
+    pub(crate) fn sorted(mut self) -> Self {
         if let Self::Cart(items) = &mut self {
             items.order();
             items.dedup();

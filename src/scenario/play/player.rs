@@ -34,10 +34,6 @@ impl Player {
         self.performer.go_on(&mut self.history, &scenario.steps, steps)
     }
 
-    pub fn now(&self) -> SimTime {
-        self.history.world().now()
-    }
-
     pub fn played(self, scenario: &Scenario) -> Played {
         let Performer { script, checked, .. } = self.performer;
         let names = scenario.op_names.iter().cloned();

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 impl History {
     /// Returns the earliest world state on the current branch with at least `count` trace events.
-    pub fn world_with_events(&self, count: u32) -> Rc<World> {
+    pub(crate) fn world_with_events(&self, count: u32) -> Rc<World> {
         let Some(last) = count.checked_sub(1) else { return Rc::clone(self.beginning()) };
         let world = self.branch().world_after(last, &self.here);
         // A command shares its step with the end of the wait that it cuts short.
@@ -32,7 +32,7 @@ impl History {
 
     /// Returns an independent copy of the run up to the cursor.
     #[must_use]
-    pub fn aside(&self) -> Self {
+    pub(crate) fn aside(&self) -> Self {
         self.copy_up_to(self.branch(), &self.here)
     }
 

@@ -27,7 +27,7 @@ impl History {
     }
 
     /// Returns true if the branch limit is reached.
-    pub fn has_all_branches(&self) -> bool {
+    pub(crate) fn has_all_branches(&self) -> bool {
         self.branches.len() >= BRANCHES_MAX as usize
     }
 

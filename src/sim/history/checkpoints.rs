@@ -48,6 +48,7 @@ impl Checkpoints {
         Self { list: vec![first], old: 1, spacing: CHECKPOINT_STEPS }
     }
 
+    #[cfg(test)]
     pub fn len(&self) -> usize {
         self.list.len()
     }

@@ -26,13 +26,13 @@ impl TakenBack {
 
 impl History {
     /// Returns the commands before the cursor.
-    pub fn done(&self) -> &[Logged] {
+    pub(crate) fn done(&self) -> &[Logged] {
         let commands = &self.branch().commands;
         &commands[..commands.partition_point(|logged| logged.after < self.cursor)]
     }
 
     /// Returns the last command before the cursor.
-    pub fn last_done(&self) -> Option<&Logged> {
+    pub(crate) fn last_done(&self) -> Option<&Logged> {
         self.done().last()
     }
 
@@ -46,7 +46,7 @@ impl History {
 
     /// Undoes the last command by moving to a branch that forks just before it. Returns `None` if there is no
     /// command or the branch limit is reached.
-    pub fn take_back(&mut self) -> Option<TakenBack> {
+    pub(crate) fn take_back(&mut self) -> Option<TakenBack> {
         let after = self.last_done()?.after;
         let taken = self.position();
         if taken.end.is_some() {
@@ -69,7 +69,7 @@ impl History {
     }
 
     /// Redoes an undone command. Returns false if its branch was deleted or the branch limit is reached.
-    pub fn do_again(&mut self, taken: TakenBack) -> bool {
+    pub(crate) fn do_again(&mut self, taken: TakenBack) -> bool {
         let has_room =
             taken.end.is_none() || self.branch().is_redundant() || !self.has_all_branches();
         if !has_room || !self.switch(taken.branch) {

@@ -43,7 +43,7 @@ impl Ahead {
 
 impl World {
     /// Collects the pending timers and time-outs. This scans the whole queue, so reuse the result.
-    pub fn ahead(&self) -> Ahead {
+    pub(crate) fn ahead(&self) -> Ahead {
         let mut ahead = Ahead::default();
         for due in self.queue.iter() {
             match &due.event {
@@ -65,7 +65,7 @@ impl World {
     }
 
     /// Returns true if the client will try another node when its current attempt times out.
-    pub fn asks_another_next(&self, ahead: &Ahead, client: ClientId, op: OpId) -> bool {
+    pub(crate) fn asks_another_next(&self, ahead: &Ahead, client: ClientId, op: OpId) -> bool {
         match ahead.connects(Endpoint::Client(client), op) {
             Some(_) => self.can_ask_another(client, op),
             None => self.may_ask_another(client, op),
@@ -73,7 +73,7 @@ impl World {
     }
 
     /// Returns why an in-flight or held message will be lost if nothing changes.
-    pub fn loss_ahead(&self, flight: &Flight) -> Option<Loss> {
+    pub(crate) fn loss_ahead(&self, flight: &Flight) -> Option<Loss> {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         if flight.drop_reason.is_some() {
             return flight.drop_reason;
@@ -86,7 +86,7 @@ impl World {
     }
 
     /// Returns the unread messages: those at paused nodes, and log entries that wait for an earlier one.
-    pub fn stalled(&self) -> impl Iterator<Item = &Rc<Flight>> {
+    pub(crate) fn stalled(&self) -> impl Iterator<Item = &Rc<Flight>> {
         let backlogs = self.hosts.iter().flat_map(|host| host.backlog.iter());
         let unread = backlogs.filter_map(|event| match event {
             Event::Flight(flight) => Some(flight),

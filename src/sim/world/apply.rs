@@ -22,7 +22,7 @@ enum Outgoing {
 
 impl World {
     /// Applies a command at time `at`, which must not be before the last event.
-    pub fn apply(&mut self, at: SimTime, command: &Rc<Command>, trace: &mut Trace) {
+    pub(crate) fn apply(&mut self, at: SimTime, command: &Rc<Command>, trace: &mut Trace) {
         self.now = self.now.max(at);
         self.steps += 1;
         self.end_wait(trace);

@@ -9,13 +9,13 @@ use std::rc::Rc;
 
 impl World {
     /// Finds an in-flight or held message. Unread messages at paused nodes don't count.
-    pub fn in_hand(&self, id: FlightId) -> Option<&Rc<Flight>> {
+    pub(crate) fn in_hand(&self, id: FlightId) -> Option<&Rc<Flight>> {
         let held = self.held.get(&id);
         held.or_else(|| self.flights().find(|flight| flight.id == id))
     }
 
     /// Returns the ID that the next message will get.
-    pub fn next_flight(&self) -> FlightId {
+    pub(crate) fn next_flight(&self) -> FlightId {
         FlightId(self.next_flight)
     }
 

@@ -15,7 +15,7 @@ pub(crate) const RECOVERY_MAX: SimDuration = SimDuration::from_s(120);
 impl World {
     /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
     /// deliverable hints, key transfers or traffic. Future anti-entropy rounds don't count.
-    pub fn is_quiet(&self) -> bool {
+    pub(crate) fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
         let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
         let repairs =

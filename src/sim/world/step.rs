@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 impl World {
     /// Processes the next event and returns its time, or `None` if no events are left.
-    pub fn step(&mut self, trace: &mut Trace) -> Option<SimTime> {
+    pub(crate) fn step(&mut self, trace: &mut Trace) -> Option<SimTime> {
         loop {
             let Due { at, event } = self.queue.pop()?;
             if self.is_canceled(&event) {

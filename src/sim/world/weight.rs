@@ -23,7 +23,7 @@ const ROW_BYTES: usize = 1_024;
 
 impl World {
     /// Estimates the bytes this world doesn't share with `other`.
-    pub fn bytes_beside(&self, other: &Self) -> u64 {
+    pub(crate) fn bytes_beside(&self, other: &Self) -> u64 {
         let mut entries = self.hosts.len() + self.held.len() + self.queue.iter().count();
         entries += self.hosts.iter().map(|host| host.jobs.waiting()).sum::<usize>();
         if !Rc::ptr_eq(&self.names, &other.names) {

@@ -1,7 +1,6 @@
 //! Log lines for network changes and hold-all.
 
 use super::{length, message};
-use crate::dynamo::message::MessageKind;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::latency::Latency;

@@ -71,7 +71,6 @@ pub const REQUEST_EMPTY: &str =
 pub const STALE: &str = "ok, but stale";
 pub const SHOW_MISSED: &str = "Show the missed write";
 pub const ANSWERED_BY: &str = "answered by";
-pub const VERSIONS: &str = "Versions";
 pub const VERSIONS_EMPTY: &str = "No versions yet. A put creates one.";
 pub const REPLICAS: &str = "Replicas";
 pub const HOLDS_NOTHING: &str = "no copy";

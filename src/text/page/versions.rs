@@ -1,13 +1,12 @@
 //! Labels for versions, clocks and timestamps.
 
 use crate::dynamo::clock::Actor;
-use crate::scene::{ClockEntry, LostTo, LostWrite, Replaces, VersionClock, VersionGlyph};
+use crate::scene::{ClockEntry, LostWrite, Replaces, VersionClock};
 use crate::sim::command::Seed;
 use crate::sim::fill;
 use crate::sim::names::Names;
 use crate::text::log::LONG_US;
 use crate::text::log::{length, seed_author};
-use crate::text::width::wrap;
 use crate::time::SimDuration;
 use std::borrow::Cow;
 use std::rc::Rc;

@@ -3,7 +3,8 @@
 use super::fixtures::{files_of, read_json};
 use super::held::hold;
 use super::links::{open, shown};
-use crate::app::{BranchMsg, FileMsg, KeyChoice, LessonMsg, Model, SHORTCUTS, Theme, update};
+use crate::app::shortcuts::SHORTCUTS;
+use crate::app::{BranchMsg, FileMsg, KeyChoice, LessonMsg, Model, Theme, update};
 use crate::scene::{LessonList, LessonProgress};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 use super::{Mistake, TypedClocks};
 use crate::app::own_clocks::Comparison;
-use crate::app::{ClocksMsg, FileMsg, Model, Panel, Request, keeps_workbench, update};
+use crate::app::{ClocksMsg, FileMsg, Model, Panel, Request, update};
 use crate::checked::narrow;
 use crate::sim::random::{Stream, StreamPurpose};
 use std::rc::Rc;
@@ -12,10 +12,12 @@ fn compared(model: &mut Model, text: &str) -> Result<Rc<Comparison>, String> {
     update(model, ClocksMsg::Compare);
     let found = model.own_clocks().result.clone().expect("a result")?;
     let [Request::CopyLink(link)] = &update(model, ClocksMsg::Share)[..] else { panic!() };
+    let run = model.saved_run();
     update(model, FileMsg::OpenText("clocks=(9)".to_owned()));
     update(model, FileMsg::OpenText(link.clone()));
     assert_eq!(model.own_clocks().result, Some(Ok(Rc::clone(&found))), "{link}");
-    assert!(keeps_workbench(link) && model.notices().is_empty(), "{link}");
+    assert_eq!(model.saved_run(), run, "{link}");
+    assert!(model.notices().is_empty(), "{link}");
     assert_eq!(model.panel(), Panel::OwnClocks);
     Ok(found)
 }

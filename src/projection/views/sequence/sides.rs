@@ -9,7 +9,7 @@ use crate::projection::facts::key_trace::Partition;
 use crate::projection::layout::{MARGIN, PointF};
 use crate::projection::partition::{Split, ground};
 use crate::projection::why::end;
-use crate::scene::{Area, Hue, Role};
+use crate::scene::{Hue, Role};
 
 /// A run of adjacent lanes that are on the same side of a partition.
 struct Stripe {

@@ -31,7 +31,7 @@ pub struct Bounds {
 
 impl Amount {
     /// Returns true if `count` equals this amount, or lies within its bounds.
-    pub fn includes(self, count: u64) -> bool {
+    pub(crate) fn includes(self, count: u64) -> bool {
         let Bounds { at_least, at_most } = match self {
             Self::Exactly(number) => return count == number,
             Self::Within(bounds) => bounds,
@@ -40,7 +40,7 @@ impl Amount {
     }
 
     /// Returns an error message if the range matches everything or nothing.
-    pub fn fault(self) -> Option<String> {
+    pub(crate) fn fault(self) -> Option<String> {
         let Self::Within(Bounds { at_least, at_most }) = self else { return None };
         match (at_least, at_most) {
             (None, None) => Some("add at_least, at_most or both".to_owned()),

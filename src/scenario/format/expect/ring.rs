@@ -15,10 +15,10 @@ use std::borrow::Cow;
 pub struct Millionths(pub u64);
 
 impl Millionths {
-    pub const ONE: u64 = 1_000_000;
+    pub(crate) const ONE: u64 = 1_000_000;
 
     /// Returns the number of decimal places, without trailing zeros.
-    pub const fn places(self) -> u32 {
+    pub(crate) const fn places(self) -> u32 {
         let (mut rest, mut places) = (self.0 % Self::ONE, 6);
         while places > 0 && rest.is_multiple_of(10) {
             (rest, places) = (rest / 10, places - 1);
