@@ -1,5 +1,5 @@
 //! The tests that use the crate's private items. `src/lib.rs` compiles them as its unit tests, so that the library needs
-//! no public path for their sake. Select them by folder, as in `cargo test --lib swarm::`.
+//! nothing public for their sake. Select them by folder, as in `cargo test --lib swarm::`.
 
 mod checkers;
 mod it;

@@ -135,12 +135,7 @@ impl Row {
 
     /// Makes each value expire `ttl` after the time it was written. A value's timestamp plays no part in this: it only
     /// orders writes.
-    #[must_use]
-    pub fn with_ttl(self, ttl: SimDuration) -> Self {
-        self.with_skewed_ttl(ttl, 0)
-    }
-
-    /// Works like [`Self::with_ttl`] for a coordinator whose clock is `skew_us` microseconds ahead. An expiry
+    /// The coordinator's clock is `skew_us` microseconds ahead. An expiry
     /// time before zero becomes zero.
     #[must_use]
     pub(crate) fn with_skewed_ttl(mut self, ttl: SimDuration, skew_us: i64) -> Self {

@@ -4,8 +4,6 @@ pub(crate) use crate::sim::traffic::Fate;
 use std::rc::Rc;
 
 /// The chart of the shop's visits, with one bar a second.
-///
-/// Opaque to library users, who get the same numbers from the report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
     /// How many one-second bars fit on the traffic chart.

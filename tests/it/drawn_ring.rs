@@ -4,10 +4,10 @@ use crate::scene::{Hue, Mark, Point, Role, SpotTarget, Stage};
 use std::collections::BTreeSet;
 
 impl Stage {
-    /// Returns the middle of the dot that marks the key on the ring.
+    /// Returns the middle of the dot that marks the key on the ring. It is drawn after the tokens.
     pub(crate) fn key_dot(&self) -> Option<Point> {
         let shapes = self.drawing.above.iter().filter(|it| self.is_ring && it.hue == Hue::Accent);
-        shapes.flat_map(|it| &it.marks).find_map(|mark| match mark {
+        shapes.flat_map(|it| &it.marks).rev().find_map(|mark| match mark {
             Mark::Box { area, role, .. } if *role == Role::Solid.class() => Some(area.middle()),
             _ => None,
         })

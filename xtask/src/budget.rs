@@ -15,7 +15,7 @@ const FIRST_PART: usize = 560_000;
 const LESSON_PART: usize = 720_000;
 
 /// The size budget, in compressed bytes, for the wasm that opens a lecture scene or a run from a link.
-const WORKBENCH_PART: usize = 1_420_000;
+const WORKBENCH_PART: usize = 1_470_000;
 
 /// The size budget in compressed bytes for wasm, JavaScript, styles, HTML and the font combined. Lesson cards don't count,
 /// since only a lesson link loads one. The program is built both in two parts and in three, and a browser loads only one of

@@ -121,11 +121,6 @@ impl MessageKind {
         matches!(self, Self::Repair | Self::RepairAck)
     }
 
-    /// The old name of `is_immediate_if_manual`, kept because it was released.
-    pub const fn is_at_once_by_hand(self) -> bool {
-        self.is_immediate_if_manual()
-    }
-
     /// Returns true if this kind arrives immediately even with manual delivery: requests, replies and per-key
     /// leadership messages.
     pub(crate) const fn is_immediate_if_manual(self) -> bool {

@@ -213,5 +213,3 @@ pub const REPLACE_TIP: &str =
 pub const DISK_AS_OF: &str = "Backup at";
 pub const DISK_AS_OF_TIP: &str = "Restores the node's disk to its state at this time";
 pub const RESTORE: &str = "Restore";
-
-// Released names.

@@ -44,8 +44,6 @@ pub fn client_panel(name: &str) -> String {
     format!("{name}: key, coordinator and context")
 }
 
-// A released name.
-
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
     format!("This cluster works like {name}. {about}")
