@@ -2,9 +2,9 @@
 // build has rehearsed get through, so every other control waits by default. See docs/contributing/performance.md.
 
 /** Events that are delivered later. Others, such as pointer moves, would be out of date by then. */
-const DEFERRED = ['click', 'keydown', 'input', 'change', 'submit', 'hashchange'];
+const DEFERRED = ['click', 'keydown', 'input', 'change', 'submit', 'popstate', 'hashchange'];
 /** Events that the program also listens to outside #app. */
-const PAGE_EVENTS = ['keydown', 'pointerdown', 'hashchange', 'pagehide', 'visibilitychange'];
+const PAGE_EVENTS = ['keydown', 'pointerdown', 'popstate', 'hashchange', 'pagehide', 'visibilitychange'];
 
 /** Returns true for a key that only moves the focus, modifies another, or becomes a click. */
 function isBrowserKey({ key }, control) {
