@@ -4,7 +4,7 @@ use super::CommandOutput;
 use super::source::{LoadError, Source, Why};
 use crate::app::verdicts;
 use crate::check::findings::Findings;
-use crate::check::why::{Fact, Inquiry, Question};
+use crate::check::why::{Inquiry, Question};
 use crate::dynamo::ids::OpId;
 use crate::projection::headline::Headlines;
 use crate::projection::{SceneCache, Selection, View, why};
@@ -197,13 +197,7 @@ impl Report {
             (Some(panel.asked.text), panel.lead, panel.setting);
         self.explanation.extend(panel.light.causes.into_iter().zip(steps).map(|(cause, step)| {
             Step {
-                kind: match &step.fact {
-                    Fact::Unreached { obstacle, .. } => obstacle.into(),
-                    // The report doesn't tell these apart from their plainer forms.
-                    Fact::OverlappingActions(_) => "overlapping-faults",
-                    Fact::FromCurrentFollower => "from-follower",
-                    fact => fact.into(),
-                },
+                kind: step.fact.kind(),
                 places: step.places.iter().map(|end| Rc::clone(names.endpoint(*end))).collect(),
                 text: cause.text,
                 at_us: cause.at.as_us(),

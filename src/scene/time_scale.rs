@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn out_of_range_values_are_clamped() {
-        let knots = [(10, 0), (10, 5), (20, 100), (15, 200)];
+        let knots = [(10, 0), (9, 5), (20, 100), (15, 200)];
         let scale = TimeScale::with_steps(knots.map(|(at, x)| Knot { at: SimTime(at), x }), None);
         assert_eq!([0, 10, 15, 20, 99].map(|us| scale.x_of(SimTime(us))), [0, 0, 50, 100, 100]);
         assert_eq!([-9, 0, 51, 100, 101].map(|x| scale.time_at(x).as_us()), [10, 10, 16, 20, 20]);

@@ -96,6 +96,8 @@ fn fingerprint_of(model: &Model) -> u64 {
 fn back_to_the_preset_is_one_step_and_can_be_taken_back() {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset("riak"));
+    // Before the first step, a change would edit the setup instead.
+    put(&mut model);
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 1 });
     let read_repair = model.system().knobs.iter().position(|row| row.knob == Knob::ReadRepair);
     let row = model.system().knobs[read_repair.expect("a rule")].clone();
@@ -241,7 +243,7 @@ fn an_example_is_replayed_as_it_was_opened() {
 }
 
 #[test]
-fn acting_at_the_start_does_not_repeat_earlier_actions() {
+fn acting_at_the_start_inserts_a_step_and_plays_the_later_one_once() {
     let mut model = Model::new();
     put(&mut model);
     update(&mut model, TimeMsg::JumpToStart);
@@ -249,7 +251,9 @@ fn acting_at_the_start_does_not_repeat_earlier_actions() {
     update(&mut model, TimeMsg::JumpToEnd);
     let lines: Vec<String> =
         model.scene().account.iter().map(|line| line.text.to_string()).collect();
-    assert!(lines.iter().all(|line| !line.contains("Alice")), "{lines:?}");
+    let requests = lines.iter().filter_map(|line| line.split_once(" asks ")).map(|it| it.0);
+    let clients = requests.filter(|who| ["Alice", "Bob"].contains(who));
+    assert_eq!(Vec::from_iter(clients), ["Bob", "Alice"], "{lines:?}");
 }
 
 fn tokens_on_ring(model: &Model) -> usize {

@@ -1,7 +1,7 @@
 //! Runs with one cause planted in them. Each case in `why/` names the step that a fork must confirm.
 
 use crate::check::durability::lost_writes;
-use crate::check::why::{Fact, Inquiry, Question, Step};
+use crate::check::why::{Inquiry, Question, Step};
 use crate::dynamo::ids::NodeId;
 use crate::scenario::{self, Played};
 use crate::sim::history::History;
@@ -58,10 +58,7 @@ impl Case {
 }
 
 fn cause(step: &Step, names: &Names) -> String {
-    let kind: &str = match &step.fact {
-        Fact::Unreached { obstacle, .. } => obstacle.into(),
-        fact => fact.into(),
-    };
+    let kind = step.fact.kind();
     step.places.iter().fold(kind.to_owned(), |text, end| format!("{text} {}", names.endpoint(*end)))
 }
 

@@ -2,7 +2,6 @@
 //! with a library, and the two must agree.
 
 use quorumscope::Run;
-use serde_json::json;
 
 const NAMES: [(&str, &str); 5] = [
     ("Zoe\u{308}", "Zo\u{eb}"),
@@ -13,12 +12,10 @@ const NAMES: [(&str, &str); 5] = [
     ("👩 \u{5d0}\u{5b7}", "👩 \u{5d0}\u{5b7}"),
 ];
 
-/// Returns `name` as a run has it, after reading it from a file as an item of a cart.
+/// Returns `name` as a run has it, after reading it as a node's name.
 fn composed(name: &str) -> String {
-    let script = json!([{"put": {"key": "cart", "value": [name]}}, {"advance": "1s"}]);
-    let file = json!({"version": 1, "clients": ["Alice"], "script": script});
-    let mut run = Run::from_json(&file.to_string()).expect("a scenario");
-    run.get("Alice", "cart").expect("a reply").siblings[0].items().concat()
+    let run = Run::new(&[name, "B", "C"], &["Alice"]).expect("a cluster");
+    run.replicas("cart").into_iter().find(|it| it != "B" && it != "C").expect("the node")
 }
 
 /// Asserts that each test name normalizes to its composed Unicode form, whether it starts out composed or decomposed.

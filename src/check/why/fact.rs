@@ -337,6 +337,18 @@ pub enum Fact {
 }
 
 impl Fact {
+    /// Returns the fact's `kind` in `why --json`.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn kind(&self) -> &'static str {
+        match self {
+            Self::Unreached { obstacle, .. } => obstacle.into(),
+            // The report doesn't tell these apart from their plainer forms.
+            Self::OverlappingActions(_) => "overlapping-faults",
+            Self::FromCurrentFollower => "from-follower",
+            fact => fact.into(),
+        }
+    }
+
     /// Returns true if the fact is about one write's copy or hint.
     pub(super) const fn follows_write(&self) -> bool {
         matches!(
