@@ -24,6 +24,7 @@ mod live;
 mod load;
 mod merging;
 mod messages;
+mod notices;
 mod overwrites;
 mod pieces;
 mod puzzles;

@@ -3,7 +3,7 @@
 use super::forms::partition::Sides;
 use super::model::Model;
 use super::sequence::Scroll;
-use super::state::notices::Topic;
+use super::state::notices::{Control, Topic};
 use super::story::{StoryMsg, TextMsg};
 use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request,
@@ -27,6 +27,7 @@ pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
 /// only the last of several quick actions.
 pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
     let requests = apply(model, msg);
+    model.notices.answer(None);
     (requests, model.to_store.take())
 }
 
@@ -49,6 +50,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.move_shared_clock(*msg);
         return Vec::new();
     }
+    model.notices.answer(Control::of(&msg));
     close_outdated(model, &msg);
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {

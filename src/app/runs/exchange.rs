@@ -4,7 +4,6 @@
 use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
-use crate::app::state::notices::Topic;
 use crate::app::state::run::{InactiveRun, ReplacedRun};
 use crate::sim::command::Command;
 use crate::sim::story::step_from;
@@ -32,8 +31,7 @@ impl Model {
         self.selection.is_large = left.is_large;
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
-        self.notices.withdraw(Topic::Branches);
-        self.notices.withdraw(Topic::Time);
+        self.notices.leave_run();
         self.follow_opening();
         self.playback.reset();
         self.name_first_branch();

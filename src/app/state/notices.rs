@@ -1,7 +1,12 @@
-//! The notices on screen.
+//! The notices on screen, and how long each lasts.
+//!
+//! A notice answers the use of a control, and ends with its subject. A refusal ends when that control is used again, and a
+//! confirmation when any control is. Both end when another run takes the stage.
 
-use crate::app::{Msg, Notice, Tone, ViewMsg};
+use crate::app::story::{RowEdit, StoryMsg, TextMsg};
+use crate::app::{ClientMsg, ClusterMsg, MessageMsg, Msg, Notice, Tone, ViewMsg};
 use crate::sim::names::contained;
+use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 use strum::EnumCount;
 
@@ -25,6 +30,39 @@ pub(in crate::app) enum Topic {
     Loading,
 }
 
+/// A button or field that acts on the run, identified by the kind of message that it sends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::app) enum Control {
+    Client(Discriminant<ClientMsg>),
+    Cluster(Discriminant<ClusterMsg>),
+    Message(Discriminant<MessageMsg>),
+    Row(Discriminant<RowEdit>),
+    Other(Discriminant<Msg>),
+}
+
+impl Control {
+    /// Returns `None` if `msg` doesn't act on the run, such as one that plays it, looks at it or opens a file.
+    pub fn of(msg: &Msg) -> Option<Self> {
+        match msg {
+            Msg::Client(_, msg) => Some(Self::Client(discriminant(msg))),
+            Msg::Cluster(msg) => Some(Self::Cluster(discriminant(msg))),
+            Msg::Message(_, msg) => Some(Self::Message(discriminant(msg))),
+            Msg::Story(StoryMsg::Edit(_, edit)) => Some(Self::Row(discriminant(edit))),
+            Msg::Story(StoryMsg::FromStart(msg)) => Self::of(msg),
+            Msg::Story(StoryMsg::Text(text)) if *text != TextMsg::AddSteps => None,
+            Msg::Story(_)
+            | Msg::Branch(_)
+            | Msg::Change(_)
+            | Msg::Replay(_)
+            | Msg::Risk(_)
+            | Msg::Shop(_)
+            | Msg::Values(_)
+            | Msg::Wait(_) => Some(Self::Other(discriminant(msg))),
+            _ => None,
+        }
+    }
+}
+
 /// A button in a notice.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NoticeButton {
@@ -43,6 +81,12 @@ pub(in crate::app) struct Notices {
     /// The ID of the latest notice that says how much time passed.
     passed_time: Option<u32>,
     button: Option<NoticeButton>,
+    /// The control whose message is being handled.
+    control: Option<Control>,
+    /// The ID of the first notice about the message that is being handled.
+    first_new: u32,
+    /// The control that each notice answers, by the notice's ID.
+    answers: Vec<(u32, Control)>,
 }
 
 impl Notices {
@@ -59,6 +103,26 @@ impl Notices {
         self.shown.iter().any(|notice| notice.tone == Tone::Error)
     }
 
+    /// Makes the next notices answer `control`, and ends those that its use outdates.
+    pub fn answer(&mut self, control: Option<Control>) {
+        (self.control, self.first_new) = (control, self.next_id);
+        let Some(used) = control else { return };
+        for (id, answered) in &self.answers {
+            self.shown.retain(|notice| {
+                notice.id != *id || (*answered != used && notice.tone != Tone::Information)
+            });
+        }
+        self.answers.retain(|(id, _)| self.shown.iter().any(|notice| notice.id == *id));
+    }
+
+    /// Ends the notices about the run that is leaving the stage. Warnings about a link, a file or the browser stay.
+    pub fn leave_run(&mut self) {
+        self.shown.retain(|notice| {
+            let is_answer = self.answers.iter().any(|(id, _)| *id == notice.id);
+            notice.id >= self.first_new || !(is_answer || notice.tone == Tone::Information)
+        });
+    }
+
     /// Adds a notice. It replaces an identical one, or else the oldest if there is no room.
     pub fn show(&mut self, tone: Tone, text: Rc<str>) {
         // An error can quote a file.
@@ -67,6 +131,7 @@ impl Notices {
         self.next_id = id.wrapping_add(1);
         self.shown.retain(|notice| notice.text != text);
         self.shown.push(Notice { id, tone, text });
+        self.answers.extend(self.control.map(|control| (id, control)));
         let excess = self.shown.len().saturating_sub(NOTICES_MAX);
         self.shown.drain(..excess);
     }
@@ -83,6 +148,10 @@ impl Notices {
         self.withdraw(topic);
         self.latest[topic as usize] = Some(self.next_id);
         self.show(tone, text);
+        // Loading goes on, whatever the user does next.
+        if matches!(topic, Topic::Loading) && self.control.is_some() {
+            self.answers.pop();
+        }
     }
 
     /// Adds a button to the newest notice. Pressing it sends these messages and dismisses the notice.
