@@ -2,13 +2,16 @@
 
 use super::durability::lost_writes;
 use super::why::{Answer, Question};
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::traffic::Totals;
-use crate::sim::world::World;
+use crate::sim::world::{Host, World};
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The smallest change in a request's duration that is worth reporting.
 const NOTICEABLE: SimDuration = SimDuration::from_ms(1);
@@ -32,12 +35,25 @@ pub(crate) enum Contrast {
         op: OpId,
         is_lost: bool,
     },
-    /// Every request had the same result in both runs. `op` is the one whose duration changed most.
+    /// The first write that wrote another value.
+    Written {
+        op: OpId,
+        values: [Value; 2],
+    },
+    /// These nodes end with other values of `key`. They all differ in the same way.
+    Copies {
+        key: Rc<str>,
+        nodes: Vec<Rc<str>>,
+        values: [Vec<Value>; 2],
+        /// The request whose duration changed most, as in `Duration`.
+        delay: Option<(OpId, [SimDuration; 2])>,
+    },
+    /// The results, the written values and the copies are the same in both runs. `op` is the one whose duration changed most.
     Duration {
         op: OpId,
         took: [SimDuration; 2],
     },
-    /// The simulated shoppers' results in each run.
+    /// The simulated shoppers' results in each run, if more or fewer visits were stale, failed or lost.
     Visits(Box<[Totals; 2]>),
     /// Neither run has a request, and this many keys have different replicas.
     Placement(usize),
@@ -93,7 +109,11 @@ impl<'a> Ending<'a> {
     /// Returns how `varied` differs from this run.
     pub fn contrast(&self, varied: &Self) -> Contrast {
         if let (Some(before), Some(after)) = (self.world.shop(), varied.world.shop()) {
-            return Contrast::Visits(Box::new([before.totals(), after.totals()]));
+            let totals = [before.totals(), after.totals()];
+            let [before, after] = totals.each_ref().map(|it| (it.stale, it.not_saved, it.lost));
+            if before != after {
+                return Contrast::Visits(Box::new(totals));
+            }
         }
         let mut pairs = Vec::new();
         let is_kept =
@@ -132,10 +152,32 @@ impl<'a> Ending<'a> {
         let durations = pairs
             .iter()
             .filter_map(|(one, counterpart)| Some((one.op, [took(one)?, took(counterpart)?])));
-        match durations.max_by_key(|(_, took)| gap(took)) {
-            Some((op, took)) if gap(&took) >= NOTICEABLE.as_us() => Contrast::Duration { op, took },
-            _ => Contrast::Same,
+        let most = durations.max_by_key(|(_, took)| gap(took));
+        let delay = most.filter(|(_, took)| gap(took) >= NOTICEABLE.as_us());
+        match (self.contrast_of_data(varied), delay) {
+            (Some(Contrast::Copies { key, nodes, values, .. }), _) => {
+                Contrast::Copies { key, nodes, values, delay }
+            }
+            (Some(written), _) => written,
+            (None, Some((op, took))) => Contrast::Duration { op, took },
+            (None, None) => Contrast::Same,
         }
+    }
+
+    /// Returns the first difference in what was written, or else in what the nodes hold at the end.
+    pub fn contrast_of_data(&self, varied: &Self) -> Option<Contrast> {
+        for write in self.ledger.iter() {
+            if let Some(before) = &write.value
+                && let Some(now) =
+                    varied.counterpart_of(write, self).and_then(|it| it.value.as_ref())
+                && before != now
+            {
+                let values = [before.clone(), now.clone()];
+                return Some(Contrast::Written { op: write.op, values });
+            }
+        }
+        let worlds = [self.world, varied.world];
+        changed_copies(worlds, Role::Replica).or_else(|| changed_copies(worlds, Role::StandIn))
     }
 
     fn placement(&self, varied: &Self) -> Contrast {
@@ -147,8 +189,63 @@ impl<'a> Ending<'a> {
             .filter(|(_, key)| replicas(self.world, *key) != replicas(varied.world, *key))
             .count()
         {
-            0 => Contrast::Same,
+            0 => self.contrast_of_data(varied).unwrap_or(Contrast::Same),
             moved => Contrast::Placement(moved),
         }
     }
+}
+
+/// Why a node holds a copy.
+#[derive(Clone, Copy)]
+enum Role {
+    Replica,
+    StandIn,
+}
+
+/// Lists the values of `key` that `host` holds in `role`. A run that lacks the node or the key has none.
+fn held(host: Option<&Host>, key: Option<KeyId>, role: Role) -> Vec<Value> {
+    let (Some(host), Some(key)) = (host, key) else { return Vec::new() };
+    let store = host.node.store();
+    match role {
+        Role::Replica => {
+            let copy = store.get(key, Replica::own(host.node.id()));
+            copy.iter().flat_map(|it| it.values()).cloned().collect()
+        }
+        Role::StandIn => {
+            let copies = store.hinted().filter(|(_, of, _)| *of == key);
+            copies.flat_map(|(_, _, copy)| copy.values()).cloned().collect()
+        }
+    }
+}
+
+/// Finds the first key whose copies differ between two worlds. Nodes and keys are paired by name, since an edit can change
+/// their IDs.
+fn changed_copies(worlds: [&World; 2], role: Role) -> Option<Contrast> {
+    let mut hosts: Vec<(&Rc<str>, [Option<&Host>; 2])> = Vec::new();
+    for (side, world) in worlds.into_iter().enumerate() {
+        for host in world.hosts() {
+            let name = world.names().node(host.node.id());
+            let place = hosts.iter().position(|it| it.0 == name).unwrap_or(hosts.len());
+            if place == hosts.len() {
+                hosts.push((name, [None; 2]));
+            }
+            hosts[place].1[side] = Some(host);
+        }
+    }
+    let [old, new] = worlds.map(World::names);
+    let added = new.keys().filter(|(name, _)| old.find_key(name).is_none());
+    for (key, _) in old.keys().chain(added) {
+        let ids = [old, new].map(|names| names.find_key(key).map(|it| it.id));
+        let mut changed = hosts.iter().filter_map(|(name, pair)| {
+            let [before, now] = [0, 1].map(|side| held(pair[side], ids[side], role));
+            let is_same = before.len() == now.len() && before.iter().all(|it| now.contains(it));
+            if is_same { None } else { Some((Rc::clone(name), [before, now])) }
+        });
+        if let Some((first, values)) = changed.next() {
+            let mut nodes = vec![first];
+            nodes.extend(changed.filter(|it| it.1 == values).map(|it| it.0));
+            return Some(Contrast::Copies { key: Rc::clone(key), nodes, values, delay: None });
+        }
+    }
+    None
 }

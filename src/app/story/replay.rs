@@ -285,7 +285,10 @@ fn summarize(
                 Side { played: &original.played, ending: &old, lost: &was_lost },
                 Side { played, ending: &new, lost: &is_lost },
             ];
-            first_change(sides, run).unwrap_or_else(|| change::SAME_RESULTS.to_owned())
+            first_change(sides, run).unwrap_or_else(|| {
+                let of_data = old.contrast_of_data(&new);
+                change::beyond_results(of_data.as_ref().unwrap_or(&contrast), &old)
+            })
         }
     };
     let overridden = description.old_rules.as_ref().and_then(|it| overriding_step(it, run));

@@ -47,13 +47,30 @@ fn saved_instead_of(before: Outcome) -> Contrast {
 #[test]
 fn a_larger_w_says_how_much_longer_the_put_took() {
     let contrast = ending(changed("quorum", ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 }));
-    assert!(matches!(contrast, Contrast::Duration { took: [before, now], .. } if now > before));
+    let Contrast::Copies { nodes, delay, .. } = contrast else { panic!("{contrast:?}") };
+    assert_eq!(nodes, ["C".into()], "the original ends before C has the write");
+    assert!(matches!(delay, Some((_, [before, now])) if now > before));
 }
 
 #[test]
 fn a_change_without_effect_says_so() {
     let change = ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 };
     assert_eq!(ending(changed("fast-clock", change)), Contrast::Same);
+}
+
+#[test]
+fn killing_the_stand_in_says_that_the_replica_never_gets_the_write() {
+    let number = demo_named("handoff");
+    let mut model = after_cues(number, LECTURE[number].labels.len() - 1);
+    let hosts = model.history.world().hosts();
+    let stand_in = hosts.iter().find(|it| it.node.store().hinted().next().is_some());
+    let stand_in = stand_in.expect("a stand-in").node.id();
+    update(&mut model, ClusterMsg::Crash(stand_in.0));
+    let contrast = ending(model);
+    assert!(
+        matches!(&contrast, Contrast::Copies { nodes, .. } if *nodes == ["C".into()]),
+        "{contrast:?}"
+    );
 }
 
 #[test]

@@ -44,6 +44,18 @@ pub(crate) fn changed_result(
     format!("{request}{step} was “{before}”, now “{now}”.")
 }
 
+/// Says what an edit changed, if every row's result reads as before.
+pub(crate) fn beyond_results(contrast: &Contrast, original: &Ending<'_>) -> String {
+    match contrast {
+        Contrast::Same | Contrast::Duration { .. } => SAME_RESULTS.to_owned(),
+        Contrast::Answer { op, answers: [Answer::Values(_), Answer::Values(_)] } => {
+            let words = Wording::new(original.world, &original.ledger);
+            format!("{} now reads other values.", request(words, *op))
+        }
+        _ => contrast::line(contrast, original),
+    }
+}
+
 pub(crate) fn title(words: Wording<'_>, flight: &Flight) -> String {
     let message = log::the_message(words.names, flight);
     match flight.envelope.message.op().filter(|op| words.ledger.get(*op).is_some()) {

@@ -4,6 +4,7 @@ use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
+use crate::dynamo::value::Value;
 use crate::sim::traffic::Totals;
 use crate::text::log;
 use crate::text::why::Wording;
@@ -28,19 +29,47 @@ pub(crate) fn line(contrast: &Contrast, original: &Ending<'_>) -> String {
         Contrast::Loss { op, is_lost: false } => {
             format!("{} is no longer lost.", words.request(*op))
         }
-        Contrast::Duration { op, took: [before, now] } => {
-            let gap = log::length(SimDuration::from_us(now.as_us().abs_diff(before.as_us())));
-            let way = if now > before { "longer" } else { "less" };
-            format!("Same result, but {} took {gap} {way}.", words.request(*op))
+        Contrast::Written { op, values } => {
+            let [before, now] = values.each_ref().map(log::quoted);
+            format!("{} now writes {now}. Before: {before}.", words.request(*op))
+        }
+        Contrast::Copies { key, nodes, values, delay } => {
+            let [before, now] = values.each_ref().map(|it| copy(it));
+            let verb = if nodes.len() == 1 { "ends" } else { "end" };
+            let of_key = match original.world.names().key_count() {
+                0 | 1 => String::new(),
+                _ => format!(" for {key}"),
+            };
+            let nodes = log::list(nodes);
+            let delay = delay.map(|(op, took)| format!(" {}.", duration(words, op, took)));
+            let delay = delay.unwrap_or_default();
+            format!("{nodes} now {verb} with {now}{of_key}. Before: {before}.{delay}")
+        }
+        Contrast::Duration { op, took } => {
+            format!("Same result, but {}.", duration(words, *op, *took))
         }
         Contrast::Visits(totals) => visits(totals),
         Contrast::Placement(1) => "1 key now has other replicas.".to_owned(),
         Contrast::Placement(keys) => format!("{keys} keys now have other replicas."),
-        Contrast::Same => SAME.to_owned(),
+        Contrast::Same => "Same result as without your change.".to_owned(),
     }
 }
 
-const SAME: &str = "Same result as without your change.";
+fn duration(words: Wording<'_>, op: OpId, [before, now]: [SimDuration; 2]) -> String {
+    let gap = log::length(SimDuration::from_us(now.as_us().abs_diff(before.as_us())));
+    let way = if now > before { "longer" } else { "less" };
+    format!("{} took {gap} {way}", words.request(op))
+}
+
+/// Describes what a node holds for one key.
+fn copy(values: &[Value]) -> String {
+    match values {
+        [] => "no copy".to_owned(),
+        [only] => log::quoted(only),
+        [one, other] => format!("both {} and {}", log::quoted(one), log::quoted(other)),
+        _ => format!("{} versions", values.len()),
+    }
+}
 
 fn answer(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
     match answer {
@@ -58,10 +87,7 @@ fn visits([before, now]: &[Totals; 2]) -> String {
         ("Failed", before.not_saved, now.not_saved),
         ("Lost", before.lost, now.lost),
     ];
-    match counts.into_iter().max_by_key(|(_, before, now)| before.abs_diff(*now)) {
-        Some((what, before, now)) if before != now => {
-            format!("{what} visits: now {now}. Before: {before}.")
-        }
-        _ => SAME.to_owned(),
-    }
+    let most = counts.into_iter().max_by_key(|(_, before, now)| before.abs_diff(*now));
+    let (what, before, now) = most.unwrap_or(counts[0]);
+    format!("{what} visits: now {now}. Before: {before}.")
 }

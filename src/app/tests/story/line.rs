@@ -26,12 +26,31 @@ fn the_line_names_the_first_changed_step_with_both_results() {
 }
 
 #[test]
-fn the_line_is_silent_about_results_that_read_alike() {
+fn the_line_names_a_written_value_if_the_results_read_alike() {
     let mut model = merged_siblings();
     edit(&mut model, 0, RowEdit::TypeValue("oats".to_owned()));
-    assert_eq!(line(&model), SAME_RESULTS);
-    let mut model = stale_read();
-    edit(&mut model, 2, RowEdit::TypeValue("figs".to_owned()));
+    assert_eq!(line(&model), "Alice's put now writes “oats”. Before: “milk”.");
+}
+
+#[test]
+fn removing_a_get_says_that_the_next_put_writes_another_cart() {
+    let mut model = workbench("workbench");
+    request(&mut model, ALICE, ClientMsg::Put);
+    request(&mut model, BOB, ClientMsg::Get);
+    super::add_and_put(&mut model, BOB, "jam");
+    request(&mut model, ALICE, ClientMsg::Get);
+    super::add_and_put(&mut model, ALICE, "tea");
+    edit(&mut model, 3, RowEdit::Remove);
+    assert!(line(&model).starts_with("Alice's put now writes"), "{}", line(&model));
+}
+
+#[test]
+fn the_line_says_same_if_results_values_and_copies_are() {
+    let mut model = workbench("workbench");
+    request(&mut model, ALICE, ClientMsg::Put);
+    request(&mut model, BOB, ClientMsg::Get);
+    request(&mut model, BOB, ClientMsg::Get);
+    edit(&mut model, 1, RowEdit::Remove);
     assert_eq!(line(&model), SAME_RESULTS);
 }
 
