@@ -76,18 +76,17 @@ impl Model {
     }
 
     /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue (the part that one press
-    /// plays) in which they were made. If the last cue is over, or a setting or clock changed, it returns to the opening
-    /// question instead, so that old results aren't mistaken for new ones. After a clock change, that clock's first write
-    /// is replayed too. Returns false if nothing changed.
+    /// plays) in which they were made. If the last cue is over, or the setup changed, it returns to the opening question
+    /// instead, so that old results aren't mistaken for new ones. After a change to a clock that the setup sets, that
+    /// clock's first write is replayed too. Returns false if nothing changed.
     fn vary_demo(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
         let Some(demo) = self.open_demo.take_if(|_| is_changed) else { return false };
         let mut own = demo.own_commands(&self.history).to_vec();
-        let is_anew = own.iter().any(|it| {
-            matches!(*it.command, Command::Set(_) | Command::Skew(..) | Command::Drift(..))
-        });
-        let mut cue = demo.cue_at(Stop::before(&own[0])).unwrap_or(0);
+        let has_rule = own.iter().any(is_rule);
+        let made_in = demo.cue_at(Stop::before(&own[0]));
+        let mut cue = made_in.unwrap_or(0);
         if let Some(header) = self.header_with_rules(&own) {
             self.header = header;
             own.retain(|it| !is_rule(it));
@@ -102,9 +101,14 @@ impl Model {
             None => written.with_cues(&original, &demo.written_stops),
         };
         story.setup = self.header.setup.clone();
-        if !own.is_empty() {
-            story.add_what_ifs(cue, &self.history, &own);
+        let replaced_before = story.replaced_clocks().len();
+        // A clock that is set after the end may have drifted all along, so it's set as late as possible.
+        let clock_cue = made_in.unwrap_or(demo.stops.len().saturating_sub(2));
+        for logged in own.chunks(1) {
+            let is_clock = matches!(*logged[0].command, Command::Skew(..));
+            story.add_what_ifs(if is_clock { clock_cue } else { cue }, &self.history, logged);
         }
+        let clocks = story.replaced_clocks();
         if story.setup == demo.written.setup && story.what_if_count() == 0 {
             self.header = Rc::clone(&demo.written);
             self.load_history(original);
@@ -127,8 +131,8 @@ impl Model {
                 .then(|| words::already_changed(&line)),
             overridden: overriding_step(old, &history),
         });
-        let stamped = first_stamped(&history, &after, &story.what_if_clocks());
-        let first = if is_anew { 0 } else { cue };
+        let stamped = first_stamped(&history, &after, &clocks);
+        let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
         let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
         let demo = OpenDemo {
             script: history.commands().to_vec(),

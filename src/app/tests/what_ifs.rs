@@ -90,6 +90,15 @@ fn a_corrected_clock_replays_the_write_that_it_stamped() {
 }
 
 #[test]
+fn a_drifting_clock_is_corrected_after_the_wait() {
+    for cues in [1, 2] {
+        let mut model = after_cues(demo_named("drift"), cues);
+        update(&mut model, ClusterMsg::SetClock { of: End::Node(0), offset_us: 0 });
+        assert_eq!(ending(model), Contrast::Loss { op: OpId(2), is_lost: false }, "{cues}");
+    }
+}
+
+#[test]
 fn a_demo_with_traffic_compares_its_visits() {
     let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
     assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));

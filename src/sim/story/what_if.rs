@@ -7,6 +7,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::world::RECOVERY_MAX;
+use crate::sort::Sorted;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,6 +25,9 @@ pub(crate) struct WhatIf {
     command: Rc<Command>,
     /// How many nodes must exist before the command applies. The command may name a node that joins later in the story.
     nodes: usize,
+    /// The clock that this command sets, if the scene's own setup sets it too. The command then takes that step's place,
+    /// because the scene's question is about timestamps that the clock has already given.
+    replaced_clock: Option<Endpoint>,
 }
 
 /// A command that couldn't run as written. It's either a step of a lecture's scene, or a what-if that the lecturer added.
@@ -74,13 +78,7 @@ impl WhatIf {
             Command::Network(_) | Command::Traffic(_) | Command::Skew(..) | Command::Drift(..) => 0,
             _ => all,
         };
-        Self { cue, command: Rc::clone(&logged.command), nodes }
-    }
-
-    /// Returns the node or client whose clock this added command sets, if any. Such a command applies from the start of the
-    /// run, because setting a clock midway wouldn't change earlier timestamps.
-    fn clock(&self) -> Option<Endpoint> {
-        if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
+        Self { cue, command: Rc::clone(&logged.command), nodes, replaced_clock: None }
     }
 
     /// Returns true if this added command makes `other` pointless: both set the whole policy, and are due at the same
@@ -93,7 +91,7 @@ impl WhatIf {
 
 impl Cues {
     pub(super) fn overrules(&self, step: &Step) -> bool {
-        matches!(*step.command, Command::Skew(clock, _) if self.what_ifs.iter().any(|it| it.clock() == Some(clock)))
+        matches!(*step.command, Command::Skew(clock, _) if self.what_ifs.iter().any(|it| it.replaced_clock == Some(clock)))
     }
 }
 
@@ -113,33 +111,48 @@ impl PlayedStory {
 
 impl Story {
     /// Adds `commands` from `run` to a lecture's scene, to run just before `cue` (the part that one press plays). Commands
-    /// that were added at a later cue move up to `cue` too.
+    /// that were added at a later cue move up to `cue` too, except a clock's setting, whose offset belongs to its moment.
     pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
-        let all = &mut self.cues.what_ifs;
-        all.iter_mut().for_each(|it| it.cue = it.cue.min(cue));
-        for logged in commands.iter().filter(|it| WhatIf::can_be(&it.command)) {
-            let new = WhatIf::new(cue, run, logged);
-            all.pop_if(|last| new.overrides(last));
-            all.push(new);
+        for earlier in &mut self.cues.what_ifs {
+            if !matches!(*earlier.command, Command::Skew(..)) {
+                earlier.cue = earlier.cue.min(cue);
+            }
         }
+        for logged in commands.iter().filter(|it| WhatIf::can_be(&it.command)) {
+            let replaced_clock = self.clock_of_setup(&logged.command);
+            let new = WhatIf { replaced_clock, ..WhatIf::new(cue, run, logged) };
+            self.cues.what_ifs.pop_if(|last| new.overrides(last));
+            self.cues.what_ifs.push(new);
+        }
+        self.cues.what_ifs.order_by_key(|it| it.cue);
+    }
+
+    /// Returns the clock that `command` sets, if a step before the first cue sets it too, and no step makes it drift.
+    fn clock_of_setup(&self, command: &Command) -> Option<Endpoint> {
+        let Command::Skew(clock, _) = *command else { return None };
+        let mut setup = self.steps.iter().take_while(|it| self.cues.all.first() != Some(&it.id));
+        let is_set = setup.any(|it| matches!(*it.command, Command::Skew(of, _) if of == clock));
+        let drifts =
+            self.steps.iter().any(|it| matches!(*it.command, Command::Drift(of, _) if of == clock));
+        if is_set && !drifts { Some(clock) } else { None }
     }
 
     pub fn what_if_count(&self) -> usize {
         self.cues.what_ifs.len()
     }
 
-    /// Lists the nodes and clients whose clocks are set by the lecturer's added commands.
-    pub fn what_if_clocks(&self) -> Vec<Endpoint> {
-        self.cues.what_ifs.iter().filter_map(WhatIf::clock).collect()
+    /// Lists the clocks whose setting in the scene's setup the lecturer has replaced.
+    pub fn replaced_clocks(&self) -> Vec<Endpoint> {
+        self.cues.what_ifs.iter().filter_map(|it| it.replaced_clock).collect()
     }
 }
 
 impl Player<'_> {
-    /// Applies the clock changes that a lecturer added to a scene, before its first step. A change that needs a node that
+    /// Applies the clock settings that replace the scene's own, before its first step. A change that needs a node that
     /// hasn't joined yet keeps waiting.
     pub fn set_clocks(&mut self) {
         let nodes = self.history.world().hosts().len();
-        let is_due = |it: &mut WhatIf| it.clock().is_some() && it.nodes <= nodes;
+        let is_due = |it: &mut WhatIf| it.replaced_clock.is_some() && it.nodes <= nodes;
         for what_if in self.waiting.extract_if(.., is_due) {
             self.history.act(self.now, Command::clone(&what_if.command));
         }
