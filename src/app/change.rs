@@ -5,8 +5,7 @@ mod client;
 use super::state::editions::Edit;
 use super::story::{Description, RowEdit, StoryMsg};
 use super::{Model, Msg};
-use crate::projection::Headlines;
-use crate::scene::{Headline, LostWrite, OldArrival, Point, StageView};
+use crate::scene::{OldArrival, Point, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
 use crate::sim::story::{Fate, FinishedFlight, Milestone};
@@ -90,7 +89,7 @@ impl Model {
 
     /// Returns the last edit, if the caption should say what it changed. That's once the edited run has played to its end,
     /// and only in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their own.
-    fn compared_edit(&self) -> Option<&Edit> {
+    pub(super) fn compared_edit(&self) -> Option<&Edit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit =
             self.editions.last_action(&self.history).filter(|_| self.steps.until.is_none())?;
@@ -128,17 +127,6 @@ impl Model {
             is_headline: true,
             offers: vec![(setup::FROM_THE_START, StoryMsg::Edit(id, RowEdit::ToSetup))],
         })
-    }
-
-    /// Returns the headline for the result that the last edit changed: a newly lost write, or else the affected
-    /// request's outcome.
-    pub(super) fn changed_result(&self, lost: &[LostWrite]) -> Option<Headline> {
-        let change = &self.compared_edit()?.summary;
-        let (history, mut cache) = (&self.history, self.cache.borrow_mut());
-        let key = history.world().names().key_or_unused(&self.selection.key);
-        let headlines = Headlines { index: cache.index(history), history, key, lost };
-        let loss = if change.has_new_loss { headlines.of_last_loss() } else { None };
-        loss.or_else(|| headlines.of_request(change.request?))
     }
 
     /// Handles a `ChangeMsg`: picks, drops or delays a message that already arrived or was lost, or adds a client. Returns

@@ -27,9 +27,11 @@ use crate::app::state::why::Why;
 use crate::app::teach::desk::Desk;
 use crate::app::visit::Visit;
 use crate::check::findings::Findings;
-use crate::dynamo::policy::Policy;
+use crate::check::risks::Risk;
+use crate::dynamo::policy::{Knob, Policy};
+use crate::projection::headline::{Highlight, Occasion};
 use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{CardTone, Headline, Scene, SystemPanel};
+use crate::scene::{Scene, SystemPanel};
 use crate::sim::history::{Cursor, History, TakenBack};
 use crate::text::{log, page};
 use crate::time::SimTime;
@@ -165,25 +167,35 @@ impl Model {
             self.cache
                 .borrow_mut()
                 .show(crate::scene::Extras { values: self.values(), ..self.extras() });
-            let mut scene = self.cache.borrow_mut().scene(&view);
-            if let Some(headline) = &mut scene.headline
-                && let Some(point) = self.demo_headline_after_cue()
-            {
-                headline.text = point.into();
-            }
-            if let Some(result) = self.changed_result(&scene.versions.lost) {
-                scene.headline = Some(result);
-            }
-            if let Some(text) = self.demo_headline_in_cue() {
-                scene.headline = Some(Headline {
-                    cure: None,
-                    text: text.into(),
-                    tone: CardTone::Idle,
-                    question: None,
-                });
-            }
-            Rc::new(scene)
+            let occasion = self.occasion();
+            Rc::new(self.cache.borrow_mut().scene_for(&view, occasion))
         }))
+    }
+
+    /// Collects what the open scene, the last edit and the shown example have to do with the headline.
+    pub(super) fn occasion(&self) -> Occasion {
+        let mut occasion = Occasion {
+            highlight: self.compared_edit().and_then(|edit| edit.summary.highlight()),
+            offers_repair: self.switch_on(Knob::AntiEntropy).is_some(),
+            ..Occasion::default()
+        };
+        if self.is_on_risk_example() && self.shown_risk() == Some(Risk::LostWrite) {
+            occasion.highlight.get_or_insert(Highlight::Loss);
+        }
+        // Other views may have a headline of their own.
+        if let Some(demo) = &self.open_demo
+            && self.is_in_own_view()
+        {
+            let (run, here) = (&self.history, self.here());
+            if !self.has_chosen_history() {
+                occasion.after_cue = demo.point_after_cue(run, here);
+            }
+            if self.visit.is_none() {
+                occasion.during_cue = demo.point_during_cue(run, here);
+                occasion.highlight = occasion.highlight.or_else(|| demo.rescue_at(run, here));
+            }
+        }
+        occasion
     }
 
     /// Returns the stage for the first-minute intro, without computing a scene's panels.

@@ -170,9 +170,9 @@ impl Risks {
     }
 }
 
-#[cfg(any(test, target_arch = "wasm32"))]
 impl Model {
     /// Returns the panel's contents, or `None` while it's closed.
+    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn risk_panel(&self) -> Option<&Rc<RiskPanel>> {
         self.risks.panel()
     }

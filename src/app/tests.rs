@@ -335,10 +335,7 @@ fn fresh(model: &Model) -> crate::scene::Scene {
     let (history, selection) = (&model.history, &model.selection);
     let mut cache = SceneCache::default();
     cache.show(Extras { values: model.values(), ..model.extras() });
-    let mut scene = cache.scene(&View { history, time: model.time, selection });
-    // A change brings its own headline.
-    scene.headline = model.changed_result(&scene.versions.lost).or(scene.headline);
-    scene
+    cache.scene_for(&View { history, time: model.time, selection }, model.occasion())
 }
 
 fn carts(model: &Model) -> Vec<Vec<Rc<str>>> {

@@ -164,6 +164,12 @@ impl<'a> Ending<'a> {
         }
     }
 
+    /// Returns the write in `varied` that is no longer lost, if that's what `contrast` says.
+    pub fn rescued(&self, contrast: &Contrast, varied: &Self) -> Option<OpId> {
+        let Contrast::Loss { op, is_lost: false } = *contrast else { return None };
+        Some(varied.counterpart_of(self.ledger.get(op)?, self)?.op)
+    }
+
     /// Returns the first difference in what was written, or else in what the nodes hold at the end.
     pub fn contrast_of_data(&self, varied: &Self) -> Option<Contrast> {
         for write in self.ledger.iter() {

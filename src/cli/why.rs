@@ -148,7 +148,8 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
         // A cause such as "C is down" must be as of the reply.
         let mut then = history.aside();
         then.seek_event(ledger.get(op).filter(ended)?.completed_event?);
-        Headlines { index, history: &then, key: stage_key, lost: &[] }.of_request(op)
+        Headlines { index, history: &then, key: stage_key, lost: &[], offers_repair: false }
+            .of_request(op)
     };
     let (headline, last) = match (request, scene.headline.clone()) {
         (Some(request), current) => (result(request.op).or(current), None),

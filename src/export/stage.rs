@@ -6,6 +6,7 @@ mod roles;
 use super::palette::Palette;
 use super::picture::label;
 use super::{Look, Paint, Picture};
+use crate::projection::headline::{Medium, Occasion};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
     Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
@@ -180,7 +181,8 @@ impl Slide {
     /// caption.
     pub fn draw(&mut self, view: &View<'_>, step: Option<u32>) -> Picture {
         let selection = self.selection(view);
-        let scene = self.cache.captioned(&View { selection: &selection, ..*view }, step);
+        let occasion = Occasion { medium: Medium::Slide(step), ..Occasion::default() };
+        let scene = self.cache.scene_for(&View { selection: &selection, ..*view }, occasion);
         let (unit, look) = (self.unit.max(self.outer_unit), self.style.look);
         let size = Size { width: self.width().max(16 * unit), height: 9 * unit };
         let mut picture = draw_on(size, &scene, look);

@@ -1,13 +1,12 @@
 //! Builds scenes incrementally, sharing unchanged parts with the previous scene. If only the time changed,
 //! only in-flight messages are repositioned.
 
-mod caption;
 mod share;
 mod stage;
 
 use super::facts::Facts;
 use super::flights::{Prepared, Preparing, is_crowd, make_room};
-use super::headline::{Headlines, wait_under_way};
+use super::headline::{Headlines, Occasion, Sources};
 use super::layout::Layout;
 use super::live_versions::{LiveVersions, Source};
 use super::partition::Groups;
@@ -26,8 +25,8 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::{Key, OpId};
 use crate::scene::{
-    Area, Extras, FlightGlyph, FlightPath, LogLine, Omissions, Omit, Point, RequestPanel, Scene,
-    Stage, StageView, Timeline,
+    Area, Extras, FlightGlyph, FlightPath, Headline, LogLine, Omissions, Omit, Point, RequestPanel,
+    Scene, Stage, StageView, Strip, Timeline,
 };
 use crate::sim::flight::FlightId;
 use crate::sim::history::{BranchId, Cursor, History};
@@ -49,6 +48,8 @@ pub struct SceneCache {
     views: ViewCache,
     strip: StripCache,
     extras: Extras,
+    /// What the last scene's headline was chosen for.
+    occasion: Occasion,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
     /// The last complete scene. The cache's `step` field records whether this scene's panels are still current.
@@ -79,6 +80,13 @@ struct StepPicture {
     has_panels: bool,
 }
 
+/// The chart of the simulated shoppers, and what it has to say. Empty if the run has none.
+#[derive(Default)]
+struct Traffic {
+    strip: Option<Rc<Strip>>,
+    headline: Option<Headline>,
+}
+
 /// Builds a scene from scratch.
 pub fn scene(view: &View<'_>) -> Scene {
     SceneCache::default().scene(view)
@@ -87,22 +95,29 @@ pub fn scene(view: &View<'_>) -> Scene {
 impl SceneCache {
     /// Builds a scene. Every call must pass a view of the same run.
     pub fn scene(&mut self, view: &View<'_>) -> Scene {
+        self.scene_for(view, Occasion::default())
+    }
+
+    /// Builds a scene whose headline suits `occasion`.
+    pub(crate) fn scene_for(&mut self, view: &View<'_>, occasion: Occasion) -> Scene {
         let stage = self.stage(view);
         let (Some(index), Some(mut step)) = (self.index.take(), self.step.take()) else {
             return scene(view);
         };
         let timeline = self.timeline(&index, view);
         let kept = match self.scene.take() {
-            Some(kept) if step.has_panels => kept,
+            Some(kept) if step.has_panels && self.occasion == occasion => kept,
             before => {
-                let scene = step.add_panels(&index, view, Rc::clone(&timeline), before.as_ref());
-                self.add_traffic(scene, view, before.as_ref())
+                let (before, timeline) = (before.as_ref(), Rc::clone(&timeline));
+                let traffic = self.traffic(view, before);
+                step.add_panels(&index, view, timeline, before, traffic, &occasion)
             }
         };
         let scene = Scene { now: view.time, stage, timeline, ..kept.clone() };
         self.index = Some(index);
         self.step = Some(step);
         self.scene = Some(kept);
+        self.occasion = occasion;
         scene
     }
 
@@ -121,20 +136,17 @@ impl SceneCache {
         });
     }
 
-    /// Adds the traffic chart to the scene if the run has simulated shoppers. Also makes the headline describe the traffic,
-    /// unless the page shows the History view or a preview of the keys.
-    fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
-        if view.history.edge_world().shop().is_some() && self.extras.focus.chart.is_none() {
-            let (strip, headline) = self.strip.draw(view.history, view.selection);
-            let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
-            scene.strip = Some(known.unwrap_or_else(|| Rc::new(strip)));
-            let has_own =
-                view.selection.keys.is_preview() || view.selection.view == StageView::History;
-            if shop::on_stage(view.history).is_some() && !has_own {
-                scene.headline = wait_under_way(view.history).or(headline);
-            }
+    fn traffic(&mut self, view: &View<'_>, before: Option<&Scene>) -> Traffic {
+        if view.history.edge_world().shop().is_none() || self.extras.focus.chart.is_some() {
+            return Traffic::default();
         }
-        scene
+        let (strip, headline) = self.strip.draw(view.history, view.selection);
+        let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
+        let is_on_stage = shop::on_stage(view.history).is_some();
+        Traffic {
+            strip: Some(known.unwrap_or_else(|| Rc::new(strip))),
+            headline: if is_on_stage { headline } else { None },
+        }
     }
 
     /// Builds only the scene's stage (the cluster's picture), without the panels. The first-visit introduction needs
@@ -382,6 +394,8 @@ impl StepPicture {
         view: &View<'_>,
         timeline: Rc<Timeline>,
         before: Option<&Scene>,
+        traffic: Traffic,
+        occasion: &Occasion,
     ) -> Scene {
         let View { history, time: now, selection } = *view;
         let world = history.world();
@@ -390,6 +404,14 @@ impl StepPicture {
         let ends = partition::ends(world);
         let request_view = RequestView::of(index, history.trace(), selection.request);
         let versions = latest_versions::versions(index, world, name, (key, &self.live, &self.lost));
+        let offers_repair = occasion.offers_repair;
+        let sources = Sources {
+            occasion,
+            selection,
+            run: Headlines { index, history, key, lost: &versions.lost, offers_repair },
+            of_view: self.picture.headline.as_ref(),
+            of_traffic: traffic.headline.as_ref(),
+        };
         let mut scene = Scene {
             now,
             stage: self.stage.clone(),
@@ -401,16 +423,14 @@ impl StepPicture {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
             request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
-            headline: self.picture.headline.clone().or_else(|| {
-                caption::on_page(Headlines { index, history, key, lost: &versions.lost }, selection)
-            }),
+            headline: sources.choose(),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(index, world, name, (key, &self.live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),
             message: message_panel::selected(index, history, selection),
             timeline,
             account: Rc::new(latest_lines(index, history, selection.show_background)),
-            strip: None,
+            strip: traffic.strip,
         };
         if let Some(before) = before {
             share_panels(&mut scene, before);

@@ -1,5 +1,5 @@
-//! Picks the headline: the pinned line, or else the latest step. It also picks the question that **Why?**
-//! asks, so that both have one subject.
+//! Writes the headline, together with the question that **Why?** asks, so that both have one subject. `sources` ranks
+//! everything that can write one. This file ranks what the run itself has to say.
 
 mod captions;
 mod causes;
@@ -8,9 +8,11 @@ mod loss;
 mod pending;
 mod question;
 mod repairs;
+mod sources;
 mod visit;
 mod wait;
 
+pub(crate) use sources::{Highlight, Medium, Occasion, Sources};
 pub(crate) use wait::{lapses_of_wait, wait_under_way};
 
 use super::trace_index::{Pin, Subject, TraceIndex};
@@ -33,27 +35,31 @@ pub(crate) struct Headlines<'a> {
     pub key: Key,
     /// The key's lost writes.
     pub lost: &'a [LostWrite],
+    /// True if the page offers to switch anti-entropy back on.
+    pub offers_repair: bool,
 }
 
 impl<'a> Headlines<'a> {
     pub fn current(self) -> Option<Headline> {
-        self.latest().map(|headline| self.with_loss(headline))
+        let news = self.latest()?;
+        Some(self.of_fresh_loss(&news).unwrap_or(news))
     }
 
     fn latest(self) -> Option<Headline> {
-        if let Some((fate, sample)) = self.history.watched_visit() {
-            if let Some(headline) = self.of_visit(fate, sample) {
-                return Some(headline);
-            }
-        } else if let Some(headline) = self.of_wait() {
-            return Some(headline);
-        } else if let Some(pin) = self.standing_pin() {
-            let headline = self.of_pin(pin);
-            let text = self.with_repeated_node(&headline.text).map_or(headline.text, Into::into);
-            let text = self.with_repairs(pin, &text).map_or(text, Into::into);
-            return Some(Headline { text, ..headline });
-        }
-        Some(self.of_line(self.last_line()?))
+        let summary = match self.history.watched_visit() {
+            Some((fate, sample)) => self.of_visit(fate, sample),
+            None => self.of_wait().or_else(|| self.of_standing_pin()),
+        };
+        summary.or_else(|| Some(self.of_line(self.last_line()?)))
+    }
+
+    /// Returns the headline about the pinned line, and about the repairs since.
+    fn of_standing_pin(self) -> Option<Headline> {
+        let pin = self.standing_pin()?;
+        let Headline { text, tone, question, cure } = self.of_pin(pin);
+        let text = self.with_repeated_node(&text).map_or(text, Into::into);
+        let text = self.with_repairs(pin, &text).map_or(text, Into::into);
+        Some(Headline { text, tone, question, cure })
     }
 
     fn standing_pin(self) -> Option<&'a Pin> {

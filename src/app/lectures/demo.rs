@@ -48,6 +48,7 @@ impl Model {
             varied: None,
             has_ended: false,
             contrast: None,
+            rescued: None,
             new_rule: None,
             until: None,
         };
@@ -62,7 +63,7 @@ impl Model {
         self.follow_clients();
     }
 
-    pub(super) fn here(&self) -> Stop {
+    pub(in crate::app) fn here(&self) -> Stop {
         Stop { at: self.time, cursor: self.history.cursor() }
     }
 
@@ -227,7 +228,7 @@ impl Model {
         demo.and_then(|it| it.slot.built_in()?.projected_view).unwrap_or_else(|| self.own_view())
     }
 
-    fn is_in_own_view(&self) -> bool {
+    pub(in crate::app) fn is_in_own_view(&self) -> bool {
         [self.own_view(), self.opening_view()].contains(&self.selection.view)
     }
 
@@ -240,32 +241,6 @@ impl Model {
         if follows && self.selection.view != self.opening_view() {
             self.show_view(self.opening_view());
         }
-    }
-
-    /// Returns the author's headline for the cue (one key press's part of a demo) that has just ended. Returns `None`
-    /// unless the cue played as written.
-    pub(in crate::app) fn demo_headline_after_cue(&self) -> Option<&'static str> {
-        // Other views may have a headline of their own.
-        let is_own = self.is_in_own_view() && !self.has_chosen_history();
-        if !is_own {
-            return None;
-        }
-        let demo = self.written_demo()?;
-        let finished_cue = demo.stop_at(self.here())?.checked_sub(1)?;
-        *demo.slot.built_in()?.points.get(finished_cue)?
-    }
-
-    /// Returns the demo's fixed headline for the current cue (the part that one key press plays), if it has one.
-    pub(in crate::app) fn demo_headline_in_cue(&self) -> Option<&'static str> {
-        if self.visit.is_some() || !self.is_in_own_view() {
-            return None;
-        }
-        let demo = self.written_demo()?;
-        let cue = demo
-            .stops
-            .windows(2)
-            .position(|stops| stops[0].at < self.time && self.time < stops[1].at)?;
-        demo.slot.built_in()?.meanwhile.get(cue).copied()
     }
 
     /// Returns a bookmark that leads back to the original demo. Returns `None` unless an experiment has changed or replaced

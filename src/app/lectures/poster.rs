@@ -6,6 +6,7 @@ use crate::app::examples::LECTURE;
 use crate::app::{FileMsg, Model, ViewMsg, update};
 use crate::checked::ExpectOrDefault;
 use crate::export::{self, Look};
+use crate::projection::headline::{Medium, Occasion};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
 use serde::Serialize;
@@ -89,10 +90,9 @@ impl PosterPicture {
             purpose: crate::scene::Purpose::Poster,
             ..extras
         });
-        let mut scene =
-            cache.scene(&View { history: &model.history, time: model.time, selection: &selection });
-        // The question takes its place.
-        scene.headline = None;
+        let view = View { history: &model.history, time: model.time, selection: &selection };
+        let scene =
+            cache.scene_for(&view, Occasion { medium: Medium::Poster, ..Occasion::default() });
         let [light, dark] =
             [Look::White, Look::Black].map(|look| export::transparent(&scene, look));
         Self {

@@ -2,6 +2,8 @@
 
 use crate::app::examples::{LECTURE, LectureScene};
 use crate::app::state::header::Header;
+use crate::dynamo::ids::OpId;
+use crate::projection::headline::Highlight;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{PlayedStory, Stop};
 use crate::text::page::lecture as words;
@@ -80,6 +82,8 @@ pub(in crate::app) struct OpenDemo {
     /// A sentence that compares two endings: that of `script`, which has the lecturer's changes, and that of the original
     /// demo.
     pub contrast: Option<String>,
+    /// The write that the original demo loses and `script` keeps, if that's what `contrast` says.
+    pub rescued: Option<OpId>,
     pub new_rule: Option<NewRule>,
     /// Where the current cue (the part of the demo that one press plays) ends.
     pub until: Option<Stop>,
@@ -114,6 +118,31 @@ impl OpenDemo {
 
     pub fn stop_at(&self, here: Stop) -> Option<usize> {
         self.stops.iter().rposition(|stop| stop.at == here.at && stop.cursor <= here.cursor)
+    }
+
+    /// Returns the author's headline for the cue that ends at `here`, if the demo has played as written.
+    pub fn point_after_cue(&self, run: &History, here: Stop) -> Option<&'static str> {
+        if !self.is_as_written(run) {
+            return None;
+        }
+        *self.slot.built_in()?.points.get(self.stop_at(here)?.checked_sub(1)?)?
+    }
+
+    /// Returns the author's headline for the cue that is under way at `here`, if the demo plays as written.
+    pub fn point_during_cue(&self, run: &History, here: Stop) -> Option<&'static str> {
+        if !self.is_as_written(run) {
+            return None;
+        }
+        let cue = self.stops.windows(2).position(|it| it[0].at < here.at && here.at < it[1].at)?;
+        self.slot.built_in()?.meanwhile.get(cue).copied()
+    }
+
+    /// Returns the write that the lecturer's changes have kept from being lost, if the demo is over at `here`.
+    pub fn rescue_at(&self, run: &History, here: Stop) -> Option<Highlight> {
+        if !self.is_on_script(run) || self.cue_at(here).is_some() {
+            return None;
+        }
+        Some(Highlight::Rescue { write: self.rescued?, sentence: self.contrast.as_deref()?.into() })
     }
 
     /// Returns the commands that the lecturer added: those in `run` from the first one that differs from the demo's script.

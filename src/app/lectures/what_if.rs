@@ -140,6 +140,7 @@ impl Model {
             varied: Some(varied),
             has_ended: false,
             contrast: Some(line),
+            rescued: before.rescued(&contrast, &after),
             new_rule,
             until: None,
             ..demo

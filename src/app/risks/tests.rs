@@ -167,6 +167,15 @@ fn clusters() -> Vec<Value> {
 }
 
 #[test]
+fn the_example_of_a_vanished_put_ends_under_that_loss() {
+    let mut model = page("workbench");
+    show(&mut model, Risk::LostWrite);
+    let headline = model.scene().headline.clone().expect("a headline");
+    let is_loss = matches!(headline.question, Some(crate::check::why::Question::LostWrite(_)));
+    assert!(is_loss && !headline.text.starts_with("Stale read"), "{headline:?}");
+}
+
+#[test]
 fn each_example_replays_from_its_link_and_shows_what_it_claims() {
     for cluster in effort::thinned(clusters(), 3) {
         let mut model = page(&file(&cluster, &json!([])));

@@ -4,6 +4,7 @@
 use super::header::Header;
 use crate::app::Draft;
 use crate::dynamo::ids::OpId;
+use crate::projection::headline::Highlight;
 use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History, Logged, TakenBack};
@@ -76,6 +77,15 @@ pub(in crate::app) struct Summary {
 }
 
 impl Summary {
+    /// Returns the result that the headline should be about, or `None` for the usual headline.
+    pub fn highlight(&self) -> Option<Highlight> {
+        let Self { has_new_loss, request, .. } = *self;
+        if !has_new_loss && request.is_none() {
+            return None;
+        }
+        Some(Highlight::Edit { has_new_loss, request })
+    }
+
     /// Returns a summary of an edit that doesn't compare the new results with the earlier run's.
     pub fn unspoken(name: Rc<str>, ends_at: SimTime) -> Self {
         Self {

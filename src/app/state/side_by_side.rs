@@ -112,7 +112,8 @@ impl Replay {
         let selection = &Selection { request: Some(request.op.0), key, ..selection.clone() };
         let scene = cache.scene(&View { history, time, selection });
         let (key, lost) = (names.key_or_unused(&selection.key), &scene.versions.lost);
-        let headlines = Headlines { index: cache.index(history), history, key, lost };
+        let headlines =
+            Headlines { index: cache.index(history), history, key, lost, offers_repair: false };
         let result = end.and_then(|_| headlines.of_request(request.op));
         (scene.stage, result.or(scene.headline))
     }

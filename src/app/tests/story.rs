@@ -297,7 +297,7 @@ fn a_replay_shows_its_end_even_if_an_earlier_result_changed() {
     request(&mut model, ALICE, ClientMsg::Put);
     set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 });
     assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(3));
-    assert!(model.changed_result(&[]).is_none());
+    assert!(model.occasion().highlight.is_none());
     assert!(rows(&model).iter().any(|it| it.request == Some(2) && it.old_result.is_some()));
 }
 

@@ -146,6 +146,7 @@ fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
     let first = inquiry.alternatives().next().map(|it| it.0);
     assert!(matches!(first, Some(Change::Rule(Rule::AntiEntropy(_)))), "{first:?}");
 
+    assert!(headline(&model).text.ends_with("We switched anti-entropy off."));
     let [switch, play] = model.repair_offer().expect("an offer").messages;
     update(&mut model, switch);
     super::live::click(&mut model, play);

@@ -99,6 +99,17 @@ fn a_drifting_clock_is_corrected_after_the_wait() {
 }
 
 #[test]
+fn the_headline_says_what_ending_the_drift_changed() {
+    let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
+    let mut model = after_cues(demo_named("drift"), 0);
+    update(&mut model, ClusterMsg::TypeDrift(End::Node(0), String::new()));
+    click(&mut model, TimeMsg::Cue);
+    assert!(headline(&model).ends_with("No clock drifted."), "{}", headline(&model));
+    click(&mut model, TimeMsg::Cue);
+    assert!(headline(&model).starts_with("Bob's put is no longer lost."), "{}", headline(&model));
+}
+
+#[test]
 fn a_demo_with_traffic_compares_its_visits() {
     let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
     assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));

@@ -1,4 +1,4 @@
-//! Puts a lost write first in the headline, if a fault or an operator has just removed its last copy.
+//! Headlines about a write whose last copy a fault or an operator has removed.
 
 use super::Headlines;
 use crate::check::durability::lost_writes;
@@ -12,16 +12,28 @@ use crate::text::log;
 use crate::text::why::Wording;
 
 impl Headlines<'_> {
-    pub(super) fn with_loss(self, headline: Headline) -> Headline {
-        let Some((write, fault)) = self.just_lost() else { return headline };
-        if headline.tone == CardTone::Bad || self.is_problem_since(&headline, fault) {
-            return headline;
+    /// Returns the headline about a write that was just lost, unless `news`, the latest event, is as bad.
+    pub(super) fn of_fresh_loss(self, news: &Headline) -> Option<Headline> {
+        let (write, fault) = self.just_lost()?;
+        if news.tone == CardTone::Bad || self.is_problem_since(news, fault) {
+            return None;
         }
+        Some(self.of_lost_write(write, news))
+    }
+
+    /// Returns the headline about the key's last lost write, however many requests have followed.
+    pub(super) fn of_lasting_loss(self) -> Option<Headline> {
+        let write = OpId(self.lost.last().filter(|_| !self.index.withholds_verdicts)?.op);
+        let news = self.latest()?;
+        if news.tone == CardTone::Bad { None } else { Some(self.of_lost_write(write, &news)) }
+    }
+
+    fn of_lost_write(self, write: OpId, news: &Headline) -> Headline {
         let words = Wording::new(self.history.world(), &self.index.ledger);
         // A pinned count of siblings may be older than the loss, and no longer true.
         let counts_siblings =
             self.standing_pin().is_some_and(|pin| matches!(pin.subject, Subject::Siblings(..)));
-        let news = (!counts_siblings).then_some(&*headline.text);
+        let news = (!counts_siblings).then_some(&*news.text);
         Headline {
             cure: None,
             text: log::last_copy_gone(&words.written(write), news).into(),

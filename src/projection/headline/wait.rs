@@ -87,8 +87,11 @@ impl Headlines<'_> {
         let start = end.cause?;
         let events = &trace[place(trace, start)..place(trace, end.number)];
         let later = log::later(passed);
-        let lapsed =
-            log::lapsed(lapses(self.history, world, events, end)).map(|it| format!("{later} {it}"));
+        let lapsed = match log::lapsed(lapses(self.history, world, events, end)) {
+            Some(lapsed) => Some(format!("{later} {lapsed}")),
+            None if has_drift_ended(self.history) => Some(format!("{later} {}", log::NO_DRIFT)),
+            None => None,
+        };
         let repairs = Vec::from_iter(self.index.pins.repairs_during(start..end.number));
         let repaired = self.with_latest_repair(lapsed.as_ref().unwrap_or(&later), &repairs);
         let news = repaired.or(lapsed).or_else(|| match pin {
@@ -114,9 +117,10 @@ impl Headlines<'_> {
         let cluster = world.cluster();
         let mut replicas =
             cluster.view.ring.primaries(self.key, cluster.policy.quorum.n).into_iter();
+        let why = if self.offers_repair { log::WE_SWITCHED_IT_OFF } else { log::ANTI_ENTROPY_OFF };
         Some(Headline {
             cure: Some(Cure::AntiEntropy),
-            text: format!("{} {differ} {}", news.unwrap_or(later), log::ANTI_ENTROPY_OFF).into(),
+            text: format!("{} {differ} {why}", news.unwrap_or(later)).into(),
             tone: CardTone::Idle,
             question: replicas.find_map(|node| self.question(Subject::Standing(node))).or(question),
         })
@@ -148,6 +152,12 @@ impl Headlines<'_> {
         let value = log::quoted(&version.value);
         Some(log::deleted_but_back(names.client(read.client), &value, tombstones, &missed))
     }
+}
+
+/// Returns true if a clock drifted earlier in the run, and none does now.
+fn has_drift_ended(history: &History) -> bool {
+    history.done().iter().any(|it| matches!(*it.command, Command::Drift(..)))
+        && history.world().clocks().all(|(_, clock)| clock.drift.us_per_day == 0)
 }
 
 /// Counts the stored hints that have expired by `at`.

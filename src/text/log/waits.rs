@@ -21,6 +21,8 @@ pub(crate) const NOTHING_LAPSED: &str = "nothing expired, and nothing was repair
 pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
 pub(crate) const STILL_DIFFER: [&str; 2] = ["replicas still differ.", "Replicas still differ."];
 pub(crate) const ANTI_ENTROPY_OFF: &str = "Anti-entropy is off.";
+pub(crate) const WE_SWITCHED_IT_OFF: &str = "We switched anti-entropy off.";
+pub(crate) const NO_DRIFT: &str = "No clock drifted.";
 
 /// Appends a sentence to a request's `result`, saying how much time then `passed`. It's for a request that began before a
 /// wait.

@@ -36,9 +36,3 @@ pub(crate) fn no_repair(preset_name: &str) -> String {
         "No repair will come by itself: we switched anti-entropy off. The real {system} runs it."
     )
 }
-
-/// Rewrites a headline that ends by saying that anti-entropy is off. The new ending is "We switched anti-entropy off."
-pub(crate) fn by_us(headline: &str) -> String {
-    let rest = headline.trim_end_matches(crate::text::log::ANTI_ENTROPY_OFF);
-    format!("{rest}We switched anti-entropy off.")
-}

@@ -100,7 +100,7 @@ impl App {
         let offer = self.model.repair_offer();
         let on_switch = offer.as_ref().filter(|_| has_offers && watch.is_none() && line.is_none());
         let on_switch = on_switch.map(|it| self.accept(it));
-        let headline = offer.map(|it| it.headline).or_else(|| scene.headline.clone());
+        let headline = scene.headline.clone();
         html! {
             <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {on_switch} />
         }

@@ -81,7 +81,7 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
             let cues = turn % 2 * demo.labels.len();
             claims.place = format!("{} after {cues} cues: {changes:?}", demo.example.name);
             let model = varied(number, cues, changes, |model| {
-                assert!(model.way_back().is_none() || model.demo_headline_after_cue().is_none());
+                assert!(model.way_back().is_none() || model.occasion().after_cue.is_none());
                 claims.headline(model);
                 match model.page_view() {
                     StageView::Keys => claims.keys(model, &mut dice),
