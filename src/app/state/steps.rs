@@ -113,6 +113,8 @@ pub(crate) struct SetupPanel {
     pub summary: [String; 2],
     /// Each client's name, and whether its clock is ahead. Empty unless timestamps decide conflicts.
     pub clocks: Vec<(Rc<str>, bool)>,
+    /// What the clocks are like if no client's is ahead.
+    pub no_fast_clock: String,
     pub lock: Option<Lock>,
     pub has_steps: bool,
 }

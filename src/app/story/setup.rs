@@ -162,6 +162,7 @@ impl Model {
                 .zip(fast)
                 .filter(|_| has_timestamps)
                 .collect(),
+            no_fast_clock: words::no_fast_clock(latest),
             lock,
             has_steps: self.has_steps(),
         }

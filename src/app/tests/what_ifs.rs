@@ -110,6 +110,14 @@ fn the_headline_says_what_ending_the_drift_changed() {
 }
 
 #[test]
+fn setup_calls_the_clocks_correct_only_if_they_are() {
+    let scenes = [("drift", "A's drifts"), ("fast-clock", "A's is off"), ("quorum", "all correct")];
+    for (name, clocks) in scenes {
+        assert_eq!(after_cues(demo_named(name), 0).setup_panel().no_fast_clock, clocks);
+    }
+}
+
+#[test]
 fn a_demo_with_traffic_compares_its_visits() {
     let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
     assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));

@@ -23,7 +23,6 @@ pub(crate) const TOKENS: &str = "Tokens for each";
 pub(crate) const ANSWERS: &str = "W, R";
 pub(crate) const VALUES: &str = "Values";
 pub(crate) const CLOCKS: &str = "Clocks";
-pub(crate) const CORRECT_CLOCKS: &str = "all correct";
 pub(crate) const ANTI_ENTROPY: &str = "Anti-entropy";
 pub(crate) const NETWORK: &str = "Network";
 pub(crate) const NAMES: &str = "Names, racks and your own ring";
@@ -251,6 +250,22 @@ pub(crate) fn sides(was: Option<&str>, edit: &str, is_of_setup: bool) -> [String
 
 pub(crate) fn from_now_on(changes: &str) -> String {
     format!("From now on: {changes}.")
+}
+
+/// Names the choice of no fast client. It says which clock is wrong even so, since a step can set any clock.
+pub(crate) fn no_fast_clock(world: &crate::sim::world::World) -> String {
+    for (of, clock) in world.clocks() {
+        let name = world.names().endpoint(of);
+        let is_client = matches!(of, crate::dynamo::ids::Endpoint::Client(_));
+        if clock.drift.us_per_day != 0 {
+            return format!("{name}'s drifts");
+        }
+        let offset_us = clock.rounded_offset_us(world.now());
+        if offset_us < 0 || (offset_us > 0 && !is_client) {
+            return format!("{name}'s is off");
+        }
+    }
+    "all correct".to_owned()
 }
 
 pub(crate) fn clock_change(client: Option<&str>) -> String {

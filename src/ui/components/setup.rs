@@ -247,7 +247,7 @@ fn rule_rows(panel: &SetupPanel, link: &AppLink) -> Html {
     let clocks = (!panel.clocks.is_empty()).then(|| {
         let clients = || panel.clocks.iter().zip(0..);
         let fast = clients().map(|(it, client)| (words::fast_clock(&it.0), Some(client)));
-        let options = [(words::CORRECT_CLOCKS.to_owned(), None)].into_iter().chain(fast).collect();
+        let options = [(panel.no_fast_clock.clone(), None)].into_iter().chain(fast).collect();
         let chosen = clients().find(|it| it.0.1).map(|it| it.1);
         row(
             words::CLOCKS,
