@@ -14,9 +14,11 @@ mod suggest;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod tokens;
+mod typed;
 
 pub(crate) use print::{Ending, line_of, print};
 pub(crate) use results::{StepResult, results};
+pub(crate) use typed::{ResultComments, TypedText, WaitingLine};
 
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
 use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
@@ -214,8 +216,8 @@ impl Reading {
     }
 
     /// Plays the parsed steps. Returns them as a scenario file, and the time at which they end. Each skipped step gets a
-    /// warning.
-    pub fn file(&mut self) -> (String, SimTime) {
+    /// warning. The file keeps `text`, if it's given.
+    pub fn file(&mut self, text: Option<&str>) -> (String, SimTime) {
         let (run, played) = self.play();
         for (line, result) in self.lines.iter().zip(results(&run, &played)) {
             if let Some(reason) = result.and_then(|it| it.skipped) {
@@ -224,7 +226,7 @@ impl Reading {
         }
         self.remarks.0.order_by_key(Problem::line);
         let story =
-            StoryToSave { played: &played, first_system: None, more_nodes: None, part: None };
+            StoryToSave { played: &played, first_system: None, more_nodes: None, part: None, text };
         let file =
             CommandLog::of(&run).until(played.ends_at).file_with(&self.scenario, Some(story));
         (json::or_panic(json::compact(&file)), played.ends_at)
@@ -235,7 +237,7 @@ impl Reading {
 /// errors.
 pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
     let mut reading = read(text);
-    let file = reading.remarks.first_error().is_none().then(|| reading.file().0);
+    let file = reading.remarks.first_error().is_none().then(|| reading.file(None).0);
     match file.filter(|_| reading.remarks.first_error().is_none()) {
         Some(file) => Ok((file, reading.remarks.0)),
         None => Err(reading.remarks.errors().cloned().collect()),

@@ -263,7 +263,9 @@ impl Model {
 
     /// Serializes the current branch as a scenario.
     pub fn saved_run(&self) -> String {
-        self.snapshot().run(Reader::Anyone)
+        let mut snapshot = self.snapshot();
+        snapshot.header = self.header.with_current_text(&self.history, snapshot.story.as_deref());
+        snapshot.run(Reader::Anyone)
     }
 
     pub fn title(&self) -> &str {

@@ -154,7 +154,8 @@ impl Model {
     /// Returns a run as a file that opens in the current view.
     fn file_of(&self, run: &History, story: Option<&PlayedStory>) -> File {
         let view = Some(self.selection.view).filter(|view| *view != Default::default());
-        let file = self.header.file(&CommandLog::of(run), story, Reader::Anyone);
+        let header = self.header.with_current_text(run, story);
+        let file = header.file(&CommandLog::of(run), story, Reader::Anyone);
         File { view, about: None, lesson: None, ..file }
     }
 

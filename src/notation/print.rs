@@ -2,6 +2,9 @@
 //! differently: first a step's exact start, and as a last resort the step in JSON.
 
 mod head;
+mod reprint;
+
+pub(super) use reprint::reprint;
 
 use super::steps::is_for_story;
 use super::{Reading, read, results};
@@ -10,7 +13,7 @@ use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{
-    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, commands_of_step,
+    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, StepId, commands_of_step,
 };
 use crate::sort::Sorted;
 use crate::text::forms::{self, Context, Form, Line, Slot, Style};
@@ -95,6 +98,16 @@ pub(crate) fn print(
     played: &PlayedStory,
     ending: Ending,
 ) -> Printed {
+    print_with_steps(scenario, run, played, ending).0
+}
+
+/// Prints a run, and also returns the step that each line belongs to.
+fn print_with_steps(
+    scenario: &Scenario,
+    run: &History,
+    played: &PlayedStory,
+    ending: Ending,
+) -> (Printed, Vec<Option<StepId>>) {
     let mut printer = Printer::new(scenario, run, played);
     let mut replays = 0;
     let (mut lines, mut reading, is_faithful) = loop {
@@ -140,7 +153,8 @@ pub(crate) fn print(
     let omitted = printer.entries.iter().filter(|it| it.is_omitted);
     let omitted =
         omitted.map(|it| Context::of_origin(it.step).line(&it.step.command).text()).collect();
-    Printed { text: text_of(&lines), omitted, is_faithful }
+    let steps = lines.iter().map(|it| it.1.map(|at| printer.entries[at].step.id)).collect();
+    (Printed { text: text_of(&lines), omitted, is_faithful }, steps)
 }
 
 impl<'a> Printer<'a> {

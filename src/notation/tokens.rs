@@ -97,7 +97,7 @@ pub(super) fn statements(text: &str, most: usize, remarks: &mut Remarks) -> Vec<
             continue;
         }
         match tokens(text) {
-            Ok(tokens) => {
+            Ok((tokens, _)) => {
                 all.extend(cut(tokens).map(|tokens| Statement { line, tokens, title: None }))
             }
             Err(sentence) => remarks.error(line, sentence),
@@ -173,7 +173,24 @@ fn cut(tokens: Vec<Token>) -> impl Iterator<Item = Vec<Token>> {
     all.into_iter().filter(|it| !it.is_empty())
 }
 
-fn tokens(text: &str) -> Result<Vec<Token>, String> {
+/// Splits a line into its words and its comment. The comment has the spaces before it, and is empty if there is none.
+pub(super) fn split_comment(line: &str) -> (&str, &str) {
+    let text = without_markers(line);
+    match tokens(text) {
+        Ok((_, comment)) if !comment.is_empty() && title_in(text).is_none() => {
+            line.split_at(line[..line.len() - comment.len()].trim_end().len())
+        }
+        _ => (line, ""),
+    }
+}
+
+/// Returns true if a line has more than a comment.
+pub(super) fn has_words(line: &str) -> bool {
+    !without_markers(split_comment(line).0).is_empty()
+}
+
+/// Returns a line's tokens and its comment.
+fn tokens(text: &str) -> Result<(Vec<Token>, &str), String> {
     let (mut all, mut rest) = (Vec::new(), text.trim_start_matches(is_blank));
     while let Some(first) = rest.chars().next().and_then(plain) {
         if first == '#' || rest.starts_with("//") {
@@ -188,7 +205,7 @@ fn tokens(text: &str) -> Result<Vec<Token>, String> {
         all.push(token);
         rest = after.trim_start_matches(is_blank);
     }
-    Ok(all)
+    Ok((all, rest))
 }
 
 /// Splits the first token off a text that begins with `first`.

@@ -21,6 +21,7 @@ pub(crate) struct StoryToSave<'a> {
     pub first_system: Option<&'a Scenario>,
     pub more_nodes: Option<&'a MoreNodes>,
     pub part: Option<&'a LecturePart>,
+    pub text: Option<&'a str>,
 }
 
 pub(crate) struct ReadStory {
@@ -34,6 +35,11 @@ pub(crate) struct ReadStory {
 }
 
 impl Scenario {
+    /// Returns the text that the user typed for this file's run.
+    pub(crate) fn typed_text(&self) -> Option<&str> {
+        self.story.as_ref()?.0.text.as_deref()
+    }
+
     /// Returns the list of steps for `run`, which was played from this file. Uses the file's saved steps if they fit the
     /// run, and guesses a step for each command that they don't cover.
     pub(crate) fn story_of(&self, run: &History) -> PlayedStory {

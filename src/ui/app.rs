@@ -46,8 +46,10 @@ mod workbench;
 
 /// The storage key for the run.
 const RUN: &str = "quorumscope.run";
-/// The storage key for the run's steps as plain text, while the user is typing them.
-const TEXT: &str = "quorumscope.text";
+/// The storage key for whether the **Text** panel is open.
+const SHOWS_TEXT: &str = "quorumscope.shows-text";
+/// The storage key under which version 0.8 kept the **Text** panel's text.
+const OLD_TEXT: &str = "quorumscope.text";
 
 pub(crate) enum PageMsg {
     App(Msg),
@@ -255,10 +257,14 @@ impl Component for App {
                 self.recall_answers();
             }
             PageMsg::Leave => {
+                let shows_text = self.model.shows_text();
+                if shows_text {
+                    self.apply(TextMsg::Pause, context);
+                }
                 self.remember(context);
                 if !self.model.is_in_first_minute() && self.figure.is_none() {
                     requests::keep_place(&self.model.place());
-                    browser::keep_in_tab(TEXT, self.model.text_to_keep().unwrap_or_default());
+                    browser::keep_in_tab(SHOWS_TEXT, if shows_text { "yes" } else { "" });
                 }
                 present::keep(self.presents);
             }
@@ -437,10 +443,11 @@ impl App {
             && self.model.own_history().is_none();
         if let Some(place) = requests::place_before_reload().filter(|_| shows_run) {
             self.apply(FileMsg::ReturnTo(place), context);
-            if let Some(text) = browser::kept_in_tab(TEXT).filter(|it| !it.is_empty()) {
-                for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Pause] {
-                    self.apply(msg, context);
-                }
+            if let Some(text) = browser::kept_in_tab(OLD_TEXT).filter(|it| !it.is_empty()) {
+                self.apply(TextMsg::Recall(text.into()), context);
+                browser::forget_in_tab(OLD_TEXT);
+            } else if browser::kept_in_tab(SHOWS_TEXT).is_some_and(|it| !it.is_empty()) {
+                self.apply(TextMsg::Open, context);
             }
         }
     }

@@ -25,6 +25,7 @@ test('a story is typed by keyboard alone, and an unfinished one survives a reloa
   await page.getByTestId('close-text').press('Enter');
   await expect(page.getByTestId('open-text')).toBeFocused();
   await expect(page.getByTestId('step')).toHaveCount(4);
+  await expect(page.getByTestId('waiting-line')).toContainText('Kill <b>Z</b>!');
 });
 
 test('the numbers and the results stay beside their lines, however those wrap', async ({ page }) => {

@@ -130,7 +130,7 @@ impl EarlierRun {
     /// nothing happened in the run. An unreadable run is kept, since another version of the page may read it.
     fn of(text: &str, others: &[Self]) -> Option<Self> {
         let label = match run_in(text) {
-            Some(run) if run.is_blank() => return None,
+            Some(run) if run.is_blank() && run.typed_text().is_none() => return None,
             Some(run) => {
                 let header = Header::of(run);
                 let title = header.has_own_title.then_some(header.title.as_str());

@@ -37,7 +37,7 @@ fn split_story(text: &str) -> Option<(&str, &str)> {
 /// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
-    let (file, end) = reading.file();
+    let (file, end) = reading.file(Some(&text));
     let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
     link.at.get_or_insert(end);
     let read = with_advice(link, Vec::new());

@@ -6,7 +6,7 @@ use crate::app::homework::hand_in_link;
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lectures::state::Slot;
 use crate::app::model::Model;
-use crate::app::state::header::Header;
+use crate::app::state::header::{Header, Reader};
 use crate::app::state::notices::Topic;
 use crate::app::state::run::{Opening, played};
 use crate::app::{BrowserFailure, FileKind, Msg, Panel, Request, Snapshot, Tone};
@@ -82,7 +82,7 @@ impl Model {
             self.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
         if let Some((text, remarks)) = story.filter(|_| !has_failed) {
-            self.keep_opened_text(text, &remarks, link.presents);
+            self.keep_opened_text(&text, &remarks, link.presents);
         }
         let presents = link.presents.then_some(Request::Present);
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
@@ -298,7 +298,10 @@ impl Model {
     /// version.
     pub(in crate::app) fn shortest_link(&self) -> String {
         self.link_without_run().unwrap_or_else(|| {
-            self.in_current_view(&link::write_shortest(&self.saved_run(), self.time))
+            self.in_current_view(&link::write_shortest(
+                &self.snapshot().run(Reader::Audience),
+                self.time,
+            ))
         })
     }
 

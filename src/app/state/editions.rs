@@ -4,6 +4,7 @@
 use super::header::Header;
 use crate::app::Draft;
 use crate::dynamo::ids::OpId;
+use crate::notation::TypedText;
 use crate::projection::headline::Highlight;
 use crate::scene::OldArrival;
 use crate::sim::command::Command;
@@ -128,6 +129,14 @@ impl Editions {
 
     pub fn header(&self, root: BranchId) -> Option<&Rc<Header>> {
         self.of(root).map(|it| &it.header)
+    }
+
+    /// Gives the edition at `root` this typed text, without making a new edition. `header` is that edition's header.
+    pub fn set_text(&mut self, root: BranchId, header: &mut Rc<Header>, text: TypedText) {
+        Rc::make_mut(header).text = Some(text);
+        if let Some(edition) = self.all.iter_mut().find(|it| it.root == root) {
+            edition.header = Rc::clone(header);
+        }
     }
 
     pub fn headers_mut(&mut self) -> impl Iterator<Item = &mut Rc<Header>> {

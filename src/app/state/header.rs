@@ -4,10 +4,12 @@
 use crate::app::examples::WORKBENCH;
 use crate::dynamo::policy::{Policy, System, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
+use crate::notation::TypedText;
 use crate::scenario::format::File;
 use crate::scenario::{
     self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, letter_name,
 };
+use crate::sim::history::History;
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
 use crate::sim::positions::Positions;
@@ -42,6 +44,8 @@ pub(in crate::app) struct Header {
     pub more_nodes: Option<MoreNodes>,
     /// Set while the user edits the steps of a lecture's part.
     pub part: Option<Rc<LecturePart>>,
+    /// The story as the user last typed it. `None` if the run was made only by presses.
+    pub text: Option<TypedText>,
     /// The whole scenario. It's initialized lazily for the default cluster, and eagerly for all others.
     source: OnceCell<Scenario>,
 }
@@ -51,6 +55,9 @@ pub(in crate::app) struct Header {
 pub(in crate::app) enum Reader {
     ThisBrowser,
     Anyone,
+    /// A class that scans a code or reads an embedded figure. It doesn't get the typed text, whose comments may give
+    /// answers away.
+    Audience,
 }
 
 impl Header {
@@ -69,6 +76,7 @@ impl Header {
             first_system: None,
             more_nodes: None,
             part: None,
+            text: None,
             source: scenario.into(),
         }
     }
@@ -117,6 +125,7 @@ impl Header {
             first_system: None,
             more_nodes: None,
             part: None,
+            text: None,
             source: OnceCell::new(),
         }
     }
@@ -130,11 +139,27 @@ impl Header {
             is_quorum_example: self.is_quorum_example,
             more_nodes: self.more_nodes.clone(),
             part: self.part.clone(),
+            text: self.text.clone(),
             ..Self::of(scenario)
         };
         // The commands' clocks refer to these actors by number.
         header.setup.names.actors.clone_from(&self.setup.names.actors);
         header
+    }
+
+    /// Returns the header with its typed text brought up to date with `run`. A run that leaves the browser needs this, or
+    /// it would carry the lines that the user has removed.
+    pub(in crate::app) fn with_current_text(
+        self: &Rc<Self>,
+        run: &History,
+        story: Option<&PlayedStory>,
+    ) -> Rc<Self> {
+        // A run with traffic has commands that aren't steps, and no text describes those.
+        let story = story.filter(|it| it.commands == run.commands().len());
+        let (Some(typed), Some(story)) = (&self.text, story) else { return Rc::clone(self) };
+        let text = typed.for_run(self.scenario(), run, story).text.into();
+        let text = TypedText { text, ..typed.clone() };
+        Rc::new(Self { text: Some(text), ..Self::clone(self) })
     }
 
     pub(in crate::app) fn for_new_run(self) -> Self {
@@ -170,6 +195,7 @@ impl Header {
             first_system: self.first_system.as_deref().map(Self::scenario),
             more_nodes: self.more_nodes.as_ref(),
             part: self.part.as_deref().filter(|_| reader == Reader::ThisBrowser),
+            text: self.text.as_ref().filter(|_| reader != Reader::Audience).map(|it| &*it.text),
         });
         log.file_with(self.scenario(), story)
     }

@@ -10,6 +10,7 @@ use crate::check::findings::Verdicts;
 use crate::dynamo::node::Cluster;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Knob, KnobValue};
+use crate::notation::WaitingLine;
 use crate::scene::{CardTone, Lock, NetworkPanel, QuorumPanel, SystemPanel};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::story::{StepId, Stop, Timing};
@@ -34,6 +35,8 @@ pub(crate) struct StepList {
     pub unlisted: [usize; 2],
     pub lock: Option<Lock>,
     pub open: Option<Rc<OpenStep>>,
+    /// The typed lines that don't play yet: the first bad one, and those below it.
+    pub waiting: Option<Rc<[WaitingLine]>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -184,7 +187,7 @@ pub(in crate::app) struct Steps {
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
-    /// The state of the **Text** panel. It's kept while the list is shown instead, so that nothing typed is lost.
+    /// The **Text** panel, if it's open.
     pub text: Option<Box<StoryText>>,
     pub typed: TypedSteps,
 }

@@ -1,16 +1,14 @@
 //! The story as the user types it: under **Text**, or a few lines under **Add a step**.
 
 use super::header::Header;
-use crate::notation::{Reading, Remarks, StepResult};
+use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StepResult, TypedText};
 use crate::scenario::ProblemKind;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History};
+use crate::sim::story::PlayedStory;
 use crate::text::page::story_text as words;
 use std::rc::Rc;
-
-/// How many earlier versions of the typed steps are kept, so that Undo and Redo restore their exact text.
-const EARLIER_MAX: usize = 16;
 
 /// A record of the run's state when its steps were turned into text. It's used to detect later changes.
 #[derive(Clone, Debug)]
@@ -26,19 +24,18 @@ impl Stamp {
         Self { header: Rc::clone(header), root: run.root(), commands }
     }
 
-    /// Returns how many commands `run` has gained since this stamp was taken, or `None` if it has changed in any other
-    /// way.
-    pub fn added(&self, header: &Rc<Header>, run: &History) -> Option<usize> {
-        let is_kept =
-            self.commands.iter().zip(run.commands()).all(|(own, it)| Rc::ptr_eq(own, &it.command));
-        let is_same = Rc::ptr_eq(&self.header, header) && self.root == run.root() && is_kept;
-        run.commands().len().checked_sub(self.commands.len()).filter(|_| is_same)
+    pub fn is_current(&self, header: &Rc<Header>, run: &History) -> bool {
+        let mut both = self.commands.iter().zip(run.commands());
+        Rc::ptr_eq(&self.header, header)
+            && self.root == run.root()
+            && self.commands.len() == run.commands().len()
+            && both.all(|(own, it)| Rc::ptr_eq(own, &it.command))
     }
 }
 
+/// The open **Text** panel. Each pause in typing hands its text to the run's header, which keeps it.
 #[derive(Debug)]
 pub(in crate::app) struct StoryText {
-    pub is_open: bool,
     /// The text as it is now, including what was typed since the last pause.
     pub text: Rc<str>,
     /// The text as of the last pause in typing. `reading` and `results` were computed from it.
@@ -51,7 +48,9 @@ pub(in crate::app) struct StoryText {
     /// The branch of the run that typing has created since the panel opened. The next pause in typing replaces that branch,
     /// so one Undo takes back all the typing.
     pub edition: Option<BranchId>,
-    pub earlier: Vec<(Stamp, Rc<str>)>,
+    /// Whether an edit of the run has mended the bad line, such as by adding its node. The lines that waited play next.
+    pub is_mended: bool,
+    pub printed_results: ResultComments,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,15 +74,48 @@ pub(crate) struct TextLine {
 }
 
 impl StoryText {
-    pub fn is_unfinished(&self) -> bool {
-        self.text != self.read || self.reading.remarks.first_error().is_some()
+    /// Writes the run as text, in the user's own words where it has them. `story` holds the run's steps.
+    pub fn of(header: &Rc<Header>, run: &History, story: &PlayedStory, lock: Option<Lock>) -> Self {
+        let printed = match &header.text {
+            Some(typed) => typed.for_run(header.scenario(), run, story),
+            None => notation::print(header.scenario(), run, story, Ending::ForEditing),
+        };
+        let text = Rc::<str>::from(printed.text);
+        let mut reading = notation::read(&text);
+        // A scene must not give its results away, and the text of any other locked run may play differently.
+        let played = lock.is_none().then(|| reading.play());
+        let results =
+            played.map(|(run, played)| notation::results(&run, &played)).unwrap_or_default();
+        let printed_results = ResultComments::default();
+        let waiting = TypedText::new(&text, &reading, &printed_results).waiting.len();
+        let has_waited = header.text.as_ref().is_some_and(|it| it.waiting.len() > waiting);
+        Self {
+            read: Rc::clone(&text),
+            text,
+            reading,
+            results,
+            omitted: printed.omitted,
+            stamp: Stamp::of(header, run),
+            edition: None,
+            is_mended: has_waited && lock.is_none(),
+            printed_results,
+        }
     }
 
-    pub fn keep_for_undo(&mut self) {
-        if self.earlier.len() >= EARLIER_MAX {
-            self.earlier.remove(0);
+    /// Reads what was typed since the last pause. Returns the text to keep, and its run if the setup or a step has changed.
+    pub fn pause(&mut self) -> (TypedText, Option<(History, PlayedStory)>) {
+        let mut reading = notation::read(&self.text);
+        let is_new = std::mem::take(&mut self.is_mended)
+            || reading.story != self.reading.story
+            || reading.scenario.head() != self.reading.scenario.head();
+        let played = is_new.then(|| reading.play());
+        if let Some((run, played)) = &played {
+            self.results = notation::results(run, played);
         }
-        self.earlier.push((self.stamp.clone(), Rc::clone(&self.text)));
+        self.printed_results.find(&self.text, &reading, &self.results);
+        let typed = TypedText::new(&self.text, &reading, &self.printed_results);
+        (self.read, self.reading) = (Rc::clone(&self.text), reading);
+        (typed, played)
     }
 
     fn results_of(&self, line: usize) -> impl Iterator<Item = &StepResult> {

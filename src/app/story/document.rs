@@ -4,6 +4,7 @@ use super::EVENTS_MAX;
 use crate::app::state::editions::KeptStory;
 use crate::app::state::header::Header;
 use crate::app::{Model, Tone};
+use crate::notation::TypedText;
 use crate::sim::history::History;
 use crate::sim::story::{Author, PlayedStory};
 use crate::text::page::steps as words;
@@ -52,7 +53,8 @@ impl Model {
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
             || !run.commands().is_empty()
-            || self.header.part.is_some();
+            || self.header.part.is_some()
+            || self.header.text.is_some();
         let is_scripted =
             self.is_in_lesson() || self.is_in_first_minute() || run.beginning().is_manual();
         (has_steps && !is_scripted).then(|| self.story_of(run))
@@ -85,6 +87,7 @@ impl Model {
             PlayedStory::of_saved(read.story, &read.commands, &self.history, 2 * EVENTS_MAX)?;
         let mut header = Header::clone(&self.header);
         (header.more_nodes, header.part) = (read.more_nodes, read.part.map(Rc::new));
+        header.text = self.header.scenario().typed_text().map(TypedText::read);
         header.setup.names.actors.clone_from(&played.story.setup.names.actors);
         header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));
         self.header = Rc::new(header);

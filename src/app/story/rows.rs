@@ -203,6 +203,7 @@ impl Model {
             unlisted: known.unlisted,
             lock,
             open: known.open.clone(),
+            waiting: self.header.text.as_ref().map(|it| Rc::clone(&it.waiting)),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::Description;
 use crate::app::state::story_text::TypedSteps;
 use crate::app::{Model, Tone};
-use crate::notation::{self, Reading, Sequel};
+use crate::notation::{self, Reading, Sequel, TypedText};
 use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::story::{Start, Step};
@@ -71,6 +71,11 @@ impl Model {
             _ if self.is_whole_story(&text) => {
                 let (run, played) = reading.play();
                 self.show_reading(&reading, run, played)?;
+                self.editions.set_text(
+                    self.history.root(),
+                    &mut self.header,
+                    TypedText::read(&text),
+                );
             }
             _ => self.insert_typed(&reading, rows.join("; "))?,
         }

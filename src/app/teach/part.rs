@@ -80,7 +80,11 @@ impl Model {
                 let cue = part.asked_cue().map(|it| lecture::numbered(it, &part.cue_labels()[it]));
                 self.notices.clear();
                 self.show_page(TeachingPage::Draft);
-                (Tone::Information, words::saved_to_part(at + 1, cue.as_deref()))
+                let saved = words::saved_to_part(at + 1, cue.as_deref());
+                match self.header.text.as_ref().and_then(|it| it.waiting.first()) {
+                    Some(line) => (Tone::Warning, words::part_stops(&saved, &line.text)),
+                    None => (Tone::Information, saved),
+                }
             }
             None => {
                 self.add_part(Source::Run(file), &part.title);

@@ -3,6 +3,7 @@
 mod acts;
 mod by_hand;
 mod frozen;
+mod kept_text;
 mod line;
 mod meaning;
 mod past;

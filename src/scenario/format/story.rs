@@ -24,6 +24,8 @@ pub struct Story {
     pub(crate) more_nodes: Option<u32>,
     /// The part of a lecture that the run was opened from. It's saved only in the run that the browser stores.
     pub(crate) part: Option<LecturePart>,
+    /// The story as the user typed it, with its comments and any lines that can't be read. It never decides what plays.
+    pub(crate) text: Option<String>,
 }
 
 /// Identifies the part of a lecture that a run was opened from. It stays valid if the lecture's parts are reordered.

@@ -4,6 +4,7 @@ use super::network::network;
 use super::step::action_under;
 use crate::checked::narrow;
 use crate::dynamo::policy::Policy;
+use crate::limits::SCENARIO_BYTES_MAX;
 use crate::scenario::Scenario;
 use crate::scenario::format::{self, Cluster, story as saved};
 use crate::scenario::story::{StoryToSave, usual_policy};
@@ -14,6 +15,9 @@ use crate::sim::story::{Basis, NamedEnds, Origin, PlayedStep, Start, Step, StepI
 use crate::time::SimDuration;
 use std::rc::Rc;
 
+/// The longest typed text that a file keeps. Escaping can make it six times as long, and the file must still open.
+const TEXT_BYTES_MAX: usize = SCENARIO_BYTES_MAX as usize / 8;
+
 fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
 }
@@ -21,9 +25,11 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
 /// Converts a story (the setup and the user's steps) to its saved form. Returns `None` if there's no need, because the
 /// scenario's script implies the story.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
-    let StoryToSave { played, first_system, more_nodes, part } = given;
+    let StoryToSave { played, first_system, more_nodes, part, text } = given;
+    let text = text.filter(|it| it.len() <= TEXT_BYTES_MAX);
     let has_earlier_setup = first_system.is_some() || more_nodes.is_some();
-    if played.is_guessable() && (played.steps.is_empty() || !has_earlier_setup) && part.is_none() {
+    let is_implied = played.is_guessable() && (played.steps.is_empty() || !has_earlier_setup);
+    if is_implied && part.is_none() && text.is_none() {
         return None;
     }
     let mut writer = Writer { scenario, story: &played.story, origins: Vec::new() };
@@ -40,6 +46,7 @@ pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<forma
         first_system: first_system.map(|it| Box::new(it.head.cluster.clone().unwrap_or_default())),
         more_nodes,
         part: part.cloned(),
+        text: text.map(str::to_owned),
     })
 }
 

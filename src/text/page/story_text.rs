@@ -7,6 +7,7 @@ pub(crate) const BACK: &str = "Back to the list";
 pub(crate) const COPY: &str = "Copy";
 pub(crate) const COPIED: &str = "Copied";
 pub(crate) const RESULTS: &str = "Results";
+pub(crate) const WAITS: &str = "not played";
 pub(crate) const SEE_BELOW: &str = "see below";
 pub(crate) const HELP_TITLE: &str = "What can I type?";
 pub(crate) const HINT: &str =

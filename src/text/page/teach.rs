@@ -112,3 +112,7 @@ pub(crate) fn saved_to_part(number: usize, cue: Option<&str>) -> String {
     let place = cue.map(|it| format!(" It asks before “{it}”.")).unwrap_or_default();
     format!("Saved the steps to part {number}.{place} The lecture has a new link.")
 }
+
+pub(crate) fn part_stops(saved: &str, line: &str) -> String {
+    format!("{saved} The part stops before “{line}” until you correct that line.")
+}

@@ -66,6 +66,19 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     });
     let open_text =
         link.sends(TextMsg::Open).reform(|_: MouseEvent| browser::after_event(text::focus_end));
+    let waiting = list.waiting.as_deref().unwrap_or_default();
+    let waiting_rows = waiting.iter().enumerate().map(|(at, line)| {
+        html! {
+            <li key={format!("waiting-{at}")} class="step is-waiting" data-testid="waiting-line">
+                <button class="step-row" onclick={open_text.clone()}>
+                    <span class="step-words" translate="no">{ line.text.clone() }</span>{ " " }
+                    <span class="step-result">{ story_text::WAITS }</span>
+                    { for line.error.clone().map(|error| html! { <span class="step-remark">{ " " }{ error }</span> }) }
+                </button>
+            </li>
+        }
+    });
+    let items = Vec::from_iter(list.rows.iter().enumerate().map(row).chain(waiting_rows));
     html! {
         <section class="steps" aria-labelledby={STEPS_TITLE} data-testid="steps" data-lock={list.lock.map(<&str>::from)}>
             <div class="panel-head">
@@ -81,7 +94,7 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
                 <span hidden={list.rows.is_empty()}>{ setup.summary[1].clone() }</span>
             </button>
             { unlisted(0) }
-            <ol ref={rows} class="step-rows" hidden={list.rows.is_empty()}>{ for list.rows.iter().enumerate().map(row) }</ol>
+            <ol ref={rows} class="step-rows" hidden={list.rows.is_empty() && waiting.is_empty()}>{ for items }</ol>
             { unlisted(1) }
             <p class="steps-note" hidden={list.lock.is_none()} data-testid="steps-lock">{ list.lock.map(words::lock) }</p>
             <button id="open-network" class="button steps-add" data-testid="open-network" onclick={on_panel.reform(|_| Panel::Network)}>

@@ -2,7 +2,7 @@
 
 use super::Browser;
 use crate::app::lectures::plan::{LecturePlan, PartEdit, Source};
-use crate::app::story::{RowEdit, StoryMsg};
+use crate::app::story::{RowEdit, StoryMsg, TextMsg};
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Tab, TeachMsg, TimeMsg, Tone};
 use crate::sim::story::Timing;
 
@@ -58,6 +58,21 @@ fn a_part_keeps_its_texts_and_its_place_through_an_edit_and_a_reload() {
         teacher.model.story().story.steps()[0].cart_change().is_none(),
         "the value is still typed"
     );
+}
+
+#[test]
+fn a_part_keeps_the_lines_below_a_typo() {
+    let text = "Alice puts 1 # first\nAlice putts 2\nBob gets";
+    let mut teacher = with_a_lecture();
+    teacher.send(TeachMsg::EditSteps(2));
+    for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Close] {
+        teacher.send(msg);
+    }
+    teacher.send(TeachMsg::SaveToPart);
+    assert!(teacher.model.notices().iter().any(|it| it.text.contains("Alice putts 2")));
+    teacher.send(TeachMsg::EditSteps(2));
+    teacher.send(TextMsg::Open);
+    assert_eq!(*teacher.model.text_panel().unwrap().text, *text);
 }
 
 #[test]

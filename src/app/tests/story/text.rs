@@ -46,8 +46,11 @@ fn the_text_has_the_rows_and_opening_it_changes_nothing() {
     let text = panel(&model).text;
     let lines = Vec::from_iter(text.lines().skip_while(|it| !it.is_empty()).skip(1));
     assert_eq!(lines, own);
-    type_text(&mut model, &format!("# a note\n{text}"));
     assert_eq!(model.saved_run(), before);
+    type_text(&mut model, &format!("# a note\n{text}"));
+    assert_eq!(words(&model), own);
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!((model.saved_run(), panel(&model).text), (before, text));
 }
 
 #[test]
@@ -72,8 +75,8 @@ fn a_visit_is_one_undo_and_a_bad_line_ends_the_picture() {
     );
     assert_eq!(model.history.branches().count(), 2);
     update(&mut model, TextMsg::Close);
-    assert_eq!(model.text_to_keep(), Some(text.as_str()));
     update(&mut model, TextMsg::Open);
+    assert_eq!(*panel(&model).text, text);
     update(&mut model, BranchMsg::Undo);
     assert_eq!((model.history.fingerprint(), model.selection.key.clone(), model.values()), before);
     assert_eq!(panel(&model).error, None);

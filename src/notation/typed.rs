@@ -1,0 +1,82 @@
+//! The text that the user typed for a run, with its wording, its comments and the lines that can't be read.
+
+use super::print::{Printed, reprint};
+use super::tokens::{has_words, split_comment};
+use super::{Reading, StepResult, read, results};
+use crate::scenario::Scenario;
+use crate::sim::history::History;
+use crate::sim::story::{PlayedStory, STEPS_MAX};
+use crate::text::notation as words;
+use crate::text::page::story_text::sentence;
+use std::rc::Rc;
+
+/// A story as it was last typed. Presses and edited rows don't change it, so they cost nothing.
+/// [`TypedText::for_run`] works them in when someone needs the text.
+#[derive(Clone, Debug)]
+pub(crate) struct TypedText {
+    pub text: Rc<str>,
+    /// The first bad line, and the steps below it.
+    pub waiting: Rc<[WaitingLine]>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WaitingLine {
+    pub text: String,
+    /// What is wrong with the line. Only the first waiting line has this.
+    pub error: Option<String>,
+}
+
+/// The comments in a text that `quorumscope story` printed as results. They are remembered while the user types, because
+/// an edit can outdate them.
+#[derive(Debug, Default)]
+pub(crate) struct ResultComments(Vec<String>);
+
+impl ResultComments {
+    /// Notes each comment in `text` that is its step's result.
+    pub fn find(&mut self, text: &str, reading: &Reading, results: &[Option<StepResult>]) {
+        let lines = Vec::from_iter(text.split('\n'));
+        for (line, result) in reading.lines.iter().zip(results) {
+            let (Some(line), Some(result)) = (lines.get(line - 1), result) else { continue };
+            let comment = words::comment(&result.text, result.skipped.as_deref());
+            if line.ends_with(&comment) && !self.0.contains(&comment) {
+                self.0.push(comment);
+            }
+        }
+    }
+
+    fn remove_from<'a>(&self, line: &'a str) -> &'a str {
+        let (own, comment) = split_comment(line);
+        if has_words(own) && self.0.iter().any(|it| it == comment) { own } else { line }
+    }
+}
+
+impl TypedText {
+    /// Keeps `text`, which was read and played as `reading`, without its printed results.
+    pub fn new(text: &str, reading: &Reading, printed: &ResultComments) -> Self {
+        let lines = Vec::from_iter(text.split('\n').map(|it| printed.remove_from(it)));
+        let mut waiting = Vec::new();
+        if let Some(error) = reading.remarks.first_error() {
+            let mut said = Some(sentence(error.sentence()));
+            let later = lines.iter().skip(error.line().saturating_sub(1));
+            for line in later.filter(|it| has_words(it)).take(STEPS_MAX) {
+                waiting.push(WaitingLine { text: line.trim().to_owned(), error: said.take() });
+            }
+        }
+        Self { text: lines.join("\n").into(), waiting: waiting.into() }
+    }
+
+    #[inline(never)]
+    pub fn read(text: &str) -> Self {
+        let text = text.replace("\r\n", "\n").replace('\r', "\n");
+        let (mut reading, mut printed) = (read(&text), ResultComments::default());
+        let (run, played) = reading.play();
+        printed.find(&text, &reading, &results(&run, &played));
+        Self::new(&text, &reading, &printed)
+    }
+
+    /// Returns the text for `run`. Only the lines that no longer describe the run are rewritten.
+    #[inline(never)]
+    pub fn for_run(&self, scenario: &Scenario, run: &History, played: &PlayedStory) -> Printed {
+        reprint(&self.text, scenario, run, played)
+    }
+}
