@@ -42,8 +42,9 @@ mod step;
 mod versions;
 mod waits;
 
+pub(crate) use crate::sim::command::Role;
+pub(crate) use action::ActionKind;
 pub use action::{Action, Undo};
-pub(crate) use action::{ActionKind, Role};
 pub use change::{Change, Rule};
 pub use details::{Cargo, Deciding, ForkResult, Obstacle, QueueEffect, Wait};
 pub(crate) use evidence::{Scripted, has_received, key_of, removed_items, returned_items};

@@ -8,7 +8,7 @@ use crate::dynamo::value::Value;
 use crate::scenario::Claims;
 use crate::scenario::format::{Amount, Bounds, MoveWord};
 use crate::scenario::{Moment, Script};
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::{Area, ClientOp, Command};
 use crate::sim::flight::Handling;
 use crate::sim::traffic::LatencyGoal;
 
@@ -215,7 +215,6 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Network(_) => MoveWord::Network,
         Command::Suspect(..) => MoveWord::Suspect,
         Command::Trust(..) => MoveWord::Trust,
-        Command::Skew(..) | Command::Drift(..) => MoveWord::Skew,
         Command::Join(_) => MoveWord::Join,
         Command::Leave(_) => MoveWord::Leave,
         Command::Replace(..) => MoveWord::Replace,
@@ -237,15 +236,9 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::AntiEntropy(..) => MoveWord::AntiEntropy,
         // Cassandra runs a cleanup as a kind of compaction.
         Command::Compact(_) | Command::Cleanup(_) => MoveWord::Compact,
-        // A learner's **Kill** is a plain crash, so a solution with `kill` couldn't be played.
-        Command::Kill(_)
-        | Command::Seed(_)
-        | Command::Fill(_)
-        | Command::Traffic(_)
-        | Command::TimeOut(_)
-        | Command::Wait(_)
-        | Command::Finish(_) => {
-            return None;
-        }
+        _ if command.area() == Area::Clock => MoveWord::Skew,
+        // A puzzle allows only the moves above. A learner's **Kill** is a plain crash, so a solution with `kill` couldn't
+        // be played.
+        _ => return None,
     })
 }

@@ -9,7 +9,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
 use crate::scenario::{Problem, Scenario, StepCompiler, format};
 use crate::scene::ValueKind;
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::{Area, ClientOp, Command};
 use crate::sim::fill;
 use crate::sim::story::{
     Basis, CartChange, EVENTS_MAX, LONG_GAP, Origin, STEPS_MAX, Start, Step, StepId, Story,
@@ -333,13 +333,5 @@ impl<'a> Composer<'a> {
 /// Returns true if the command is allowed in steps typed as text. Shop traffic and manual delivery aren't, because they set
 /// their own pace. Neither is naming a message by ID, because messages get their IDs only when the steps are played.
 pub(super) fn is_for_story(command: &Command) -> bool {
-    command.message().is_none()
-        && !matches!(
-            command,
-            Command::Traffic(_)
-                | Command::HoldAll
-                | Command::ReleaseAll
-                | Command::TimeOut(_)
-                | Command::Finish(_)
-        )
+    !matches!(command.area(), Area::Traffic | Area::Delivery)
 }

@@ -1,192 +1,25 @@
 //! Commands from a user, a script or a shared link. A run is a setup plus a list of commands.
+//!
+//! A command describes itself in two places: its row in `Command::row`, and the nodes and clients in `Command::named_mut`.
+//! Features ask those two instead of listing commands.
 
+mod request;
 mod restoration;
 mod text;
 
 pub(in crate::sim) use text::List;
 
+pub use request::{ClientOp, Invocation, MergeRule, Seed, WriteContext};
 pub use restoration::Restoration;
 
 use super::faults::LinkRule;
 use super::flight::{FlightId, Handling};
-use crate::dynamo::cell::{Row, Stamp};
-use crate::dynamo::clock::{Dot, VectorClock};
-use crate::dynamo::crdt::Update;
-use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::intent::{Condition, Intent};
-use crate::dynamo::message::CellNames;
-use crate::dynamo::policy::{Policy, Versioning};
-use crate::dynamo::quorum::level::Needed;
-use crate::dynamo::value::Value;
-use crate::dynamo::version::Version;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::policy::Policy;
 use crate::sim::setup::Network;
 use crate::sim::traffic::Traffic;
-use crate::time::{SimDuration, SimTime};
+use crate::time::SimDuration;
 use std::rc::Rc;
-
-/// Which context a write sends.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WriteContext {
-    /// The clock from the client's last reply for the key. It leaves out any siblings that the client never read or wrote.
-    Last,
-    /// An explicit clock. An empty clock makes a blind write.
-    Given(VectorClock),
-}
-
-/// How a client merges siblings into one value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MergeRule {
-    /// The union of the siblings' items.
-    Union,
-    Keep(Value),
-}
-
-/// An operation for a client to perform.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum ClientOp {
-    Get {
-        /// If set, read only from these nodes.
-        contact: Option<Vec<NodeId>>,
-        /// If set, read only these cells.
-        cells: Option<CellNames>,
-        /// Whether the read goes through Paxos. It then has no `contact`.
-        is_serial: bool,
-    },
-    /// A write, or a delete if the value is a tombstone.
-    Put {
-        value: Value,
-        context: WriteContext,
-        /// An explicit wall-clock timestamp.
-        timestamp_us: Option<i64>,
-        /// Time to live. `None` means the value never expires.
-        ttl: Option<SimDuration>,
-        /// If set, the value is only stored if this holds. Such a put is no delete, sends its client's last context, and
-        /// has no explicit timestamp.
-        condition: Option<Condition>,
-    },
-    /// Merges the client's siblings and writes the result with their combined context.
-    Merge(MergeRule),
-    /// A change to a set or a counter.
-    Update(Update),
-}
-
-impl ClientOp {
-    /// A plain get of the whole value.
-    pub(crate) const GET: Self = Self::Get { contact: None, cells: None, is_serial: false };
-    pub(crate) const SERIAL_GET: Self = Self::Get { contact: None, cells: None, is_serial: true };
-
-    /// Creates a plain put or delete.
-    pub(crate) const fn put(value: Value, context: WriteContext) -> Self {
-        Self::Put { value, context, timestamp_us: None, ttl: None, condition: None }
-    }
-
-    pub(crate) const fn put_if(value: Value, condition: Condition) -> Self {
-        let context = WriteContext::Last;
-        Self::Put { value, context, timestamp_us: None, ttl: None, condition: Some(condition) }
-    }
-
-    pub(crate) const fn has_condition(&self) -> bool {
-        matches!(self, Self::Put { condition: Some(_), .. })
-    }
-
-    pub(crate) const fn is_read(&self) -> bool {
-        matches!(self, Self::Get { .. })
-    }
-
-    /// Returns the value of a put or a delete.
-    pub(crate) const fn written(&self) -> Option<&Value> {
-        match self {
-            Self::Put { value, .. } => Some(value),
-            _ => None,
-        }
-    }
-
-    /// Returns what makes the request special: a condition, a serial read, or an update of a set or counter. Returns `None`
-    /// for a plain put, get or merge.
-    pub(crate) fn intent(&self) -> Option<Intent> {
-        match self {
-            Self::Get { is_serial, .. } => is_serial.then_some(Intent::Serial),
-            Self::Put { condition, .. } => condition.clone().map(Intent::If),
-            Self::Merge(_) => None,
-            Self::Update(update) => Some(Intent::Update(update.clone())),
-        }
-    }
-}
-
-/// One client operation on one key.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Invocation {
-    pub client: ClientId,
-    pub key: Rc<str>,
-    /// The coordinator. If `None`, the client picks one.
-    pub via: Option<NodeId>,
-    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
-    pub fails_over: bool,
-    pub operation: ClientOp,
-    /// Per-request overrides of the cluster's R or W.
-    pub needed: Needed,
-}
-
-impl Invocation {
-    /// Clears `via` if the client coordinates this request itself. Returns true if that changed `via`.
-    pub(crate) fn drop_unused_via(&mut self, policy: &Policy) -> bool {
-        let is_direct = policy.client_coordinates(self.operation.is_read());
-        self.fails_over &= !is_direct;
-        self.via.take_if(|_| is_direct).is_some()
-    }
-}
-
-/// A version stored directly on nodes, as initial data.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seed {
-    pub key: Rc<str>,
-    pub value: Value,
-    /// The nodes to store it on. Defaults to all primaries.
-    pub on: Option<Vec<NodeId>>,
-    pub clock: VectorClock,
-    /// The version's dot: the entry in `clock` for the latest write.
-    pub dot: Option<Dot>,
-    pub timestamp_us: i64,
-}
-
-impl Seed {
-    /// The default timestamp, older than any write's.
-    pub const OLDEST_US: i64 = i64::MIN;
-    /// The name of the actor in an initial value's default vector clock.
-    pub(crate) const WRITER: &str = "seed";
-
-    /// Returns true if this initial value wins over `other`: its timestamp is later, or the timestamps are equal and its
-    /// clock dominates.
-    pub fn is_newer_than(&self, other: &Self) -> bool {
-        let order = (self.timestamp_us, self.clock.dominates(&other.clock));
-        order > (other.timestamp_us, false)
-    }
-
-    /// Builds the version to store. Its context is this initial value's clock, minus the entry for the write itself
-    /// (`dot`).
-    pub fn version(&self, versioning: Versioning, origin: OpId, now: SimTime) -> Version {
-        if versioning == Versioning::LastWriteWins {
-            let stamp = Stamp { timestamp_us: self.timestamp_us, written_at: now, origin };
-            return Version::of_row(Row::written(&self.value, stamp));
-        }
-        let entries = self.clock.entries().iter().copied().filter_map(|mut entry| {
-            if self.dot.is_some_and(|dot| dot.actor == entry.actor) {
-                entry.counter -= 1;
-            }
-            (entry.counter > 0).then_some(entry)
-        });
-        Version {
-            origin,
-            value: self.value.clone(),
-            dot: self.dot,
-            context: VectorClock::from_entries(entries),
-            timestamp_us: self.timestamp_us,
-            written_at: now,
-            row: None,
-        }
-    }
-}
 
 /// An external action on the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -275,30 +108,195 @@ pub enum Command {
     Wait(SimDuration),
 }
 
+/// What a command is for. The variants are in order of priority: an explanation first gives steps to the actions with an
+/// earlier variant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Role {
+    Fault,
+    /// The value of one setting. An explanation takes a `Set` command apart into these.
+    Setting,
+    /// An operator's action, such as a join or a promotion.
+    Operation,
+    /// A client's request, or initial data.
+    Work,
+    /// The end of a fault.
+    Recovery,
+}
+
+/// The part of the simulation that a command acts on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Area {
+    Request,
+    InitialData,
+    Traffic,
+    /// Whether nodes are up, down or paused.
+    Health,
+    Disk,
+    Partition,
+    Link,
+    Network,
+    /// What one node believes about another.
+    Belief,
+    Clock,
+    Capacity,
+    Members,
+    Rules,
+    Leader,
+    /// Handoff, anti-entropy, compaction and cleanup.
+    Upkeep,
+    /// The messages and requests that are under way.
+    Delivery,
+    Time,
+}
+
+/// A fault that lasts until a command undoes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LastingFault {
+    Down,
+    Paused,
+    Partition,
+    LinkRule,
+    Suspicion,
+    OwnCapacity,
+    HeldMessages,
+}
+
+/// The nodes and clients that a command names, by the shape of its arguments.
+pub(crate) enum Named<'a> {
+    Nobody,
+    Request(&'a mut Invocation),
+    Seed(&'a mut Seed),
+    Node(&'a mut NodeId),
+    /// The command does the same to each of these nodes.
+    Nodes(&'a mut Vec<NodeId>),
+    Disks(&'a mut Restoration),
+    /// The node that acts, and its peer.
+    Pair(&'a mut NodeId, &'a mut NodeId),
+    End(&'a mut Endpoint),
+    Ends(&'a mut Vec<Endpoint>),
+    /// A link's sender and receiver.
+    Link(&'a mut Endpoint, &'a mut Endpoint),
+    Sides(&'a mut Vec<Vec<Endpoint>>),
+    /// The senders and the receivers of a one-way partition.
+    OneWay(&'a mut Vec<Endpoint>, &'a mut Vec<Endpoint>),
+}
+
 impl Command {
+    /// The table of commands: what each acts on, what it's for, and which fault it undoes.
+    const fn row(&self) -> (Area, Role, Option<LastingFault>) {
+        use LastingFault as F;
+        use Role::{Fault, Operation, Recovery, Work};
+        match self {
+            Self::Invoke(_) => (Area::Request, Work, None),
+            Self::Seed(_) | Self::Fill(_) => (Area::InitialData, Work, None),
+            Self::Traffic(_) => (Area::Traffic, Work, None),
+            Self::Kill(_) | Self::Crash(_) | Self::Pause(_) => (Area::Health, Fault, None),
+            Self::Restart(_) => (Area::Health, Recovery, Some(F::Down)),
+            Self::Resume(_) => (Area::Health, Recovery, Some(F::Paused)),
+            Self::Wipe(..) | Self::Restore(_) => (Area::Disk, Fault, None),
+            Self::Partition(_) | Self::Cut(..) => (Area::Partition, Fault, None),
+            Self::Heal | Self::HealEnds(_) => (Area::Partition, Recovery, Some(F::Partition)),
+            Self::Link(_) => (Area::Link, Fault, None),
+            Self::ClearLink(..) => (Area::Link, Recovery, Some(F::LinkRule)),
+            Self::Network(_) => (Area::Network, Fault, None),
+            Self::Suspect(..) => (Area::Belief, Fault, None),
+            Self::Trust(..) => (Area::Belief, Recovery, Some(F::Suspicion)),
+            Self::Skew(..) | Self::Drift(..) => (Area::Clock, Fault, None),
+            Self::Capacity(_, Some(_)) => (Area::Capacity, Fault, None),
+            Self::Capacity(_, None) => (Area::Capacity, Recovery, Some(F::OwnCapacity)),
+            Self::Join(_) | Self::Leave(_) | Self::Replace(..) => (Area::Members, Operation, None),
+            Self::Set(_) => (Area::Rules, Operation, None),
+            Self::Promote(..) | Self::Follow(..) => (Area::Leader, Operation, None),
+            Self::HandOff(..) | Self::AntiEntropy(..) | Self::Compact(_) | Self::Cleanup(_) => {
+                (Area::Upkeep, Operation, None)
+            }
+            Self::HoldAll | Self::Drop(_) | Self::Handle(..) => (Area::Delivery, Fault, None),
+            Self::ReleaseAll | Self::Deliver(_) => {
+                (Area::Delivery, Recovery, Some(F::HeldMessages))
+            }
+            Self::TimeOut(_) | Self::Finish(_) => (Area::Delivery, Operation, None),
+            Self::Wait(_) => (Area::Time, Operation, None),
+        }
+    }
+
+    /// Returns the nodes and clients that the command names, to read or to renumber. A node that is yet to join has no
+    /// ID, so it isn't among them.
+    pub(crate) fn named_mut(&mut self) -> Named<'_> {
+        match self {
+            Self::Invoke(request) => Named::Request(request),
+            Self::Seed(seed) => Named::Seed(seed),
+            Self::Replace(node, _) | Self::Promote(node, _) | Self::Capacity(node, _) => {
+                Named::Node(node)
+            }
+            Self::Kill(nodes)
+            | Self::Crash(nodes)
+            | Self::Restart(nodes)
+            | Self::Wipe(nodes, _)
+            | Self::Pause(nodes)
+            | Self::Resume(nodes)
+            | Self::Leave(nodes)
+            | Self::Compact(nodes)
+            | Self::Cleanup(nodes) => Named::Nodes(nodes),
+            Self::Restore(backups) => Named::Disks(backups),
+            Self::Suspect(node, peer)
+            | Self::Trust(node, peer)
+            | Self::HandOff(node, peer)
+            | Self::Follow(node, peer)
+            | Self::AntiEntropy(node, peer) => Named::Pair(node, peer),
+            Self::Skew(end, _) | Self::Drift(end, _) => Named::End(end),
+            Self::HealEnds(ends) => Named::Ends(ends),
+            Self::Link(LinkRule { from, to, .. }) | Self::ClearLink(from, to) => {
+                Named::Link(from, to)
+            }
+            Self::Partition(sides) => Named::Sides(sides),
+            Self::Cut(from, to) => Named::OneWay(from, to),
+            Self::Heal
+            | Self::HoldAll
+            | Self::ReleaseAll
+            | Self::Network(_)
+            | Self::Join(_)
+            | Self::Set(_)
+            | Self::Deliver(_)
+            | Self::Drop(_)
+            | Self::Handle(..)
+            | Self::TimeOut(_)
+            | Self::Finish(_)
+            | Self::Fill(_)
+            | Self::Traffic(_)
+            | Self::Wait(_) => Named::Nobody,
+        }
+    }
+
+    pub(crate) const fn area(&self) -> Area {
+        self.row().0
+    }
+
+    pub(crate) const fn role(&self) -> Role {
+        self.row().1
+    }
+
+    pub(crate) const fn undoes(&self) -> Option<LastingFault> {
+        self.row().2
+    }
+
     pub(crate) const fn request(&self) -> Option<&Invocation> {
         if let Self::Invoke(request) = self { Some(request) } else { None }
     }
 
     /// Returns true if the command gets the next request number.
     pub(crate) const fn takes_op(&self) -> bool {
-        matches!(self, Self::Invoke(_) | Self::Seed(_) | Self::Fill(_))
+        matches!(self.area(), Area::Request | Area::InitialData)
     }
 
     /// Returns true if exports and the list of steps give this command a number. Commands get none if they store initial
     /// data or only move messages along.
     pub(crate) const fn is_numbered(&self) -> bool {
-        !matches!(
-            self,
-            Self::Seed(_)
-                | Self::Fill(_)
-                | Self::HoldAll
-                | Self::ReleaseAll
-                | Self::Deliver(_)
-                | Self::Handle(..)
-                | Self::TimeOut(_)
-                | Self::Finish(_)
-        )
+        matches!(self, Self::Drop(_)) || !matches!(self.area(), Area::InitialData | Area::Delivery)
+    }
+
+    /// Returns true if the command sets the rules, the whole network or a clock. It starts nothing that could be played.
+    pub(crate) const fn is_setting(&self) -> bool {
+        matches!(self.area(), Area::Rules | Area::Network | Area::Clock)
     }
 
     /// Returns the message that the command acts on.
@@ -311,45 +309,28 @@ impl Command {
 
     /// Returns the command's node, if it's a fault or a similar action on exactly one node.
     pub(crate) fn only_node_mut(&mut self) -> Option<&mut NodeId> {
-        match self {
-            Self::Kill(nodes)
-            | Self::Crash(nodes)
-            | Self::Restart(nodes)
-            | Self::Wipe(nodes, _)
-            | Self::Pause(nodes)
-            | Self::Resume(nodes)
-            | Self::Leave(nodes)
-            | Self::Compact(nodes)
-            | Self::Cleanup(nodes) => match &mut nodes[..] {
-                [node] => Some(node),
-                _ => None,
-            },
-            Self::Skew(Endpoint::Node(node), _)
-            | Self::Drift(Endpoint::Node(node), _)
-            | Self::Promote(node, _) => Some(node),
+        let area = self.area();
+        match self.named_mut() {
+            Named::Nodes(nodes) if nodes.len() == 1 => nodes.first_mut(),
+            Named::End(Endpoint::Node(node)) => Some(node),
+            Named::Node(node) if area == Area::Leader => Some(node),
             _ => None,
         }
     }
 
     /// Returns true if the command can erase copies, or put them out of reach for good.
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
-        self.changes_members()
-            || matches!(
-                self,
-                Self::Wipe(..)
-                    | Self::Restore(_)
-                    | Self::Crash(_)
-                    | Self::Kill(_)
-                    | Self::Cleanup(_)
-            )
+        matches!(self.area(), Area::Members | Area::Disk)
+            || matches!(self, Self::Crash(_) | Self::Kill(_) | Self::Cleanup(_))
     }
 
     /// Returns true if the command brings nodes back within reach.
     pub(crate) const fn ends_outage(&self) -> bool {
-        matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal | Self::HealEnds(_))
+        use LastingFault::{Down, Partition, Paused};
+        matches!(self.undoes(), Some(Down | Paused | Partition))
     }
 
     pub(crate) fn changes_members(&self) -> bool {
-        matches!(self, Self::Join(_) | Self::Leave(_) | Self::Replace(..))
+        self.area() == Area::Members
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the cues in a teacher's own run.
 
 use crate::app::time_travel::naming::command_name;
-use crate::sim::command::Command;
+use crate::sim::command::{Area, Command};
 use crate::sim::history::History;
 use crate::sim::story::Stop;
 use crate::text::page::lecture as words;
@@ -12,12 +12,10 @@ use std::rc::Rc;
 /// label. A request starts a new cue, and so does any command that comes later in time than the previous one. No cue starts
 /// while a client is waiting. The run's opening settings get no cue.
 pub(super) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
-    use Command::{Capacity, Drift, Fill, Link, Network, Seed, Set, Skew};
     let is_setting = |it: &Command| {
-        matches!(
-            it,
-            Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Drift(..) | Capacity(..)
-        )
+        it.is_setting()
+            || matches!(it.area(), Area::InitialData | Area::Capacity)
+            || matches!(it, Command::Link(_))
     };
     let mut cues: Vec<(Stop, Vec<String>)> = Vec::new();
     let mut last = SimTime::ZERO;

@@ -9,6 +9,7 @@ use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, Stop};
 use crate::text::log;
 use crate::time::SimTime;
+use std::mem::discriminant;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,10 +35,11 @@ fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
             differ_in_quorum(earlier, new)
                 && differ_in_quorum(&run.world_at(last.after).cluster().policy, new)
         }
-        (Command::Skew(earlier, _), Command::Skew(clock, _))
-        | (Command::Drift(earlier, _), Command::Drift(clock, _)) => earlier == clock,
-        (Command::Network(_), Command::Network(_)) => true,
-        _ => false,
+        (earlier, new) => {
+            new.is_setting()
+                && discriminant(earlier) == discriminant(new)
+                && earlier.clock_owner() == new.clock_owner()
+        }
     }
 }
 
@@ -131,10 +133,7 @@ impl Model {
             );
             self.time =
                 time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
-        } else if !matches!(
-            command,
-            Command::Set(_) | Command::Skew(..) | Command::Drift(..) | Command::Network(_)
-        ) {
+        } else if !command.is_setting() {
             let mut later = self.history.done().len()..self.history.commands().len();
             self.play_until_command(
                 later.find(|it| self.history.commands()[*it].command.is_numbered()),

@@ -5,7 +5,7 @@ use super::settings::{Adjustment, Parameter};
 use super::{Change, Fact, Obstacle, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::{Knob, QuorumCount};
-use crate::sim::command::Command;
+use crate::sim::command::{Command, LastingFault, Named, Role};
 use crate::sim::faults::LinkEffect;
 use crate::sim::setup::Network;
 use crate::time::SimTime;
@@ -86,7 +86,7 @@ impl Action {
     }
 
     pub(crate) fn role(&self) -> Role {
-        self.scripted().map_or(Role::Setting, |it| Role::of(&it.command))
+        self.scripted().map_or(Role::Setting, |it| it.command.role())
     }
 
     /// Returns true if the explanation should offer to replay the run without this action. Returns false for changes to R,
@@ -109,23 +109,20 @@ impl Action {
             return false;
         };
         let is_shared = self.shares_place(step);
-        match (&*scripted.command, &step.fact, step.fact.command()) {
-            (command, Fact::Unreached { obstacle, peer, .. }, _) => match (command, obstacle) {
-                (Command::Restart(_), Obstacle::Down)
-                | (Command::Resume(_), Obstacle::Paused)
-                | (Command::ClearLink(..), Obstacle::Lost | Obstacle::Late | Obstacle::Held) => {
+        let Some(undone) = scripted.command.undoes() else { return false };
+        match (undone, &step.fact, step.fact.command()) {
+            (_, Fact::Unreached { obstacle, peer, .. }, _) => match (undone, obstacle) {
+                (LastingFault::Down, Obstacle::Down)
+                | (LastingFault::Paused, Obstacle::Paused)
+                | (LastingFault::LinkRule, Obstacle::Lost | Obstacle::Late | Obstacle::Held) => {
                     is_shared
                 }
-                (Command::Restart(_), Obstacle::PeerDown) => self.places.contains(peer),
-                (Command::Heal | Command::HealEnds(_), Obstacle::Partition) => true,
+                (LastingFault::Down, Obstacle::PeerDown) => self.places.contains(peer),
+                (LastingFault::Partition, Obstacle::Partition) => true,
                 _ => false,
             },
-            (Command::Restart(_), _, Some(Command::Restore(_))) => is_shared,
-            (
-                Command::Heal | Command::HealEnds(_),
-                _,
-                Some(Command::Partition(_) | Command::Cut(..)),
-            ) => true,
+            (LastingFault::Down, _, Some(Command::Restore(_))) => is_shared,
+            (LastingFault::Partition, _, Some(Command::Partition(_) | Command::Cut(..))) => true,
             _ => false,
         }
     }
@@ -194,81 +191,17 @@ impl Action {
     }
 }
 
-/// What an action is for. The variants are in order of priority: an explanation first gives steps to the actions with an
-/// earlier variant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Role {
-    Fault,
-    Setting,
-    /// An operator's action, such as a join or a promotion.
-    Operation,
-    /// The action is a client's request, or it stores initial data.
-    Work,
-    /// The end of a fault.
-    Recovery,
-}
-
-impl Role {
-    pub(super) const fn of(command: &Command) -> Self {
-        match command {
-            Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) | Command::Traffic(_) => {
-                Self::Work
-            }
-            Command::Restart(_)
-            | Command::Resume(_)
-            | Command::Heal
-            | Command::HealEnds(_)
-            | Command::ClearLink(..)
-            | Command::ReleaseAll
-            | Command::Trust(..)
-            | Command::Capacity(_, None)
-            | Command::Deliver(_) => Self::Recovery,
-            Command::Crash(_)
-            | Command::Kill(_)
-            | Command::Pause(_)
-            | Command::Wipe(..)
-            | Command::Restore(_)
-            | Command::Partition(_)
-            | Command::Cut(..)
-            | Command::Link(_)
-            | Command::HoldAll
-            | Command::Network(_)
-            | Command::Suspect(..)
-            | Command::Skew(..)
-            | Command::Drift(..)
-            | Command::Drop(_)
-            | Command::Capacity(_, Some(_))
-            | Command::Handle(..) => Self::Fault,
-            _ => Self::Operation,
-        }
-    }
-}
-
 /// Returns the nodes or the client that a command acts on. The list is empty for a command that acts on the whole cluster.
 pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
     let ends = |nodes: &[NodeId]| nodes.iter().copied().map(Endpoint::Node).collect();
-    match &*scripted.command {
-        Command::Invoke(request) => vec![Endpoint::Client(request.client)],
-        Command::Crash(nodes)
-        | Command::Kill(nodes)
-        | Command::Restart(nodes)
-        | Command::Pause(nodes)
-        | Command::Resume(nodes)
-        | Command::Wipe(nodes, _)
-        | Command::Leave(nodes)
-        | Command::Cleanup(nodes)
-        | Command::Compact(nodes) => ends(nodes),
-        Command::Restore(disks) => ends(&disks.nodes()),
-        Command::Suspect(node, _)
-        | Command::Trust(node, _)
-        | Command::Replace(node, _)
-        | Command::HandOff(node, _)
-        | Command::Capacity(node, _)
-        | Command::Promote(node, _)
-        | Command::Follow(node, _)
-        | Command::AntiEntropy(node, _) => ends(&[*node]),
-        Command::Link(rule) => vec![rule.to],
-        Command::Skew(end, _) | Command::Drift(end, _) | Command::ClearLink(_, end) => vec![*end],
-        _ => scripted.flight.iter().map(|flight| flight.envelope.to).collect(),
+    match Command::clone(&scripted.command).named_mut() {
+        Named::Request(request) => vec![Endpoint::Client(request.client)],
+        Named::Node(node) | Named::Pair(node, _) => ends(&[*node]),
+        Named::Nodes(nodes) => ends(nodes),
+        Named::Disks(disks) => ends(&disks.nodes()),
+        Named::End(end) | Named::Link(_, end) => vec![*end],
+        Named::Seed(_) | Named::Ends(_) | Named::Sides(_) | Named::OneWay(..) | Named::Nobody => {
+            scripted.flight.iter().map(|flight| flight.envelope.to).collect()
+        }
     }
 }

@@ -6,7 +6,7 @@ use crate::check::forecast::REPAIR_TIME;
 use crate::dynamo::note::HintFate;
 use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
 use crate::dynamo::value::seat_number;
-use crate::sim::command::Command;
+use crate::sim::command::{Area, Command};
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
 use crate::sort::Sorted;
@@ -263,10 +263,9 @@ impl Candidates<'_> {
     /// empty if a user couldn't make such a change.
     fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
         let is_offered = match &candidate.step.fact {
-            Fact::Commanded(command) => match **command {
-                Command::Skew(..) | Command::Drift(..) => return vec![Change::CorrectClocks],
-                Command::Seed(_) | Command::Fill(_) => false,
-                _ => true,
+            Fact::Commanded(command) => match command.area() {
+                Area::Clock => return vec![Change::CorrectClocks],
+                area => area != Area::InitialData,
             },
             Fact::TooFew { op, .. } => Question::Reply(*op) == self.run.question,
             Fact::OlderTimestamp { .. } => matches!(candidate.tests.first(), Some(Change::Rule(_))),

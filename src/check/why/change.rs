@@ -6,7 +6,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::policy::{Policy, QuorumMode, ReadRepair, Versioning};
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::value::Value;
-use crate::sim::command::{ClientOp, Command, WriteContext};
+use crate::sim::command::{Area, ClientOp, Command, WriteContext};
 use crate::sim::flight::Flight;
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -161,7 +161,7 @@ impl Change {
         match (self, &mut command) {
             (Self::Undo(undo), _) => return undo.edit(event, command),
             (Self::Skip(events), _) if events.contains(&event) => return None,
-            (Self::CorrectClocks, Command::Skew(..) | Command::Drift(..)) => return None,
+            (Self::CorrectClocks, command) if command.area() == Area::Clock => return None,
             (
                 Self::NoFaults,
                 Command::Crash(_)

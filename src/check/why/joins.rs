@@ -4,7 +4,7 @@ use super::evidence::Scripted;
 use super::{Answer, Change, Question};
 use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::{ClientOp, Command, Named};
 use crate::sim::history::History;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -65,59 +65,31 @@ impl Absentees {
             all.retain_mut(|it| self.keeps_end(it));
             !all.is_empty()
         };
-        let stays = match &mut command {
-            Command::Invoke(request) => {
+        let stays = match command.named_mut() {
+            Named::Nobody => true,
+            Named::Request(request) => {
                 request.via.take_if(|node| !self.keeps(node));
                 if let ClientOp::Get { contact, .. } = &mut request.operation {
                     contact.take_if(|all| !all.iter_mut().all(|it| self.keeps(it)));
                 }
                 true
             }
-            Command::Seed(seed) => seed.on.as_mut().is_none_or(nodes),
-            Command::Crash(all)
-            | Command::Kill(all)
-            | Command::Restart(all)
-            | Command::Wipe(all, _)
-            | Command::Pause(all)
-            | Command::Resume(all)
-            | Command::Leave(all)
-            | Command::Cleanup(all)
-            | Command::Compact(all) => nodes(all),
-            Command::Restore(backups) => {
+            Named::Seed(seed) => seed.on.as_mut().is_none_or(nodes),
+            Named::Node(node) => self.keeps(node),
+            Named::Nodes(all) => nodes(all),
+            Named::Disks(backups) => {
                 backups.disks.retain_mut(|(node, _)| self.keeps(node));
                 true
             }
-            Command::Partition(groups) => {
+            Named::Pair(node, peer) => self.keeps(node) && self.keeps(peer),
+            Named::End(end) => self.keeps_end(end),
+            Named::Ends(all) => ends(all),
+            Named::Link(from, to) => self.keeps_end(from) && self.keeps_end(to),
+            Named::Sides(groups) => {
                 groups.retain_mut(ends);
                 true
             }
-            Command::Cut(from, to) => ends(from) && ends(to),
-            Command::HealEnds(all) => ends(all),
-            Command::Link(rule) => self.keeps_end(&mut rule.from) && self.keeps_end(&mut rule.to),
-            Command::ClearLink(from, to) => self.keeps_end(from) && self.keeps_end(to),
-            Command::Skew(end, _) | Command::Drift(end, _) => self.keeps_end(end),
-            Command::Replace(node, _) | Command::Promote(node, _) | Command::Capacity(node, _) => {
-                self.keeps(node)
-            }
-            Command::Suspect(a, b)
-            | Command::Trust(a, b)
-            | Command::HandOff(a, b)
-            | Command::Follow(a, b)
-            | Command::AntiEntropy(a, b) => self.keeps(a) && self.keeps(b),
-            Command::Heal
-            | Command::HoldAll
-            | Command::ReleaseAll
-            | Command::Network(_)
-            | Command::Join(_)
-            | Command::Set(_)
-            | Command::Deliver(_)
-            | Command::Drop(_)
-            | Command::Handle(..)
-            | Command::TimeOut(_)
-            | Command::Finish(_)
-            | Command::Fill(_)
-            | Command::Wait(_)
-            | Command::Traffic(_) => true,
+            Named::OneWay(from, to) => ends(from) && ends(to),
         };
         stays.then_some(command)
     }

@@ -1,6 +1,7 @@
 //! Tests the story's facts and the user's actions with forks, and picks the steps of an explanation.
 
-use super::action::{Action, Role, Undo};
+use super::Role;
+use super::action::{Action, Undo};
 use super::candidates::{Candidate, Relevance};
 use super::relevance::Contribution;
 use super::search::{overlapping, tried};

@@ -1,7 +1,8 @@
 //! Takes the possible causes from the run itself: every command before the answer, and every changed
 //! setting. A fork undoes each, and then the faults together.
 
-use super::action::{self, Action, ActionKind, Role, Undo};
+use super::Role;
+use super::action::{self, Action, ActionKind, Undo};
 use super::candidates::Candidates;
 use super::evidence::Scripted;
 use super::fork::EVENTS_PER_STEP;
@@ -163,7 +164,7 @@ impl Candidates<'_> {
     }
 
     fn setting_actions(&self) -> Vec<Action> {
-        let is_work = |one: &&Scripted| Role::of(&one.command) == Role::Work;
+        let is_work = |one: &&Scripted| one.command.role() == Role::Work;
         let first_work = self.run.script.iter().find(is_work).map(|one| one.event);
         let setup_end = first_work.unwrap_or(u32::MAX).min(self.end);
         let settings = self.run.script.iter().filter_map(|one| match &*one.command {

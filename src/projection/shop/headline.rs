@@ -11,7 +11,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::projection::load::load;
 use crate::projection::nodes::member_status;
 use crate::scene::{CardTone, Cure, Headline, MemberStatus};
-use crate::sim::command::Command;
+use crate::sim::command::{Area, Command};
 use crate::sim::history::History;
 use crate::sim::latency::Latency;
 use crate::sim::setup::{Network, Probability};
@@ -286,15 +286,8 @@ impl HeadlineFacts<'_> {
     /// promotion or a wrong clock.
     fn has_other_losses(&self) -> bool {
         self.history.done().iter().any(|logged| {
-            logged.command.changes_members()
-                || matches!(
-                    *logged.command,
-                    Command::Wipe(..)
-                        | Command::Restore(_)
-                        | Command::Promote(..)
-                        | Command::Skew(..)
-                        | Command::Drift(..)
-                )
+            matches!(logged.command.area(), Area::Members | Area::Disk | Area::Clock)
+                || matches!(*logged.command, Command::Promote(..))
         })
     }
 }

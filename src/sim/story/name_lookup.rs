@@ -4,7 +4,7 @@ use super::{Blocker, Step};
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
-use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::command::{ClientOp, Command, Invocation, Named, WriteContext};
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::sim::world::World;
@@ -136,49 +136,24 @@ impl<'a> NameLookup<'a> {
 
     /// Returns the step's command with the other run's node and client IDs.
     pub fn command(self, step: &Step) -> Result<Command, Blocker> {
-        use Command as C;
         let mut command = Command::clone(&step.command);
-        match &mut command {
-            C::Invoke(request) => self.request(request, step.origin.source.is_some()),
-            C::Seed(seed) => {
+        match command.named_mut() {
+            Named::Nobody => Ok(()),
+            Named::Request(request) => self.request(request, step.origin.source.is_some()),
+            Named::Seed(seed) => {
                 self.clock(&seed.clock).and(seed.on.as_mut().map_or(Ok(()), |it| self.nodes(it)))
             }
-            C::Kill(nodes)
-            | C::Crash(nodes)
-            | C::Restart(nodes)
-            | C::Wipe(nodes, _)
-            | C::Pause(nodes)
-            | C::Resume(nodes)
-            | C::Leave(nodes)
-            | C::Compact(nodes)
-            | C::Cleanup(nodes) => self.nodes(nodes),
-            C::Restore(backup) => backup.disks.iter_mut().try_for_each(|(node, _)| self.node(node)),
-            C::Partition(sides) => self.sides(sides),
-            C::Cut(from, to) => self.ends(from).and(self.ends(to)),
-            C::HealEnds(ends) => self.ends(ends),
-            C::Link(rule) => self.endpoint(&mut rule.from).and(self.endpoint(&mut rule.to)),
-            C::ClearLink(from, to) => self.endpoint(from).and(self.endpoint(to)),
-            C::Skew(clock, _) | C::Drift(clock, _) => self.endpoint(clock),
-            C::Suspect(one, other)
-            | C::Trust(one, other)
-            | C::HandOff(one, other)
-            | C::Follow(one, other)
-            | C::AntiEntropy(one, other) => self.node(one).and(self.node(other)),
-            C::Replace(node, _) | C::Promote(node, _) | C::Capacity(node, _) => self.node(node),
-            C::Heal
-            | C::HoldAll
-            | C::ReleaseAll
-            | C::Network(_)
-            | C::Join(_)
-            | C::Set(_)
-            | C::Deliver(_)
-            | C::Drop(_)
-            | C::Handle(..)
-            | C::TimeOut(_)
-            | C::Finish(_)
-            | C::Fill(_)
-            | C::Traffic(_)
-            | C::Wait(_) => Ok(()),
+            Named::Node(node) => self.node(node),
+            Named::Nodes(nodes) => self.nodes(nodes),
+            Named::Disks(backup) => {
+                backup.disks.iter_mut().try_for_each(|(node, _)| self.node(node))
+            }
+            Named::Pair(node, peer) => self.node(node).and(self.node(peer)),
+            Named::End(end) => self.endpoint(end),
+            Named::Ends(ends) => self.ends(ends),
+            Named::Link(from, to) => self.endpoint(from).and(self.endpoint(to)),
+            Named::Sides(sides) => self.sides(sides),
+            Named::OneWay(from, to) => self.ends(from).and(self.ends(to)),
         }?;
         Ok(command)
     }

@@ -3,8 +3,8 @@
 use super::play::Player;
 use super::timing::WAIT_STEPS_MAX;
 use super::{Blocker, PlayedStory, Step, StepId, Stop, Story};
-use crate::dynamo::ids::Endpoint;
-use crate::sim::command::Command;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::sim::command::{Area, Command, Named};
 use crate::sim::history::{History, Logged};
 use crate::sim::world::RECOVERY_MAX;
 use crate::sort::Sorted;
@@ -43,39 +43,19 @@ impl WhatIf {
     /// Returns true if a lecturer can add the command to a prepared scene, as a what-if. Requests don't qualify, nor do
     /// commands that belong to one moment or message.
     pub fn can_be(command: &Command) -> bool {
-        use Command::{
-            Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut, Wait,
-        };
-        !matches!(
-            command,
-            Invoke(_)
-                | Deliver(_)
-                | Drop(_)
-                | Handle(..)
-                | TimeOut(_)
-                | Finish(_)
-                | Restore(_)
-                | HoldAll
-                | ReleaseAll
-                | Wait(_)
-        )
+        !matches!(command.area(), Area::Request | Area::Delivery | Area::Time)
+            && !matches!(command, Command::Restore(_))
     }
 
     fn new(cue: usize, run: &History, logged: &Logged) -> Self {
         let all = run.world_at(logged.after).hosts().len();
-        let nodes = match &*logged.command {
-            Command::Crash(nodes)
-            | Command::Kill(nodes)
-            | Command::Restart(nodes)
-            | Command::Pause(nodes)
-            | Command::Resume(nodes) => {
-                nodes.iter().map(|node| usize::from(node.0) + 1).max().unwrap_or(0)
-            }
-            Command::Set(policy) => all.min(policy.quorum.n.into()),
-            Command::Skew(Endpoint::Node(node), _) | Command::Drift(Endpoint::Node(node), _) => {
-                usize::from(node.0) + 1
-            }
-            Command::Network(_) | Command::Traffic(_) | Command::Skew(..) | Command::Drift(..) => 0,
+        let mut command = Command::clone(&logged.command);
+        let up_to = |node: &NodeId| usize::from(node.0) + 1;
+        let nodes = match (&*logged.command, command.area(), command.named_mut()) {
+            (Command::Set(policy), ..) => all.min(policy.quorum.n.into()),
+            (_, Area::Health, Named::Nodes(nodes)) => nodes.iter().map(up_to).max().unwrap_or(0),
+            (_, Area::Clock, Named::End(Endpoint::Node(node))) => up_to(node),
+            (_, Area::Network | Area::Traffic | Area::Clock, _) => 0,
             _ => all,
         };
         Self { cue, command: Rc::clone(&logged.command), nodes, replaced_clock: None }

@@ -7,7 +7,7 @@ use crate::check::sweep::Setting;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::level::Level;
-use crate::sim::command::Command;
+use crate::sim::command::{Area, Command};
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::traffic::{Fate, Percentiles, Totals};
@@ -342,7 +342,7 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
             Command::Heal | Command::HealEnds(_) => "heal",
             Command::Link(_) | Command::ClearLink(..) => "link",
             Command::HoldAll | Command::ReleaseAll => "delivery",
-            Command::Skew(..) | Command::Drift(..) => "clock",
+            _ if command.area() == Area::Clock => "clock",
             Command::Traffic(Some(_)) => "traffic",
             _ => return None,
         }
