@@ -35,7 +35,7 @@ mod written;
 
 pub(crate) use blank::{Changes, blank_from, blank_on_ring, blank_on_system};
 pub(crate) use compile::{
-    NO_TRAFFIC, Scope, StepCompiler, allow_for_distance, letter_name, read_step,
+    NO_TRAFFIC, Scope, StepCompiler, allow_for_distance, letter_name, read_field, read_step,
     why_clients_conflict,
 };
 pub use compiled::Scenario;
@@ -60,7 +60,7 @@ pub(crate) use save::{CommandLog, action_under, save, written_for_people};
 pub(crate) use setting::Setting;
 pub(crate) use story::{MoreNodes, StoryToSave};
 pub(crate) use wording::other_systems::other_names;
-pub(crate) use words::{seen, spelled_number};
+pub(crate) use words::{as_read, seen, spelled_number};
 pub(crate) use written::EmbeddedFile;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {duration::parse_time, play::play_until, save::saved, schema::schema};

@@ -2,12 +2,13 @@
 
 mod action;
 mod message;
+mod request;
 
 use super::parse::{Parsed, Who};
 use super::{Reading, Remarks, Sequel};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
-use crate::scenario::{Problem, Scenario, StepCompiler, format};
+use crate::scenario::{Problem, Scenario, StepCompiler, as_read, format};
 use crate::scene::ValueKind;
 use crate::sim::command::{Area, ClientOp, Command};
 use crate::sim::fill;
@@ -178,7 +179,7 @@ impl<'a> Composer<'a> {
 
     fn name_of(&self, who: &Who) -> Result<String, String> {
         let node = match who {
-            Who::Named(name) => return Ok(name.clone()),
+            Who::Named(name) => return Ok(as_read(name)),
             Who::Leader => self.leader()?.ok_or(words::NAME_THE_LEADER)?,
             Who::Coordinator => {
                 let request = self.all_steps().rev().find_map(|it| it.command.request());
@@ -198,7 +199,7 @@ impl<'a> Composer<'a> {
             policy: self.compiler.policy(),
             values: self.values,
         };
-        writer.step(form)
+        Ok(format::Step { comment: None, at: None, after: None, action: writer.action(form)? })
     }
 
     /// Returns the intent that a line's command doesn't capture, such as which items the user added to a cart.

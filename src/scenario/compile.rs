@@ -34,7 +34,7 @@ pub(crate) use direct::{NO_TRAFFIC, why_clients_conflict};
 pub use scope::Scope;
 pub(super) use so_far::SoFar;
 pub(super) use step::changed_policy;
-pub(crate) use stepwise::{StepCompiler, read_step};
+pub(crate) use stepwise::{StepCompiler, read_field, read_step};
 
 use super::compiled::Scenario;
 use super::error::Problems;

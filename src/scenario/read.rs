@@ -97,6 +97,14 @@ pub(super) fn read_step(document: Document<'_>, problems: &mut Problems) -> Opti
     FileReader { document, problems }.value(document.text(), &Place::Root)
 }
 
+/// Reads a text that is a single step, or the value at `place` in one.
+pub(super) fn read_part<T: DeserializeOwned>(text: &str, place: &Place<'_>) -> Result<T, Problem> {
+    let text = WrittenText::read(text)?;
+    let (document, mut problems) = (text.document(), Problems::default());
+    let part = FileReader { document, problems: &mut problems }.value(document.text(), place);
+    part.ok_or_else(|| problems.into_vec().swap_remove(0))
+}
+
 impl LessonParts<'_> {
     /// Collects the script steps from the lesson's steps and puzzle.
     pub(super) fn scripts(&self) -> Vec<&Step> {

@@ -2,7 +2,7 @@
 //! numbers. Ambiguous input doesn't match.
 
 use crate::checked::truncate;
-use crate::sim::names::is_direction_control;
+use crate::sim::names::{composed, is_direction_control, without_overrides};
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
 
@@ -24,6 +24,11 @@ pub(super) fn is_invisible(letter: char) -> bool {
 /// Returns true for whitespace and zero-width characters.
 pub(super) fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || is_invisible(letter)
+}
+
+/// Returns a name or a value as it would be after saving it in a file and reading it again.
+pub(crate) fn as_read(text: &str) -> String {
+    composed(&without_overrides(text)).into_owned()
 }
 
 /// Removes invisible characters and converts full-width ones to ASCII.

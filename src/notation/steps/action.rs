@@ -1,13 +1,16 @@
 //! Writes a parsed line as the step of a scenario file, which the compiler then checks.
 
+use crate::checked::saturate;
 use crate::dynamo::policy::Policy;
 use crate::notation::parse::Parsed;
 use crate::notation::settings::{self, Given};
-use crate::scenario::{self, format, write_us};
+use crate::scenario::format::{self, Action};
+use crate::scenario::{self, DriftRate, SignedDuration, as_read};
 use crate::scene::ValueKind;
 use crate::sim::names::Names;
 use crate::text::forms::Form;
 use crate::text::notation as words;
+use crate::time::SimDuration;
 use serde_json::{Value, json};
 
 /// A parsed line, with the context needed to write it as a scenario's step.
@@ -32,71 +35,61 @@ fn level(text: &str) -> Value {
 }
 
 impl Writer<'_> {
-    fn value(&self, items: &[String]) -> Value {
+    pub(super) fn value(&self, items: &[String]) -> format::Value {
+        let is_number =
+            self.values == ValueKind::Numbers && self.parsed.values() != Some(ValueKind::Carts);
         match items {
-            [only]
-                if self.values == ValueKind::Numbers
-                    && self.parsed.values() != Some(ValueKind::Carts) =>
-            {
-                json!(only)
-            }
-            _ => json!(items),
+            [only] if is_number => format::Value::Text(as_read(only)),
+            _ => format::Value::Cart(items.iter().map(|it| as_read(it)).collect()),
         }
     }
 
-    fn request(&self, form: Form) -> Result<Value, String> {
-        use Form as F;
-        let parsed = self.parsed;
-        let only_item = || match &parsed.items[..] {
-            [only] => Ok(only),
-            _ => Err(words::ONE_ITEM),
-        };
-        let (name, mut fields) = match form {
-            F::Get => ("get", json!({})),
-            F::Delete => ("delete", json!({})),
-            F::Merge => ("merge", json!({"rule": "union"})),
-            F::Keep => ("merge", json!({"rule": "keep", "value": self.value(&parsed.items)})),
-            F::AddToSet => ("add", json!({"item": only_item()?})),
-            F::RemoveFromSet => ("remove", json!({"item": only_item()?})),
-            F::Count => ("increment", json!({"by": parsed.number.unwrap_or(1)})),
-            _ => ("put", json!({"value": self.value(&parsed.items)})),
-        };
-        fields["client"] = json!(parsed.client);
-        for (field, given) in [("key", &parsed.key), ("via", &self.via)] {
-            given.iter().for_each(|it| fields[field] = json!(it));
-        }
-        for detail in &parsed.details {
-            let (field, value, is_for) = match detail {
-                F::Via => ("fail_over", json!(true), true),
-                F::Blind => ("context", json!("none"), matches!(name, "put" | "delete")),
-                F::Paxos => ("serial", json!(true), name == "get"),
-                // Playing fills in what the client last saw.
-                F::IfAbsent | F::OnCondition => ("if", json!({"absent": true}), name == "put"),
-                F::IfEquals => {
-                    ("if", json!({"equals": self.value(&parsed.expected)}), name == "put")
-                }
-                _ => continue,
-            };
-            if !is_for {
-                return Err(words::no_such_detail(detail.words().line, name));
-            }
-            fields[field] = value;
-        }
-        let own: &[&str] = if form == F::Get { &["r", "pr"] } else { &["w", "pw", "dw"] };
-        for (letter, value) in &parsed.counts {
-            let letter = letter.as_deref().unwrap_or(own[0]);
-            if !own.contains(&letter) || fields.get(letter).is_some() {
-                return Err(words::wrong_count(letter, name, own));
-            }
-            if value.parse::<u64>().is_ok_and(|it| it > self.policy.quorum.n.into()) {
-                return Err(words::above_n(letter, value, self.policy.quorum.n));
-            }
-            fields[letter] = level(value);
-        }
-        Ok(json!({name: fields}))
+    pub(super) fn key(&self) -> Option<String> {
+        self.parsed.key.as_deref().map(as_read)
     }
 
-    /// Returns the scenario step for a line of settings. It changes only the settings that the line names.
+    /// Returns the names in the line's placeholder number `at`.
+    fn all(&self, at: usize) -> Vec<String> {
+        self.slots.get(at).cloned().unwrap_or_default()
+    }
+
+    /// Returns the name in a placeholder that takes only one.
+    fn one(&self, at: usize) -> String {
+        self.all(at).into_iter().next().unwrap_or_default()
+    }
+
+    /// Returns the name in the first placeholder, either as a node's or as a client's.
+    fn node_or_client(&self) -> (Option<String>, Option<String>) {
+        let name = self.one(0);
+        if self.names.clients.iter().any(|it| **it == *name) {
+            (None, Some(name))
+        } else {
+            (Some(name), None)
+        }
+    }
+
+    fn link(&self, rule: format::Link) -> Action {
+        Action::Link(Box::new(format::Link { from: self.one(0), to: self.one(1), ..rule }))
+    }
+
+    fn cut_off(&self) -> Action {
+        let own = self.all(0);
+        let all = self.names.nodes.iter().chain(&self.names.clients).map(ToString::to_string);
+        let (inside, outside): (Vec<_>, Vec<_>) = all.partition(|it| own.contains(it));
+        Action::Partition(format::Partition::Groups(vec![inside, outside]))
+    }
+
+    fn seed(&self) -> Action {
+        Action::Seed(Box::new(format::Seed {
+            key: self.key(),
+            value: Some(self.value(&self.parsed.items)),
+            clock: Some(format::Clock::new()),
+            ..format::Seed::default()
+        }))
+    }
+
+    /// Returns the step for a line of settings, as JSON, because a line names them as a file does. It changes only those
+    /// that the line names.
     fn rules(&self) -> Result<Value, String> {
         let mut fields = json!({});
         for given in &self.parsed.settings {
@@ -125,63 +118,63 @@ impl Writer<'_> {
         Ok(json!({"set": fields}))
     }
 
-    pub fn step(&self, form: Form) -> Result<format::Step, String> {
-        use Form as F;
-        let (parsed, none) = (self.parsed, Vec::new());
-        let [first, second] = [0, 1].map(|at| self.slots.get(at).unwrap_or(&none));
-        let (one, other) = (first.first(), second.first());
-        let us = parsed.number.unwrap_or(0);
-        let length = format!("{}{}", if us < 0 { "-" } else { "" }, write_us(us.unsigned_abs()));
-        let is_client = self.names.clients.iter().any(|it| one.is_some_and(|one| **one == **it));
-        let owner = if is_client { "client" } else { "node" };
-        let step = match form {
-            F::Kill => json!({"kill": first}),
-            F::Crash => json!({"crash": first}),
-            F::Restart => json!({"restart": first}),
-            F::Pause => json!({"pause": first}),
-            F::Resume => json!({"resume": first}),
-            F::Wipe => json!({"wipe": {"nodes": first}}),
-            F::WipeKey => json!({"wipe": {"nodes": first, "key": parsed.key}}),
-            F::CutOff => {
-                let all = self.names.nodes.iter().chain(&self.names.clients);
-                let sides: (Vec<_>, Vec<_>) =
-                    all.partition(|it| first.iter().any(|own| **own == ***it));
-                json!({"partition": sides})
-            }
-            F::Split => json!({"partition": self.slots}),
-            F::Block => json!({"partition": {"from": first, "to": second}}),
-            F::Heal => json!({"heal": true}),
-            F::Reconnect => json!({"heal": first}),
-            F::SlowLink => json!({"link": {"from": one, "to": other, "delay": length}}),
-            F::DropLink => json!({"link": {"from": one, "to": other, "drop": true}}),
-            F::ResetLink => json!({"link": {"from": one, "to": other, "clear": true}}),
-            F::Suspect => json!({"suspect": {"node": one, "peer": other}}),
-            F::Trust => json!({"trust": {"node": one, "peer": other}}),
-            F::SetClock | F::CorrectClock => json!({"skew": {(owner): one, "offset": length}}),
-            F::Gain | F::Lose | F::StopDrift => {
-                json!({"drift": {(owner): one, "rate": format!("{length}/day")}})
-            }
-            F::Join | F::JoinNext => json!({"join": first}),
-            F::Leave => json!({"leave": first}),
-            F::Replace | F::ReplaceWith => json!({"replace": {"node": one, "by": other.or(one)}}),
-            F::Set | F::Network => self.rules()?,
-            F::HandOff => json!({"handoff": {"from": one, "to": other}}),
-            F::Promote | F::PromoteUnfenced => {
-                json!({"promote": {"node": one, "fence": form == F::Promote}})
-            }
-            F::Follow => json!({"follow": {"node": one, "leader": other}}),
-            F::AntiEntropy => json!({"anti_entropy": {"between": [one, other]}}),
-            F::Compact => json!({"compact": first}),
-            F::Cleanup => json!({"cleanup": first}),
-            F::Wait => json!({"wait": length}),
-            F::Fill => json!({"fill": us}),
-            F::Seed | F::ShortSeed => {
-                let mut seed = json!({"value": self.value(&parsed.items), "clock": {}});
-                parsed.key.iter().for_each(|it| seed["key"] = json!(it));
-                json!({"seed": seed})
-            }
-            request => self.request(request)?,
-        };
-        checked(&step)
+    pub fn action(&self, form: Form) -> Result<Action, String> {
+        use Form::*;
+        let number = self.parsed.number.unwrap_or(0);
+        let length = SimDuration::from_us(number.unsigned_abs());
+        let (one, other, rule) = (self.one(0), self.one(1), format::Link::default());
+        let (all, (node, client)) = (self.all(0), self.node_or_client());
+        Ok(match form {
+            PutAgain | PutEmpty | PutKey | Put | AddAndRemove | Add | Remove => self.put()?,
+            Delete => self.delete()?,
+            Get => self.get()?,
+            Merge => self.merge(format::MergeWord::Union, None)?,
+            Keep => self.merge(format::MergeWord::Keep, Some(self.value(&self.parsed.items)))?,
+            AddToSet => Action::Add(self.item_update("add")?),
+            RemoveFromSet => Action::Remove(self.item_update("remove")?),
+            Count => self.increment()?,
+            Kill => Action::Kill(all),
+            Crash => Action::Crash(all),
+            Restart => Action::Restart(all),
+            Pause => Action::Pause(all),
+            Resume => Action::Resume(all),
+            Wipe => Action::Wipe(format::Wipe { nodes: Some(all), key: None }),
+            WipeKey => Action::Wipe(format::Wipe { nodes: Some(all), key: self.key() }),
+            CutOff => self.cut_off(),
+            Split => Action::Partition(format::Partition::Groups(self.slots.clone())),
+            Block => Action::Partition(format::Partition::OneWay(format::OneWay { from: all, to: self.all(1) })),
+            Heal => Action::Heal(format::Heal::All(format::Switch::On(true))),
+            Reconnect => Action::Heal(format::Heal::Ends(all)),
+            SlowLink => self.link(format::Link { delay: Some(length), ..rule }),
+            DropLink => self.link(format::Link { drop: Some(true), ..rule }),
+            ResetLink => self.link(format::Link { clear: Some(true), ..rule }),
+            Suspect => Action::Suspect(format::Belief { node: one, peer: other }),
+            Trust => Action::Trust(format::Belief { node: one, peer: other }),
+            SetClock | CorrectClock => Action::Skew(format::Skew { node, client, offset: SignedDuration { us: number } }),
+            Gain | Lose | StopDrift => Action::Drift(format::Drift { node, client, rate: DriftRate { us_per_day: number } }),
+            Join | JoinNext => Action::Join(all),
+            Leave => Action::Leave(all),
+            Replace => Action::Replace(format::Replace { by: Some(one.clone()), node: one }),
+            ReplaceWith => Action::Replace(format::Replace { node: one, by: Some(other) }),
+            Set | Network => checked(&self.rules()?)?.action,
+            HandOff => Action::Handoff(format::Handoff { from: one, to: other }),
+            Promote | PromoteUnfenced => Action::Promote(format::Promote { node: one, fence: Some(form == Promote) }),
+            Follow => Action::Follow(format::Follow { node: one, leader: other }),
+            AntiEntropy => Action::AntiEntropy(format::AntiEntropy { between: vec![one, other] }),
+            Compact => Action::Compact(all),
+            Cleanup => Action::Cleanup(all),
+            Wait => Action::Wait(length),
+            Fill => Action::Fill(saturate(number)),
+            Seed | ShortSeed => self.seed(),
+            // The composer itself reads a step on a message, and the end.
+            Drop | Delay | Hold | Release | Deliver | Duplicate | End
+            // These are only pieces of a line.
+            | RightAfterBy | RightAfter | MeanwhileBy | Meanwhile | Later | Then | InKey | Paxos
+            | Blind | OnCondition | IfAbsent | IfEquals | With | AtLevel | OnlyVia | Via | ToKey
+            | FromKey | Again
+            // These have words only in the list of steps.
+            | Restore | Link | HoldAll | ReleaseAll | TimeOut | Finish | OpenShop | CloseShop
+            | Capacity => return Err(words::NEEDS_FILE.to_owned()),
+        })
     }
 }

@@ -9,7 +9,6 @@ use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::scenario::compiled::{ContextSource, Scenario, Task};
-use crate::scenario::document::WrittenText;
 use crate::scenario::error::{Problem, ProblemKind, Problems};
 use crate::scenario::format::Step;
 use crate::scenario::place::Place;
@@ -18,6 +17,8 @@ use crate::sim::command::{ClientOp, Command, WriteContext};
 use crate::sim::names::Names;
 use crate::sim::setup::{Network, Setup};
 use crate::sim::world::World;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use std::rc::Rc;
 
 pub(crate) struct StepCompiler {
@@ -37,9 +38,17 @@ pub(crate) struct CompiledStep {
 
 /// Reads one step, written as in a file.
 pub(crate) fn read_step(text: &str) -> Result<Step, Problem> {
-    let mut problems = Problems::default();
-    let step = read::read_step(WrittenText::read(text)?.document(), &mut problems);
-    step.ok_or_else(|| problems.into_vec().swap_remove(0))
+    read::read_part(text, &Place::Root)
+}
+
+/// Reads one typed number or word as the `field` of a step's `action`, with a file's spellings and error messages.
+pub(crate) fn read_field<T: DeserializeOwned>(
+    action: &str,
+    field: &str,
+    text: &str,
+) -> Result<T, Problem> {
+    let value = text.parse::<u64>().map_or_else(|_| Value::from(text), Value::from);
+    read::read_part(&value.to_string(), &Place::Root.field(action).field(field))
 }
 
 impl StepCompiler {
