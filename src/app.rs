@@ -31,6 +31,7 @@ pub(crate) mod repair_offer;
 pub(crate) mod risks;
 mod runs;
 pub(crate) mod sequence;
+mod setup_edit;
 mod shop;
 pub mod shortcuts;
 mod state;

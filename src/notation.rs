@@ -225,8 +225,14 @@ impl Reading {
             }
         }
         self.remarks.0.order_by_key(Problem::line);
-        let story =
-            StoryToSave { played: &played, first_system: None, more_nodes: None, part: None, text };
+        let story = StoryToSave {
+            played: &played,
+            first_system: None,
+            more_nodes: None,
+            node_rules: None,
+            part: None,
+            text,
+        };
         let file =
             CommandLog::of(&run).until(played.ends_at).file_with(&self.scenario, Some(story));
         (json::or_panic(json::compact(&file)), played.ends_at)

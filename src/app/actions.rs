@@ -1,6 +1,5 @@
 //! User actions on clients, nodes, messages, the network and the policy.
 
-mod classic;
 mod commands;
 mod conditions;
 mod drafts;

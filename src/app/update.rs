@@ -3,6 +3,7 @@
 use super::forms::partition::Sides;
 use super::model::Model;
 use super::sequence::Scroll;
+use super::setup_edit::SetupEdit;
 use super::state::notices::{Control, Topic};
 use super::story::{StoryMsg, TextMsg};
 use super::{
@@ -78,8 +79,8 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
         || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
         || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
-    let is_setup =
-        matches!(&msg, Msg::Cluster(it) if it.is_setting()) && model.is_before_first_step();
+    let is_setup = matches!(&msg, Msg::Cluster(it) if SetupEdit::of(it).is_some())
+        && model.is_before_first_step();
     let mut requests = dispatch(model, if is_setup { msg.for_setup() } else { msg });
     if is_action {
         model.follow_demo_rule();
@@ -303,26 +304,26 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         }
         ClusterMsg::HealPartitions => model.heal(),
         ClusterMsg::HealEnds(ends) => model.heal_ends(&ends),
-        ClusterMsg::ChooseWeather(preset) => model.choose_network_preset(preset),
-        ClusterMsg::ChooseLaw(route, kind) => model.choose_latency_kind(route, kind),
-        ClusterMsg::TypeLatency { route, place, text } => model.type_latency(route, place, &text),
         ClusterMsg::ChangeLink { from, to, change, text } => {
             model.change_link(from, to, change, &text)
         }
         ClusterMsg::ClearLink { from, to } => model.clear_link(from, to),
-        ClusterMsg::TypeShare(chance, text) => model.type_share(chance, &text),
         ClusterMsg::SetClock { of, offset_us } => model.set_clock(of, offset_us),
         ClusterMsg::TypeClock { of, text } => model.type_clock(of, &text),
         ClusterMsg::HoldAll(holds) => model.hold_all(holds),
         ClusterMsg::DeliverNext => model.deliver_next(),
-        ClusterMsg::SetQuorum { n, r, w } => model.set_quorum(n, r, w),
-        ClusterMsg::Classic(classic) => model.choose_classic(classic),
-        ClusterMsg::SetCount(count, level) => {
-            model.set_policy(|policy| count.set(&mut policy.quorum, level))
+        ClusterMsg::SetQuorum { .. }
+        | ClusterMsg::Classic(_)
+        | ClusterMsg::SetCount(..)
+        | ClusterMsg::SetSloppy(_)
+        | ClusterMsg::SetKnob(..)
+        | ClusterMsg::ResetKnobs
+        | ClusterMsg::ChooseWeather(_)
+        | ClusterMsg::ChooseLaw(..)
+        | ClusterMsg::TypeLatency { .. }
+        | ClusterMsg::TypeShare(..) => {
+            SetupEdit::of(&msg).is_some_and(|it| model.change_setting(it))
         }
-        ClusterMsg::SetSloppy(sloppy) => model.set_sloppy(sloppy),
-        ClusterMsg::SetKnob(knob, value) => model.set_knob(knob, value),
-        ClusterMsg::ResetKnobs => model.reset_knobs(),
     }
 }
 
@@ -383,7 +384,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
             remember_if(model, |model| model.choose_preset(preset));
         }
         FileMsg::BuildCluster(draft) => {
-            remember_if(model, |model| model.build_cluster(&draft));
+            remember_if(model, |model| model.change_setting(SetupEdit::Cluster(&draft)));
         }
         FileMsg::ChoosePlaces(places) => remember_if(model, |model| model.choose_places(places)),
         FileMsg::TypeRing(text) => model.ring_form.type_text(text),

@@ -11,6 +11,7 @@ mod presets;
 mod text;
 
 pub use super::quorum::centers::CenterCopies;
+pub(crate) use clients::NodeRules;
 pub(crate) use counts::QuorumCount;
 pub use fields::*;
 pub(crate) use knobs::{Knob, KnobValue};

@@ -1,9 +1,10 @@
 //! Creates a blank scenario from another scenario's settings.
 
 use super::compiled::Scenario;
-use super::error::Problem;
+use super::error::{Problem, ProblemKind, Problems};
 use super::format::{Cluster, File, Network, Nodes, Quorum};
-use super::{json, letter_name, parse};
+use super::read::{Parts, Unread};
+use super::{as_read, compile, json, letter_name, parse};
 use crate::dynamo::policy::{Placement, Policy, System, Topology};
 use crate::sim::command::Seed;
 use crate::sim::names::without_overrides;
@@ -26,11 +27,27 @@ pub struct Changes<'a> {
     pub seed: Option<u64>,
 }
 
+/// Compiles a file that has no script.
+fn compile_blank(head: File) -> Result<Scenario, Problem> {
+    let parts = Parts { head, steps: Vec::new(), unread: Unread::default(), lesson: None };
+    let mut problems = Problems::default();
+    let (scenario, _) = compile::compile(parts, &mut problems, |_, _| ());
+    let mut warnings = problems.into_vec();
+    match warnings.iter().position(|it| it.kind() == ProblemKind::Error) {
+        Some(first) => Err(warnings.swap_remove(first)),
+        None => Ok(Scenario { warnings, ..scenario }),
+    }
+}
+
 /// Returns a copy of `scenario` with the changes applied and an empty script.
 ///
 /// # Errors
 /// If the resulting settings are invalid.
-pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Problem> {
+pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scenario, Problem> {
+    let nodes = if let Some(Nodes::Names(names)) = &mut changes.nodes { Some(names) } else { None };
+    for name in nodes.into_iter().chain(&mut changes.clients).flatten() {
+        *name = as_read(name);
+    }
     let head = &scenario.head;
     let mut cluster = head.cluster.clone().unwrap_or_default();
     let mut network = head.network.clone();
@@ -105,7 +122,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         // The title and description applied to the old script, racks or tokens.
         (file.title, file.about) = (None, None);
     }
-    parse(&json::compact(&file)?)
+    compile_blank(file)
 }
 
 /// Returns an empty run of another system on the same ring. If that system has a single leader, the first replica of
@@ -174,6 +191,7 @@ pub(crate) fn blank_on_ring(
         script: None,
         lesson: None,
     };
+    // Reading the file normalizes the typed names in all its lists.
     parse(&json::compact(&file)?)
 }
 

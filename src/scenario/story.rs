@@ -2,7 +2,7 @@
 //! change it.
 
 use super::{LecturePart, Scenario};
-use crate::dynamo::policy::{Policy, Quorum};
+use crate::dynamo::policy::{NodeRules, Policy, Quorum};
 use crate::sim::history::History;
 use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, Story};
 use std::rc::Rc;
@@ -20,6 +20,8 @@ pub(crate) struct StoryToSave<'a> {
     /// The setup from before the user chose another system.
     pub first_system: Option<&'a Scenario>,
     pub more_nodes: Option<&'a MoreNodes>,
+    /// The rules from before the user let clients ask the replicas.
+    pub node_rules: Option<NodeRules>,
     pub part: Option<&'a LecturePart>,
     pub text: Option<&'a str>,
 }
@@ -31,6 +33,7 @@ pub(crate) struct ReadStory {
     pub commands: Vec<Option<usize>>,
     pub first_system: Option<Scenario>,
     pub more_nodes: Option<MoreNodes>,
+    pub node_rules: Option<NodeRules>,
     pub part: Option<LecturePart>,
 }
 

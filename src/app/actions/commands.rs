@@ -2,17 +2,16 @@
 //! live edge so that the user sees the result.
 
 use crate::app::model::Model;
+use crate::app::setup_edit::check_rules;
 use crate::app::state::notices::Topic;
 use crate::app::{MergeChoice, Playback, Tone};
-use crate::checked::saturate;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
-use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};
-use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::policy::Policy;
+use crate::dynamo::quorum::level::Needed;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
-use crate::scenario::why_clients_conflict;
+use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX};
 use crate::scene::StageView;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::story::cut_off_sides;
@@ -403,72 +402,12 @@ impl Model {
         true
     }
 
-    pub(in crate::app) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {
-        let quorum = self.quorum_with(n, r, w);
-        self.set_policy(|policy| policy.quorum = quorum)
-    }
-
-    /// Returns the current quorum with its N, R and W replaced, each clamped to what the cluster allows.
-    pub(super) fn quorum_with(&self, n: u8, r: u8, w: u8) -> Quorum {
-        let nodes = saturate::<u8>(self.history.world().hosts().len());
-        let policy = &self.history.world().cluster().policy;
-        let now = policy.quorum;
-        let n = match policy.topology {
-            // Every node stores every key.
-            Topology::SingleLeader => now.n,
-            // Cassandra's N may exceed the number of nodes.
-            _ => n.clamp(1, nodes.max(now.n).clamp(1, REPLICAS_MAX)),
-        };
-        let names_levels = self.has_levels() && n != now.n;
-        // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
-        let level = |level: Level, number: u8| {
-            let level = if names_levels { page::setup::named_level(level, now.n) } else { level };
-            let is_unchanged = now.count(level).min(n) == number;
-            if level.word().is_some() && level.of(n) <= n && is_unchanged {
-                level
-            } else {
-                Level::Count(number.clamp(1, n.min(REPLICAS_MAX)))
-            }
-        };
-        // No count may exceed the new N.
-        let among = |level: Option<Level>| {
-            level.map(|level| match level {
-                Level::Count(count) => Level::Count(count.min(n)),
-                word => word,
-            })
-        };
-        Quorum {
-            n,
-            r: level(now.r, r),
-            w: level(now.w, w),
-            pr: among(now.pr),
-            pw: among(now.pw),
-            dw: among(now.dw),
-            centers: now.centers,
-        }
-    }
-
-    pub(in crate::app) fn set_sloppy(&mut self, sloppy: bool) -> bool {
-        let mode = if sloppy { QuorumMode::Sloppy } else { QuorumMode::Strict };
-        self.set_policy(|policy| policy.quorum_mode = mode)
-    }
-
     pub(in crate::app) fn set_policy(&mut self, change: impl FnOnce(&mut Policy)) -> bool {
         let now = &self.history.world().cluster().policy;
         let mut policy = now.clone();
         change(&mut policy);
-        if now.quorum.centers.has_any() {
-            if policy.conflict_with_data_centers().is_some() {
-                self.notify(Tone::Warning, log::CENTERS_NEED_CASSANDRA);
-                return false;
-            }
-            if policy.quorum.n != now.quorum.n {
-                self.notify(Tone::Warning, log::CENTERS_FIX_N);
-                return false;
-            }
-        }
-        if let Some(why) = why_clients_conflict(&policy) {
-            self.notify(Tone::Warning, log::not_changed(why));
+        if let Err(refusal) = check_rules(now, &policy) {
+            self.notify(refusal.tone, refusal.text);
             return false;
         }
         policy != *now && self.act(Command::Set(Box::new(policy)))

@@ -8,7 +8,6 @@ use crate::scenario::format::Nodes;
 use crate::scenario::{self, Changes};
 use crate::scene::{Place, PlaceAction, Places, StageView};
 use crate::sim::command::Command;
-use crate::sim::latency::Latency;
 use crate::sim::world::Health;
 use crate::text::log;
 
@@ -74,22 +73,5 @@ impl Model {
             }
         };
         command.is_some_and(|command| self.act(command))
-    }
-
-    /// Adapts the time-outs to a new latency between data centers. It does so only if they still have their defaults for
-    /// the old latency, `before`.
-    pub(super) fn follow_distance(&mut self, before: &Latency) {
-        let network = self.history.world().network();
-        let Some(now) = network.and_then(|network| network.remote_latency.clone()) else { return };
-        let suited = |remote: &Latency| {
-            let mut policy = Policy::of_new_cluster(KEYSPACE_PRESET);
-            scenario::allow_for_distance(&mut policy, remote);
-            (policy.replica_timeout, policy.request_timeout)
-        };
-        self.set_policy(|policy| {
-            if (policy.replica_timeout, policy.request_timeout) == suited(before) {
-                (policy.replica_timeout, policy.request_timeout) = suited(&now);
-            }
-        });
     }
 }

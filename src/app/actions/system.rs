@@ -1,20 +1,19 @@
 //! Changes the preset, policy and cluster. Changes that a running cluster supports are ordinary commands. The
 //! others start a new run and notify the user.
 
-use crate::app::forms::cluster::{ClusterDraft, number_in, refusal};
 use crate::app::model::Model;
+use crate::app::setup_edit::{Edited, SetupEdit, blank_run, has_levels};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::played;
 use crate::app::{ClusterMsg, Tone};
-use crate::checked::saturate;
-use crate::dynamo::policy::{HintHolder, Knob, KnobValue, Policy, QuorumMode, System};
+use crate::dynamo::policy::{HintHolder, Knob, Policy, QuorumMode};
 use crate::projection;
-use crate::scenario::format::Nodes;
-use crate::scenario::{self, Changes, Scenario};
+use crate::scenario::{Changes, Scenario};
 use crate::scene::SystemPanel;
+use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::text::page::controls::{NEEDS_HINTS, NEEDS_STAND_INS};
+use crate::text::page::controls::{NEEDS_HINTS, NEEDS_STAND_INS, SLOPPY_IS_OFF};
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -49,11 +48,8 @@ impl Model {
         }
     }
 
-    /// Returns true if W and R are chosen as named consistency levels: in Cassandra, and with data centers, where a
-    /// number can't say which nodes must answer.
     pub(crate) fn has_levels(&self) -> bool {
-        System::named(self.header.preset) == Some(System::Cassandra)
-            || self.history.world().cluster().data_centers.is_some()
+        has_levels(&self.header, self.history.world())
     }
 
     /// Returns true if the run uses last write wins although its preset uses vector clocks.
@@ -91,44 +87,38 @@ impl Model {
         Some(ClusterMsg::SetKnob(knob, value))
     }
 
-    /// Sets a policy knob, starting a new run if it can't change at run time. Returns true if the run
-    /// changed.
-    pub(in crate::app) fn set_knob(&mut self, knob: Knob, value: KnobValue) -> bool {
-        if !knob.is_fixed() {
-            return self.set_policy(|policy| knob.set(policy, value));
-        }
-        let mut policy = self.history.world().cluster().policy.clone();
-        knob.set(&mut policy, value);
-        if knob == Knob::Topology {
-            policy = policy.watchable();
-            policy.fit_to_clients();
-        }
-        // Asking for tokens by number replaces a given ring, which would override the placement.
-        let places_anew = knob == Knob::Placement
-            && knob.value(&policy) == value
-            && self.header.setup.positions.given_ring().is_some();
-        let virtual_nodes = places_anew.then_some(policy.virtual_nodes);
-        let changes = Changes { policy: Some(&policy), virtual_nodes, ..Changes::default() };
-        self.start_new_run(changes, log::begun_anew())
-    }
-
-    /// Resets every knob that can change at run time to the preset's value.
-    pub(in crate::app) fn reset_knobs(&mut self) -> bool {
-        let mut usual = Policy::of_new_cluster(self.header.preset);
-        if self.history.world().cluster().policy.capacity.is_some() {
-            usual.allow_for_queues();
-        }
-        usual.adopt_distance(&self.header.setup.policy);
-        let nodes = saturate::<u8>(self.history.world().hosts().len());
-        self.set_policy(|policy| {
-            for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {
-                knob.set(policy, knob.value(&usual));
+    /// Makes `edit` at the playhead, or starts a new run if a running cluster can't take it. Returns true if the run changed.
+    pub(in crate::app) fn change_setting(&mut self, edit: SetupEdit<'_>) -> bool {
+        let world = self.history.world();
+        let ends_sloppy = edit.ends_sloppy(world);
+        let has_changed = match edit.result(&self.header, world) {
+            Ok(Some(Edited::Rules(rules))) => self.set_policy(|policy| *policy = *rules),
+            Ok(Some(Edited::Network(network, rules))) => {
+                let has_other_rules = *rules != world.cluster().policy;
+                let has_changed =
+                    world.network() != Some(&*network) && self.act(Command::Network(network));
+                if has_changed && has_other_rules {
+                    self.set_policy(|policy| *policy = *rules);
+                }
+                has_changed
             }
-            policy.fit_to_clients();
-            if usual.quorum.n <= nodes {
-                policy.quorum = usual.quorum;
+            Ok(Some(Edited::Cluster(scenario))) => {
+                let may_begin = !self.keeps_cluster();
+                if may_begin {
+                    self.begin(*scenario, log::begun_anew());
+                }
+                may_begin
             }
-        })
+            Ok(None) => false,
+            Err(refusal) => {
+                self.notify(refusal.tone, refusal.text);
+                false
+            }
+        };
+        if has_changed && ends_sloppy {
+            self.notices.show_about(Topic::Sloppy, Tone::Information, SLOPPY_IS_OFF.into());
+        }
+        has_changed
     }
 
     /// Starts a new run with this preset.
@@ -147,31 +137,6 @@ impl Model {
             self.begin_with_values(values);
         }
         has_begun
-    }
-
-    /// Starts a new run with the form's cluster and the current policy.
-    pub(in crate::app) fn build_cluster(&mut self, draft: &ClusterDraft) -> bool {
-        let names = Rc::clone(self.history.edge_world().names());
-        let (Ok(nodes), Ok(tokens), Ok(seed)) =
-            (draft.nodes(&names.nodes), number_in(&draft.tokens), number_in(&draft.seed))
-        else {
-            self.notify(Tone::Error, log::not_begun(log::no_whole_number()));
-            return false;
-        };
-        let policy = self.history.world().cluster().policy.clone();
-        let first = self.header.setup.names.nodes.iter().map(ToString::to_string).collect();
-        let unchanged = Nodes::Names(first);
-        let changes = Changes {
-            policy: Some(&policy),
-            // Other nodes would cost the file's preference lists and leader.
-            nodes: nodes.filter(|nodes| *nodes != unchanged),
-            clients: draft.clients(&names.clients),
-            // Keep the file's partition count unless the user changed the number of tokens.
-            virtual_nodes: tokens.filter(|tokens| *tokens != policy.virtual_nodes),
-            seed,
-            ..Changes::default()
-        };
-        self.start_new_run(changes, log::begun_anew())
     }
 
     /// Starts an empty run with the current policy.
@@ -219,13 +184,9 @@ impl Model {
         if self.keeps_cluster() {
             return false;
         }
-        // A run that had only shoppers would leave nobody to put a cart.
-        let is_deserted = changes.clients.is_none() && self.history.world().clients().is_empty();
-        let usual = is_deserted.then(|| ["Alice", "Bob"].map(str::to_owned).into());
-        let changes = Changes { clients: changes.clients.or(usual), ..changes };
-        match scenario::blank_from(source, changes) {
-            Err(problem) => {
-                self.notify(Tone::Error, refusal(&problem));
+        match blank_run(source, self.history.world(), changes) {
+            Err(refusal) => {
+                self.notify(refusal.tone, refusal.text);
                 false
             }
             Ok(scenario) => {

@@ -8,7 +8,7 @@ use crate::app::story::overriding_step;
 use crate::check::contrast::{Contrast, Ending};
 use crate::dynamo::ids::Endpoint;
 use crate::limits::RUN_STEPS_MAX;
-use crate::sim::command::{Area, Command};
+use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{PlayedStory, Stop};
 use crate::sort::Gather;

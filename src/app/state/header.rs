@@ -2,7 +2,7 @@
 //! need the scenario parser or writer.
 
 use crate::app::examples::WORKBENCH;
-use crate::dynamo::policy::{Policy, System, TreeShape};
+use crate::dynamo::policy::{NodeRules, Policy, System, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
 use crate::scenario::format::File;
@@ -42,6 +42,9 @@ pub(in crate::app) struct Header {
     /// has changed.
     pub first_system: Option<Rc<Self>>,
     pub more_nodes: Option<MoreNodes>,
+    /// The rules from before the user let clients ask the replicas, unless they were the preset's. Switching back restores
+    /// them.
+    pub node_rules: Option<NodeRules>,
     /// Set while the user edits the steps of a lecture's part.
     pub part: Option<Rc<LecturePart>>,
     /// The story as the user last typed it. `None` if the run was made only by presses.
@@ -75,6 +78,7 @@ impl Header {
             has_script: !scenario.is_blank(),
             first_system: None,
             more_nodes: None,
+            node_rules: None,
             part: None,
             text: None,
             source: scenario.into(),
@@ -124,6 +128,7 @@ impl Header {
             has_script: false,
             first_system: None,
             more_nodes: None,
+            node_rules: None,
             part: None,
             text: None,
             source: OnceCell::new(),
@@ -138,6 +143,7 @@ impl Header {
             loaded_from: self.loaded_from.clone(),
             is_quorum_example: self.is_quorum_example,
             more_nodes: self.more_nodes.clone(),
+            node_rules: self.node_rules,
             part: self.part.clone(),
             text: self.text.clone(),
             ..Self::of(scenario)
@@ -194,6 +200,7 @@ impl Header {
             played,
             first_system: self.first_system.as_deref().map(Self::scenario),
             more_nodes: self.more_nodes.as_ref(),
+            node_rules: self.node_rules,
             part: self.part.as_deref().filter(|_| reader == Reader::ThisBrowser),
             text: self.text.as_ref().filter(|_| reader != Reader::Audience).map(|it| &*it.text),
         });

@@ -88,6 +88,7 @@ impl Model {
         let mut header = Header::clone(&self.header);
         (header.more_nodes, header.part) = (read.more_nodes, read.part.map(Rc::new));
         header.text = self.header.scenario().typed_text().map(TypedText::read);
+        header.node_rules = read.node_rules;
         header.setup.names.actors.clone_from(&played.story.setup.names.actors);
         header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));
         self.header = Rc::new(header);

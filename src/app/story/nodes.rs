@@ -40,7 +40,7 @@ impl Header {
 
     /// Returns a header for `scenario`, like [`Self::with`]. If nodes were removed, it also remembers their names and the
     /// quorum. If they were added back, it restores that quorum.
-    pub(super) fn with_nodes_of(&self, scenario: Scenario) -> Self {
+    pub(in crate::app) fn with_nodes_of(&self, scenario: Scenario) -> Self {
         let (old, new) = (&self.setup.names.nodes, scenario.setup().names.nodes.clone());
         if old.len() == new.len() {
             return self.with(scenario);

@@ -2,11 +2,12 @@
 
 use super::{Description, Original, StoryMsg};
 use crate::app::forms::cluster::refusal;
+use crate::app::setup_edit::SetupEdit;
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::steps::{KnownSetup, SetupPanel};
 use crate::app::update::dispatch;
-use crate::app::{ClusterMsg, FileMsg, Model, Msg, Tone};
+use crate::app::{FileMsg, Model, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
 use crate::dynamo::policy::{Coordinator, Knob, KnobValue, Policy, System};
@@ -20,6 +21,7 @@ use crate::sim::setup::{Network, Setup};
 use crate::sim::story::{Step, Story};
 use crate::sim::translator::{Rules, carry_changes, carry_network};
 use crate::sim::world::World;
+use crate::text::page::controls::SLOPPY_IS_OFF;
 use crate::text::page::setup as words;
 use std::rc::Rc;
 
@@ -48,31 +50,12 @@ fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
     is_offered.then_some((Knob::Topology, is_on, next))
 }
 
-impl ClusterMsg {
-    /// Returns true for a change of the rules or of the whole network.
-    pub(crate) const fn is_setting(&self) -> bool {
-        matches!(
-            self,
-            Self::SetQuorum { .. }
-                | Self::Classic(_)
-                | Self::SetCount(..)
-                | Self::SetSloppy(_)
-                | Self::SetKnob(..)
-                | Self::ResetKnobs
-                | Self::ChooseWeather(_)
-                | Self::ChooseLaw(..)
-                | Self::TypeLatency { .. }
-                | Self::TypeShare(..)
-        )
-    }
-}
-
 impl Msg {
     /// Wraps a message that changes a setting, so that it changes the setup and holds from the start. Returns any other
     /// message unchanged.
     pub(crate) fn for_setup(self) -> Self {
         let is_setting = match &self {
-            Self::Cluster(msg) => msg.is_setting(),
+            Self::Cluster(msg) => SetupEdit::of(msg).is_some(),
             Self::File(msg) => matches!(msg, FileMsg::ChoosePreset(_) | FileMsg::BuildCluster(_)),
             _ => false,
         };
@@ -180,15 +163,26 @@ impl Model {
 
     /// Applies a setting to the run's setup, and replays the run's steps with it. Returns true if the run changed.
     pub(super) fn change_setup(&mut self, msg: Msg) -> bool {
-        let header = match &msg {
+        let edit = match &msg {
+            Msg::Cluster(msg) => SetupEdit::of(msg),
+            Msg::File(FileMsg::BuildCluster(draft)) => Some(SetupEdit::Cluster(draft)),
+            _ => None,
+        };
+        let header = match (&msg, edit) {
             _ if !self.can_edit() => None,
+            (_, Some(edit)) => {
+                let edited = edit.apply(&self.header).map_err(|it| self.notify(it.tone, it.text));
+                let Ok(Some(header)) = edited else { return false };
+                if edit.ends_sloppy(self.history.beginning()) {
+                    self.notices.show_about(Topic::Sloppy, Tone::Information, SLOPPY_IS_OFF.into());
+                }
+                Some(Rc::new(header))
+            }
             // Without steps, a system brings its own ring.
-            Msg::File(FileMsg::ChoosePreset(_)) if !self.has_steps() => None,
-            Msg::File(FileMsg::ChoosePreset(preset)) => self.on_system(preset),
-            _ => match self.after_setting(msg.clone()) {
-                Some(scenario) => Some(Rc::new(self.header.with_nodes_of(scenario))),
-                None => return false,
-            },
+            (Msg::File(FileMsg::ChoosePreset(preset)), None) if self.has_steps() => {
+                self.on_system(preset)
+            }
+            _ => None,
         };
         // The steps may name racks, regions or their distance.
         let has_places = |header: &Header| header.setup.data_centers.is_some();
@@ -199,33 +193,6 @@ impl Model {
         let Some(original) = self.original() else { return false };
         let story = original.played.story.clone();
         self.replay_with_setup(&original, story, header).is_some()
-    }
-
-    /// Applies a change of setting to an empty copy of the run, and returns the resulting setup. The change goes through
-    /// the usual message handling, so the usual checks can refuse it.
-    fn after_setting(&mut self, msg: Msg) -> Option<Scenario> {
-        let mut empty = Self::new();
-        (empty.header, empty.history) = (Rc::clone(&self.header), History::new(&self.header.setup));
-        let tokens = self.header.setup.policy.virtual_nodes;
-        if matches!(&msg, Msg::File(FileMsg::BuildCluster(it)) if it.tokens.trim().parse().is_ok_and(|it: u16| it != tokens))
-        {
-            // Tokens don't change a key's hash.
-            empty.header = Rc::new(Header::of(self.header.scenario().keeping_positions()));
-        }
-        let first = Rc::clone(&empty.header);
-        empty.begin_drafts();
-        dispatch(&mut empty, msg);
-        for notice in empty.notices().iter().filter(|it| it.tone != Tone::Information) {
-            self.notify(notice.tone, Rc::clone(&notice.text));
-        }
-        if let Some(notice) = empty.notices.about(Topic::Sloppy) {
-            self.notices.show_about(Topic::Sloppy, notice.tone, Rc::clone(&notice.text));
-        }
-        if empty.history.commands().is_empty() {
-            return (!Rc::ptr_eq(&empty.header, &first)).then(|| empty.header.scenario().clone());
-        }
-        let world = empty.history.world();
-        self.starting_with(&world.cluster().policy, world.network())
     }
 
     fn starting_with(&mut self, policy: &Policy, network: Option<&Network>) -> Option<Scenario> {

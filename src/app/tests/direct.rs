@@ -1,7 +1,7 @@
 //! Tests the page with clients that send requests directly to the replicas.
 
 use super::live::workbench;
-use crate::app::{ClusterMsg, Model, Msg, update};
+use crate::app::{ClusterMsg, FileMsg, Model, Msg, update};
 use crate::dynamo::policy::{Knob, KnobValue};
 
 fn coordinators(model: &Model) -> Vec<bool> {
@@ -21,6 +21,35 @@ fn setup_replays_the_story_with_clients_that_ask_and_back() {
         assert_eq!(coordinators(&model), [is_direct; 2]);
         let mut requests = model.history.commands().iter().filter_map(|it| it.command.request());
         assert!(requests.all(|it| it.via.is_none() == is_direct));
+    }
+}
+
+fn press_switch(model: &mut Model) {
+    let panel = model.setup_panel();
+    let (knob, _, next) = *panel.switches.iter().find(|it| it.0 == Knob::Topology).unwrap();
+    update(model, Msg::from(ClusterMsg::SetKnob(knob, next)).for_setup());
+}
+
+#[test]
+fn switching_on_and_off_gives_the_run_from_before() {
+    for rules in ["5 nodes", "5 nodes, strict", "5 nodes, hinted handoff off"] {
+        for reopens in [false, true] {
+            let mut model = workbench(&format!("story={rules}; Kill B and C; Alice puts 1 via A"));
+            let run = |it: &Model| {
+                (it.history.beginning().cluster().policy.clone(), it.history.whole_trace().to_vec())
+            };
+            let before = run(&model);
+            assert_eq!(coordinators(&model), [false]);
+            press_switch(&mut model);
+            if reopens {
+                let file = model.saved_run();
+                model = Model::new();
+                update(&mut model, FileMsg::OpenFile(file.as_str().into()));
+            }
+            assert!(run(&model).0.clients_ask_replicas());
+            press_switch(&mut model);
+            assert_eq!(run(&model), before, "{rules}, reopened: {reopens}");
+        }
     }
 }
 

@@ -2,7 +2,28 @@
 
 use super::{ClientRetry, Coordinator, Detector, Knob, Policy, QuorumMode, Topology, TopologyWord};
 
+/// The rules that work only while nodes coordinate the requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NodeRules {
+    quorum_mode: QuorumMode,
+    hinted_handoff: bool,
+    detector: Detector,
+    client_retry: ClientRetry,
+}
+
 impl Policy {
+    pub(crate) const fn node_rules(&self) -> NodeRules {
+        let Self { quorum_mode, hinted_handoff, detector, client_retry, .. } = *self;
+        NodeRules { quorum_mode, hinted_handoff, detector, client_retry }
+    }
+
+    pub(crate) const fn set_node_rules(&mut self, rules: NodeRules) {
+        self.quorum_mode = rules.quorum_mode;
+        self.hinted_handoff = rules.hinted_handoff;
+        self.detector = rules.detector;
+        self.client_retry = rules.client_retry;
+    }
+
     pub(crate) fn clients_ask_replicas(&self) -> bool {
         self.coordinator == Coordinator::Client && !self.has_leaders()
     }
@@ -36,10 +57,12 @@ impl Policy {
     /// heartbeats, and have no other coordinator to try.
     pub(crate) fn fit_to_clients(&mut self) {
         if self.clients_ask_replicas() {
-            self.quorum_mode = QuorumMode::Strict;
-            self.hinted_handoff = false;
-            self.detector = Detector::Lazy;
-            self.client_retry = ClientRetry::None;
+            self.set_node_rules(NodeRules {
+                quorum_mode: QuorumMode::Strict,
+                hinted_handoff: false,
+                detector: Detector::Lazy,
+                client_retry: ClientRetry::None,
+            });
         }
     }
 

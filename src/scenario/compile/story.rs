@@ -88,12 +88,17 @@ impl Scenario {
         let more_nodes = story.more_nodes.and_then(|it| origins.get(it as usize)).map(|it| {
             MoreNodes { names: it.setup.names.nodes.clone(), quorum: it.setup.policy.quorum }
         });
+        let node_rules = story
+            .node_rules
+            .and_then(|it| origins.get(it as usize))
+            .map(|it| it.setup.policy.node_rules());
         let next_id = StepId(steps.len() + 1);
         (!reader.problems.has_errors()).then(|| ReadStory {
             story: Story::of_steps(self.preset(), &reader.setup, steps, next_id),
             commands: story.steps.iter().map(|it| it.played.map(|it| it as usize)).collect(),
             first_system,
             more_nodes,
+            node_rules,
             part: story.part.clone(),
         })
     }

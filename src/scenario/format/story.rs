@@ -22,6 +22,8 @@ pub struct Story {
     pub(crate) first_system: Option<Box<Cluster>>,
     /// The cluster before the user removed nodes, as an index into `origins`. That entry has the earlier nodes and quorum.
     pub(crate) more_nodes: Option<u32>,
+    /// The rules before the user let clients ask the replicas, as an index into `origins`.
+    pub(crate) node_rules: Option<u32>,
     /// The part of a lecture that the run was opened from. It's saved only in the run that the browser stores.
     pub(crate) part: Option<LecturePart>,
     /// The story as the user typed it, with its comments and any lines that can't be read. It never decides what plays.

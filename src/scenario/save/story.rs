@@ -3,7 +3,7 @@
 use super::network::network;
 use super::step::action_under;
 use crate::checked::narrow;
-use crate::dynamo::policy::Policy;
+use crate::dynamo::policy::{Coordinator, Policy};
 use crate::limits::SCENARIO_BYTES_MAX;
 use crate::scenario::Scenario;
 use crate::scenario::format::{self, Cluster, story as saved};
@@ -25,9 +25,9 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
 /// Converts a story (the setup and the user's steps) to its saved form. Returns `None` if there's no need, because the
 /// scenario's script implies the story.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
-    let StoryToSave { played, first_system, more_nodes, part, text } = given;
+    let StoryToSave { played, first_system, more_nodes, node_rules, part, text } = given;
     let text = text.filter(|it| it.len() <= TEXT_BYTES_MAX);
-    let has_earlier_setup = first_system.is_some() || more_nodes.is_some();
+    let has_earlier_setup = first_system.is_some() || more_nodes.is_some() || node_rules.is_some();
     let is_implied = played.is_guessable() && (played.steps.is_empty() || !has_earlier_setup);
     if is_implied && part.is_none() && text.is_none() {
         return None;
@@ -39,12 +39,19 @@ pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<forma
         let policy = Policy { quorum: it.quorum, ..scenario.setup.policy.clone() };
         writer.origin(scenario.preset(), &names, (&policy, it.names.len()))
     });
+    let node_rules = node_rules.map(|rules| {
+        let (mut policy, names) = (scenario.setup.policy.clone(), &scenario.setup.names);
+        policy.coordinator = Coordinator::Node;
+        policy.set_node_rules(rules);
+        writer.origin(scenario.preset(), names, (&policy, names.nodes.len()))
+    });
     Some(format::Story {
         digest: String::new(),
         origins: writer.origins,
         steps,
         first_system: first_system.map(|it| Box::new(it.head.cluster.clone().unwrap_or_default())),
         more_nodes,
+        node_rules,
         part: part.cloned(),
         text: text.map(str::to_owned),
     })
