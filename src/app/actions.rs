@@ -3,6 +3,7 @@
 mod commands;
 mod conditions;
 mod drafts;
+mod effect;
 pub(super) mod faults;
 pub(super) mod keys;
 mod messages;

@@ -143,13 +143,13 @@ fn offset() -> impl Strategy<Value = String> {
 fn fault_messages() -> impl Strategy<Value = ClusterMsg> {
     let groups = prop::collection::vec(ends(), 0..4);
     prop_oneof![
-        2 => node().prop_map(ClusterMsg::Wipe),
+        2 => node().prop_map(ClusterMsg::wipe),
         3 => (groups, prop::bool::weighted(0.3))
             .prop_map(|(groups, one_way)| ClusterMsg::Partition { groups, one_way }),
-        2 => ends().prop_map(ClusterMsg::HealEnds),
+        2 => ends().prop_map(ClusterMsg::heal_ends),
         2 => (end(), -9_000_000_i64..9_000_000)
-            .prop_map(|(of, offset_us)| ClusterMsg::SetClock { of, offset_us }),
-        1 => (end(), any::<i64>()).prop_map(|(of, offset_us)| ClusterMsg::SetClock { of, offset_us }),
+            .prop_map(|(of, offset_us)| ClusterMsg::set_clock(of, offset_us)),
+        1 => (end(), any::<i64>()).prop_map(|(of, offset_us)| ClusterMsg::set_clock(of, offset_us)),
         1 => (end(), offset()).prop_map(|(of, text)| ClusterMsg::TypeClock { of, text }),
     ]
 }
@@ -177,7 +177,7 @@ fn network_messages() -> impl Strategy<Value = ClusterMsg> {
                 ClusterMsg::ChangeLink { from, to, change, text }
             }
         ),
-        (node(), end()).prop_map(|(from, to)| ClusterMsg::ClearLink { from: End::Node(from), to }),
+        (node(), end()).prop_map(|(from, to)| ClusterMsg::clear_link(End::Node(from), to)),
         (chance, share).prop_map(|(chance, text)| ClusterMsg::TypeShare(chance, text.to_owned())),
     ]
 }
@@ -187,13 +187,13 @@ fn cluster_messages() -> impl Strategy<Value = ClusterMsg> {
         7 => fault_messages(),
         2 => network_messages(),
         2 => node().prop_map(ClusterMsg::Crash),
-        2 => node().prop_map(ClusterMsg::Restart),
-        1 => node().prop_map(ClusterMsg::PauseNode),
-        1 => node().prop_map(ClusterMsg::ResumeNode),
+        2 => node().prop_map(ClusterMsg::restart),
+        1 => node().prop_map(ClusterMsg::pause),
+        1 => node().prop_map(ClusterMsg::resume),
         1 => prop::collection::vec(node(), 0..4).prop_map(ClusterMsg::CutOff),
-        1 => Just(ClusterMsg::HealPartitions),
+        1 => Just(ClusterMsg::heal()),
         2 => (node(), node()).prop_map(|(node, peer)| ClusterMsg::Compare { node, peer }),
-        1 => any::<bool>().prop_map(ClusterMsg::HoldAll),
+        1 => any::<bool>().prop_map(ClusterMsg::hold_all),
         1 => Just(ClusterMsg::DeliverNext),
         1 => (0_u8..9, 0_u8..9, 0_u8..9).prop_map(|(n, r, w)| ClusterMsg::SetQuorum { n, r, w }),
         1 => any::<bool>().prop_map(ClusterMsg::SetSloppy),

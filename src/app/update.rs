@@ -1,5 +1,6 @@
 //! The single entry point for changing the model.
 
+use super::actions::faults::endpoint;
 use super::forms::partition::Sides;
 use super::model::Model;
 use super::sequence::Scroll;
@@ -12,7 +13,6 @@ use super::{
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
-use crate::sim::world::Health;
 use crate::text::log;
 
 /// Applies a message and returns the side effects for the browser to perform.
@@ -266,23 +266,13 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
 fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     match msg {
         ClusterMsg::Crash(node) => model.kill(node),
-        ClusterMsg::Restart(node) => {
-            model.set_health(node, Command::Restart, |is| is == Health::Down)
-        }
-        ClusterMsg::PauseNode(node) => {
-            model.set_health(node, Command::Pause, |is| is == Health::Up)
-        }
-        ClusterMsg::ResumeNode(node) => {
-            model.set_health(node, Command::Resume, |is| is == Health::Paused)
-        }
-        ClusterMsg::CleanUp(node) => {
-            model.set_health(node, Command::Cleanup, |is| is == Health::Up)
-        }
+        ClusterMsg::Do(command) => model.try_command(*command),
         ClusterMsg::CrashAt(crash) => model.crash_at(crash),
-        ClusterMsg::TypeDrift(of, text) => model.type_drift(of, &text),
+        ClusterMsg::TypeDrift(of, text) => model
+            .read_rate(&text)
+            .is_some_and(|it| model.try_command(Command::Drift(endpoint(of), it))),
         ClusterMsg::RestartAll => model.restart_all(),
         ClusterMsg::Split => model.split(),
-        ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
         ClusterMsg::UsePreview => model.use_preview(),
@@ -291,7 +281,6 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::AddNode => model.add_node(),
         ClusterMsg::Fill(count) => count > 0 && model.store_carts(count),
         ClusterMsg::Leave(node) => model.leave(node),
-        ClusterMsg::Promote { node, fence } => model.act(Command::Promote(NodeId(node), fence)),
         ClusterMsg::Follow(node) => model.follow(node),
         ClusterMsg::AtPlace(action) => model.act_at_place(action),
         ClusterMsg::CutOff(nodes) => model.cut_off(&nodes),
@@ -302,15 +291,10 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Sides(Sides { groups, is_one_way }) => {
             model.partition(&groups, is_one_way).is_some_and(|it| model.replace_partitions(it))
         }
-        ClusterMsg::HealPartitions => model.heal(),
-        ClusterMsg::HealEnds(ends) => model.heal_ends(&ends),
         ClusterMsg::ChangeLink { from, to, change, text } => {
             model.change_link(from, to, change, &text)
         }
-        ClusterMsg::ClearLink { from, to } => model.clear_link(from, to),
-        ClusterMsg::SetClock { of, offset_us } => model.set_clock(of, offset_us),
         ClusterMsg::TypeClock { of, text } => model.type_clock(of, &text),
-        ClusterMsg::HoldAll(holds) => model.hold_all(holds),
         ClusterMsg::DeliverNext => model.deliver_next(),
         ClusterMsg::SetQuorum { .. }
         | ClusterMsg::Classic(_)

@@ -107,10 +107,10 @@ fn acting_in_the_past_makes_a_branch_and_says_so() {
 fn impossible_actions_are_refused() {
     let mut model = Model::new();
     for msg in [
-        Msg::Cluster(ClusterMsg::Restart(0)),
-        Msg::Cluster(ClusterMsg::ResumeNode(0)),
+        Msg::Cluster(ClusterMsg::restart(0)),
+        Msg::Cluster(ClusterMsg::resume(0)),
         Msg::Cluster(ClusterMsg::Crash(99)),
-        Msg::Cluster(ClusterMsg::HealPartitions),
+        Msg::Cluster(ClusterMsg::heal()),
         Msg::Cluster(ClusterMsg::CutOff(Vec::new())),
         Msg::Message(7, MessageMsg::Drop),
         Msg::Cluster(ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 }),
@@ -139,7 +139,7 @@ fn impossible_actions_are_refused() {
 fn playback_speeds_up_when_nothing_is_in_flight() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(3))));
-    update(&mut model, ClusterMsg::PauseNode(3));
+    update(&mut model, ClusterMsg::pause(3));
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     let mut frames = 0;
     while model.is_moving() {

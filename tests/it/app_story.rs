@@ -71,7 +71,7 @@ fn a_replica_dies_and_two_carts_meet() {
             "Alice adds eggs, a stand-in keeps D's copy",
             &[Msg::Client(0, ClientMsg::AddItem("eggs".into())), Msg::Client(0, ClientMsg::Put)],
         ),
-        ("D comes back and gets its copy", &[Msg::Cluster(ClusterMsg::Restart(3))]),
+        ("D comes back and gets its copy", &[Msg::Cluster(ClusterMsg::restart(3))]),
         ("Bob puts without having read", &[Msg::Client(1, ClientMsg::Put)]),
         ("Alice reads siblings", &[Msg::Client(0, ClientMsg::Get)]),
         ("Alice merges", &[Msg::Client(0, ClientMsg::Merge(MergeChoice::Union))]),

@@ -38,12 +38,12 @@ fn a_wiped_node_holds_nothing_and_runs_on() {
     play(&mut model);
     let holder = model.scene().replicas.rows[0].node;
     assert!(!node(&model.scene(), holder).holds.is_empty());
-    assert_eq!(update(&mut model, ClusterMsg::Wipe(holder)).len(), 1, "the run is remembered");
+    assert_eq!(update(&mut model, ClusterMsg::wipe(holder)).len(), 1, "the run is remembered");
     let scene = model.scene();
     assert!(node(&scene, holder).holds.is_empty());
     let said = scene.account.last().expect("a line").text.to_string();
     assert_eq!(said, log::wiped(&[&node(&scene, holder).name], None));
-    assert!(update(&mut model, ClusterMsg::Wipe(99)).is_empty(), "there is no such node");
+    assert!(update(&mut model, ClusterMsg::wipe(99)).is_empty(), "there is no such node");
     walk_both_ways(&mut model);
 }
 
@@ -52,11 +52,11 @@ fn a_clock_is_set_by_buttons_and_by_text() {
     let mut model = Model::new();
     let of = End::Node(2);
     for offset_us in [1_000_000, 2_000_000] {
-        update(&mut model, ClusterMsg::SetClock { of, offset_us });
+        update(&mut model, ClusterMsg::set_clock(of, offset_us));
         assert_eq!(node(&model.scene(), 2).offset_us, offset_us);
     }
     assert!(
-        update(&mut model, ClusterMsg::SetClock { of, offset_us: 2_000_000 }).is_empty(),
+        update(&mut model, ClusterMsg::set_clock(of, 2_000_000)).is_empty(),
         "nothing has changed"
     );
     let typed = |of: End, text: &str| ClusterMsg::TypeClock { of, text: text.to_owned() };
@@ -111,10 +111,10 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
         let members = &scene.partition.groups[number - 1].members;
         members.iter().map(|member| member.end).collect::<Vec<End>>()
     };
-    assert_eq!(update(&mut model, ClusterMsg::HealEnds(members(2))).len(), 1);
+    assert_eq!(update(&mut model, ClusterMsg::heal_ends(members(2))).len(), 1);
     assert_eq!(standing(&model.scene().partition), ["1 A B Alice Bob: to [2]", "2 E F: to [1]"]);
-    assert!(update(&mut model, ClusterMsg::HealEnds(members(2))).is_empty(), "they are free");
-    update(&mut model, ClusterMsg::HealPartitions);
+    assert!(update(&mut model, ClusterMsg::heal_ends(members(2))).is_empty(), "they are free");
+    update(&mut model, ClusterMsg::heal());
     assert!(model.scene().partition.groups.is_empty());
     assert!(model.scene().stage.groups.is_empty());
     walk_both_ways(&mut model);
@@ -178,9 +178,9 @@ fn a_saved_run_of_faults_by_hand_opens_as_the_same_run() {
     let mut model = Model::new();
     for msg in [
         partition(&[&[0, 1], &[2, 3], &[4, 5]], &[0], false),
-        ClusterMsg::HealEnds(vec![End::Node(2), End::Client(0)]).into(),
-        ClusterMsg::SetClock { of: End::Client(1), offset_us: -1_500_001 }.into(),
-        ClusterMsg::Wipe(3).into(),
+        ClusterMsg::heal_ends(vec![End::Node(2), End::Client(0)]).into(),
+        ClusterMsg::set_clock(End::Client(1), -1_500_001).into(),
+        ClusterMsg::wipe(3).into(),
         partition(&[&[0], &[3]], &[], true),
         Msg::Client(0, ClientMsg::Put),
     ] {

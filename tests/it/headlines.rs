@@ -32,9 +32,9 @@ fn outcomes_name_their_causes() {
         start.into_iter().chain(faults.iter().cloned().map(Msg::from)).collect::<Vec<_>>()
     };
     let write = || vec![Msg::Client(0, ClientMsg::Put)];
-    let (kill, promote) = (ClusterMsg::Crash(0), ClusterMsg::Promote { node: 1, fence: true });
+    let (kill, promote) = (ClusterMsg::Crash(0), ClusterMsg::promote(1, true));
     let lonely_write = [mysql(&[ClusterMsg::Crash(1)]), write()].concat();
-    let failover = [ClusterMsg::Restart(1), promote.clone()].map(Msg::from).to_vec();
+    let failover = [ClusterMsg::restart(1), promote.clone()].map(Msg::from).to_vec();
     let cases = [
         ("a dead leader", mysql(std::slice::from_ref(&kill)), "leader"),
         ("a promotion", mysql(&[kill.clone(), promote]), "leader"),
@@ -107,7 +107,7 @@ fn why_asks_about_the_headline() {
         ),
         (
             "a delivered hint",
-            [vec![kill_b], then(&[ClusterMsg::Restart(1).into()])].concat(),
+            [vec![kill_b], then(&[ClusterMsg::restart(1).into()])].concat(),
             Some("catch-up"),
             vec![],
         ),

@@ -222,7 +222,7 @@ fn a_link_keeps_the_preview_and_the_key() {
 fn wiping_every_replica_of_some_carts_is_reported_as_a_loss() {
     let mut model = filled(90);
     for (node, tone) in [(1, CardTone::Warning), (2, CardTone::Warning), (3, CardTone::Bad)] {
-        update(&mut model, ClusterMsg::Wipe(node));
+        update(&mut model, ClusterMsg::wipe(node));
         assert_eq!(model.scene().headline.as_ref().map(|headline| headline.tone), Some(tone));
     }
     let (gone, scene) = (90 - shown(&model).dots.len(), model.scene());

@@ -86,10 +86,10 @@ fn a_lost_write_is_found_at_once() {
     update(&mut model, ask(0, 0, ClientMsg::Put));
     until_answered(&mut model, 0);
     update(&mut model, ClusterMsg::Crash(0));
-    update(&mut model, ClusterMsg::Promote { node: 1, fence: true });
+    update(&mut model, ClusterMsg::promote(1, true));
     watch_puzzle(&mut model);
     assert!(!puzzle(&model).still.is_empty(), "A still has the eggs");
-    update(&mut model, ClusterMsg::Restart(0));
+    update(&mut model, ClusterMsg::restart(0));
     watch_puzzle(&mut model);
     update(&mut model, ClusterMsg::Follow(0));
     watch_puzzle(&mut model);

@@ -114,7 +114,7 @@ fn a_task_offers_and_accepts_only_its_moves() {
     };
     assert_eq!(offered(&model), [true, false, false]);
     update(&mut model, ClusterMsg::Crash(0));
-    update(&mut model, ClusterMsg::Restart(1));
+    update(&mut model, ClusterMsg::restart(1));
     assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
     assert_eq!(model.notices().len(), 1);
     watch(&mut model);

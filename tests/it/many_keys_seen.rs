@@ -78,7 +78,7 @@ fn moving_or_repairing_many_carts_takes_seconds_and_a_few_lines() {
     let changes = [
         vec![ClusterMsg::AddNode],
         vec![ClusterMsg::Leave(1)],
-        vec![ClusterMsg::Wipe(1), ClusterMsg::Compare { node: 1, peer: 2 }],
+        vec![ClusterMsg::wipe(1), ClusterMsg::Compare { node: 1, peer: 2 }],
     ];
     for (carts, change) in
         [300, 1_000].into_iter().flat_map(|carts| changes.iter().map(move |it| (carts, it)))

@@ -183,7 +183,7 @@ fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         update(&mut model, TimeMsg::JumpToEnd);
         plays_again(&model);
-        update(&mut model, ClusterMsg::ClearLink { from: End::Node(0), to: End::Node(1) });
+        update(&mut model, ClusterMsg::clear_link(End::Node(0), End::Node(1)));
         assert_eq!(links(&model), [""; 0]);
     }
 }

@@ -160,7 +160,7 @@ fn acknowledged_carts_survive_any_promotion() {
     for heir in (0..u16::try_from(nodes).expect("few nodes")).filter(|node| *node != leader) {
         let mut model = prepared();
         update(&mut model, ClusterMsg::Crash(leader));
-        update(&mut model, ClusterMsg::Promote { node: heir, fence: true });
+        update(&mut model, ClusterMsg::promote(heir, true));
         update(&mut model, TimeMsg::JumpToEnd);
         let played = scenario::play(&scenario::parse(&model.saved_run()).expect("a saved run"));
         let world = played.history.world();

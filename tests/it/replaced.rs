@@ -46,7 +46,7 @@ fn opens_again(model: &Model) {
 fn a_disk_that_is_set_back_to_before_the_write_holds_nothing() {
     let (mut model, node) = with_dead_replica();
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });
-    update(&mut model, ClusterMsg::Restart(node));
+    update(&mut model, ClusterMsg::restart(node));
     let row = |model: &Model| {
         let replicas = model.scene().replicas.clone();
         replicas.rows.iter().find(|row| row.node == node).map(|row| row.siblings.len())
@@ -64,7 +64,7 @@ fn an_invalid_restore_time_is_reported() {
         assert_eq!(last_notice(&model), log::no_time_of_run(text, model.position().now));
         assert_eq!(model.saved_run(), before, "{text}");
     }
-    update(&mut model, ClusterMsg::Restart(node));
+    update(&mut model, ClusterMsg::restart(node));
     let before = model.saved_run();
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });
     update(&mut model, ClusterMsg::Replace(node));

@@ -94,7 +94,7 @@ fn a_version_has_the_same_color_on_nodes_clients_and_messages() {
 fn a_client_whose_acknowledged_write_is_lost_is_not_green() {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset("cassandra"));
-    update(&mut model, ClusterMsg::SetClock { of: End::Client(0), offset_us: 5_000_000 });
+    update(&mut model, ClusterMsg::set_clock(End::Client(0), 5_000_000));
     put(&mut model, 0);
     put(&mut model, 1);
     let tones: Vec<CardTone> =

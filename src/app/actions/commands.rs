@@ -1,6 +1,7 @@
 //! Turns user actions into simulator commands. Acting in the past creates a branch. Playback then follows the
 //! live edge so that the user sees the result.
 
+use super::effect::{has_effect, keep_existing};
 use crate::app::model::Model;
 use crate::app::setup_edit::check_rules;
 use crate::app::state::notices::Topic;
@@ -260,19 +261,16 @@ impl Model {
         }
     }
 
-    /// Builds `command` for the node and applies it, if `applies` accepts the node's current health.
-    pub(in crate::app) fn set_health(
-        &mut self,
-        node: u16,
-        command: fn(Vec<NodeId>) -> Command,
-        applies: impl Fn(Health) -> bool,
-    ) -> bool {
-        let health = self.history.world().hosts().get(usize::from(node)).map(|host| host.health);
-        if !health.is_some_and(applies) {
+    /// Applies a command that the page sent as it is. Returns false if it would have no effect.
+    pub(in crate::app) fn try_command(&mut self, mut command: Command) -> bool {
+        let world = self.history.world();
+        if !(keep_existing(&mut command, world) && has_effect(&command, world, self.time)) {
             return false;
         }
-        let command = command(vec![NodeId(node)]);
-        let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
+        let is_fault = matches!(
+            command,
+            Command::Kill(_) | Command::Crash(_) | Command::Pause(_) | Command::Cleanup(_)
+        );
         let shows_one_key = !matches!(
             self.selection.view,
             StageView::Keys
@@ -283,16 +281,17 @@ impl Model {
         ) && self.traffic_pace().is_none();
         if is_fault
             && shows_one_key
-            && let Some(key) = self.lacks_shown_key(NodeId(node))
+            && let Some(node) = command.only_node_mut().copied()
+            && let Some(key) = self.lacks_shown_key(node)
         {
-            let text = log::had_no_copy(self.history.world().names().node(NodeId(node)), &key);
+            let text = log::had_no_copy(world.names().node(node), &key);
             self.notify(Tone::Information, text);
         }
         self.act(command)
     }
 
     pub(in crate::app) fn kill(&mut self, node: u16) -> bool {
-        self.set_health(node, self.kill_command(), |health| health != Health::Down)
+        self.try_command(self.kill_command()(vec![NodeId(node)]))
     }
 
     /// Returns the constructor of the command that the **Kill** button sends. That's `Kill`, except in a lesson. Lessons

@@ -23,11 +23,13 @@ pub(in crate::app) fn read_offset_us(text: &str) -> Option<i64> {
     })
 }
 
-impl Model {
-    pub(in crate::app) fn wipe(&mut self, node: u16) -> bool {
-        self.exists(End::Node(node)) && self.act(Command::Wipe(vec![NodeId(node)], None))
-    }
+/// Returns the command that sets a wall clock's offset, within the limit.
+pub(in crate::app) fn skew(of: End, offset_us: i64) -> Command {
+    let most = narrow::<i64>(RUN_US_MAX);
+    Command::Skew(endpoint(of), offset_us.clamp(-most, most))
+}
 
+impl Model {
     /// Restarts every member that is down. Returns false if there's none.
     pub(in crate::app) fn restart_all(&mut self) -> bool {
         let members = self.history.world().cluster().view.members.iter().copied();
@@ -87,23 +89,6 @@ impl Model {
         host.is_some_and(|host| host.health == Health::Down)
     }
 
-    /// Sets a wall clock's offset. Returns false if it is unchanged.
-    pub(in crate::app) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
-        let most = narrow::<i64>(RUN_US_MAX);
-        let offset_us = offset_us.clamp(-most, most);
-        let clock = self.history.world().clock(endpoint(of));
-        clock.is_some_and(|it| it.offset_us(self.time) != offset_us)
-            && self.act(Command::Skew(endpoint(of), offset_us))
-    }
-
-    /// Parses and sets a wall clock's rate. Returns false if it is unchanged, or `text` isn't a rate.
-    pub(in crate::app) fn type_drift(&mut self, of: End, text: &str) -> bool {
-        let Some(rate) = self.read_rate(text) else { return false };
-        let clock = self.history.world().clock(endpoint(of));
-        clock.is_some_and(|it| it.drift.us_per_day != rate)
-            && self.act(Command::Drift(endpoint(of), rate))
-    }
-
     /// Parses a typed clock drift into microseconds a day. An empty field means no drift. If `text` is invalid, shows a
     /// notice that says what to write.
     pub(in crate::app) fn read_rate(&mut self, text: &str) -> Option<i64> {
@@ -117,7 +102,7 @@ impl Model {
     /// Parses and sets a wall clock's offset. Returns false if `text` isn't a duration.
     pub(in crate::app) fn type_clock(&mut self, of: End, text: &str) -> bool {
         match read_offset_us(text) {
-            Some(offset_us) => self.set_clock(of, offset_us),
+            Some(offset_us) => self.try_command(skew(of, offset_us)),
             None => {
                 self.notify(Tone::Warning, log::no_offset(text));
                 false
@@ -146,21 +131,6 @@ impl Model {
             }
             _ => None,
         }
-    }
-
-    pub(in crate::app) fn heal(&mut self) -> bool {
-        let is_cut = !self.history.world().faults().cuts.is_empty();
-        is_cut && self.act(Command::Heal)
-    }
-
-    /// Reconnects these endpoints. Returns false if none of them is partitioned.
-    pub(in crate::app) fn heal_ends(&mut self, ends: &[End]) -> bool {
-        let ends = ends.iter().filter(|end| self.exists(**end));
-        let ends: Vec<Endpoint> = ends.map(|end| endpoint(*end)).collect();
-        let cuts = &self.history.world().faults().cuts;
-        let holds =
-            |end: &Endpoint| cuts.iter().any(|cut| cut.from.contains(end) || cut.to.contains(end));
-        ends.iter().any(holds) && self.act(Command::HealEnds(ends))
     }
 
     pub(in crate::app) fn exists(&self, end: End) -> bool {

@@ -107,14 +107,6 @@ impl Model {
         self.selection.message = self.selection.message.filter(|message| *message < next);
     }
 
-    /// Turns hold-all on or off, and returns false if nothing changed. Hold-all holds every message between nodes until the
-    /// user delivers it.
-    pub(in crate::app) fn hold_all(&mut self, holds: bool) -> bool {
-        let world = self.history.world();
-        let is_so = world.faults().holds_all == holds || world.is_manual();
-        !is_so && self.act(if holds { Command::HoldAll } else { Command::ReleaseAll })
-    }
-
     /// Delivers the oldest visible held message that can arrive. If there is none, tells the user and returns false.
     pub(in crate::app) fn deliver_next(&mut self) -> bool {
         let world = self.history.world();

@@ -51,15 +51,6 @@ impl Model {
         self.act(Command::Link(rule))
     }
 
-    /// Removes a link's rules. Returns false if it had none.
-    pub(in crate::app) fn clear_link(&mut self, from: End, to: End) -> bool {
-        let from = endpoint(from);
-        let to = endpoint(to);
-        let rules = &self.history.world().faults().rules;
-        let is_ruled = rules.iter().any(|rule| rule.from == from && rule.to == to);
-        is_ruled && self.act(Command::ClearLink(from, to))
-    }
-
     pub(in crate::app) fn read_delay(&mut self, text: &str) -> Option<SimDuration> {
         read_delay(text).map_err(|it| self.notify(it.tone, it.text)).ok()
     }

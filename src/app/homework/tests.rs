@@ -286,7 +286,7 @@ fn the_cluster_cannot_change_before_the_answer_that_counts() {
     let mut student = Browser::student(&own_lesson(OWN), "Ann");
     student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
     let before = student.model.saved_run();
-    student.send(ClusterMsg::Wipe(0));
+    student.send(ClusterMsg::wipe(0));
     assert_eq!(student.model.saved_run(), before);
     student.send(LessonMsg::ShowTab(Tab::Lessons));
     assert!(matches!(student.model.homework(), Some(HomeworkView::Checklist(_))));

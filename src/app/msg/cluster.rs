@@ -1,22 +1,23 @@
 //! Messages that change the nodes, the network or the policy.
 
+#[cfg(any(target_arch = "wasm32", test))]
+use crate::app::actions::faults::{endpoint, skew};
 use crate::app::forms::partition::Sides;
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Chance, Classic, End, LinkChange, Route};
+use crate::sim::command::Command;
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
+    /// Applies a command as it is, unless it would have no effect. Build it with a function such as [`Self::restart`].
+    Do(Box<Command>),
     /// Kills the node: memory and timers are lost, stored data stays. In a lesson, its messages in flight are lost too.
     Crash(u16),
-    Restart(u16),
-    PauseNode(u16),
-    ResumeNode(u16),
-    /// Erases the node's stored data.
-    Wipe(u16),
     /// Replaces the node with an empty one that has the same name and tokens.
     Replace(u16),
     /// Restores a crashed node's disk to an earlier state.
@@ -36,12 +37,6 @@ pub enum ClusterMsg {
     Fill(u16),
     /// Removes the node permanently.
     Leave(u16),
-    /// Makes the node the leader.
-    Promote {
-        node: u16,
-        /// Whether the old leader steps down.
-        fence: bool,
-    },
     /// Rebuilds the node: discards its data and copies the leader's.
     Follow(u16),
     /// Isolates these nodes from all other nodes and all clients.
@@ -60,9 +55,6 @@ pub enum ClusterMsg {
     },
     /// Replaces all network partitions with one partition into these sides.
     Sides(Sides),
-    HealPartitions,
-    /// Reconnects these endpoints and leaves other partitions in place.
-    HealEnds(Vec<End>),
     /// Applies a network preset.
     ChooseWeather(NetworkPreset),
     /// Switches the latency distribution, keeping its minimum and mean.
@@ -83,27 +75,14 @@ pub enum ClusterMsg {
         /// A duration or a percentage, if `change` needs one.
         text: String,
     },
-    /// Removes a link's rules.
-    ClearLink {
-        from: End,
-        to: End,
-    },
     /// Sets the loss or duplication rate from a typed percentage.
     TypeShare(Chance, String),
-    /// Sets a wall clock's offset.
-    SetClock {
-        of: End,
-        /// Positive if the clock is ahead.
-        offset_us: i64,
-    },
     /// Sets a wall clock's offset from user input.
     TypeClock {
         of: End,
         /// The clock's offset as the user typed it: a duration with its unit.
         text: String,
     },
-    /// Turns hold-all on or off. While it's on, every message between nodes is held until the user delivers it.
-    HoldAll(bool),
     /// Delivers the oldest held message.
     DeliverNext,
     SetQuorum {
@@ -123,14 +102,69 @@ pub enum ClusterMsg {
     SetKnob(Knob, KnobValue),
     /// Resets the protocol settings, including N, R and W, to the preset's values.
     ResetKnobs,
-    /// Deletes the copies that the node no longer owns.
-    CleanUp(u16),
     /// Sets the drift rate of a node's or client's clock from the text that the user typed.
     TypeDrift(End, String),
     RestartAll,
     /// Partitions the network into two sides that the page chooses.
     Split,
     CrashAt(crate::scene::conditions::CrashAt),
+}
+
+impl From<Command> for ClusterMsg {
+    fn from(command: Command) -> Self {
+        Self::Do(Box::new(command))
+    }
+}
+
+/// The commands that components send. A component knows nodes and clients only by the numbers in a scene.
+impl ClusterMsg {
+    pub(crate) fn restart(node: u16) -> Self {
+        Command::Restart(vec![NodeId(node)]).into()
+    }
+
+    pub(crate) fn pause(node: u16) -> Self {
+        Command::Pause(vec![NodeId(node)]).into()
+    }
+
+    pub(crate) fn resume(node: u16) -> Self {
+        Command::Resume(vec![NodeId(node)]).into()
+    }
+
+    pub(crate) fn wipe(node: u16) -> Self {
+        Command::Wipe(vec![NodeId(node)], None).into()
+    }
+
+    pub(crate) fn clean_up(node: u16) -> Self {
+        Command::Cleanup(vec![NodeId(node)]).into()
+    }
+
+    pub(crate) fn promote(node: u16, fence: bool) -> Self {
+        Command::Promote(NodeId(node), fence).into()
+    }
+
+    pub(crate) fn heal() -> Self {
+        Command::Heal.into()
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn heal_ends(ends: Vec<End>) -> Self {
+        Command::HealEnds(ends.into_iter().map(endpoint).collect()).into()
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn clear_link(from: End, to: End) -> Self {
+        Command::ClearLink(endpoint(from), endpoint(to)).into()
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn hold_all(holds: bool) -> Self {
+        if holds { Command::HoldAll.into() } else { Command::ReleaseAll.into() }
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn set_clock(of: End, offset_us: i64) -> Self {
+        skew(of, offset_us).into()
+    }
 }
 
 /// An action on one network message.

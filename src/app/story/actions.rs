@@ -60,22 +60,20 @@ impl Model {
                 &ClientMsg::Merge(MergeChoice::Union),
             ),
             Action::Kill => self.for_nodes(&|_, health| health != Health::Down, ClusterMsg::Crash),
-            Action::Restart => self.for_nodes(&is(Health::Down), ClusterMsg::Restart),
-            Action::Pause => self.for_nodes(&is(Health::Up), ClusterMsg::PauseNode),
-            Action::Resume => self.for_nodes(&is(Health::Paused), ClusterMsg::ResumeNode),
-            Action::Wipe => self.for_nodes(&|_, _| true, ClusterMsg::Wipe),
+            Action::Restart => self.for_nodes(&is(Health::Down), ClusterMsg::restart),
+            Action::Pause => self.for_nodes(&is(Health::Up), ClusterMsg::pause),
+            Action::Resume => self.for_nodes(&is(Health::Paused), ClusterMsg::resume),
+            Action::Wipe => self.for_nodes(&|_, _| true, ClusterMsg::wipe),
             Action::CutOff => self.for_nodes(&|_, _| true, |node| ClusterMsg::CutOff(vec![node])),
             Action::Leave => self.for_nodes(&|_, _| true, ClusterMsg::Leave),
             Action::Replace => self.for_nodes(&is(Health::Down), ClusterMsg::Replace),
-            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::CleanUp),
-            Action::Promote => {
-                self.for_nodes(&is_follower, |node| ClusterMsg::Promote { node, fence: true })
-            }
+            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::clean_up),
+            Action::Promote => self.for_nodes(&is_follower, |node| ClusterMsg::promote(node, true)),
             Action::Follow => self.for_nodes(&is_follower, ClusterMsg::Follow),
             Action::Split => {
                 Offered::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::Split)
             }
-            Action::Heal => Offered::at_once(is_split, ClusterMsg::HealPartitions),
+            Action::Heal => Offered::at_once(is_split, ClusterMsg::heal()),
             Action::Join => {
                 Offered::at_once(world.hosts().len() < usize::from(NODES_MAX), ClusterMsg::AddNode)
             }

@@ -1,6 +1,7 @@
 //! The setup: what its panel shows, and how a change to it replays the story.
 
 use super::{Description, Original, StoryMsg};
+use crate::app::actions::faults::skew;
 use crate::app::forms::cluster::refusal;
 use crate::app::setup_edit::SetupEdit;
 use crate::app::state::header::Header;
@@ -284,7 +285,8 @@ impl Model {
         let offset_us = |client: ClientId| if fast == Some(client.0) { lead_us } else { 0 };
         let clients = world.clients().iter().map(|it| it.id);
         if !self.can_edit() {
-            let changed = clients.filter(|it| self.set_clock(End::Client(it.0), offset_us(*it)));
+            let changed =
+                clients.filter(|it| self.try_command(skew(End::Client(it.0), offset_us(*it))));
             return (changed.count() > 0).then_some(());
         }
         let original = self.original()?;

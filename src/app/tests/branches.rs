@@ -185,7 +185,7 @@ fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
 fn in_a_read_only_run_undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
     // Holding all messages makes the run read-only.
-    update(&mut model, ClusterMsg::HoldAll(true));
+    update(&mut model, ClusterMsg::hold_all(true));
     let kill = model.history.commands()[1].clone();
     assert!(matches!(*kill.command, Command::Kill(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));

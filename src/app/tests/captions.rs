@@ -54,7 +54,7 @@ fn a_dead_node_neither_suspects_nor_trusts() {
         r#"{"version": 1, "network": "manual", "script": [],
             "cluster": {"preset": "cassandra", "nodes": ["A", "B", "C"]}}"#,
     );
-    for msg in [ClusterMsg::Crash(2), ClusterMsg::Crash(1), ClusterMsg::Restart(1)] {
+    for msg in [ClusterMsg::Crash(2), ClusterMsg::Crash(1), ClusterMsg::restart(1)] {
         click(&mut model, msg);
     }
     let lines = logged(&model);
@@ -87,7 +87,7 @@ fn a_cart_keeps_its_order_beside_a_stale_copy() {
     let mut model = with_dead(STRICT, 1);
     update(&mut model, Msg::Client(ALICE, ClientMsg::AddItem("eggs".to_owned())));
     request(&mut model, ALICE, ClientMsg::Put);
-    click(&mut model, ClusterMsg::Restart(1));
+    click(&mut model, ClusterMsg::restart(1));
     assert_eq!(model.scene().stage.nodes[2].holds[0].items.join(", "), "milk, eggs");
 }
 
@@ -130,7 +130,7 @@ fn playback_does_not_dwell_on_dead_nodes() {
 fn a_delivered_hint_leaves_the_headline_to_a_pending_request() {
     let mut model = with_dead(SLOPPY, 1);
     request(&mut model, ALICE, ClientMsg::Put);
-    update(&mut model, ClusterMsg::Restart(1));
+    update(&mut model, ClusterMsg::restart(1));
     while model
         .history
         .world()

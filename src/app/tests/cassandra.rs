@@ -50,7 +50,7 @@ fn leftovers_stay_until_a_cleanup_and_the_saved_run_repeats_it() {
     assert!(format!("{:?}", model.scene()).contains(&format!("{moved} leftover copies")));
 
     for node in (0..).take(nodes) {
-        update(&mut model, ClusterMsg::CleanUp(node));
+        update(&mut model, ClusterMsg::clean_up(node));
     }
     assert_eq!(leftovers(&model), 0);
     let saved = scenario::parse(&model.saved_run()).expect("a saved run");

@@ -61,7 +61,7 @@ pub(super) fn opened(text: String) -> Model {
 fn deliveries() -> [Model; 3] {
     let manual = r#"{"version": 1, "cluster": {"nodes": ["A", "B", "C"]}, "network": "manual", "clients": ["Alice", "Bob"]}"#;
     let mut all = [Model::new(), Model::new(), opened(manual.to_owned())];
-    click(&mut all[1], ClusterMsg::HoldAll(true));
+    click(&mut all[1], ClusterMsg::hold_all(true));
     all.iter_mut().for_each(|model| click(model, ClusterMsg::SetSloppy(false)));
     all
 }

@@ -43,7 +43,7 @@ fn a_client_that_cannot_connect_tries_the_next_node_and_stays() {
     assert_eq!(shown(&model, ALICE), Some(first), "the page doesn't peek");
     assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Ok);
     assert_eq!(asked(&model), [first, second, third]);
-    click(&mut model, ClusterMsg::Restart(first));
+    click(&mut model, ClusterMsg::restart(first));
     request(&mut model, ALICE, ClientMsg::Get);
     assert_eq!((shown(&model, ALICE), asked(&model)), (Some(third), vec![third]));
 

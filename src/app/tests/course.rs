@@ -322,7 +322,7 @@ fn a_delete_that_loses_makes_no_cart_old() {
 fn nothing_flies_before_it_is_taught() {
     let has_repairs = |file: &Value| {
         let mut model = super::focus::played(open_in(Model::new(), "any-node", 4, file));
-        update(&mut model, ClusterMsg::Restart(0));
+        update(&mut model, ClusterMsg::restart(0));
         update(&mut model, via(0, 0, ClientMsg::Get));
         (0..30).any(|_| {
             update(&mut model, TimeMsg::StepForward);

@@ -76,7 +76,7 @@ fn a_demo_makes_its_point_only_while_it_is_as_written() {
         for (cue, point) in demo.points.iter().enumerate().filter(|(_, it)| it.is_some()) {
             let shows =
                 |model: &Model| model.scene().headline.as_ref().map(|it| &*it.text) == *point;
-            for msg in [Msg::from(TimeMsg::StepBack), ClusterMsg::Wipe(1).into()] {
+            for msg in [Msg::from(TimeMsg::StepBack), ClusterMsg::wipe(1).into()] {
                 let mut model = after_cues(number, cue + 1);
                 assert!(shows(&model), "demo {number}");
                 update(&mut model, msg);

@@ -26,7 +26,7 @@ fn waiting(model: &Model) -> Vec<u64> {
 /// Returns a model that holds every message for the user to deliver. Alice's put is waiting to be delivered.
 fn in_hand() -> Model {
     let mut model = Model::new();
-    update(&mut model, ClusterMsg::HoldAll(true));
+    update(&mut model, ClusterMsg::hold_all(true));
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
     model
@@ -63,7 +63,7 @@ fn ending_manual_delivery_releases_held_messages() {
     let mut model = in_hand();
     let saved = model.saved_run();
     assert!(saved.contains(r#""hold": "all""#) || saved.contains(r#""hold":"all""#), "{saved}");
-    update(&mut model, ClusterMsg::HoldAll(false));
+    update(&mut model, ClusterMsg::hold_all(false));
     assert_eq!(waiting(&model), [0_u64; 0]);
     assert!(model.scene().in_flight > 0, "released messages still take time to arrive");
     frames(&mut model);
@@ -78,7 +78,7 @@ fn ending_manual_delivery_releases_held_messages() {
 fn in_a_read_only_run_dropping_a_past_message_creates_a_branch() {
     let mut model = Model::new();
     for holds in [true, false] {
-        update(&mut model, ClusterMsg::HoldAll(holds));
+        update(&mut model, ClusterMsg::hold_all(holds));
     }
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);

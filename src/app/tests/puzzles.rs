@@ -202,20 +202,20 @@ impl Learner {
             ),
             "merge" => self.request(what, ClientMsg::Merge(MergeChoice::Union)),
             "crash" => self.act(ClusterMsg::Crash(self.node(&what[0]))),
-            "restart" => self.act(ClusterMsg::Restart(self.node(&what[0]))),
+            "restart" => self.act(ClusterMsg::restart(self.node(&what[0]))),
             "delete" => self.request(what, ClientMsg::Delete),
-            "pause" => self.act(ClusterMsg::PauseNode(self.node(&what[0]))),
-            "resume" => self.act(ClusterMsg::ResumeNode(self.node(&what[0]))),
+            "pause" => self.act(ClusterMsg::pause(self.node(&what[0]))),
+            "resume" => self.act(ClusterMsg::resume(self.node(&what[0]))),
             "leave" => self.act(ClusterMsg::Leave(self.node(&what[0]))),
             "join" => self.act(ClusterMsg::AddNode),
-            "heal" => self.act(ClusterMsg::HealPartitions),
+            "heal" => self.act(ClusterMsg::heal()),
             "skew" => {
                 let text = what["offset"].as_str().expect("an offset").to_owned();
                 self.act(ClusterMsg::TypeClock { of: End::Node(self.node(&what["node"])), text });
             }
             "follow" => self.act(ClusterMsg::Follow(self.node(&what["node"]))),
             "promote" => {
-                self.act(ClusterMsg::Promote { node: self.node(&what["node"]), fence: true });
+                self.act(ClusterMsg::promote(self.node(&what["node"]), true));
             }
             "partition" => {
                 let group = |group: &Value| {

@@ -56,7 +56,7 @@ fn a_wiped_node_says_how_many_of_its_carts_are_back() {
     let stored = |model: &Model| model.history.world().hosts()[2].node.store().own_count();
     act(&mut model, ClusterMsg::Fill(120));
     let had = stored(&model);
-    act(&mut model, ClusterMsg::Wipe(2));
+    act(&mut model, ClusterMsg::wipe(2));
     act(&mut model, ClusterMsg::Compare { node: 1, peer: 2 });
     assert!((1..had).contains(&stored(&model)));
     let part = format!("{} of {had}", stored(&model));

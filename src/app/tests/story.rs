@@ -108,7 +108,7 @@ fn stale_read() -> Model {
     request(&mut model, ALICE, ClientMsg::Put);
     click(&mut model, ClusterMsg::Crash(behind));
     add_and_put(&mut model, ALICE, "eggs");
-    click(&mut model, ClusterMsg::Restart(behind));
+    click(&mut model, ClusterMsg::restart(behind));
     request(&mut model, BOB, via(behind, ClientMsg::Get));
     model
 }
@@ -120,7 +120,7 @@ fn a_longer_wait_brings_the_deleted_value_back() {
     click(&mut model, ClusterMsg::Crash(2));
     request(&mut model, ALICE, via(0, ClientMsg::Delete));
     click(&mut model, Msg::Wait(WaitMsg(DAY)));
-    click(&mut model, ClusterMsg::Restart(2));
+    click(&mut model, ClusterMsg::restart(2));
     request(&mut model, BOB, via(2, ClientMsg::Get));
     assert_eq!(last_reply(&model), [""; 0]);
     edit(&mut model, 3, RowEdit::ChooseLength(SimDuration::from_s(864_000)));
@@ -189,7 +189,7 @@ fn removing_a_kill_saves_the_put_and_strikes_out_the_restart() {
     let node = replicas(&model)[2];
     click(&mut model, ClusterMsg::Crash(node));
     assert_ne!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Ok);
-    click(&mut model, ClusterMsg::Restart(node));
+    click(&mut model, ClusterMsg::restart(node));
     edit(&mut model, 0, RowEdit::Remove);
     assert!(requests(&model)[0].is_acknowledged());
     assert_eq!((skipped(&model), model.history.commands().len()), (vec![1], 1));
@@ -219,7 +219,7 @@ fn a_step_about_a_missing_node_returns_with_its_node() {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::Crash(5));
     click(&mut model, ClusterMsg::AddNode);
-    click(&mut model, ClusterMsg::Wipe(6));
+    click(&mut model, ClusterMsg::wipe(6));
     request(&mut model, ALICE, ClientMsg::Put);
     let before = model.history.fingerprint();
     set_up(&mut model, with_nodes("4"));
@@ -287,7 +287,7 @@ fn settings_in_the_bar_make_one_row_and_can_move_to_the_setup_and_back() {
 fn presses_on_one_clock_make_one_row() {
     let mut model = merged_siblings();
     for (offset_us, count) in [(1_000_000, 5), (2_000_000, 5), (0, 4)] {
-        click(&mut model, ClusterMsg::SetClock { of: crate::scene::End::Node(1), offset_us });
+        click(&mut model, ClusterMsg::set_clock(crate::scene::End::Node(1), offset_us));
         assert_eq!(rows(&model).len(), count);
     }
 }
@@ -371,7 +371,7 @@ fn bad_input_is_refused_and_changes_nothing() {
 fn a_run_that_cannot_be_replayed_takes_settings_from_now_on() {
     let Offered::AtOnce(shop) = Model::new().offered(Action::Shop) else { panic!("no shop") };
     for (msg, lock) in
-        [(ClusterMsg::HoldAll(true).into(), Lock::ManualDelivery), (shop, Lock::Traffic)]
+        [(ClusterMsg::hold_all(true).into(), Lock::ManualDelivery), (shop, Lock::Traffic)]
     {
         let mut model = merged_siblings();
         update(&mut model, msg);
@@ -386,9 +386,9 @@ fn a_run_that_cannot_be_replayed_takes_settings_from_now_on() {
 fn a_long_run_lists_the_steps_around_the_playhead() {
     let mut model = workbench("workbench");
     for round in 0..101 {
-        update(&mut model, ClusterMsg::PauseNode(0));
+        update(&mut model, ClusterMsg::pause(0));
         assert_eq!(model.step_list().lock.is_some(), round == 100);
-        update(&mut model, ClusterMsg::ResumeNode(0));
+        update(&mut model, ClusterMsg::resume(0));
     }
     let list = model.step_list();
     assert_eq!(
@@ -407,7 +407,7 @@ fn every_choice_of_every_action_adds_a_step() {
             request(&mut model, client, msg);
         }
         update(&mut model, ClusterMsg::Crash(4));
-        update(&mut model, ClusterMsg::PauseNode(5));
+        update(&mut model, ClusterMsg::pause(5));
         model
     };
     let mut unused = Action::VARIANTS.to_vec();

@@ -103,14 +103,14 @@ impl Demo {
         if !dead.is_empty() {
             let node = dead[pick(dice, dead.len())];
             self.is_alive[node] = true;
-            self.send(ClusterMsg::Restart(narrow(node)));
+            self.send(ClusterMsg::restart(narrow(node)));
         }
     }
 
     fn split_or_heal(&mut self, dice: &mut Stream) {
         if self.sides.contains(&1) {
             self.sides.fill(0);
-            return self.send(ClusterMsg::HealPartitions);
+            return self.send(ClusterMsg::heal());
         }
         let nodes = self.is_alive.len();
         self.sides.fill_with(|| dice.below(2));

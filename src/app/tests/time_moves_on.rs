@@ -87,14 +87,14 @@ fn a_recovery_that_cannot_end_stops_after_two_minutes() {
         click(&mut model, ClusterMsg::ChangeLink { from, to, change, text: String::new() });
     }
     let before = model.time;
-    click(&mut model, ClusterMsg::Restart(victim));
+    click(&mut model, ClusterMsg::restart(victim));
     assert_eq!(model.time, before + RECOVERY_MAX);
     assert_eq!(last_notice(&model), Some(&*log::not_recovered_after(RECOVERY_MAX)));
 }
 
 #[test]
 fn traffic_and_held_messages_keep_their_own_pace() {
-    for msg in [Msg::from(ClusterMsg::HoldAll(true)), ShopMsg::Open(Traffic::default()).into()] {
+    for msg in [Msg::from(ClusterMsg::hold_all(true)), ShopMsg::Open(Traffic::default()).into()] {
         let mut model = without_quorum("sloppy=off");
         update(&mut model, msg);
         update(&mut model, ClusterMsg::RestartAll);
@@ -118,7 +118,7 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
     let (mut model, victim) = with_stale_replica(STRICT);
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::OutOfReach)));
-    click(&mut model, ClusterMsg::Restart(victim));
+    click(&mut model, ClusterMsg::restart(victim));
     click(&mut model, TimeMsg::Play);
     let headline = model.scene().headline.clone().expect("a headline");
     assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
@@ -134,7 +134,7 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
 #[test]
 fn play_offers_the_anti_entropy_that_we_switched_off() {
     let (mut model, victim) = with_stale_replica("sloppy=off");
-    click(&mut model, ClusterMsg::Restart(victim));
+    click(&mut model, ClusterMsg::restart(victim));
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*switched_off::no_repair("dynamo")));
     let knobs = |model: &Model| Vec::from_iter(model.system().switched_off.iter().map(|it| it.0));
@@ -152,7 +152,7 @@ fn play_offers_the_anti_entropy_that_we_switched_off() {
 fn play_says_when_only_a_read_would_repair() {
     let (mut model, victim) = with_stale_replica("preset=riak&sloppy=off");
     click(&mut model, ClusterMsg::SetKnob(Knob::AntiEntropy, KnobValue::Duration(None)));
-    click(&mut model, ClusterMsg::Restart(victim));
+    click(&mut model, ClusterMsg::restart(victim));
     let before = model.time;
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::OnlyByRead)));

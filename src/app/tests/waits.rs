@@ -54,7 +54,7 @@ fn a_wait_ends_at_once_and_shows_what_expired() {
     assert!(headline(&model).text.ends_with(&lapsed.expect("words")), "{}", headline(&model).text);
     assert_eq!(expired_copies(&model), 2);
 
-    act(&mut model, ClusterMsg::Restart(2));
+    act(&mut model, ClusterMsg::restart(2));
     act(&mut model, Msg::Client(1, ClientMsg::AskOnce(2, Box::new(ClientMsg::Get))));
     let (Headline { text, tone, .. }, c) =
         (headline(&model), model.history.world().names().node(NodeId(2)));
@@ -78,7 +78,7 @@ fn a_wait_in_the_past_starts_there() {
     let mut model = after_missed_delete();
     let commands = model.history.commands().len();
     let last = model.history.world().trace_length() - 1;
-    act(&mut model, ClusterMsg::Restart(2));
+    act(&mut model, ClusterMsg::restart(2));
     update(&mut model, TimeMsg::SeekToEvent(last));
     let past = model.time;
     wait(&mut model, MINUTE);
@@ -110,7 +110,7 @@ fn a_stale_reads_headline_leads_with_its_value_and_the_card_shows_it() {
             act(&mut model, ClusterMsg::Crash(1));
             act(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
         }
-        act(&mut model, ClusterMsg::Restart(2));
+        act(&mut model, ClusterMsg::restart(2));
         update(&mut model, Msg::Client(1, ClientMsg::ChooseCoordinator(Some(2))));
         act(&mut model, Msg::Client(1, ClientMsg::Get));
         let text = headline(&model).text;
@@ -127,7 +127,7 @@ fn after_wipe_and_wait(link: &str) -> (Model, NodeId) {
     act(&mut model, Msg::Client(0, ClientMsg::Put));
     let holder = model.scene().stage.nodes.iter().find(|it| !it.holds.is_empty()).map(|it| it.id);
     let holder = holder.expect("a replica");
-    act(&mut model, ClusterMsg::Wipe(holder));
+    act(&mut model, ClusterMsg::wipe(holder));
     wait(&mut model, TEN_DAYS);
     (model, NodeId(holder))
 }
@@ -176,7 +176,7 @@ fn a_replica_says_that_it_got_no_hint_until_it_has_the_write() {
     wait(&mut model, SimDuration::from_s(86_400));
     act(&mut model, Msg::Client(0, ClientMsg::Put));
     assert!(says_so(&model));
-    act(&mut model, ClusterMsg::Restart(2));
+    act(&mut model, ClusterMsg::restart(2));
     wait(&mut model, MINUTE);
     assert!(says_so(&model));
     act(&mut model, Msg::Client(1, ClientMsg::AskOnce(2, Box::new(ClientMsg::Get))));

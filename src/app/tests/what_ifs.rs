@@ -75,14 +75,14 @@ fn killing_the_stand_in_says_that_the_replica_never_gets_the_write() {
 
 #[test]
 fn a_smaller_w_or_a_restart_saves_the_refused_put() {
-    for change in [ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 }, ClusterMsg::Restart(2)] {
+    for change in [ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 }, ClusterMsg::restart(2)] {
         assert_eq!(ending(changed("write-all", change)), saved_instead_of(Outcome::Unavailable));
     }
 }
 
 #[test]
 fn a_corrected_clock_replays_the_write_that_it_stamped() {
-    let mut model = changed("fast-clock", ClusterMsg::SetClock { of: End::Node(0), offset_us: 0 });
+    let mut model = changed("fast-clock", ClusterMsg::set_clock(End::Node(0), 0));
     update(&mut model, TimeMsg::Cue);
     assert_eq!(model.history.world().next_op(), OpId(0), "Alice hasn't put yet");
     click(&mut model, TimeMsg::Frame(0));

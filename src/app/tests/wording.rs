@@ -153,7 +153,7 @@ fn a_fork_merges_only_after_the_read_of_the_siblings() {
         ClusterMsg::Partition { groups, one_way: false }.into(),
         Msg::Client(0, ClientMsg::Put),
         Msg::Client(1, ClientMsg::Put),
-        ClusterMsg::HealPartitions.into(),
+        ClusterMsg::heal().into(),
         Msg::Client(0, ClientMsg::Get),
         Msg::Client(0, ClientMsg::Merge(crate::app::MergeChoice::Union)),
     ] {

@@ -185,7 +185,7 @@ fn random_move(dice: &mut Pcg32) -> Msg {
         9 => ClusterMsg::Crash(node).into(),
         10 => ClusterMsg::RestartAll.into(),
         11 => ClusterMsg::CutOff(vec![node]).into(),
-        12 => ClusterMsg::Wipe(node).into(),
+        12 => ClusterMsg::wipe(node).into(),
         13 => ClusterMsg::AddNode.into(),
         14 => ClusterMsg::Compare { node, peer: (node + 1) % 4 }.into(),
         _ => Msg::Client(client, ClientMsg::Merge(MergeChoice::Keep(node.into()))),

@@ -58,11 +58,11 @@ impl App {
             ShortcutAction::CutOff => {
                 self.selected_node().map(|(id, _)| ClusterMsg::CutOff(vec![id]).into())
             }
-            ShortcutAction::Heal => Some(ClusterMsg::HealPartitions.into()),
+            ShortcutAction::Heal => Some(ClusterMsg::heal().into()),
             ShortcutAction::NextMessage => self.next_message(),
             ShortcutAction::BeNetwork => {
                 let holds_all = self.model.scene().network.is_yours;
-                Some(ClusterMsg::HoldAll(!holds_all).into())
+                Some(ClusterMsg::hold_all(!holds_all).into())
             }
             ShortcutAction::DeliverNext => Some(ClusterMsg::DeliverNext.into()),
             ShortcutAction::AddStep if self.model.is_in_lesson() => None,
@@ -152,7 +152,7 @@ impl App {
     fn kill_or_restart(&self) -> Option<Msg> {
         let (id, state) = self.selected_node()?;
         Some(match state {
-            NodeState::Down => ClusterMsg::Restart(id).into(),
+            NodeState::Down => ClusterMsg::restart(id).into(),
             NodeState::Up | NodeState::Paused => ClusterMsg::Crash(id).into(),
         })
     }
@@ -160,8 +160,8 @@ impl App {
     fn pause_or_resume(&self) -> Option<Msg> {
         let (id, state) = self.selected_node()?;
         match state {
-            NodeState::Up => Some(ClusterMsg::PauseNode(id).into()),
-            NodeState::Paused => Some(ClusterMsg::ResumeNode(id).into()),
+            NodeState::Up => Some(ClusterMsg::pause(id).into()),
+            NodeState::Paused => Some(ClusterMsg::resume(id).into()),
             NodeState::Down => None,
         }
     }

@@ -114,7 +114,7 @@ impl App {
 
     /// Renders the button that heals all partitions.
     pub(super) fn heal_all(&self) -> Html {
-        let onclick = self.callbacks.link.sends(ClusterMsg::HealPartitions);
+        let onclick = self.callbacks.link.sends(ClusterMsg::heal());
         html! {
             <button key="heal" class="button heal-all" title={labels::HEAL_TIP} aria-label={labels::HEAL_ALL}
                 data-testid="heal-all" {onclick}>

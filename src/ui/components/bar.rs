@@ -40,7 +40,7 @@ pub(crate) struct SplitSwitchProps {
 pub(crate) fn SplitSwitch(props: &SplitSwitchProps) -> Html {
     let link = use_link();
     let (name, label, title, msg) = match props.is_partitioned {
-        true => ("heal-all", labels::HEAL_ONE, labels::HEAL_TIP, ClusterMsg::HealPartitions),
+        true => ("heal-all", labels::HEAL_ONE, labels::HEAL_TIP, ClusterMsg::heal()),
         false => ("split", words::SPLIT, words::SPLIT_TIP, ClusterMsg::Split),
     };
     html! {

@@ -33,9 +33,7 @@ pub(crate) fn end_handle(name: &str, end: End) -> String {
 pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
     let link = use_link();
     let ClockOffsetProps { of, ref name, offset_us } = *props;
-    let by = |step: i64| {
-        link.sends(ClusterMsg::SetClock { of, offset_us: offset_us.saturating_add(step) })
-    };
+    let by = |step: i64| link.sends(ClusterMsg::set_clock(of, offset_us.saturating_add(step)));
     let onchange = link.reads(move |event: Event| {
         Some(ClusterMsg::TypeClock { of, text: browser::value_of(&event) }.into())
     });

@@ -28,7 +28,7 @@ pub(crate) fn HoldAllSwitch(props: &HoldAllSwitchProps) -> Html {
     let holds_all = props.holds_all;
     html! {
         <button class="switch" role="switch" aria-checked={aria_bool(holds_all)} data-testid={props.name}
-            onclick={link.sends(ClusterMsg::HoldAll(!holds_all))}>
+            onclick={link.sends(ClusterMsg::hold_all(!holds_all))}>
             <span class="switch-words">
                 <b>{ page::YOUR_NETWORK }</b>
                 <span class="muted">{ page::YOUR_NETWORK_MEANING }</span>
@@ -67,7 +67,7 @@ pub(crate) fn HoldAllBar(props: &HeldProps) -> Html {
                 { " " }<span class="hand-count">{ count }</span>
             </button>
             <button class="button" aria-label={page::GIVE_BACK} title={page::GIVE_BACK_TIP}
-                data-testid="give-back" onclick={link.sends(ClusterMsg::HoldAll(false))}>
+                data-testid="give-back" onclick={link.sends(ClusterMsg::hold_all(false))}>
                 { page::GIVE_BACK_SHORT }
             </button>
         </div>

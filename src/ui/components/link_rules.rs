@@ -114,7 +114,7 @@ fn amount(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Option<Html> {
 
 fn standing(row: &LinkRow, link: &AppLink) -> Html {
     let name = page::link_name(row);
-    let msg = ClusterMsg::ClearLink { from: row.from.end, to: row.to.end };
+    let msg = ClusterMsg::clear_link(row.from.end, row.to.end);
     html! {
         <li key={name.clone()} class="standing-group" data-testid="link-rule">
             <span class="standing-words"><b translate="no">{ name }</b>{ " " }<span>{ row.effects.join("; ") }</span></span>

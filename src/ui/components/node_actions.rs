@@ -123,7 +123,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         tip: labels::RESTART_TIP,
         picture: Icon::Restart,
         word: MoveWord::Restart,
-        msg: ClusterMsg::Restart(id),
+        msg: ClusterMsg::restart(id),
     };
     let kill = || NodeAction {
         name: "kill",
@@ -139,7 +139,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         tip: labels::PAUSE_NODE_TIP,
         picture: Icon::Pause,
         word: MoveWord::Pause,
-        msg: ClusterMsg::PauseNode(id),
+        msg: ClusterMsg::pause(id),
     };
     let resume = || NodeAction {
         name: "resume",
@@ -147,7 +147,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         tip: labels::RESUME_NODE_TIP,
         picture: Icon::Play,
         word: MoveWord::Resume,
-        msg: ClusterMsg::ResumeNode(id),
+        msg: ClusterMsg::resume(id),
     };
     match target.state {
         NodeState::Down => vec![restart()],
@@ -163,7 +163,7 @@ fn wipe(id: u16) -> NodeAction {
         tip: labels::WIPE_TIP,
         picture: Icon::Delete,
         word: MoveWord::Wipe,
-        msg: ClusterMsg::Wipe(id),
+        msg: ClusterMsg::wipe(id),
     }
 }
 
@@ -174,7 +174,7 @@ fn clean_up(id: u16) -> NodeAction {
         tip: labels::CLEANUP_TIP,
         picture: Icon::Delete,
         word: MoveWord::Compact,
-        msg: ClusterMsg::CleanUp(id),
+        msg: ClusterMsg::clean_up(id),
     }
 }
 
@@ -208,7 +208,7 @@ fn leader_actions(target: &Target<'_>, has_unfenced: bool) -> impl Iterator<Item
         tip: labels::PROMOTE_TIP,
         picture: Icon::Check,
         word: MoveWord::Promote,
-        msg: ClusterMsg::Promote { node: id, fence: true },
+        msg: ClusterMsg::promote(id, true),
     });
     let promote_unfenced = (role.may_lead && has_unfenced).then_some(NodeAction {
         name: "promote-unfenced",
@@ -216,7 +216,7 @@ fn leader_actions(target: &Target<'_>, has_unfenced: bool) -> impl Iterator<Item
         tip: labels::PROMOTE_UNFENCED_TIP,
         picture: Icon::Fork,
         word: MoveWord::Promote,
-        msg: ClusterMsg::Promote { node: id, fence: false },
+        msg: ClusterMsg::promote(id, false),
     });
     let follow = role.may_follow.then_some(NodeAction {
         name: "follow",
@@ -237,7 +237,7 @@ fn network_action(id: u16, is_partitioned: bool) -> NodeAction {
             tip: labels::HEAL_TIP,
             picture: Icon::Heal,
             word: MoveWord::Heal,
-            msg: ClusterMsg::HealPartitions,
+            msg: ClusterMsg::heal(),
         };
     }
     NodeAction {

@@ -114,7 +114,7 @@ fn current_groups(groups: &[StandingGroup], link: &AppLink) -> Html {
                 <h3 id="standing-title" class="standing-title">{ labels::PARTITION_STANDS }</h3>
                 <span class="spring"></span>
                 <button id={HEAL_ALL} class="button is-small" hidden={!link.offers(MoveWord::Heal)} data-testid="partition-heal-all"
-                    onclick={link.sends(ClusterMsg::HealPartitions)}>
+                    onclick={link.sends(ClusterMsg::heal())}>
                     { icon(Icon::Heal) }{ labels::HEAL_ALL }
                 </button>
             </div>
@@ -133,7 +133,7 @@ fn current_group(group: &StandingGroup, link: &AppLink) -> Html {
             </span>
             <button class="button is-small" hidden={!link.offers(MoveWord::Heal)} aria-label={page::heal_group(group)}
                 data-testid={format!("heal-group-{}", group.number)}
-                onclick={link.sends(ClusterMsg::HealEnds(members))}>
+                onclick={link.sends(ClusterMsg::heal_ends(members))}>
                 { labels::HEAL_ONE }
             </button>
         </li>

@@ -43,7 +43,7 @@ fn Switch(props: &SwitchProps) -> Html {
     let PowerButton { node: id, area } = props.button;
     let is_down = props.state == NodeState::Down;
     let (word, msg) = if is_down {
-        (MoveWord::Restart, ClusterMsg::Restart(id))
+        (MoveWord::Restart, ClusterMsg::restart(id))
     } else {
         (MoveWord::Crash, ClusterMsg::Crash(id))
     };

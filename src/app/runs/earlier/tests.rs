@@ -110,7 +110,7 @@ fn a_lecture_full_of_what_ifs_crowds_out_no_run() {
     let (own, _) = tab.act(PUT, storage);
     for demo in 1..=RUNS_MAX + 1 {
         update(&mut tab.model, FileMsg::OpenText(format!("example={demo}")));
-        tab.act(ClusterMsg::Wipe(0), storage);
+        tab.act(ClusterMsg::wipe(0), storage);
     }
     assert_eq!(offered_after_reload(storage), [own]);
 }

@@ -56,7 +56,7 @@ fn conflict(is_split: bool) -> Model {
 
 fn healed() -> Model {
     let mut model = conflict(true);
-    click(&mut model, ClusterMsg::HealPartitions);
+    click(&mut model, ClusterMsg::heal());
     model
 }
 

@@ -64,7 +64,7 @@ fn next(dice: &mut Stream) -> Msg {
         5 | 6 => visits(*actions::pick(dice, &[5, 15, 45, 60]).expect("a rate"), 0),
         7 => ClusterMsg::AddNode.into(),
         8 => ClusterMsg::Crash(node).into(),
-        _ => ClusterMsg::PauseNode(node).into(),
+        _ => ClusterMsg::pause(node).into(),
     }
 }
 

@@ -16,7 +16,7 @@ fn next(data_type: DataType, dice: &mut Stream) -> Vec<Msg> {
     let ask = |msg| Msg::Client(client, ClientMsg::AskOnce(node, Box::new(msg)));
     match (dice.below(10), data_type) {
         (0, _) => vec![ClusterMsg::CutOff(vec![node]).into()],
-        (1, _) => vec![ClusterMsg::HealPartitions.into()],
+        (1, _) => vec![ClusterMsg::heal().into()],
         (2, _) => vec![ask(ClientMsg::Get)],
         (3..=5, DataType::Set) => vec![ask(UpdateMsg::Remove(item.into()).into())],
         (3, _) => vec![ask(UpdateMsg::Decrement.into())],

@@ -79,7 +79,7 @@ fn pins_follow_the_contexts_through_a_fork_and_a_merge() {
 #[test]
 fn only_a_wrong_clocks_line_slants() {
     let mut model = versions("preset=cassandra&nodes=3", 8_000, 6_000);
-    update(&mut model, ClusterMsg::SetClock { of: End::Client(ALICE), offset_us: 5_000_000 });
+    update(&mut model, ClusterMsg::set_clock(End::Client(ALICE), 5_000_000));
     for client in [BOB, ALICE, BOB] {
         request(&mut model, client, ClientMsg::Put);
     }
@@ -100,7 +100,7 @@ fn only_a_wrong_clocks_line_slants() {
 fn equal_timestamps_stand_together() {
     let mut model = versions("preset=cassandra&nodes=3", 8_000, 6_000);
     for client in [ALICE, BOB] {
-        update(&mut model, ClusterMsg::SetClock { of: End::Client(client), offset_us: 5_000_000 });
+        update(&mut model, ClusterMsg::set_clock(End::Client(client), 5_000_000));
     }
     update(&mut model, Msg::Client(ALICE, ClientMsg::Put));
     request(&mut model, BOB, ClientMsg::Put);

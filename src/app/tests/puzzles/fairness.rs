@@ -67,8 +67,7 @@ fn each_solution_survives_one_more_get_first() {
 #[test]
 fn adjusting_a_control_again_costs_no_move() {
     let mut learner = Learner::at_puzzle("clock-skew");
-    let set =
-        |seconds: i64| ClusterMsg::SetClock { of: End::Node(1), offset_us: seconds * 1_000_000 };
+    let set = |seconds: i64| ClusterMsg::set_clock(End::Node(1), seconds * 1_000_000);
     for seconds in [1, 2, 1, 0, 1, 2, 3, 4] {
         update(&mut learner.model, set(seconds));
         assert_eq!(puzzle(&learner.model).moves, u32::from(seconds != 0));

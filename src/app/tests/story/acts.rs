@@ -126,11 +126,11 @@ fn press(model: &mut Model, act: Act) -> bool {
             return model.history.commands().len() > before;
         }
         Act::Kill(node) => ClusterMsg::Crash(node).into(),
-        Act::Restart(node) => ClusterMsg::Restart(node).into(),
-        Act::Wipe(node) => ClusterMsg::Wipe(node).into(),
+        Act::Restart(node) => ClusterMsg::restart(node).into(),
+        Act::Wipe(node) => ClusterMsg::wipe(node).into(),
         Act::CutOff(node) => ClusterMsg::CutOff(vec![node]).into(),
         Act::Split(far) => split(model, far).into(),
-        Act::Heal => ClusterMsg::HealPartitions.into(),
+        Act::Heal => ClusterMsg::heal().into(),
         Act::Wait(seconds) => Msg::Wait(WaitMsg(SimDuration::from_s(seconds))),
         Act::StoreCarts => ClusterMsg::Fill(45).into(),
         Act::Duplicates(percent) => {

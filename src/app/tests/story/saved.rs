@@ -73,7 +73,7 @@ fn undo_and_later_steps_keep_the_reopened_story() {
     update(&mut model, BranchMsg::Redo);
     assert_eq!(listed(&model), before);
     request(&mut model, BOB, ClientMsg::Get);
-    update(&mut model, ClusterMsg::HoldAll(true));
+    update(&mut model, ClusterMsg::hold_all(true));
     assert!(reopened(&model).iter().all(|it| skipped(it) == [3] && rows(it).len() == 6));
 }
 

@@ -109,7 +109,7 @@ fn lecture_about_a_stale_read(between: Option<ClusterMsg>) -> Model {
     between.into_iter().for_each(|it| click(&mut model, it));
     click(&mut model, ClusterMsg::Crash(2));
     request(&mut model, ALICE, via(0, ClientMsg::Put));
-    click(&mut model, ClusterMsg::Restart(2));
+    click(&mut model, ClusterMsg::restart(2));
     request(&mut model, BOB, via(2, ClientMsg::Get));
     update(&mut model, TeachMsg::AddShown);
     let last = model.desk.lecture().unwrap().parts[0].cue_labels().len() - 1;

@@ -42,7 +42,7 @@ pub(crate) fn CutRow(props: &CutRowProps) -> Html {
         props.nodes.iter().map(|node| End::Node(node.id)).partition(|end| picked.contains(end));
     let disabled = !heals && (inside.is_empty() || outside.is_empty());
     let (title, msg) = if heals {
-        (labels::HEAL, ClusterMsg::HealPartitions)
+        (labels::HEAL, ClusterMsg::heal())
     } else {
         (words::CUT, ClusterMsg::Partition { groups: vec![outside, inside], one_way: false })
     };

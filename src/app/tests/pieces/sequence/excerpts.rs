@@ -68,7 +68,7 @@ fn a_repair_is_named_only_once_it_is_taught() {
         [written(model, End::Node(1)).contains(&note), story.iter().any(|it| it.1.contains(&note))]
     };
     let mut model = played(at_step("any-node", 4));
-    update(&mut model, ClusterMsg::Restart(0));
+    update(&mut model, ClusterMsg::restart(0));
     update(&mut model, Msg::Client(0, ClientMsg::AskOnce(0, Box::new(ClientMsg::Get))));
     update(&mut model, TimeMsg::JumpToEnd);
     assert!(written(&model, End::Node(1)).iter().any(|it| it.contains("eggs")));
