@@ -11,6 +11,15 @@ pub struct Draft {
     pub key: Rc<str>,
     /// The cart's items, in insertion order.
     pub items: Vec<Rc<str>>,
+    /// The cart that the client starts from until the run gives it one. `None` stands for the client's usual first item.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) first_cart: Option<Vec<Rc<str>>>,
+    /// The items that the user has added since the client's last put.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) added: Vec<Rc<str>>,
+    /// The items that the user has removed since the client's last put.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) removed: Vec<Rc<str>>,
     /// The node that the client asks first. `None` lets it pick one at random.
     pub coordinator: Option<u16>,
     /// Whether the page chose the coordinator, and not the user. If so, the page chooses again when the cluster is

@@ -165,6 +165,7 @@ impl Model {
             }
             Beat::Returned => {
                 self.ask_replica(&story, BOB, Self::get);
+                self.editor.await_read(BOB, self.history.world());
                 Beat::Opening
             }
             Beat::Opening => {

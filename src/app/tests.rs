@@ -6,6 +6,7 @@ mod balance;
 mod bar;
 mod branches;
 mod captions;
+mod carts;
 mod cassandra;
 mod changes;
 mod claims;

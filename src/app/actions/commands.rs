@@ -124,6 +124,8 @@ impl Model {
             via.is_some() && self.editor.coordinator_override.is_none() && !self.is_in_lesson();
         let op = self.history.world().next_op();
         let is_delete = matches!(operation, ClientOp::Put { value: Value::Tombstone, .. });
+        // A lesson's get replaces the cart whole, so that the stage matches the lesson's text.
+        let settles_cart = matches!(operation, ClientOp::Put { .. }) || self.is_in_lesson();
         let mut invocation = Invocation {
             client: ClientId(client),
             key,
@@ -138,7 +140,7 @@ impl Model {
         self.selection.blind_clients.retain(|blind| *blind != client);
         let is_sent = self.act(Command::Invoke(invocation));
         if is_sent {
-            self.editor.note_request(client);
+            self.editor.note_request(client, settles_cart);
         }
         if is_sent && is_delete && !self.is_in_lesson() {
             self.editor.empty_cart(client);
@@ -151,7 +153,7 @@ impl Model {
 
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
         let is_sent = self.invoke(client, ClientOp::GET);
-        if is_sent {
+        if is_sent && self.has_scripted_carts() {
             self.editor.await_read(client, self.history.world());
         }
         is_sent

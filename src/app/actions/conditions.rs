@@ -35,7 +35,7 @@ impl Model {
     pub(in crate::app) fn serial_get(&mut self, client: u16) -> bool {
         let done = self.history.world().cluster().policy.runs_paxos()
             && self.invoke(client, ClientOp::SERIAL_GET);
-        if done {
+        if done && self.has_scripted_carts() {
             self.editor.await_read(client, self.history.world());
         }
         done

@@ -19,6 +19,14 @@ impl Model {
     pub(in crate::app) fn keep_drafts(&mut self, typed: &[Rc<Draft>]) {
         self.editor.restore(typed, self.history.world(), &mut self.selection);
         self.editor.reassign_coordinators(self.history.edge_world());
+        self.editor.keep_carts(self.cache.get_mut().ledger(&self.history), self.history.world());
+    }
+
+    /// Returns true if a script decides what the clients' carts hold. Otherwise they follow the run.
+    pub(in crate::app) fn has_scripted_carts(&self) -> bool {
+        self.is_in_first_minute()
+            || self.is_in_lesson()
+            || self.open_demo.as_ref().is_some_and(|demo| demo.is_on_script(&self.history))
     }
 
     pub(in crate::app) fn type_key(&mut self, client: u16, text: &str) {
@@ -27,6 +35,7 @@ impl Model {
         }
         self.editor.set_key(client, text.into(), &mut self.selection);
         self.editor.fill_in_names(self.history.world());
+        self.steps.followed = None;
     }
 
     /// Selects the key that the ring and the inspectors show.
@@ -41,14 +50,11 @@ impl Model {
         }
     }
 
-    /// Copies the results of completed reads into the clients' drafts (the values being edited for their next puts). Does
+    /// Copies the results of a lesson's completed reads into the clients' drafts (the values being edited for their next puts). Does
     /// nothing while recorded history is being replayed.
     pub(in crate::app) fn apply_completed_reads(&mut self) {
         if self.playback.mode != Playback::Playing {
             self.editor.apply_completed_reads(self.history.world());
-            if self.editor.drop_overtaken_reads(self.history.world()) && self.adds_steps() {
-                self.follow_carts();
-            }
         }
     }
 

@@ -1,25 +1,22 @@
 //! What the user is about to send: each client's draft, and how reads and scripts fill it in.
 
+mod carts;
 mod coordinators;
 mod values;
 
 use super::put::WaitingPut;
 use crate::app::Draft;
-use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
+use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
-use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::projection::Selection;
 use crate::scene::ValueKind;
 use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::history::History;
-use crate::sim::ledger::Ledger;
-use crate::sim::story::cart_of;
 use crate::sim::world::World;
 use crate::time::SimTime;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Clients take their default items from these in turn.
@@ -29,14 +26,10 @@ const FIRST_ITEMS: [&str; 4] = ["milk", "bread", "eggs", "jam"];
 pub(in crate::app) struct Editor {
     /// One draft per client. Empty until `begin`.
     drafts: Vec<Rc<Draft>>,
-    /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
+    /// Each client's pending read in a lesson. Its reply replaces the cart unless the user edits that first.
     readings: Vec<Option<PendingRead>>,
     /// Each client's last request, if it may fail over to another node. Choosing a client's coordinator clears its entry.
     connecting: Vec<Option<OpId>>,
-    /// The clients whose carts the user has changed since their last request.
-    edited: Vec<u16>,
-    /// The cart that each client had at its first request.
-    first_carts: BTreeMap<u16, Vec<Rc<str>>>,
     proposals: values::Proposals,
     /// Whether the value that the page suggests for a put must also differ from the values that later steps write.
     pub sees_later_steps: bool,
@@ -113,6 +106,7 @@ impl Editor {
         let is_another = draft.key != key;
         draft.key = Rc::clone(&key);
         if is_another {
+            draft.first_cart = Some(draft.items.clone());
             selection.blind_clients.retain(|blind| *blind != client);
             if let Some(shown) = selection.client_keys.get_mut(usize::from(client)) {
                 *shown = Rc::clone(&key);
@@ -128,46 +122,6 @@ impl Editor {
             if draft.is_blind && !selection.blind_clients.contains(&client) {
                 selection.blind_clients.push(client);
             }
-        }
-    }
-
-    /// Adds an item, unless it's blank or in the cart already. Returns false if the cart has no room.
-    #[must_use]
-    pub fn add_item(&mut self, client: u16, text: &str) -> bool {
-        let item = text.trim();
-        let Some(draft) = self.draft_mut(client) else { return true };
-        let bytes: usize = draft.items.iter().map(|item| item.len()).sum();
-        if draft.items.len() >= ITEMS_MAX as usize || bytes + item.len() > VALUE_BYTES_MAX as usize
-        {
-            return false;
-        }
-        if !item.is_empty() && !draft.items.iter().any(|other| other.as_ref() == item) {
-            draft.items.retain(|_| seat_number(&draft.key).is_none());
-            draft.items.push(Rc::from(item));
-            self.set_edited(client, true);
-        }
-        true
-    }
-
-    pub fn remove_item(&mut self, client: u16, item: &str) {
-        if let Some(draft) = self.draft_mut(client) {
-            draft.items.retain(|other| other.as_ref() != item);
-            self.set_edited(client, true);
-        }
-    }
-
-    /// Empties the client's cart. A draft that books a seat is left alone, since it holds the client's name.
-    pub fn empty_cart(&mut self, client: u16) {
-        if let Some(draft) = self.draft_mut(client).filter(|it| seat_number(&it.key).is_none()) {
-            draft.items.clear();
-        }
-    }
-
-    /// Notes that a client has sent a request, so that its cart no longer counts as edited by the user.
-    pub fn note_request(&mut self, client: u16) {
-        self.set_edited(client, false);
-        if let Some(draft) = self.drafts.get(usize::from(client)) {
-            self.first_carts.entry(client).or_insert_with(|| draft.items.clone());
         }
     }
 
@@ -196,35 +150,6 @@ impl Editor {
             if let Some(items) = items.filter(|_| is_unchanged) {
                 Rc::make_mut(&mut self.drafts[client]).items = items;
                 self.fill_in_names(world);
-            }
-        }
-    }
-
-    /// Forgets each pending read whose reply never reached the client's draft, because a later reply replaced it first.
-    /// Returns true if there was such a read.
-    pub fn drop_overtaken_reads(&mut self, world: &World) -> bool {
-        let mut has_dropped = false;
-        for (reading, client) in self.readings.iter_mut().zip(world.clients()) {
-            let is_over = |op: OpId| op < world.next_op() && !client.pending.contains_key(&op);
-            has_dropped |= reading.take_if(|it| is_over(it.op)).is_some();
-        }
-        has_dropped
-    }
-
-    /// Gives each client the cart that it has in `world`, unless the user has edited it.
-    pub fn follow_run(&mut self, ledger: &Ledger, world: &World) {
-        for (client, draft) in (0..).zip(&mut self.drafts).filter(|it| !self.edited.contains(&it.0))
-        {
-            let key = world.names().find_key(&draft.key);
-            let cart = key.and_then(|key| cart_of(ledger, world, ClientId(client), key.id));
-            let items = cart
-                .or_else(|| self.first_carts.get(&client).cloned())
-                .unwrap_or_else(|| first_cart(client.into()));
-            if draft.items != items
-                && draft.values == ValueKind::Carts
-                && seat_number(&draft.key).is_none()
-            {
-                Rc::make_mut(draft).items = items;
             }
         }
     }

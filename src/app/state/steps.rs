@@ -176,9 +176,8 @@ pub(in crate::app) struct Steps {
     pub open: Option<StepId>,
     /// The point at which a newly inserted step ends. `None` unless such a step is playing.
     pub until: Option<Stop>,
-    /// The state when the clients' carts were last updated to match the playhead, as (the run's progress, whether the
-    /// playhead was in the past).
-    pub followed: Option<(Progress, bool)>,
+    /// The moment of the run for which the clients' carts were last worked out.
+    pub followed: Option<Progress>,
     /// The side-by-side comparison of the run before and after the last edit.
     pub sides: Option<Box<SideBySide>>,
     /// The cached story (the run's setup and steps), with the ID of the root branch that it belongs to. Each edit of the

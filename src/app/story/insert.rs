@@ -165,20 +165,16 @@ impl Model {
         } else if self.has_finished_step() {
             self.finish_step();
         }
-        if self.history.is_at_edge() && self.steps.followed.is_none_or(|it| !it.1) {
+        if self.has_scripted_carts() {
+            self.steps.followed = None;
             return;
         }
-        let before = self.steps.followed;
-        self.note_carts_followed();
-        if before != self.steps.followed && self.adds_steps() {
+        let run = &self.history;
+        let progress = Progress::of(run, run.world(), run.done().len());
+        if self.steps.followed.replace(progress) != Some(progress) {
+            self.editor.follow_values(&self.history);
             self.follow_carts();
         }
-    }
-
-    pub(in crate::app) fn note_carts_followed(&mut self) {
-        let run = &self.history;
-        self.steps.followed =
-            Some((Progress::of(run, run.world(), run.done().len()), !run.is_at_edge()));
     }
 
     pub(in crate::app) fn follow_carts(&mut self) {

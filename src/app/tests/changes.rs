@@ -304,5 +304,5 @@ fn a_readers_cart_follows_the_change_its_undo_and_its_redo() {
     update(&mut model, BranchMsg::Undo);
     update(&mut model, Msg::Client(BOB, ClientMsg::AddItem("jam".into())));
     update(&mut model, BranchMsg::Redo);
-    assert_eq!(items(&model), 3, "an edited cart stays");
+    assert_eq!(model.drafts()[usize::from(BOB)].items.join(", "), "milk, jam", "an addition stays");
 }

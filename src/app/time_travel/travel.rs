@@ -4,6 +4,7 @@
 use crate::app::model::Model;
 use crate::app::state::editions::Return;
 use crate::app::state::header::Header;
+use crate::app::state::steps::Progress;
 use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History};
@@ -32,10 +33,11 @@ impl Model {
         let (position, time, root) = (self.history.position(), self.time, self.history.root());
         let drafts = self.editor.drafts().to_vec();
         // The cart of a put that is taken back is what the user typed, and may want to put again.
-        let is_write = |it: &Command| it.request().is_none_or(|it| !it.operation.is_read());
-        let keeps_carts = self.is_in_lesson()
-            || matches!(to, Destination::BeforeLastCommand)
-                && self.history.last_command().is_some_and(is_write);
+        let last = self.history.last_command().and_then(Command::request);
+        let writer = last
+            .filter(|_| matches!(to, Destination::BeforeLastCommand))
+            .filter(|it| it.operation.written().is_some_and(|value| !value.is_tombstone()))
+            .map(|it| it.client.0);
         let known = if let Destination::Return(known) = &to { &known.drafts[..] } else { &[] };
         let first_key = self.history.edge_world().first_key().cloned();
         self.move_history(to)?;
@@ -45,20 +47,22 @@ impl Model {
             self.enter_edition();
             self.follow_first_key(first_key);
         }
-        if !keeps_carts {
+        if !self.is_in_lesson() {
+            if let Some(client) = writer {
+                let ledger = self.cache.get_mut().ledger(&self.history);
+                self.editor.keep_cart(client, ledger, self.history.world());
+            }
             self.follow_carts();
         }
         for (((there, left), here), client) in known.iter().zip(&drafts).zip(0..) {
             // A cart that the user has edited since stays.
             let is_as_left = here.key == left.key && here.items == left.items;
-            if is_as_left
-                && self.editor.draft(client).is_some_and(|it| it.items != there.items)
-                && let Some(draft) = self.editor.draft_mut(client)
-            {
-                draft.items.clone_from(&there.items);
+            if is_as_left {
+                self.editor.return_cart(client, there);
             }
         }
-        self.note_carts_followed();
+        let run = &self.history;
+        self.steps.followed = Some(Progress::of(run, run.world(), run.done().len()));
         let drafts = drafts.into_iter().zip(self.editor.drafts().iter().cloned()).collect();
         Some(Return { position, time, drafts })
     }

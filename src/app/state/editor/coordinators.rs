@@ -26,6 +26,9 @@ impl Editor {
         self.drafts.push(Rc::new(Draft {
             key: Rc::clone(&selection.key),
             items: first_cart(self.drafts.len()),
+            first_cart: None,
+            added: Vec::new(),
+            removed: Vec::new(),
             item: Rc::default(),
             coordinator: usual_coordinator(world, client, &selection.key).map(|node| node.0),
             is_assigned: true,

@@ -33,6 +33,8 @@ impl Editor {
     pub fn reset_values(&mut self, world: &World) {
         for (client, draft) in self.drafts.iter_mut().map(Rc::make_mut).enumerate() {
             (draft.items, draft.item) = (first_cart(client), Rc::default());
+            draft.first_cart = None;
+            draft.forget_unsent_changes();
         }
         self.fill_in_names(world);
     }
@@ -62,16 +64,11 @@ impl Editor {
         }
     }
 
-    pub fn set_edited(&mut self, client: u16, is_edited: bool) {
-        self.edited.retain(|other| *other != client);
-        self.edited.extend(is_edited.then_some(client));
-    }
-
     /// Returns an item to add so that the client's next put differs from earlier ones. Returns `None` if its cart
     /// already has a new item, or the user has edited the cart.
     pub fn proposal(&self, client: u16, history: &History) -> Option<Rc<str>> {
         let draft = self.draft(client).filter(|it| it.values == ValueKind::Carts)?;
-        if self.edited.contains(&client) || seat_number(&draft.key).is_some() {
+        if draft.has_unsent_changes() || seat_number(&draft.key).is_some() {
             return None;
         }
         let used = self.proposals.used_items(self.known(history), &draft.key);

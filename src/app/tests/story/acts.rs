@@ -199,7 +199,7 @@ fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
     while model.history.next_at().is_some_and(|next| next <= model.time) {
         model.history.step();
     }
-    model.apply_completed_reads();
+    model.follow_story();
     model.changed();
 }
 
