@@ -13,6 +13,7 @@ const RUNS_MAX: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct EarlierRun {
+    #[serde(default)]
     pub label: Rc<str>,
     /// The serialized run and playhead, as returned by [`Snapshot::text`].
     pub text: Rc<str>,
@@ -61,9 +62,18 @@ impl EarlierRuns {
         json::or_panic(json::compact(&self.runs))
     }
 
-    /// Loads the earlier runs that this or another tab has stored.
+    /// Loads the earlier runs that this or another tab has stored. Each is read by itself, so a damaged one costs no other.
     pub(crate) fn recall(&mut self, stored: &str) {
-        self.runs = serde_json::from_str(stored).unwrap_or_default();
+        self.runs.clear();
+        // Inside an entry's text, a quote after a brace is escaped.
+        for (start, _) in stored.match_indices("{\"") {
+            let mut entry = serde_json::Deserializer::from_str(&stored[start..]);
+            let run = match EarlierRun::deserialize(&mut entry) {
+                Ok(run) if run.label.is_empty() => EarlierRun::of(&run.text, &self.runs),
+                read => read.ok(),
+            };
+            self.runs.extend(run);
+        }
     }
 
     /// Records that this tab is opening the stored `text`.

@@ -208,3 +208,22 @@ fn runs_of_one_size_are_named_by_what_differs() {
     assert_eq!(BTreeSet::from_iter(&labels).len(), 4, "{labels:?}");
     assert!(labels[1].contains("plums") && labels[2].contains('W'), "{labels:?}");
 }
+
+#[test]
+fn a_damaged_entry_costs_no_other() {
+    let storage = &mut Storage::default();
+    for link in ["preset=riak", "preset=mysql", "preset=cassandra"] {
+        Tab::at(link).act(PUT, storage);
+    }
+    let (whole, offered) = (storage.earlier.clone(), offered_after_reload(storage));
+    assert_eq!(offered.len(), 2);
+    for (damaged, left) in [
+        (whole.replacen('[', r#"[null,{"label":7},"#, 1), &offered[..]),
+        (whole.replacen("label", "lapel", 1), &offered[..]),
+        (whole.replacen("text", "test", 1), &offered[1..]),
+        (whole[..whole.len() - 9].to_owned(), &offered[..1]),
+    ] {
+        storage.earlier = damaged;
+        assert_eq!(offered_after_reload(storage), left, "{}", storage.earlier);
+    }
+}
