@@ -4,7 +4,7 @@
 mod tests;
 
 use super::state::header::Header;
-use super::state::run::ReplacedRun;
+use super::state::run::{InactiveRun, ReplacedRun};
 use super::{Model, Msg, Panel};
 use crate::check::risks::{Assessment, Risk, RiskAnswer, Survey};
 use crate::dynamo::node::Cluster;
@@ -115,6 +115,10 @@ struct Shown {
     risk: Risk,
     header: Rc<Header>,
     requests: usize,
+    /// The example before this one, if the user had added requests to it. Undo leads there before it leads to their run.
+    continued: Option<Box<(Self, InactiveRun)>>,
+    /// The place in the run that a reload opens. `None` once the user has changed the example, since it's then stored.
+    stored_place: Option<String>,
 }
 
 #[derive(Debug, Default)]
@@ -160,6 +164,31 @@ impl Known {
 }
 
 impl Risks {
+    fn shown_as(&self, header: &Header) -> Option<&Shown> {
+        self.shown.as_ref().filter(|it| it.header.is_of_same_run(header))
+    }
+
+    /// Returns the place in the stored run, if `header` belongs to an example that isn't stored itself.
+    pub fn stored_place(&self, header: &Header) -> Option<&String> {
+        self.shown_as(header)?.stored_place.as_ref()
+    }
+
+    pub fn note_stored(&mut self) {
+        self.shown.iter_mut().for_each(|it| it.stored_place = None);
+    }
+
+    /// Takes the example that the user had continued before they opened the one with this `header`.
+    pub fn take_continued(&mut self, header: &Header) -> Option<InactiveRun> {
+        self.shown_as(header)?;
+        let (shown, run) = *self.shown.as_mut()?.continued.take()?;
+        self.shown = Some(shown);
+        Some(run)
+    }
+
+    pub fn forget_continued(&mut self) {
+        self.shown.iter_mut().for_each(|it| it.continued = None);
+    }
+
     pub fn work(&mut self) {
         self.known.iter_mut().for_each(|it| it.work());
     }
@@ -198,11 +227,9 @@ impl Model {
         }
     }
 
-    /// Returns true if the shown run is still a "What can go wrong?" example. It becomes the user's own run once they add a
-    /// request.
+    /// Returns true if the shown run is a "What can go wrong?" example to which the user has added no request.
     pub(super) fn is_on_risk_example(&self) -> bool {
-        self.header.is_quorum_example
-            && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
+        self.risks.shown_as(&self.header).is_some_and(|it| requests(&self.history) <= it.requests)
     }
 
     /// Returns true if a "What can go wrong?" example is showing, and has replaced a run that had commands.
@@ -215,12 +242,22 @@ impl Model {
         let (run, end) = report.assessments().iter().find(|it| it.risk == risk)?.play()?;
         let mut header = Header::of(report.start.titled(words::question(risk)));
         header.is_quorum_example = true;
-        let is_on_example = self.is_on_risk_example();
-        let own = self.replaced.take().filter(|_| is_on_example).map(|it| it.run);
+        let (stored_place, is_continued) = (Some(self.place()), !self.is_on_risk_example());
+        let last = self.risks.shown.take().filter(|it| it.header.is_of_same_run(&self.header));
         let (begun_with, requests) = (run.commands().len(), requests(&run));
+        let replaced = self.replaced.take();
         let before = self.put_on_stage(header, run);
-        self.replaced = Some(ReplacedRun { run: own.unwrap_or(before), begun_with });
-        self.risks.shown = Some(Shown { risk, header: Rc::clone(&self.header), requests });
+        let (own, continued) = match last.zip(replaced) {
+            // Only one is kept here. Those before it are among the earlier runs.
+            Some((last, own)) if is_continued => {
+                (own.run, Some(Box::new((Shown { continued: None, ..last }, *before))))
+            }
+            Some((last, own)) => (own.run, last.continued),
+            None => (before, None),
+        };
+        self.replaced = Some(ReplacedRun { run: own, begun_with });
+        let header = Rc::clone(&self.header);
+        self.risks.shown = Some(Shown { risk, header, requests, continued, stored_place });
         if let Some(known) = &mut self.risks.known {
             (known.header, known.cluster) =
                 (Rc::clone(&self.header), Rc::clone(self.history.world().cluster()));

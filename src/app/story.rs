@@ -151,6 +151,7 @@ impl Model {
             StoryMsg::Text(msg) => return self.update_text(msg),
             StoryMsg::SideBySide => _ = self.compare_with_last_edition(),
             StoryMsg::BackToOwnRun => {
+                self.risks.forget_continued();
                 return self.has_run_behind_example() && self.restore_replaced_run();
             }
             StoryMsg::ShowAllResults if self.has_unplayed_cue() => {}

@@ -1,3 +1,4 @@
+mod own_run;
 mod settings;
 
 use super::ShowRisk;

@@ -82,6 +82,13 @@ impl Model {
 
     /// Swaps the current run with the one it replaced. Returns false if there isn't one.
     pub(in crate::app) fn restore_replaced_run(&mut self) -> bool {
+        if let Some(mut example) = self.risks.take_continued(&self.header) {
+            self.exchange(&mut example);
+            // The user's own run stays behind it, and the next undo applies to the example.
+            self.replaced.iter_mut().for_each(|own| own.begun_with = usize::MAX);
+            self.notify(Tone::Information, log::run_brought_back());
+            return true;
+        }
         let Some(ReplacedRun { mut run, begun_with }) = self.replaced.take() else { return false };
         self.exchange(&mut run);
         // Make the next undo apply to the restored run instead of swapping back.

@@ -333,6 +333,7 @@ impl Model {
 
     /// Asks the browser to store the current run.
     pub(in crate::app) fn remember(&mut self) {
+        self.risks.note_stored();
         self.to_store = Some(self.snapshot());
     }
 }

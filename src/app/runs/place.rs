@@ -24,6 +24,9 @@ impl Model {
         if let Some(place) = self.opening.as_ref().and_then(|it| it.place.clone()) {
             return place;
         }
+        if let Some(place) = self.risks.stored_place(&self.header) {
+            return place.clone();
+        }
         let view = Some(self.selection.view);
         let (drafts, edited) =
             (self.editor.drafts().to_vec(), self.editions.commands_at_edit(&self.history));
