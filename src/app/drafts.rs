@@ -34,20 +34,29 @@ pub struct Draft {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_blind: bool,
     /// The data type that the user chose. The key gets this type if the client is the first to write it.
-    #[serde(skip)]
+    #[serde(default, with = "StoredType")]
     pub(crate) wanted: DataType,
     /// The item that the next add sends, or the text that the next put sends instead of a number.
-    #[serde(skip)]
+    #[serde(default)]
     pub(crate) item: Rc<str>,
     /// The kind of value that the key holds. A key without a value inherits the kind of the client's previous key.
     #[serde(default)]
     pub(crate) values: ValueKind,
     /// What `values` was before the user chose a set or a counter.
-    #[serde(skip)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) values_before: Option<ValueKind>,
     /// The highest number that any client has put to the key.
     #[serde(skip)]
     pub(crate) last_number: u32,
+}
+
+/// How the browser's storage names a `DataType`.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "DataType", rename_all = "lowercase")]
+enum StoredType {
+    Plain,
+    Set,
+    Counter,
 }
 
 impl Draft {

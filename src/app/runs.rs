@@ -8,4 +8,4 @@ pub(super) mod figure;
 pub(super) mod hand_written;
 pub(super) mod labels;
 pub(super) mod open;
-mod place;
+pub(super) mod place;

@@ -267,6 +267,7 @@ impl Component for App {
                     browser::keep_in_tab(SHOWS_TEXT, if shows_text { "yes" } else { "" });
                 }
                 present::keep(self.presents);
+                self.store_screen(context);
             }
             PageMsg::Said => {
                 self.speech = None;
@@ -310,6 +311,9 @@ impl App {
         let msg = msg.into();
         if msg.uses_drafts() {
             self.recall_drafts();
+        }
+        if requests::leaves_run(&msg) {
+            self.store_screen(context);
         }
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
         if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {

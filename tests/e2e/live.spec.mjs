@@ -44,11 +44,12 @@ test('acting in a link keeps the stored run, which the menu offers after a reloa
   await open(page);
   await put(page);
   await expect.poll(() => storedRun(page)).toContain('milk');
-  const own = await storedRun(page);
   await page.close();
 
   const other = await context.newPage();
   await open(other, { fragment: 'preset=riak' });
+  const own = await storedRun(other);
+  expect(own).toContain('"put"');
   await kill(other, 2);
   await expect.poll(() => storedRun(other)).toContain('riak');
   await expect(other.getByTestId('notices')).not.toBeEmpty();

@@ -1,6 +1,7 @@
 //! Keeps earlier runs when a new one overwrites the run in the browser's storage.
 
 use super::labels::distinct_label;
+use super::place::split_stored;
 use crate::app::Snapshot;
 use crate::app::state::header::Header;
 use crate::link::{self, Opens};
@@ -15,7 +16,7 @@ const RUNS_MAX: usize = 8;
 pub(crate) struct EarlierRun {
     #[serde(default)]
     pub label: Rc<str>,
-    /// The serialized run and playhead, as returned by [`Snapshot::text`].
+    /// The serialized run and the user's place in it, as returned by [`Snapshot::text`].
     pub text: Rc<str>,
 }
 
@@ -81,6 +82,19 @@ impl EarlierRuns {
         self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
+    /// Returns true if this tab has stored a run, or opened a stored one.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn has_own_run(&self) -> bool {
+        self.own.is_some()
+    }
+
+    /// Returns the text to store for `run`, if that is this tab's run and the `stored` text is out of date. A link or an
+    /// example that the user has only looked at isn't this tab's run.
+    pub(crate) fn newer_text(&self, run: &Snapshot, stored: Option<&str>) -> Option<String> {
+        self.own.as_ref().filter(|own| own.goes_on_as(run))?;
+        Some(run.text()).filter(|text| stored.is_some_and(|stored| stored != text))
+    }
+
     /// Saves the runs that storing `text` would overwrite, by adding them to the earlier runs. Those are the `stored` run
     /// and this tab's previous run. The previous run is skipped if it's a lecture scene or an older state of `run`. `run`
     /// is `None` if `text` is being opened. Returns true if a run was displaced and the user may not expect that.
@@ -127,7 +141,7 @@ impl EarlierRuns {
 
 /// Extracts the scenario file from a run that was stored as a link.
 fn file_in(text: &str) -> Option<String> {
-    let Opens::Run(file) = link::read(text).ok()?.opens else { return None };
+    let Opens::Run(file) = link::read(split_stored(text).1).ok()?.opens else { return None };
     Some(file)
 }
 

@@ -1,6 +1,7 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
 use super::hand_written::{ReadLink, read_link, read_story, with_values};
+use super::place::{Place, split_stored};
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::homework::hand_in_link;
 use crate::app::lectures::plan::LecturePlan;
@@ -45,7 +46,12 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
 impl Model {
     /// Opens a link or a saved run, paused. Keeps the current run if the text is invalid.
     pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
-        self.open_link(read_link(text))
+        let (place, link) = split_stored(text);
+        let requests = self.open_link(read_link(link));
+        if let Some(place) = place.filter(|_| !self.notices.has_error()) {
+            self.return_to(&place);
+        }
+        requests
     }
 
     fn open_link(&mut self, read: Result<ReadLink, String>) -> Vec<Request> {
@@ -322,7 +328,7 @@ impl Model {
         let header = Rc::clone(&self.header);
         let log = CommandLog::of(&self.history);
         let story = self.story_to_save(&self.history);
-        Snapshot { header, log, story, time: self.time, is_demo: self.is_in_demo() }
+        Snapshot { header, log, story, place: Place::of(self), is_demo: self.is_in_demo() }
     }
 
     /// Tells the user where to find their earlier run. Storing the current run has displaced it.

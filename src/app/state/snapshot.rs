@@ -1,26 +1,26 @@
 //! Snapshots of a run for deferred storage. Taking one only copies pointers. It is serialized when the
 //! browser stores it, or after a panic.
 
+use crate::app::runs::place::Place;
 use crate::app::state::header::{Header, Reader};
 use crate::scenario::{CommandLog, json};
 use crate::sim::story::PlayedStory;
-use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A copy of a run and its playhead, unaffected by later changes to the model.
+/// A copy of a run and the user's place in it, unaffected by later changes to the model.
 #[derive(Debug)]
 pub struct Snapshot {
     pub(in crate::app) header: Rc<Header>,
     pub(in crate::app) log: CommandLog,
     pub(in crate::app) story: Option<Rc<PlayedStory>>,
-    pub(in crate::app) time: SimTime,
+    pub(in crate::app) place: Place,
     pub(in crate::app) is_demo: bool,
 }
 
 impl Snapshot {
-    /// Serializes the run and playhead in the format that `FileMsg::OpenText` accepts.
+    /// Serializes the run and the place in the format that `FileMsg::OpenText` accepts.
     pub fn text(&self) -> String {
-        format!("at={}&run={}", self.time.as_us(), self.run(Reader::ThisBrowser))
+        self.place.stored_with(&self.run(Reader::ThisBrowser))
     }
 
     /// Serializes the run as a scenario.

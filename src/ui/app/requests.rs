@@ -1,7 +1,9 @@
 //! Performs the model's browser requests and reports the results.
 
 use super::{App, PageMsg, RUN};
-use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
+use crate::app::{
+    self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Msg, Request, Snapshot, Tab,
+};
 use crate::ui::components::{Shared, link_copied};
 use crate::ui::settings::Settings;
 use crate::ui::{browser, crash};
@@ -167,27 +169,67 @@ impl App {
         }
     }
 
-    /// Writes a run's `text` to the browser's storage, and warns once if that fails. Inside an iframe it stores nothing.
-    /// `run` is `None` if the text is still being opened.
-    pub(super) fn store(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) {
-        crash::keep_run(text);
-        if browser::is_framed() {
-            return;
+    /// Stores the run as it is on the screen, before the user leaves it. It has usually played on since the last action.
+    #[inline(never)]
+    pub(super) fn store_screen(&mut self, context: &Context<Self>) {
+        if let Some((run, _)) = self.unsaved.take() {
+            self.write_run(Some(&run), &run.text(), context);
         }
-        browser::keep_in_tab(RUN, text);
-        if self.store_beside_earlier_runs(run, text) {
-            // The run has changed since the link was opened, so a reload must not reopen the link.
-            // A lecture and a typed history are the exceptions, because the stored run isn't all of them.
-            if !self.demo_panel().is_some_and(|it| it.slot.is_in_lecture)
-                && self.model.own_history().is_none()
-                && self.model.tab() == Tab::Sandbox
-                && browser::fragment().as_deref() != Some(app::WORKBENCH)
+        if self.earlier_runs.has_own_run() && self.figure.is_none() {
+            let run = self.model.snapshot();
+            if let Some(text) = self.earlier_runs.newer_text(&run, browser::stored(RUN).as_deref())
             {
-                browser::forget_fragment();
+                self.write_run(Some(&run), &text, context);
             }
-        } else if !self.storage_failed {
-            self.storage_failed = true;
-            self.apply(FileMsg::BrowserFailed(BrowserFailure::Storage), context);
         }
     }
+
+    /// Stores a run that has changed, and takes the link that it came from out of the address.
+    pub(super) fn store(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) {
+        if self.write_run(run, text, context) && self.has_link_to_drop() {
+            browser::forget_fragment();
+        }
+    }
+
+    /// Returns true if the address has a link that a reload must not reopen once the run has changed. A lecture and a typed
+    /// history keep theirs, because the stored run isn't all of them.
+    fn has_link_to_drop(&self) -> bool {
+        browser::fragment().is_some_and(|link| link != app::WORKBENCH)
+            && !self.demo_panel().is_some_and(|it| it.slot.is_in_lecture)
+            && self.model.own_history().is_none()
+            && self.model.tab() == Tab::Sandbox
+    }
+
+    /// Writes a run's `text` to the browser's storage, and warns once if that fails. Inside an iframe it stores nothing.
+    /// `run` is `None` if the text is still being opened. Returns true if the text is stored.
+    fn write_run(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) -> bool {
+        crash::keep_run(text);
+        if browser::is_framed() {
+            return false;
+        }
+        browser::keep_in_tab(RUN, text);
+        let is_stored = self.store_beside_earlier_runs(run, text);
+        if !is_stored && !std::mem::replace(&mut self.storage_failed, true) {
+            self.apply(FileMsg::BrowserFailed(BrowserFailure::Storage), context);
+        }
+        is_stored
+    }
+}
+
+/// Returns true if `msg` may put another run on the stage.
+pub(super) fn leaves_run(msg: &Msg) -> bool {
+    matches!(
+        msg,
+        Msg::File(
+            FileMsg::OpenText(_)
+                | FileMsg::OpenFile(_)
+                | FileMsg::StartOver
+                | FileMsg::ChoosePreset(_)
+                | FileMsg::ChoosePlaces(_)
+                | FileMsg::BuildCluster(_)
+                | FileMsg::UseRing
+        ) | Msg::Risk(_)
+            | Msg::Values(_)
+            | Msg::Lesson(LessonMsg::ShowTab(_))
+    )
 }

@@ -40,6 +40,11 @@ impl Editor {
         selection.client_keys.push(Rc::clone(&selection.key));
     }
 
+    /// Lists the requests that may still fail over to another node, each with its client.
+    pub fn connections(&self) -> Vec<(u16, u32)> {
+        (0..).zip(&self.connecting).filter_map(|(client, op)| Some((client, (*op)?.0))).collect()
+    }
+
     /// Chooses the coordinators again for this run and the clients' keys, except those that the user chose.
     pub fn reassign_coordinators(&mut self, world: &World) {
         for (draft, client) in self.drafts.iter_mut().zip(world.clients()) {
@@ -86,7 +91,9 @@ impl Editor {
 
     /// Remembers the request `op`, so that the node that accepts it becomes the client's coordinator.
     pub fn await_connection(&mut self, client: u16, op: OpId) {
-        self.connecting[usize::from(client)] = Some(op);
+        if let Some(awaited) = self.connecting.get_mut(usize::from(client)) {
+            *awaited = Some(op);
+        }
     }
 
     /// Updates each client's coordinator: if the client has failed over to another node, that node becomes its coordinator.
