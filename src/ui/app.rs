@@ -351,6 +351,7 @@ impl App {
         for request in requests {
             self.perform(request, context);
         }
+        self.drop_edited_link(context);
         self.follow_partition();
         self.follow_notes();
         if opens {

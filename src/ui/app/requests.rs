@@ -162,6 +162,13 @@ impl App {
         self.unsaved = Some((run, wait));
     }
 
+    /// Stores a link's first edit without the delay. A reload opens the address that the page had before it could react.
+    pub(super) fn drop_edited_link(&mut self, context: &Context<Self>) {
+        if self.unsaved.is_some() && !self.goes_back && self.has_link_to_drop() {
+            self.remember(context);
+        }
+    }
+
     /// Stores the pending run, if any.
     pub(super) fn remember(&mut self, context: &Context<Self>) {
         if let Some((run, _)) = self.unsaved.take() {
