@@ -29,6 +29,7 @@ mod notices;
 mod overwrites;
 mod pieces;
 mod puzzles;
+mod reopening;
 mod repairs;
 mod seats;
 mod shop;
