@@ -1,14 +1,23 @@
 //! Maintains the current run's story. It begins as a file or an edit left it, and gains a step with each action.
 
-use super::EVENTS_MAX;
+use super::{EVENTS_MAX, STEPS_MAX};
 use crate::app::state::editions::KeptStory;
 use crate::app::state::header::Header;
 use crate::app::{Model, Tone};
 use crate::notation::TypedText;
+use crate::scene::Lock;
+use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::story::{Author, PlayedStory};
 use crate::text::page::steps as words;
 use std::rc::Rc;
+
+/// Counts the commands before the shop first opened. Returns 0 if they're too many to replay.
+fn commands_before_traffic(run: &History) -> usize {
+    let mut commands =
+        run.commands().iter().take(STEPS_MAX).take_while(|it| it.after.0 <= EVENTS_MAX);
+    commands.position(|it| matches!(*it.command, Command::Traffic(_))).unwrap_or(0)
+}
 
 impl Model {
     pub(in crate::app) fn story(&self) -> Rc<PlayedStory> {
@@ -33,10 +42,17 @@ impl Model {
         if shared < played.commands {
             Rc::make_mut(&mut played).keep_commands(shared);
         }
-        if played.commands < run.commands().len() && self.lock_of_run().is_none() {
-            let played = Rc::make_mut(&mut played);
-            played.record(run, given, Author::File);
-            played.record(run, run.commands().len(), Author::User);
+        if played.commands < run.commands().len() {
+            let end = match self.lock_of_run() {
+                None => run.commands().len(),
+                Some(Lock::Traffic) => commands_before_traffic(run),
+                Some(_) => 0,
+            };
+            if played.commands < end {
+                let played = Rc::make_mut(&mut played);
+                played.record(run, given.min(end), Author::File);
+                played.record(run, end, Author::User);
+            }
         }
         let kept = KeptStory::new(Rc::clone(&played), &run.commands()[..played.commands]);
         *known = Some((root, kept));

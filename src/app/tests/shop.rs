@@ -112,3 +112,17 @@ fn nodes_that_leave_together_are_reported_together() {
     let marks = &scene.strip.as_ref().expect("a strip").marks;
     assert!(matches!(&marks[..], [only] if only.lines.concat().contains('3')), "{marks:?}");
 }
+
+#[test]
+fn the_rows_before_the_shop_opened_read_the_same_after_a_reload() {
+    let mut model = Model::new();
+    super::live::request(&mut model, 0, crate::app::ClientMsg::Put);
+    update(&mut model, ShopMsg::Open(Traffic::default()));
+    let reloaded = super::live::workbench(&model.snapshot().text());
+    let [before, after] = [model, reloaded].map(|it| {
+        let row = &it.step_list().rows[0];
+        format!("{:?}", (&row.phrase, &row.cart))
+    });
+    assert!(before.contains("adds"), "{before}");
+    assert_eq!(after, before);
+}

@@ -93,7 +93,7 @@ fn a_corrected_clock_replays_the_write_that_it_stamped() {
 fn a_drifting_clock_is_corrected_after_the_wait() {
     for cues in [1, 2] {
         let mut model = after_cues(demo_named("drift"), cues);
-        update(&mut model, ClusterMsg::SetClock { of: End::Node(0), offset_us: 0 });
+        update(&mut model, ClusterMsg::set_clock(End::Node(0), 0));
         assert_eq!(ending(model), Contrast::Loss { op: OpId(2), is_lost: false }, "{cues}");
     }
 }
