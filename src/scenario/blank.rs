@@ -86,17 +86,7 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
         (cluster.placement, cluster.partitions, cluster.virtual_nodes) = (None, None, None);
     }
     if let Some(nodes) = changes.nodes {
-        space_evenly(&mut cluster, &nodes, &scenario.setup.names.nodes);
-        let quorum = changes.policy.unwrap_or(&usual).quorum;
-        // N can't exceed the number of nodes.
-        let is_too_few =
-            |count: &u8| cluster.data_centers.is_none() && (1..quorum.n).contains(count);
-        if let Some(count) = nodes.count().filter(is_too_few) {
-            cluster.quorum = Some(Quorum::of(quorum.at_most(count)));
-        }
-        cluster.nodes = Some(nodes);
-        // Fixed preference lists and the leader refer to the old nodes.
-        (cluster.preference, cluster.leader) = (None, None);
+        set_nodes(&mut cluster, nodes, old, changes.policy.unwrap_or(&usual));
     }
     if changes.virtual_nodes.is_some() {
         // An explicit partition count would override the new token count.
@@ -123,6 +113,20 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
         (file.title, file.about) = (None, None);
     }
     compile_blank(file)
+}
+
+/// Replaces the cluster's `old` nodes.
+fn set_nodes(cluster: &mut Cluster, nodes: Nodes, old: &[Rc<str>], policy: &Policy) {
+    space_evenly(cluster, &nodes, old);
+    // N can't exceed the number of nodes.
+    let is_too_few =
+        |count: &u8| cluster.data_centers.is_none() && (1..policy.quorum.n).contains(count);
+    if let Some(count) = nodes.count().filter(is_too_few) {
+        cluster.quorum = Some(Quorum::of(policy.quorum.at_most(count)));
+    }
+    cluster.nodes = Some(nodes);
+    // Fixed preference lists and the leader refer to the old nodes.
+    (cluster.preference, cluster.leader) = (None, None);
 }
 
 /// Returns an empty run of another system on the same ring. If that system has a single leader, the first replica of

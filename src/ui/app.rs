@@ -283,21 +283,6 @@ impl Component for App {
 }
 
 impl App {
-    /// Stores what is on the screen, because the page is about to close or hide.
-    fn leave(&mut self, context: &Context<Self>) {
-        let shows_text = self.model.shows_text();
-        if shows_text {
-            self.apply(TextMsg::Pause, context);
-        }
-        self.remember(context);
-        if !self.model.is_in_first_minute() && self.figure.is_none() {
-            requests::keep_place(&self.model.place());
-            browser::keep_in_tab(SHOWS_TEXT, if shows_text { "yes" } else { "" });
-        }
-        present::keep(self.presents);
-        self.store_screen(context);
-    }
-
     fn follow_link(&mut self, address: &str, context: &Context<Self>) {
         match browser::fragment_of(address) {
             Some(text) => self.open(text, context),

@@ -43,9 +43,11 @@ mod reached;
 mod restores;
 pub mod stale;
 mod trees;
+mod violation;
 
 pub use failure::Failure;
-pub use observer::{CheckResult, Observer, Violation};
+pub use observer::Observer;
+pub use violation::{CheckResult, Violation};
 
 use crate::dynamo::ids::NodeId;
 use crate::scenario::{self, Scenario};

@@ -1,6 +1,7 @@
 //! Performs the model's browser requests and reports the results.
 
-use super::{App, PageMsg, RUN};
+use super::{App, PageMsg, RUN, SHOWS_TEXT, present};
+use crate::app::story::TextMsg;
 use crate::app::{
     self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Msg, Request, Snapshot, Tab,
 };
@@ -174,6 +175,21 @@ impl App {
         if let Some((run, _)) = self.unsaved.take() {
             self.store(Some(&run), &run.text(), context);
         }
+    }
+
+    /// Stores what is on the screen, because the page is about to close or hide.
+    pub(super) fn leave(&mut self, context: &Context<Self>) {
+        let shows_text = self.model.shows_text();
+        if shows_text {
+            self.apply(TextMsg::Pause, context);
+        }
+        self.remember(context);
+        if !self.model.is_in_first_minute() && self.figure.is_none() {
+            keep_place(&self.model.place());
+            browser::keep_in_tab(SHOWS_TEXT, if shows_text { "yes" } else { "" });
+        }
+        present::keep(self.presents);
+        self.store_screen(context);
     }
 
     /// Stores the run as it is on the screen, before the user leaves it. It has usually played on since the last action.

@@ -8,8 +8,8 @@
 //! - *found locally*: a LOCAL_QUORUM read returns every earlier LOCAL_QUORUM write from its own data center.
 //! - *found everywhere*: a LOCAL_QUORUM read returns every earlier EACH_QUORUM write.
 
-use super::observer::{CheckResult, Violation};
 use super::one_rule::quorum_after_ring_change;
+use super::{CheckResult, Violation};
 use crate::checked::ExpectOrDefault;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};

@@ -5,7 +5,7 @@
 //!   exactly when it has no room, and serves nothing while it's paused or down.
 
 use super::dice::Dice;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::MessageKind;
 use crate::sim::command::Command;

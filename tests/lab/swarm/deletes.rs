@@ -2,7 +2,7 @@
 //! own tombstone back. This must also work for a client that never read the key.
 
 use super::Harness;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Key, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::ReadRepair;

@@ -1,6 +1,6 @@
 //! The report for a failing seed, with everything needed to reproduce it.
 
-use super::observer::Violation;
+use super::Violation;
 use crate::scenario::{self, Scenario};
 use crate::sim::command::Command;
 use crate::sim::history::History;

@@ -6,7 +6,7 @@
 //!   it again once it responds.
 
 use super::Harness;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::failure_detector::phi::{THRESHOLD, convict_after};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{Message, Purpose};

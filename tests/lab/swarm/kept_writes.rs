@@ -2,7 +2,7 @@
 //! command, a wipe or a restore may remove writes.
 
 use super::Harness;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;

@@ -7,7 +7,7 @@
 //! must step in if the leader itself was restored, or if partitions have leaders and anti-entropy is off.
 
 use super::Harness;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::check::Judgement;
 use crate::check::judge;
 use crate::checked::narrow;

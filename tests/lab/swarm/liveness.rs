@@ -4,7 +4,7 @@
 use super::Harness;
 use super::acts;
 use super::hints::{is_off_for_good, is_stranded};
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Key, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::ReadRepair;

@@ -1,7 +1,7 @@
 //! Checks that no node in a single-leader cluster stores a write without the writes that came before it on
 //! its leader. The order comes from the leader's copies, not from the log positions that the engine uses.
 
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::node::Node;
 use crate::dynamo::note::Note;

@@ -7,7 +7,7 @@ use super::acts::{self, Workload};
 use super::cluster::{self, Drawn, Family};
 use super::dice::Dice;
 use super::further::Further;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use super::{Harness, Variation, data_centers};
 use crate::check::{judge, merging};
 use crate::checked::narrow;

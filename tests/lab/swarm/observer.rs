@@ -13,6 +13,7 @@
 //! - *messages*: each message is exactly one of delivered, lost, held or in flight.
 
 use super::past::{Past, Versions};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, Part, RequestBody};
 use crate::dynamo::note::Note;
@@ -25,24 +26,6 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-/// A violated invariant.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Violation {
-    /// The invariant's name.
-    pub property: &'static str,
-    /// Describes the offending operation, message or copy.
-    pub detail: String,
-}
-
-impl Violation {
-    pub fn new(property: &'static str, detail: impl Into<String>) -> Self {
-        Self { property, detail: detail.into() }
-    }
-}
-
-/// Success, or the first violation found.
-pub type CheckResult = Result<(), Violation>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Operation {

@@ -4,7 +4,7 @@
 //!
 //! A read that mixed a new N with an old R could miss a write that all replicas had acknowledged.
 
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, RequestBody};
 use crate::dynamo::note::Note;

@@ -10,7 +10,7 @@
 
 mod open;
 
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{Envelope, Message, MessageKind, Outcome, Part, RequestBody};
 use crate::dynamo::note::Note;

@@ -2,7 +2,7 @@
 //! equal.
 
 use super::Harness;
-use super::observer::{CheckResult, Violation};
+use super::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::time::SimDuration;
 
