@@ -259,6 +259,7 @@ fn another_name_inside_fills_nobodys_cell_and_both_are_listed() {
         ("a.eml", "From: a@x.org\n\n"),
         ("a.eml", "From: Ann Lee <a@x.org>\n\n"),
         ("list.txt", list.as_str()),
+        ("one.txt", "Ann Lee: "),
         ("Ann Lee.txt", ""),
         ("week-3-ann-lee.txt", ""),
         ("Lee, Ann/a.txt", ""),

@@ -28,8 +28,10 @@ impl Inbox {
         let is_alone = lines.len() == 1;
         let mut own = Vec::new();
         let mut damaged = Vec::new();
+        let mut label = None;
         for line in lines {
             if is_alone || line.contents.iter().any(Content::is_work) {
+                label.get_or_insert_with(|| line.sender.name.clone());
                 own.extend(line.contents);
             } else {
                 damaged.push(line);
@@ -39,6 +41,8 @@ impl Inbox {
             return Found::each(file, damaged, read);
         }
         let mut found = row(file, None, &Sender::default(), own);
+        // The words beside the link don't say who sent it, but they may contradict the name inside.
+        found.iter_mut().for_each(|it| it.sender.label = label.clone().unwrap_or_default());
         damaged.into_iter().for_each(|line| found.add(read(line)));
         found
     }
