@@ -131,6 +131,9 @@ fn run(command: Command) -> anyhow::Result<bool> {
 
 #[cfg(test)]
 mod tests {
+    // No test calls `main`, so the check for dead code would report everything that it uses.
+    const _: fn() -> std::process::ExitCode = super::main;
+
     use super::{Arguments, Command};
     use clap::{CommandFactory, Parser};
 

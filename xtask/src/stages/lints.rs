@@ -91,21 +91,40 @@ impl Findings {
             for span in message.spans.into_iter().filter(|it| it.is_primary) {
                 let code = span.text.first().map_or("", |it| it.text.trim()).to_owned();
                 let (line, column) = (span.line_start, span.column_start);
-                findings.add(Item { file: span.file_name, line, column, code }, &target);
+                findings
+                    .add(Item { file: normalized(&span.file_name), line, column, code }, &target);
             }
         }
         findings
     }
 
     fn add(&mut self, item: Item, target: &Target) {
+        // A derive macro's unused code is reported at one of its attributes.
+        if item.code.starts_with("#[") {
+            return;
+        }
         let file = item.file.with_extension("");
         let is_one_end = ["src/cli", "src/ui"].iter().any(|end| file.starts_with(end));
-        if is_one_end || !file.starts_with("src") {
+        let is_test = file.iter().any(|name| name == "tests");
+        if is_one_end || is_test || !file.starts_with("src") {
             self.dead.insert(item);
         } else if target.kind == ["lib"] {
             self.unused_here.insert(item);
         }
     }
+}
+
+/// Resolves the `..` that a `#[path]` attribute leaves in a file's path.
+fn normalized(file: &Path) -> PathBuf {
+    let mut path = PathBuf::new();
+    for name in file {
+        if name == ".." {
+            path.pop();
+        } else {
+            path.push(name);
+        }
+    }
+    path
 }
 
 /// Returns true if the file excuses dead code with an attribute, which `--force-warn` overrides.
