@@ -1,10 +1,10 @@
 //! The consistency checkers.
 //!
-//! For each key, they examine the clients' requests and replies ([`KeyHistory`]) and the replicas' final
-//! state ([`Ending`]). "R + W > N" only says what the settings promise. The checkers report what the cluster
-//! actually did, and name the operations that prove it. Each module starts with its definition and source.
+//! For each key, they examine the clients' requests and replies and the replicas' final state. "R + W > N" only says what
+//! the settings promise. The checkers report what the cluster actually did, and name the operations that prove it. Each
+//! module starts with its definition and source.
 //!
-//! Start with [`judge::judge`] to check a key of a run, or with [`why::Inquiry`] to explain one result.
+//! A [`Verdict`] has their results for one key. Start with [`why::Inquiry`] to explain one result.
 
 use std::collections::BTreeSet;
 

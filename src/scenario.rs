@@ -1,7 +1,7 @@
 //! Scenarios: a cluster, a network, clients and a script in one JSON file. They're used for teaching, tests
 //! and shared links. A file is fully validated before anything runs, and every problem has a location.
 //!
-//! [`parse`] reads a file, [`play()`] runs it, [`report()`] summarizes the run, and [`save()`] turns its commands
+//! [`parse`] reads a file, [`play()`] runs it, [`report()`] summarizes the run, and `save` turns its commands
 //! back into a file. The types in [`mod@format`] define the file's fields.
 
 // Inside `parse`, `document` decodes the bytes and repairs malformed JSON. `read` deserializes each part, using

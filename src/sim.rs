@@ -2,7 +2,7 @@
 //! time and randomness, so a seed and a list of commands fully determine a run.
 //!
 //! Start with [`history::History`], which applies each [`command::Command`] to a [`world::World`] and can rewind.
-//! [`ledger::Ledger`] lists the requests and their results.
+//! `ledger::Ledger` lists the requests and their results.
 
 mod causes;
 pub(crate) mod client;

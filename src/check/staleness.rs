@@ -1,7 +1,7 @@
 //! Detects stale reads. A read that gets R replies succeeds even if all R replicas are out of date.
 //!
 //! This file has the rule for a register, which holds one value; `siblings` has the rule for vector clocks.
-//! Each rule has two callers. The verdict uses the indexed history of a finished run. [`missed_by`] uses the
+//! Each rule has two callers. The verdict uses the indexed history of a finished run. `missed_by` uses the
 //! ledger, because reindexing the history after every read would slow the page down. The register rule
 //! compares values as the client sees them, so a retry doesn't count as another write.
 //!

@@ -6,7 +6,7 @@
 //! replicas compare the children, so the message count grows with the number of differences instead of the
 //! number of keys.
 //!
-//! As in the paper and Riak, keys hash to a fixed number of leaves ("segments"). [`Exchange`] compares two
+//! As in the paper and Riak, keys hash to a fixed number of leaves ("segments"). `Exchange` compares two
 //! trees over the network.
 //!
 //! Tree nodes use the first 64 bits of MD5. The ring already needs MD5, and unlike cheap byte-wise hashes it

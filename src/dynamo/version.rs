@@ -189,7 +189,7 @@ pub struct Record {
     pub siblings: Vec<Rc<Version>>,
     /// The term of the leader that wrote the record, if any.
     pub term: Term,
-    /// The last [`TAKEN_MAX`] writes that leaders applied. Used to ignore duplicate requests, even across
+    /// The last `TAKEN_MAX` writes that leaders applied. Used to ignore duplicate requests, even across
     /// leaders (Ongaro 2014, section 6.3).
     pub taken: Option<Rc<Vec<OpId>>>,
     /// The position of the copy's newest write in a single leader's log, counted from 1. It's 0 without a single
@@ -247,7 +247,7 @@ impl Record {
     }
 
     /// Sets the list of writes that this record has applied. The list has the writes in `before`, then the record's own,
-    /// then `ops`. Keeps only the last [`TAKEN_MAX`].
+    /// then `ops`. Keeps only the last `TAKEN_MAX`.
     pub fn take_besides(&mut self, before: Option<&Self>, ops: impl IntoIterator<Item = OpId>) {
         let mut taken: Vec<OpId> = Vec::new();
         let known = before.into_iter().chain([&*self]);

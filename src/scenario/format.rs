@@ -1,7 +1,7 @@
 //! The scenario file format. These types drive reading, saving and the JSON Schema, and their doc comments
 //! become the schema's descriptions. Names and limits are checked later, in `compile`.
 //!
-//! [`File`] and [`Lesson`] are generic so that each part can be read separately. That way an error in one
+//! [`File`] and `Lesson` are generic so that each part can be read separately. That way an error in one
 //! part doesn't hide errors in the others.
 
 mod capacity;

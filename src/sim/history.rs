@@ -1,6 +1,6 @@
 //! Time travel. A history stores a run's commands and periodic checkpoints, and seeks by replaying from the
 //! nearest one. A command issued in the past creates a branch and preserves the old future. Old background
-//! events ([`super::thin`]) and old checkpoints are thinned out, so idle time costs little memory. The trace
+//! events (`super::thin`) and old checkpoints are thinned out, so idle time costs little memory. The trace
 //! has no events of [`super::traffic`], unless a visit is being watched.
 
 mod aside;

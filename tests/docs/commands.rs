@@ -7,6 +7,7 @@ use std::process::Command;
 /// Substituted for `FILE` in a command.
 const SAMPLE: &str = "runs/quorum.json";
 const SAMPLE_HISTORY: &str = "examples/history.txt";
+const SAMPLE_HAND_IN: &str = "tests/released/0.4.0/homework/hand-ins/right.txt";
 
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
@@ -34,7 +35,11 @@ fn commands(page: &Page) -> impl Iterator<Item = &str> {
 }
 
 fn verify(line: &str) -> Result<(), String> {
-    let sample = if line.starts_with("quorumscope history") { SAMPLE_HISTORY } else { SAMPLE };
+    let sample = match line.split_whitespace().nth(1) {
+        Some("history") => SAMPLE_HISTORY,
+        Some("marks") => SAMPLE_HAND_IN,
+        _ => SAMPLE,
+    };
     let line = line.replace("FILE...", sample).replace("FILE", sample);
     let words = line.split_whitespace().skip_while(|word| word.contains('='));
     let words: Vec<&str> = words.take_while(|word| *word != "#").collect();

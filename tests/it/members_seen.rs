@@ -54,9 +54,11 @@ fn impossible_changes_are_refused_with_a_notice() {
     let mut model = Model::new();
     update(&mut model, clusters::of_nodes(3));
     assert_eq!(update(&mut model, ClusterMsg::Leave(0)), []);
+    assert_eq!(model.notices().len(), 1);
     update(&mut model, clusters::of_nodes(crate::limits::NODES_MAX));
+    assert_eq!(model.notices(), [], "the refusal was about the other cluster");
     assert_eq!(update(&mut model, ClusterMsg::AddNode), []);
-    assert_eq!(model.notices().len(), 2);
+    assert_eq!(model.notices().len(), 1);
 }
 
 #[test]

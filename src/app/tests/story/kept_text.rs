@@ -53,9 +53,11 @@ fn waiting(model: &Model) -> Vec<(String, bool)> {
 #[track_caller]
 fn assert_text_everywhere(model: &mut Model, text: &str) {
     assert_eq!(text_of(model), text);
-    for saved in [model.snapshot().text(), model.link(), model.saved_run()] {
+    let (stored, link) = (model.snapshot().text(), model.link());
+    let file = FileMsg::OpenFile(model.saved_run().into_bytes());
+    for open in [FileMsg::OpenText(stored), FileMsg::OpenText(link), file] {
         let mut opened = Model::new();
-        update(&mut opened, FileMsg::OpenFile(saved.into_bytes()));
+        update(&mut opened, open);
         assert_eq!(opened.notices(), []);
         assert_eq!((rows(&opened).len(), waiting(&opened)), (rows(model).len(), waiting(model)));
         assert_eq!(text_of(&mut opened), text);
