@@ -26,7 +26,6 @@ impl Model {
         let quorum = world.cluster().policy.quorum;
         let victim = pressed.filter(|node| replicas.contains(node));
         let facts = Facts {
-            servers: world.hosts().len(),
             copies: replicas.len(),
             needed: quorum.w.of(quorum.n).into(),
             clients: [ALICE, BOB].map(|client| &**names.client(ClientId(client))),

@@ -109,6 +109,16 @@ async function edit(presets) {
   }
 }
 
+/** Uses each field of a put's row and a kill's. Wandering seldom opens such a row and stays there. */
+async function editRows() {
+  for (const [number, field] of [[1, 'step-value'], [1, 'step-via'], [2, 'step-node'], [2, 'step-starts']]) {
+    await visitor.follow('preset=dynamo');
+    for (const id of ['put-0', 'to-end', 'power-2', 'get-0', 'to-end']) await visitor.use(`[data-testid=${id}]`);
+    await visitor.use(`[data-testid=step][data-number="${number}"] .step-row`);
+    await visitor.use(`[data-testid=${field}]`);
+  }
+}
+
 async function pressKeys() {
   await visitor.follow('preset=dynamo');
   for (const key of [...rehearsed.keys, ...rehearsed.keys, 'Tab']) {
@@ -173,6 +183,7 @@ await visit('phone', links.find((link) => link.includes('z=')), () => page.evalu
 await visit('phone', 'embed=1&scene=1', () => page.evaluate(() => visitor.wander(['scenes'], 5)));
 // A 4:3 projector has less room, so some views choose other layouts and texts.
 await visit('classroom', 'scene=1&present=1', async () => page.evaluate(playScenes, [await scenesOf(page), 0]));
+await visit('desk', 'workbench', () => page.evaluate(editRows));
 
 const unused = (await page.evaluate(() => rehearsed.groups.flatMap(rehearsed.selectors))).filter((selector) => !used.has(selector));
 if (unused.length > 0) throw new Error(`the rehearsal never reached ${unused.join(', ')}`);

@@ -95,6 +95,7 @@ impl Notices {
         &self.shown
     }
 
+    #[cfg(test)]
     pub fn about(&self, topic: Topic) -> Option<&Notice> {
         self.shown.iter().find(|notice| Some(notice.id) == self.latest[topic as usize])
     }

@@ -15,7 +15,6 @@ pub const RIVAL_ITEMS: [&str; 2] = ["jam", "tea"];
 /// The names and numbers that the introduction mentions.
 #[derive(Clone, Copy, Debug)]
 pub struct Facts<'a> {
-    pub servers: usize,
     /// The number of replicas, N.
     pub copies: usize,
     /// The number of answers that a write needs, W.

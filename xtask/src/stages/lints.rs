@@ -99,8 +99,8 @@ impl Findings {
     }
 
     fn add(&mut self, item: Item, target: &Target) {
-        // A derive macro's unused code is reported at one of its attributes.
-        if item.code.starts_with("#[") {
+        // A derive macro's unused code is reported at an attribute or a doc comment. A test harness replaces `main`.
+        if ["#[", "///", "fn main("].iter().any(|start| item.code.starts_with(start)) {
             return;
         }
         let file = item.file.with_extension("");
