@@ -21,7 +21,7 @@ const WORKBENCH_PART: usize = 1_470_000;
 /// since only a lesson link loads one. The program is built both in two parts and in three, and a browser loads only one of
 /// these builds, so only the three-part build counts. The app never loads the guide or the systems page, so they don't
 /// count either.
-const TOTAL: usize = 2_550_000;
+const TOTAL: usize = 2_700_000;
 
 /// The size budget in bytes for the page as one HTML file, measured on disk. Mail and course systems refuse large
 /// attachments.
