@@ -126,8 +126,8 @@ fn every_answer_of_every_file_is_explained() {
 #[test]
 fn every_answer_of_every_seed_is_explained() {
     let mut tally = Tally::default();
-    // Seed 53 has a rare headline: a stale read whose replicas never got the write.
-    for seed in (0..crate::tests::swarm::how_many(300)).chain([53]) {
+    // Seed 41 has a rare headline: a stale read whose replicas never got the write.
+    for seed in (0..crate::tests::swarm::how_many(300)).chain([41]) {
         check(&format!("seed {seed}"), &swarm::history_of(seed), 8, &mut tally);
         if seed % 500 == 499 {
             println!("{} seeds passed: {tally:?}", seed + 1);
