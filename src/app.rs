@@ -10,6 +10,7 @@ use std::rc::Rc;
 mod actions;
 pub(crate) mod change;
 mod compare;
+mod document;
 pub mod drafts;
 pub mod examples;
 mod file_kind;
@@ -19,10 +20,14 @@ pub(crate) mod homework;
 pub(crate) mod lectures;
 mod lessons;
 mod load;
+mod mode;
 mod model;
 mod msg;
 mod notes;
+mod open_run;
 mod other_system;
+mod outbox;
+mod overlays;
 pub(crate) mod own_clocks;
 pub(crate) mod own_history;
 mod own_ring;
@@ -41,7 +46,6 @@ pub(crate) mod teach;
 mod tests;
 mod time_travel;
 mod update;
-mod values;
 pub mod verdicts;
 mod visit;
 
@@ -50,6 +54,7 @@ pub(crate) use crate::dynamo::crdt::DataType;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::lesson::Rule;
 pub(crate) use crate::scenario::format::MoveWord;
+pub use crate::scene::StageView as PageView;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::sim::names::without_overrides;
 pub(crate) use actions::updates::UpdateMsg;
@@ -70,7 +75,7 @@ pub(crate) use lessons::EarlierAttempt;
 pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
-pub use model::{Model, PageView, Playhead};
+pub use model::Model;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ReplayMsg,
@@ -79,6 +84,7 @@ pub use msg::{
 pub(crate) use msg::{ClocksMsg, LoadMsg, StepsMsg, TeachMsg, WaitMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
+pub use open_run::Playhead;
 pub(crate) use own_history::HistoryMsg;
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
@@ -167,8 +173,11 @@ pub enum Tone {
 pub(crate) use {
     crate::sim::story::{Direction, Timing},
     actions::keys::KeysPanel,
+    lessons::{lesson_mode, rules_switched_off},
     load::LoadPanel,
+    other_system::other_systems,
     shop::ShopPanel,
     state::steps::{NodeChoice, OpenStep, SetupPanel, StepField, StepList, StepRow},
     state::story_text::{TextLine, TextPanel, TypedSteps},
+    time_travel::announcement::announcement,
 };

@@ -1,18 +1,17 @@
 //! User actions on clients, nodes, messages, the network and the policy.
 
-mod commands;
+pub(super) mod client_forms;
+mod clients;
+pub(super) mod commands;
 mod conditions;
-mod drafts;
 mod effect;
 pub(super) mod faults;
 pub(super) mod keys;
+mod members;
 mod messages;
 mod network;
-mod panels;
 mod places;
 mod put;
 mod repair;
-mod split;
-pub(super) mod system;
+pub(super) mod split;
 pub(super) mod updates;
-mod why;

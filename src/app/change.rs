@@ -2,15 +2,15 @@
 
 mod client;
 
-use super::state::editions::Edit;
+use super::Msg;
 use super::story::{Description, RowEdit, StoryMsg};
-use super::{Model, Msg};
-use crate::scene::{OldArrival, Point, StageView};
+use crate::app::open_run::OpenRun;
+use crate::app::time_travel::travel::Reviser;
+use crate::scene::{OldArrival, Point};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
 use crate::sim::story::{Fate, FinishedFlight, Milestone};
-use crate::text::page::change as words;
-use crate::text::page::setup;
+use crate::text::page::{change as words, setup};
 use crate::text::why::Wording;
 use std::rc::Rc;
 
@@ -71,41 +71,24 @@ pub(crate) struct ChangePanel {
     pub picked: Option<Rc<Picked>>,
 }
 
-impl Model {
-    /// Returns true if the user may drop or delay, in hindsight, a message that already arrived or was lost. They can't in
-    /// a lesson, whose questions depend on its script. Nor can they with shopper traffic, whose messages aren't in the
-    /// trace.
-    fn offers_changes(&self) -> bool {
-        !self.is_in_lesson() && self.history.edge_world().shop().is_none() && !self.is_opening()
-    }
-
-    pub(crate) fn change_panel(&self) -> Option<ChangePanel> {
-        if !self.offers_changes() {
+impl ChangePanel {
+    pub(crate) fn of(run: &OpenRun) -> Option<Self> {
+        if !run.offers_changes() {
             return None;
         }
-        let picked = self.picked.as_ref().filter(|(at, _)| *at == self.history.position());
-        Some(ChangePanel { picked: picked.map(|(_, picked)| Rc::clone(picked)) })
+        let picked = run.picked.as_ref().filter(|(at, _)| *at == run.document.history().position());
+        Some(Self { picked: picked.map(|(_, picked)| Rc::clone(picked)) })
     }
+}
 
-    /// Returns the last edit, if the caption should say what it changed. That's once the edited run has played to its end,
-    /// and only in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their own.
-    pub(super) fn compared_edit(&self) -> Option<&Edit> {
-        use StageView::{Quorum, Ring, Sequence, Versions};
-        let edit =
-            self.editions.last_action(&self.history).filter(|_| self.steps.until.is_none())?;
-        let has_played = self.history.done().len() == edit.story.played.commands
-            && edit.summary.ending.contains(&self.time);
-        (has_played && matches!(self.selection.view, Ring | Sequence | Quorum | Versions))
-            .then_some(edit)
-    }
-
-    pub(crate) fn change_line(&self) -> Option<ChangeLine> {
-        let Some(edit) = self.compared_edit() else { return self.line_of_setting() };
-        let can_return = self.edit_to_undo().is_some();
+impl ChangeLine {
+    pub(crate) fn of(run: &OpenRun) -> Option<Self> {
+        let Some(edit) = run.compared_edit() else { return Self::of_setting(run) };
+        let can_return = run.edit_to_undo().is_some();
         let from_now =
             edit.summary.from_now.as_ref().map(|_| (setup::ONLY_FROM_NOW, StoryMsg::OnlyFromNow));
         let offers = [(setup::SIDE_BY_SIDE, StoryMsg::SideBySide)].into_iter().chain(from_now);
-        Some(ChangeLine {
+        Some(Self {
             text: edit.summary.comparison.clone()?,
             is_headline: false,
             offers: offers.filter(|_| can_return).collect(),
@@ -114,37 +97,73 @@ impl Model {
 
     /// Returns the text that replaces the headline right after the user changes a setting. It has a button that applies the
     /// change from the start of the run instead.
-    fn line_of_setting(&self) -> Option<ChangeLine> {
-        let (run, index) = (&self.history, self.history.done().len().checked_sub(1)?);
-        let last = run.last_done().filter(|it| it.at == self.time)?;
+    fn of_setting(run: &OpenRun) -> Option<Self> {
+        let (history, index) =
+            (run.document.history(), run.document.history().done().len().checked_sub(1)?);
+        let last = history.last_done().filter(|it| it.at == run.document.time())?;
         let Command::Set(policy) = &*last.command else { return None };
-        self.adds_steps().then_some(())?;
-        let id = self.story().step_of_command(index)?.id;
-        let text =
-            setup::from_now_on(&setup::changes(&run.world_at(last.after).cluster().policy, policy));
-        Some(ChangeLine {
+        run.adds_steps().then_some(())?;
+        let id = run.document.story().step_of_command(index)?.id;
+        let text = setup::from_now_on(&setup::changes(
+            &history.world_at(last.after).cluster().policy,
+            policy,
+        ));
+        Some(Self {
             text: text.into(),
             is_headline: true,
             offers: vec![(setup::FROM_THE_START, StoryMsg::Edit(id, RowEdit::ToSetup))],
         })
     }
+}
 
+impl Picked {
+    fn of(run: &OpenRun, message: u64, menu: Option<Point>) -> Option<Self> {
+        let finished = FinishedFlight::of(run.document.history(), FlightId(message))?;
+        let mut cache = run.cache.borrow_mut();
+        let (names, ledger) = (run.document.world().names(), cache.ledger(run.document.history()));
+        let key = names.key_or_unused(&run.selection.key).id;
+        let is_shown = |milestone: &Milestone| match milestone {
+            Milestone::Reply(op) => ledger.get(*op).is_some_and(|it| it.key == key),
+            Milestone::Fault(_) | Milestone::Arrival(_) => true,
+        };
+        let can_change = finished.catch(run.document.history()).is_some();
+        let wording = Wording::new(run.document.world(), ledger);
+        let places: Vec<_> = finished
+            .milestones()
+            .filter(|(_, it)| can_change && is_shown(it))
+            .take(PLACES_MAX)
+            .map(|(event, it)| (event, words::place(wording, &it).into()))
+            .collect();
+        let note = if can_change { words::NOTHING_LATER } else { words::INSTANT };
+        Some(Self {
+            message,
+            name: words::title(wording, finished.flight).into(),
+            can_drop: can_change && !finished.is_lost(),
+            note: places.is_empty().then_some(note),
+            places,
+            menu,
+        })
+    }
+}
+
+impl Reviser<'_> {
     /// Handles a `ChangeMsg`: picks, drops or delays a message that already arrived or was lost, or adds a client. Returns
     /// true if the run changed.
     #[inline(never)]
     pub(super) fn update_change(&mut self, msg: ChangeMsg) -> bool {
-        self.picked = None;
+        self.run.picked = None;
         match msg {
             ChangeMsg::AddClient => return self.add_client(),
-            _ if !self.offers_changes() => {}
+            _ if !self.run.offers_changes() => {}
             ChangeMsg::Close => {}
             ChangeMsg::Pick(message, menu) => {
                 // The next action plays on.
-                if !self.playback.is_paused() {
-                    self.playback.hold();
+                if !self.run.playback.is_paused() {
+                    self.run.playback.hold();
                 }
-                let picked = self.pick(message, menu);
-                self.picked = picked.map(|it| (self.history.position(), Rc::new(it)));
+                let picked = Picked::of(self.run, message, menu);
+                self.run.picked =
+                    picked.map(|it| (self.run.document.history().position(), Rc::new(it)));
             }
             ChangeMsg::Drop(message) => return self.vary_message(message, None).is_some(),
             ChangeMsg::Delay { message, after } => {
@@ -154,38 +173,10 @@ impl Model {
         false
     }
 
-    fn pick(&self, message: u64, menu: Option<Point>) -> Option<Picked> {
-        let finished = FinishedFlight::of(&self.history, FlightId(message))?;
-        let mut cache = self.cache.borrow_mut();
-        let (names, ledger) = (self.history.world().names(), cache.ledger(&self.history));
-        let key = names.key_or_unused(&self.selection.key).id;
-        let is_shown = |milestone: &Milestone| match milestone {
-            Milestone::Reply(op) => ledger.get(*op).is_some_and(|it| it.key == key),
-            Milestone::Fault(_) | Milestone::Arrival(_) => true,
-        };
-        let can_change = finished.catch(&self.history).is_some();
-        let wording = Wording::new(self.history.world(), ledger);
-        let places: Vec<_> = finished
-            .milestones()
-            .filter(|(_, it)| can_change && is_shown(it))
-            .take(PLACES_MAX)
-            .map(|(event, it)| (event, words::place(wording, &it).into()))
-            .collect();
-        let note = if can_change { words::NOTHING_LATER } else { words::INSTANT };
-        Some(Picked {
-            message,
-            name: words::title(wording, finished.flight).into(),
-            can_drop: can_change && !finished.is_lost(),
-            note: places.is_empty().then_some(note),
-            places,
-            menu,
-        })
-    }
-
     /// Replays the user's steps, and changes what happens to one message that already arrived or was lost. Delivers it
     /// after the trace event `after`, or drops it if `after` is `None`.
     pub(super) fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
-        let finished = FinishedFlight::of(&self.history, FlightId(message))?;
+        let finished = FinishedFlight::of(self.run.document.history(), FlightId(message))?;
         let fate = match after {
             Some(event) => {
                 Fate::After(event, finished.milestones().find(|(it, _)| *it == event)?.1)
@@ -193,13 +184,13 @@ impl Model {
             None if finished.is_lost() => return None,
             None => Fate::Dropped,
         };
-        let original = self.original()?;
+        let original = self.run.original()?;
         let story = original.played.with_message(&original.run, &finished, &fate)?;
         let old_arrival =
             (!finished.is_lost()).then_some(OldArrival { message, arrived: finished.end.at });
         let mut description =
             Description::new(words::action(original.run.world().names(), finished.flight, &fate));
         description.message = Some((Rc::clone(finished.flight), fate, old_arrival));
-        self.replay_story(&original, story, Rc::clone(&self.header), description)
+        self.replay_story(&original, original.revised(story, description))
     }
 }

@@ -3,7 +3,8 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::app::model::Model;
+use crate::app::actions::commands::Commander;
+use crate::app::open_run::OpenRun;
 use crate::app::{CompareMsg, Panel, Tone};
 use crate::check::sweep::Sweep;
 use crate::projection::compare;
@@ -32,7 +33,7 @@ pub(super) struct Compare {
 }
 
 impl Compare {
-    fn is_running(&self) -> bool {
+    pub(super) fn is_running(&self) -> bool {
         !self.is_canceled && !self.sweep.is_done()
     }
 
@@ -42,6 +43,12 @@ impl Compare {
         if self.sweep.tallies.len() > finished {
             self.table = Rc::new(compare::table(&self.sweep, self.preset));
         }
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    fn current_cell(&self, world: &crate::sim::world::World) -> Option<usize> {
+        let own = Setting::of(world.cluster().policy.quorum);
+        self.table.cells.iter().position(|cell| cell.setting == own)
     }
 
     #[cfg(any(target_arch = "wasm32", test))]
@@ -86,39 +93,29 @@ pub(crate) struct ComparePanel {
     pub is_outdated: bool,
 }
 
-impl Model {
-    /// Returns true while [`CompareMsg::Work`] has something to do.
-    #[cfg(any(target_arch = "wasm32", test))]
-    pub(crate) fn is_comparing(&self) -> bool {
-        self.compare.as_ref().is_some_and(|it| it.is_running())
-    }
-
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn compare_panel(&self) -> ComparePanel {
-        let Some(compare) = &self.compare else { return ComparePanel::default() };
+#[cfg(target_arch = "wasm32")]
+impl ComparePanel {
+    pub(crate) fn of(run: &OpenRun) -> Self {
+        let Some(compare) = &run.compare else { return Self::default() };
         let state = match compare.sweep.is_done() {
             true => CompareState::Done,
             false if compare.is_canceled => CompareState::Canceled,
             false => CompareState::Running { percent: compare.sweep.percent_done() },
         };
-        ComparePanel {
+        Self {
             state,
             table: Some(Rc::clone(&compare.table)),
-            current: self.current_cell(),
-            is_outdated: compare.is_outdated(&self.history),
+            current: compare.current_cell(run.document.world()),
+            is_outdated: compare.is_outdated(run.document.history()),
         }
     }
+}
 
-    #[cfg(any(target_arch = "wasm32", test))]
-    fn current_cell(&self) -> Option<usize> {
-        let own = Setting::of(self.history.world().cluster().policy.quorum);
-        self.compare.as_ref()?.table.cells.iter().position(|cell| cell.setting == own)
-    }
-
+impl Commander<'_> {
     /// Starts, advances or cancels the replays, or applies a cell's setting to the run. Returns true if the run
     /// changed.
-    pub(in crate::app) fn update_compare(&mut self, msg: CompareMsg) -> bool {
-        match (msg, self.compare.as_deref_mut()) {
+    pub(super) fn update_compare(&mut self, msg: CompareMsg) -> bool {
+        match (msg, self.run.compare.as_deref_mut()) {
             (CompareMsg::Start, _) => self.start_compare(),
             (CompareMsg::Work, Some(compare)) if compare.is_running() => compare.work(),
             (CompareMsg::Cancel, Some(compare)) => compare.is_canceled = true,
@@ -132,19 +129,19 @@ impl Model {
     }
 
     fn start_compare(&mut self) {
-        let Some(sweep) = Sweep::new(&self.history) else {
-            return self.notify(Tone::Warning, MANUAL);
+        let Some(sweep) = Sweep::new(self.run.document.history()) else {
+            return self.outbox.notify(Tone::Warning, MANUAL);
         };
-        self.close_panels();
-        self.panel = Panel::Compare;
-        self.why = None;
-        self.compare = Some(Box::new(Compare {
-            table: Rc::new(compare::table(&sweep, self.header.preset)),
+        self.run.close_panels();
+        self.run.panel = Panel::Compare;
+        self.run.overlays.why = None;
+        self.run.compare = Some(Box::new(Compare {
+            table: Rc::new(compare::table(&sweep, self.run.document.header().preset)),
             sweep,
-            preset: self.header.preset,
+            preset: self.run.document.header().preset,
             is_canceled: false,
             #[cfg(any(target_arch = "wasm32", test))]
-            essentials: essentials(&self.history).cloned().collect(),
+            essentials: essentials(self.run.document.history()).cloned().collect(),
         }));
     }
 }

@@ -1,5 +1,5 @@
 //! Homework without a server: a teacher's link holds the assignment, a student's link holds the answers, and
-//! marking recomputes every score. This file switches between its pages and the teacher's.
+//! marking recomputes every score.
 
 mod checklist;
 mod kept_marking;
@@ -23,14 +23,15 @@ pub(crate) use received::HandInReceipt;
 pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 
-use crate::app::Keep;
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
+use crate::app::lessons::state::open::OpenLesson;
+use crate::app::outbox::Outbox;
 use crate::app::teach::desk::{Desk, Form};
-use crate::app::{LessonFile, Listed, Model, Request, Tone};
+use crate::app::{Keep, LessonFile, Listed, Request, Tone};
 use crate::homework::library::LoadFailure;
 use crate::link::{TeachingLink, TeachingPage as Page};
-use crate::text::page::{homework as words, lesson as lesson_words, teach};
+use crate::text::page::{homework as words, lesson as lesson_words};
 use state::Homework;
 use task::Task;
 
@@ -83,7 +84,7 @@ impl Homework {
         }
     }
 
-    fn link(&self, desk: &Desk) -> Option<String> {
+    pub(super) fn link(&self, desk: &Desk) -> Option<String> {
         Some(match self.page? {
             page @ (Page::Revision | Page::Teach) => page.link(""),
             Page::Draft => Page::Draft.link(&desk.open.as_ref()?.0.to_string()),
@@ -96,29 +97,26 @@ impl Homework {
             page => page.link(&self.assignment.code()),
         })
     }
-}
 
-impl Model {
-    pub(crate) fn homework(&self) -> Option<HomeworkView<'_>> {
-        let homework = &self.homework;
-        let page = homework
-            .page
-            .filter(|_| self.shows_list() && self.lessons.current.awaited.is_none())?;
-        let Homework { assignment, library, .. } = homework;
-        let desk = &self.desk;
+    pub(super) fn view<'a>(
+        &'a self,
+        desk: &'a Desk,
+        catalog: &'a Catalog,
+    ) -> Option<HomeworkView<'a>> {
+        let page = self.page?;
+        let Self { assignment, library, .. } = self;
         let draft = match desk.open.as_ref().filter(|_| page == Page::Draft) {
             // The lesson list shows this form.
             Some((_, Form::Lesson(_))) => return None,
             Some((_, Form::Lecture(plan))) => Some(plan),
             None => None,
         };
-        let listed = match &self.lessons.catalog {
+        let listed = match catalog {
             Catalog::There(listed) => listed,
             Catalog::Failed => return Some(HomeworkView::Failed(lesson_words::LIST_FAILED.into())),
             Catalog::Unasked | Catalog::Coming => return Some(HomeworkView::Coming),
         };
-        if let Some(name) = homework.needs(listed).into_iter().find(|it| library.get(it).is_none())
-        {
+        if let Some(name) = self.needs(listed).into_iter().find(|it| library.get(it).is_none()) {
             return Some(match library.failure(name) {
                 Some(why @ LoadFailure::NotFetched) => HomeworkView::Failed(why.sentence(name)),
                 Some(why @ LoadFailure::Unreadable) => {
@@ -129,16 +127,16 @@ impl Model {
         }
         Some(match page {
             Page::Homework => HomeworkView::Set(assignment, listed),
-            Page::Assignment => HomeworkView::Checklist(homework.checklist()),
-            Page::Marks => HomeworkView::Marks(&homework.marking, homework.grading.as_ref()),
+            Page::Assignment => HomeworkView::Checklist(self.checklist()),
+            Page::Marks => HomeworkView::Marks(&self.marking, self.grading.as_ref()),
             Page::HandIn => {
-                HomeworkView::Receipt(HandInReceipt::of(homework.received.as_ref()?, listed))
+                HomeworkView::Receipt(HandInReceipt::of(self.received.as_ref()?, listed))
             }
             Page::Teach | Page::Lecture | Page::Draft => match draft {
                 Some(plan) => HomeworkView::Lecture { plan, listed, removed: desk.removed_part() },
                 None => HomeworkView::Teach(desk, listed),
             },
-            Page::Print => HomeworkView::Print(assignment, &homework.paper),
+            Page::Print => HomeworkView::Print(assignment, &self.paper),
             Page::Revision => {
                 let point = |one: &Listed| Some(library.get(&one.name)?.point.as_str());
                 HomeworkView::Revision(
@@ -149,94 +147,54 @@ impl Model {
     }
 
     /// Returns the homework of all students on this computer, for the browser's storage.
-    pub(crate) fn binder(&self) -> &Binder {
-        &self.homework.binder
+    pub(super) fn binder(&self) -> &Binder {
+        &self.binder
     }
 
-    /// Serializes the marking page's input, for the tab's storage.
-    pub(crate) fn kept_marking(&self) -> String {
-        self.homework.write_marking()
-    }
-
-    pub(in crate::app) fn open_homework(&mut self, link: &TeachingLink) {
-        let TeachingLink { page, code, part } = link;
-        let homework = &mut self.homework;
-        let assignment = Assignment::read(code);
+    /// Takes over what `link` holds, and returns the page to show.
+    ///
+    /// # Errors
+    /// If the link is damaged.
+    pub(super) fn open(
+        &mut self,
+        TeachingLink { page, code, part }: &TeachingLink,
+    ) -> Result<Page, &'static str> {
         let is_optional = !matches!(page, Page::Assignment | Page::Print) && code.is_empty();
-        match (page, assignment) {
+        match (page, Assignment::read(code)) {
             (Page::HandIn, _) => {
-                homework.received = Submission::hand_in(&page.link(code));
-                if homework.received.is_none() {
-                    self.show_list();
-                    return self.notify(Tone::Error, words::DAMAGED_HAND_IN);
+                self.received = Submission::hand_in(&page.link(code));
+                if self.received.is_none() {
+                    return Err(words::DAMAGED_HAND_IN);
                 }
             }
-            (Page::Draft, _) if code.parse().is_ok_and(|id| self.desk.resume(id)) => {
-                self.keep_draft()
-            }
-            (Page::Draft, _) => {
-                self.show_page(Page::Teach);
-                return self.notify(Tone::Warning, teach::NO_DRAFT);
-            }
-            (Page::Marks, Some(assignment)) => homework.marking.set(Some(assignment)),
+            (Page::Marks, Some(assignment)) => self.marking.set(Some(assignment)),
             (_, Some(assignment)) => {
-                homework.assignment = assignment;
-                homework.paper = Paper::default();
+                self.assignment = assignment;
+                self.paper = Paper::default();
             }
             (_, None) if is_optional => {}
-            (_, None) => {
-                self.show_list();
-                return self.notify(Tone::Error, words::DAMAGED_ASSIGNMENT);
-            }
+            (_, None) => return Err(words::DAMAGED_ASSIGNMENT),
         }
         if *page == Page::Marks {
-            self.homework.marking.opened = part.and_then(|row| row.checked_sub(1));
+            self.marking.opened = part.and_then(|row| row.checked_sub(1));
         }
-        self.show_page(*page);
+        Ok(*page)
     }
 
-    pub(super) fn show_page(&mut self, page: Page) {
-        self.homework.page = Some(page);
-        self.show_homework();
+    /// Returns true if the open page was reached from the table of marks or from the Teach page.
+    pub(super) fn is_subpage(&self) -> bool {
+        self.page == Some(Page::Draft)
+            || self.page == Some(Page::Marks) && self.marking.opened.is_some()
     }
 
-    /// Returns how many presses of the browser's Back button lead from this page to the checklist, the table of marks or
-    /// the Teach page.
-    pub(crate) fn page_depth(&self) -> u8 {
-        let page = self.homework.page.filter(|_| self.lessons.current.slot.is_none());
-        let shows_row = page == Some(Page::Marks) && self.homework.marking.opened.is_some();
-        let is_below = page == Some(Page::Draft) || shows_row;
-        page.map_or(0, |_| u8::from(is_below) + u8::from(self.is_in_lesson()))
+    /// Returns the link to the current step of `open`. For a task it's the assignment's, so a reload returns to the checklist.
+    pub(super) fn link_to(&self, open: &OpenLesson) -> Option<String> {
+        open.task.and_then(|task| self.task_link(task)).or_else(|| open.link())
     }
 
-    /// Goes back to the homework page that the user left for a lesson or the workbench. Returns false if there is no
-    /// such page.
-    pub(super) fn return_to_homework(&mut self) -> bool {
-        let has_left = self.homework.page.is_some() && !self.shows_list();
-        if has_left {
-            self.show_homework();
-        }
-        has_left
-    }
-
-    fn show_homework(&mut self) {
-        self.close_lesson();
-        self.fetch_list();
-        self.show_homework_address();
-        if self.homework.page == Some(Page::Assignment) {
-            self.requests.push(Request::Keep(Keep::Homework));
-        }
-        self.fetch_for_homework();
-    }
-
-    fn show_homework_address(&mut self) {
-        self.requests.extend(self.homework.link(&self.desk).map(Request::ShowAddress));
-    }
-
-    /// Returns the assignment's link while one of its tasks is open. A reload then returns to the checklist.
-    pub(super) fn task_link(&self) -> Option<String> {
-        let Homework { assignment, .. } = &self.homework;
-        let at = match self.task()?.0 {
+    fn task_link(&self, task: Task) -> Option<String> {
+        let Self { assignment, .. } = self;
+        let at = match task {
             Task::Lesson(at) => at,
             Task::Practice(kind, _) => {
                 assignment.lessons.len() + assignment.practice().position(|it| it.0 == kind)?
@@ -246,86 +204,74 @@ impl Model {
     }
 
     /// Fetches the built-in lessons that the homework page needs and hasn't requested yet.
-    pub(super) fn fetch_for_homework(&mut self) {
-        let Catalog::There(listed) = &self.lessons.catalog else { return };
-        let homework = &mut self.homework;
-        let needs: Vec<String> = homework.needs(listed).into_iter().map(str::to_owned).collect();
-        homework.library.add_own(&homework.assignment);
-        for name in needs.into_iter().filter(|name| homework.library.ask_for(name)) {
-            self.requests.push(Request::Fetch(LessonFile::Lesson(name)));
+    pub(super) fn fetch_lessons(&mut self, catalog: &Catalog, outbox: &mut Outbox) {
+        let Catalog::There(listed) = catalog else { return };
+        let needs: Vec<String> = self.needs(listed).into_iter().map(str::to_owned).collect();
+        self.library.add_own(&self.assignment);
+        for name in needs.into_iter().filter(|name| self.library.ask_for(name)) {
+            outbox.requests.push(Request::Fetch(LessonFile::Lesson(name)));
         }
     }
 
-    pub(super) fn update_homework(&mut self, msg: HomeworkMsg) {
-        let link = self.homework.link(&self.desk);
-        if msg.changes_marking() {
-            self.requests.push(Request::Keep(Keep::Marking));
-        }
-        let homework = &mut self.homework;
+    /// Handles a message that stays on the open page.
+    pub(super) fn update(&mut self, msg: HomeworkMsg, catalog: &Catalog, outbox: &mut Outbox) {
         match msg {
-            HomeworkMsg::TypeTitle(title) => homework.assignment.title = title,
-            HomeworkMsg::ToggleLesson(key) => homework.toggle(&key, &self.lessons.catalog),
+            HomeworkMsg::TypeTitle(title) => self.assignment.title = title,
+            HomeworkMsg::ToggleLesson(key) => self.toggle(&key, catalog),
             HomeworkMsg::AddOwnLesson(bytes) => {
-                if let Err(why) = homework.assignment.add_own(&bytes) {
-                    self.notify(Tone::Error, words::not_added(&why));
+                if let Err(why) = self.assignment.add_own(&bytes) {
+                    outbox.notify(Tone::Error, words::not_added(&why));
                 }
             }
-            HomeworkMsg::SetPractice(kind, count) => homework.assignment.set_practice(kind, count),
+            HomeworkMsg::SetPractice(kind, count) => self.assignment.set_practice(kind, count),
             HomeworkMsg::SetStudent(name) => {
-                homework.binder.set_student(&homework.assignment, &name);
-                self.requests.push(Request::Keep(Keep::Homework));
+                self.binder.set_student(&self.assignment, &name);
+                outbox.requests.push(Request::Keep(Keep::Homework));
             }
-            HomeworkMsg::OpenTask(task) => self.open_task(task),
-            HomeworkMsg::Recall(text) => homework.binder.merge(&text),
-            HomeworkMsg::RecallStudent(text) => homework.binder.recall_present(&text),
-            HomeworkMsg::ForgetStudent => homework.binder.forget_present(),
-            HomeworkMsg::RecallMarking(text) => self.recall_marking(&text),
-            HomeworkMsg::AddFiles(files) => homework.marking.add_new(files),
-            HomeworkMsg::ClearFiles => homework.marking.clear(),
+            HomeworkMsg::Recall(text) => self.binder.merge(&text),
+            HomeworkMsg::RecallStudent(text) => self.binder.recall_present(&text),
+            HomeworkMsg::ForgetStudent => self.binder.forget_present(),
+            HomeworkMsg::RecallMarking(text) => self.recall_marking(&text, catalog, outbox),
+            HomeworkMsg::AddFiles(files) => self.marking.add_new(files),
+            HomeworkMsg::ClearFiles => self.marking.clear(),
             HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
                 Ok(gradebook) => {
-                    homework.gradebook_file = Some((file.clone(), bytes));
-                    homework.grading = Some(Grading::new(file, gradebook));
-                    self.notices.dismiss_errors();
+                    self.gradebook_file = Some((file.clone(), bytes));
+                    self.grading = Some(Grading::new(file, gradebook));
+                    outbox.notices.dismiss_errors();
                 }
-                Err(why) => self.notify(Tone::Error, why),
+                Err(why) => outbox.notify(Tone::Error, why),
             },
             HomeworkMsg::ChooseColumn(column) => {
-                homework.grading.iter_mut().for_each(|it| it.choose_column(column))
+                self.grading.iter_mut().for_each(|it| it.choose_column(column))
             }
             HomeworkMsg::ChooseFilling(new) => {
-                homework.grading.iter_mut().for_each(|it| it.choices = new)
+                self.grading.iter_mut().for_each(|it| it.choices = new)
             }
-            HomeworkMsg::MarkReceived => return self.mark_received(),
-            HomeworkMsg::ContinueReceived => return self.continue_received(),
-            HomeworkMsg::Teach(msg) => return self.update_teach(msg),
             HomeworkMsg::TypeAssignment(text) if Submission::holds_work(&text) => {
-                homework.marking.add_link(&text)
+                self.marking.add_link(&text)
             }
             HomeworkMsg::TypeAssignment(text) => match Assignment::meant(&text) {
-                None if !text.trim().is_empty() => self.notify(Tone::Error, words::NO_ASSIGNMENT),
-                assignment => homework.marking.set(assignment),
+                None if !text.trim().is_empty() => outbox.notify(Tone::Error, words::NO_ASSIGNMENT),
+                assignment => self.marking.set(assignment),
             },
-            HomeworkMsg::OpenRow(row) => homework.marking.opened = row,
-            HomeworkMsg::ShowSheet(sheet) => homework.paper.shown = sheet,
-            HomeworkMsg::Work => self.work_on_homework(),
-            HomeworkMsg::NotCopied => self.notify(Tone::Warning, words::NOT_COPIED),
-            HomeworkMsg::NotStored(warning) => self.notices.show_once(Tone::Warning, warning),
-            HomeworkMsg::TryAgain => {
-                homework.library.forget_failures();
-                self.fetch_list();
-            }
-        }
-        if self.homework.link(&self.desk) != link {
-            self.show_homework_address();
+            HomeworkMsg::OpenRow(row) => self.marking.opened = row,
+            HomeworkMsg::ShowSheet(sheet) => self.paper.shown = sheet,
+            HomeworkMsg::NotCopied => outbox.notify(Tone::Warning, words::NOT_COPIED),
+            HomeworkMsg::NotStored(warning) => outbox.notices.show_once(Tone::Warning, warning),
+            HomeworkMsg::TryAgain => self.library.forget_failures(),
+            // These need more of the page, so the model handles them.
+            HomeworkMsg::OpenTask(_)
+            | HomeworkMsg::MarkReceived
+            | HomeworkMsg::ContinueReceived
+            | HomeworkMsg::Teach(_)
+            | HomeworkMsg::Work => {}
         }
     }
 
-    fn work_on_homework(&mut self) {
-        if !matches!(self.homework(), Some(HomeworkView::Marks(..) | HomeworkView::Print(..))) {
-            return;
-        }
-        let Homework { page, assignment, library, marking, paper, .. } = &mut self.homework;
+    /// Prepares a little more of the paper or of the marks.
+    pub(super) fn work_on_page(&mut self) {
+        let Self { page, assignment, library, marking, paper, .. } = self;
         match page {
             Some(Page::Print) => paper.work(assignment, library),
             _ => (0..FILES_AT_ONCE).for_each(|_| marking.work(library)),

@@ -14,21 +14,22 @@ pub(crate) struct SpeakerNotes {
     pub next: Option<String>,
 }
 
-impl Model {
+impl SpeakerNotes {
     /// Returns what the speaker's window shows, or `None` outside lessons and lecture scenes.
-    pub(crate) fn speaker_notes(&self) -> Option<SpeakerNotes> {
-        if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
+    pub(crate) fn of(model: &Model) -> Option<Self> {
+        if let Some((open, scene)) = model.run.mode.lesson().zip(model.lesson()) {
+            let card = &scene.card;
             let step = lesson::step(card.step.min(card.steps), card.steps);
-            return Some(SpeakerNotes {
+            return Some(Self {
                 title: format!("{} · {step}", isolated(&card.title)).into(),
-                note: self.lessons.note(&self.history, self.time),
+                note: model.lessons.note(open, model.document().history(), model.document().time()),
                 next: Some(words::next_click(
-                    self.onward_in_lecture().unwrap_or(lesson::onward(card.onward)),
+                    model.onward_in_lecture().unwrap_or(lesson::onward(card.onward)),
                 )),
             });
         }
         let DemoPanel { slot, state, way_back, .. } =
-            self.demo_panel().filter(|_| self.is_in_demo())?;
+            model.demo_panel().filter(|_| model.is_in_demo())?;
         let next = match state {
             DemoState::Playing => Some(lecture::SKIP),
             DemoState::Waiting(ref cue) => Some(&**cue),
@@ -41,7 +42,7 @@ impl Model {
             None => demo.note.into(),
             Some(_) => words::without_change(demo.note).into(),
         });
-        Some(SpeakerNotes {
+        Some(Self {
             title: slot.title.as_str().into(),
             note: slot.note.clone().or(written),
             next: next.map(words::next_click),
@@ -51,6 +52,7 @@ impl Model {
 
 #[cfg(test)]
 mod tests {
+    use super::SpeakerNotes;
     use crate::app::{FileMsg, LessonMsg, Model, TimeMsg, update};
     use crate::scene::LessonPart;
 
@@ -58,19 +60,19 @@ mod tests {
     fn notes_follow_the_lesson_and_then_the_demo() {
         let file = include_str!("../../lessons/siblings.json");
         let mut model = Model::new();
-        assert_eq!(model.speaker_notes(), None);
+        assert_eq!(SpeakerNotes::of(&model), None);
         update(&mut model, FileMsg::OpenText(file.to_owned()));
-        assert!(model.speaker_notes().expect("a lesson").note.is_some());
+        assert!(SpeakerNotes::of(&model).expect("a lesson").note.is_some());
         while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {
             assert_eq!(model.lesson().expect("a lesson").card.note, None);
             update(&mut model, LessonMsg::Onward);
         }
-        assert_eq!(model.speaker_notes().map(|it| it.note), Some(None));
+        assert_eq!(SpeakerNotes::of(&model).map(|it| it.note), Some(None));
         update(&mut model, FileMsg::OpenText("example=failover".to_owned()));
-        let first = model.speaker_notes().expect("a demo");
+        let first = SpeakerNotes::of(&model).expect("a demo");
         update(&mut model, TimeMsg::Cue);
         update(&mut model, TimeMsg::Cue);
-        let second = model.speaker_notes().expect("a demo");
+        let second = SpeakerNotes::of(&model).expect("a demo");
         assert!(first.title == second.title && first.next != second.next);
     }
 }

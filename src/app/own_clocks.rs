@@ -40,13 +40,6 @@ pub(crate) struct Row {
     pub parents: Vec<usize>,
 }
 
-#[cfg(any(test, target_arch = "wasm32"))]
-impl super::Model {
-    pub(crate) fn own_clocks(&self) -> &ClocksForm {
-        &self.clocks_form
-    }
-}
-
 impl ClocksForm {
     pub fn text(&self) -> &str {
         self.text.as_deref().unwrap_or(words::EXAMPLE)

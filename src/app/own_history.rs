@@ -1,11 +1,13 @@
 //! The History view's state: the selected guarantee, and a typed history that the user can also edit in the picture.
 
-use super::{Model, Msg, Panel, Request};
+use super::{Msg, Panel, Request};
+use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
 use crate::check::consistency::notation::{self, TypedHistory};
 use crate::check::consistency::{Access, Consistency, Judged, LADDER, PAGE_STEPS_MAX, readable};
 use crate::link;
 use crate::scene::{
-    BarEnd, Guarantee, Handle, HistoryAction, HistoryFocus, Point, RungChoice, StageAction,
+    BarEnd, Guarantee, Handle, HistoryAction, HistoryFocus, Point, RungChoice, Scene, StageAction,
     StageView,
 };
 use crate::text::history as words;
@@ -49,7 +51,6 @@ pub(crate) struct HistoryForm {
     /// doesn't flicker during typing.
     judged: Option<Rc<Judged>>,
     pub problem: Option<String>,
-    choice: Option<RungChoice>,
     /// Maps each time in the history to its position in the picture when the drag began. The positions are saved because
     /// the picture changes during the drag.
     drag: Option<BTreeMap<u64, i32>>,
@@ -153,113 +154,98 @@ impl HistoryForm {
         reads.collect()
     }
 
-    pub(super) fn forget_choice(&mut self) {
-        self.choice = None;
-    }
-}
-
-impl Model {
-    pub(crate) fn own_history(&self) -> Option<&HistoryForm> {
-        (self.panel == Panel::OwnHistory && !self.is_in_lesson()).then_some(&self.history_form)
-    }
-
     /// Opens the card for typing a history, with `text` in it. If `text` is empty, the card keeps what was typed before, or
     /// shows the example if nothing was.
-    pub(super) fn open_history(&mut self, text: &str) {
-        let form = &mut self.history_form;
-        if !text.is_empty() || form.text.is_empty() {
-            *form = HistoryForm::default();
-            form.type_text(if text.is_empty() { EXAMPLE } else { text }.to_owned());
+    pub(super) fn open(&mut self, text: &str, run: &mut OpenRun) {
+        if !text.is_empty() || self.text.is_empty() {
+            *self = Self::default();
+            self.type_text(if text.is_empty() { EXAMPLE } else { text }.to_owned());
         }
-        self.pause();
-        self.close_panels();
-        self.why = None;
-        self.show_view(StageView::History);
-        self.panel = Panel::OwnHistory;
+        run.pause();
+        run.close_panels();
+        run.overlays.why = None;
+        run.show_view(StageView::History);
+        run.panel = Panel::OwnHistory;
     }
 
-    /// Returns true if the user has picked a guarantee in the History view, or typed a history.
-    pub(super) fn has_chosen_history(&self) -> bool {
-        self.history_form.choice.is_some() || self.own_history().is_some()
-    }
-
-    pub(super) fn history_focus(&self) -> HistoryFocus {
-        let choice = self.history_form.choice;
-        match self.own_history() {
-            Some(form) => {
-                let nothing = || Rc::new(Judged::of(TypedHistory::default(), PAGE_STEPS_MAX));
-                let typed = Some(form.judged.clone().unwrap_or_else(nothing));
-                HistoryFocus {
-                    choice,
-                    typed,
-                    is_editable: form.problem.is_none(),
-                    ..HistoryFocus::default()
-                }
-            }
-            None => {
-                let models = LADDER.map(Guarantee::Model).into_iter();
-                let rungs = models.filter(|_| self.is_demo_as_written()).collect();
-                let own = HistoryFocus { rungs, ..HistoryFocus::default() };
-                let focus = self.lessons.history_focus().unwrap_or(own);
-                HistoryFocus { choice: choice.or(focus.choice), ..focus }
-            }
-        }
-    }
-
-    /// Returns the times that one end of a request's bar can move to, each with its position in the picture. They're the
-    /// times already in the history, plus one unit before and after each.
-    fn times(&self) -> BTreeMap<u64, i32> {
-        let mut used = BTreeMap::new();
-        for button in &self.scene().stage.drawing.buttons {
-            if let StageAction::History(HistoryAction::Move(handle)) = button.action {
-                used.entry(handle.time).or_insert(handle.place);
-            }
-        }
-        let mut times = used.clone();
-        for (&time, &place) in &used {
-            let step = |next: Option<(&u64, &i32)>| {
-                next.map_or(STEP, |it| ((it.1 - place).abs() / 3).min(STEP))
+    /// Returns what the History view shows: the typed history while its card is open, and otherwise the run's.
+    pub(super) fn focus(&self, run: &OpenRun) -> HistoryFocus {
+        let choice = run.history_choice;
+        if run.shows_own_history() {
+            let nothing = || Rc::new(Judged::of(TypedHistory::default(), PAGE_STEPS_MAX));
+            let typed = Some(self.judged.clone().unwrap_or_else(nothing));
+            return HistoryFocus {
+                choice,
+                typed,
+                is_editable: self.problem.is_none(),
+                ..HistoryFocus::default()
             };
-            times
-                .entry(time.saturating_sub(1))
-                .or_insert(place - step(used.range(..time).next_back()));
-            let later = time.saturating_add(1);
-            times.entry(later).or_insert(place + step(used.range(later..).next()));
         }
-        times
+        let models = LADDER.map(Guarantee::Model).into_iter();
+        let rungs = models.filter(|_| run.cues().is_demo_as_written()).collect();
+        let own = HistoryFocus { rungs, ..HistoryFocus::default() };
+        let focus = run.mode.history_focus().unwrap_or(own);
+        HistoryFocus { choice: choice.or(focus.choice), ..focus }
     }
 
-    pub(super) fn update_history(&mut self, msg: HistoryMsg) -> Vec<Request> {
+    /// `scene` is the picture in which the user acted.
+    pub(super) fn update(
+        &mut self,
+        msg: HistoryMsg,
+        scene: &Scene,
+        run: &mut OpenRun,
+        outbox: &mut Outbox,
+    ) {
         match msg {
-            HistoryMsg::Open => self.open_history(""),
-            HistoryMsg::Type(text) => self.history_form.type_text(text),
-            HistoryMsg::Share => return vec![Request::CopyLink(self.history_form.link())],
+            HistoryMsg::Open => self.open("", run),
+            HistoryMsg::Type(text) => self.type_text(text),
+            HistoryMsg::Share => outbox.requests.push(Request::CopyLink(self.link())),
             HistoryMsg::ShowClash => {
-                self.close_panels();
-                self.show_view(StageView::History);
+                run.close_panels();
+                run.show_view(StageView::History);
                 let guarantee = Guarantee::Model(Consistency::Linearizable);
-                self.history_form.choice = Some(RungChoice { guarantee, proof: 0 });
+                run.history_choice = Some(RungChoice { guarantee, proof: 0 });
             }
-            HistoryMsg::Choose(choice) => self.history_form.choice = Some(choice),
-            HistoryMsg::NextValue(read) => _ = self.history_form.next_value(read),
+            HistoryMsg::Choose(choice) => run.history_choice = Some(choice),
+            HistoryMsg::NextValue(read) => _ = self.next_value(read),
             HistoryMsg::Nudge(handle, is_later) => {
-                let mut times = self.times().into_keys();
+                let mut times = times_in(scene).into_keys();
                 let next = if is_later {
                     times.find(|it| *it > handle.time)
                 } else {
                     times.rfind(|it| *it < handle.time)
                 };
-                next.and_then(|time| self.history_form.move_end(handle, time));
+                next.and_then(|time| self.move_end(handle, time));
             }
             HistoryMsg::Drag(handle, to) => {
-                let times = self.history_form.drag.take().unwrap_or_else(|| self.times());
+                let times = self.drag.take().unwrap_or_else(|| times_in(scene));
                 let place = if handle.is_upright { to.y } else { to.x };
                 let nearest = times.iter().min_by_key(|it| it.1.abs_diff(place));
-                nearest.and_then(|(time, _)| self.history_form.move_end(handle, *time));
-                self.history_form.drag = Some(times);
+                nearest.and_then(|(time, _)| self.move_end(handle, *time));
+                self.drag = Some(times);
             }
-            HistoryMsg::Release => self.history_form.drag = None,
+            HistoryMsg::Release => self.drag = None,
         }
-        Vec::new()
     }
+}
+
+/// Returns the times that one end of a request's bar can move to, each with its position in the picture. They're the
+/// times already in the history, plus one unit before and after each.
+fn times_in(scene: &Scene) -> BTreeMap<u64, i32> {
+    let mut used = BTreeMap::new();
+    for button in &scene.stage.drawing.buttons {
+        if let StageAction::History(HistoryAction::Move(handle)) = button.action {
+            used.entry(handle.time).or_insert(handle.place);
+        }
+    }
+    let mut times = used.clone();
+    for (&time, &place) in &used {
+        let step = |next: Option<(&u64, &i32)>| {
+            next.map_or(STEP, |it| ((it.1 - place).abs() / 3).min(STEP))
+        };
+        times.entry(time.saturating_sub(1)).or_insert(place - step(used.range(..time).next_back()));
+        let later = time.saturating_add(1);
+        times.entry(later).or_insert(place + step(used.range(later..).next()));
+    }
+    times
 }

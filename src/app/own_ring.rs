@@ -1,16 +1,12 @@
 //! The card for typing a ring, and the run that it starts.
 
-use super::Tone;
 use super::forms::ring::{TypedRing, written_key, written_node};
-use super::model::Model;
-use crate::app::state::header::Header;
+use crate::app::open_run::OpenRun;
 use crate::checked::saturate;
 use crate::dynamo::policy::{Boundary, Policy, Quorum, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::format::{Cluster, Nodes, Tokens};
 use crate::scenario::{self, Problem, Scenario};
-use crate::scene::StageView;
-use crate::sim::history::History;
 use crate::sim::setup::Setup;
 use crate::sim::world::World;
 use crate::sort::Sorted;
@@ -52,9 +48,9 @@ pub struct OwnRingCard {
     pub join: Option<String>,
 }
 
-impl Model {
-    pub fn own_ring(&self) -> OwnRingCard {
-        let world = self.history.world();
+impl RingForm {
+    pub fn card(&self, run: &OpenRun) -> OwnRingCard {
+        let world = run.document.world();
         let names = world.names();
         let cluster = world.cluster();
         let given = world.positions().numbered_ring();
@@ -66,19 +62,19 @@ impl Model {
         };
         let keys = given.iter().flat_map(|given| &given.positions).take(LISTED_KEYS_MAX);
         OwnRingCard {
-            text: self.ring_text(),
-            problem: self.ring_form.problem.clone(),
+            text: self.ring_text(run),
+            problem: self.problem.clone(),
             summary: given.map(|given| words::summary(given.from, given.to, n)),
             keys: keys.map(key).collect(),
-            selected_key: Rc::clone(&self.selection.key),
+            selected_key: Rc::clone(&run.selection.key),
             join: next_given_node(world).map(|name| words::join(name)),
         }
     }
 
     /// Returns the form's text: what the user typed, or else the current run's ring, or else an example. If the user has
     /// already applied the typed ring and then opened a different ring, returns the opened ring's text.
-    fn ring_text(&self) -> String {
-        let (RingForm { text, used, .. }, setup) = (&self.ring_form, &self.header.setup);
+    fn ring_text(&self, run: &OpenRun) -> String {
+        let (Self { text, used, .. }, setup) = (self, &run.document.header().setup);
         match (text, setup.positions.numbered_ring()) {
             (Some(text), None) => text.clone(),
             (Some(text), Some(given)) if used.as_ref().is_none_or(|used| used == given) => {
@@ -89,50 +85,37 @@ impl Model {
         }
     }
 
-    /// Starts a new run with the ring typed in the form, and returns true if it did. If the text has a mistake, the current
-    /// run and the text are kept.
-    pub(super) fn use_ring(&mut self) -> bool {
-        if self.keeps_cluster() {
-            return false;
-        }
-        let text = self.ring_text();
+    /// Returns an empty run on the typed ring. If the text has a mistake, the card says so, and keeps the text.
+    pub(super) fn submit(&mut self, run: &OpenRun) -> Option<Scenario> {
+        let text = self.ring_text(run);
         let typed =
             TypedRing::parse(&text).map_err(|(line, mistake)| words::mistake(line, &mistake));
-        let scenario = typed.and_then(|typed| self.scenario_of(typed).map_err(|it| it.to_string()));
+        let scenario = typed.and_then(|typed| scenario_on(run, typed).map_err(|it| it.to_string()));
         let used = scenario.as_ref().ok().and_then(|it| it.setup().positions.given_ring().cloned());
-        self.ring_form =
-            RingForm { text: Some(text), problem: scenario.as_ref().err().cloned(), used };
-        let Ok(scenario) = scenario else { return false };
-        let is_used = !self.history.commands().is_empty();
-        let history = History::new(scenario.setup());
-        self.replace(Header::of(scenario), history);
-        self.show_view(StageView::Ring);
-        if is_used {
-            self.notify(Tone::Information, words::BEGUN);
-        }
-        true
+        *self = Self { text: Some(text), problem: scenario.as_ref().err().cloned(), used };
+        scenario.ok()
     }
+}
 
-    /// Builds an empty scenario on the typed ring. It keeps the current rules, unless they use leaders, in which case
-    /// it has the default rules.
-    fn scenario_of(&self, typed: TypedRing) -> Result<Scenario, Problem> {
-        let (preset, policy) = match &self.history.world().cluster().policy {
-            policy if !policy.has_leaders() => (self.header.preset, policy.clone()),
-            _ => (System::default().name(), Policy::default()),
-        };
-        let quorum = quorum(&typed, policy.quorum);
-        let tokens = typed.tokens.into_iter().map(|(name, numbers)| (name, Tokens::List(numbers)));
-        let cluster = Cluster {
-            preset: Some(preset.to_owned()),
-            nodes: Some(Nodes::Names(typed.nodes)),
-            ring: Some(typed.range),
-            tokens: Some(tokens.collect()),
-            positions: Some(typed.keys).filter(|keys| !keys.is_empty()),
-            ..Cluster::default()
-        };
-        let policy = Policy { boundary: Boundary::Own, quorum, ..policy };
-        scenario::blank_on_ring(self.header.scenario(), cluster, &policy, words::TITLE)
-    }
+/// Builds an empty scenario on the typed ring. It keeps the current rules, unless they use leaders, in which case
+/// it has the default rules.
+fn scenario_on(run: &OpenRun, typed: TypedRing) -> Result<Scenario, Problem> {
+    let (preset, policy) = match &run.document.world().cluster().policy {
+        policy if !policy.has_leaders() => (run.document.header().preset, policy.clone()),
+        _ => (System::default().name(), Policy::default()),
+    };
+    let quorum = quorum(&typed, policy.quorum);
+    let tokens = typed.tokens.into_iter().map(|(name, numbers)| (name, Tokens::List(numbers)));
+    let cluster = Cluster {
+        preset: Some(preset.to_owned()),
+        nodes: Some(Nodes::Names(typed.nodes)),
+        ring: Some(typed.range),
+        tokens: Some(tokens.collect()),
+        positions: Some(typed.keys).filter(|keys| !keys.is_empty()),
+        ..Cluster::default()
+    };
+    let policy = Policy { boundary: Boundary::Own, quorum, ..policy };
+    scenario::blank_on_ring(run.document.header().scenario(), cluster, &policy, words::TITLE)
 }
 
 /// Returns the first node whose tokens the setup specifies, and that hasn't joined yet.

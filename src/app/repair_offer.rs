@@ -1,8 +1,9 @@
 //! Offers to turn anti-entropy back on when a wait ends without a repair.
 
-use super::{Model, Msg, TimeMsg};
+use super::{Msg, TimeMsg};
+use crate::app::document::Document;
 use crate::dynamo::policy::Knob;
-use crate::scene::Cure;
+use crate::scene::{Cure, Scene};
 
 pub(crate) struct RepairOffer {
     /// The two messages to send if the user accepts the offer: one switches anti-entropy on, and the other plays to the
@@ -10,12 +11,12 @@ pub(crate) struct RepairOffer {
     pub messages: [Msg; 2],
 }
 
-impl Model {
-    pub(crate) fn repair_offer(&self) -> Option<RepairOffer> {
-        if self.scene().headline.as_ref()?.cure != Some(Cure::AntiEntropy) {
+impl RepairOffer {
+    pub(crate) fn of(scene: &Scene, document: &Document) -> Option<Self> {
+        if scene.headline.as_ref()?.cure != Some(Cure::AntiEntropy) {
             return None;
         }
-        let switch = self.switch_on(Knob::AntiEntropy)?;
-        Some(RepairOffer { messages: [switch.into(), TimeMsg::Play.into()] })
+        let switch = document.switch_on(Knob::AntiEntropy)?;
+        Some(Self { messages: [switch.into(), TimeMsg::Play.into()] })
     }
 }

@@ -4,14 +4,16 @@
 mod tests;
 
 use super::state::header::Header;
-use super::state::run::{InactiveRun, ReplacedRun};
-use super::{Model, Msg, Panel};
+use super::state::run::ReplacedRun;
+use super::{Msg, Panel};
+use crate::app::document::Document;
+use crate::app::open_run::OpenRun;
 use crate::check::risks::{Assessment, Risk, RiskAnswer, Survey};
 use crate::dynamo::node::Cluster;
 use crate::projection::caveat;
 use crate::scenario::{Problem, Scenario};
-use crate::scene::StageView;
 use crate::sim::history::History;
+use crate::sim::story::Stop;
 use crate::sim::world::World;
 use crate::text::page::risks as words;
 use std::rc::Rc;
@@ -116,7 +118,7 @@ struct Shown {
     header: Rc<Header>,
     requests: usize,
     /// The example before this one, if the user had added requests to it. Undo leads there before it leads to their run.
-    continued: Option<Box<(Self, InactiveRun)>>,
+    continued: Option<Box<(Self, Box<OpenRun>)>>,
     /// The place in the run that a reload opens. `None` once the user has changed the example, since it's then stored.
     stored_place: Option<String>,
 }
@@ -178,7 +180,7 @@ impl Risks {
     }
 
     /// Takes the example that the user had continued before they opened the one with this `header`.
-    pub fn take_continued(&mut self, header: &Header) -> Option<InactiveRun> {
+    pub fn take_continued(&mut self, header: &Header) -> Option<Box<OpenRun>> {
         self.shown_as(header)?;
         let (shown, run) = *self.shown.as_mut()?.continued.take()?;
         self.shown = Some(shown);
@@ -197,75 +199,66 @@ impl Risks {
     pub fn panel(&self) -> Option<&Rc<RiskPanel>> {
         self.known.as_ref().map(|it| &it.panel)
     }
-}
-
-impl Model {
-    /// Returns the panel's contents, or `None` while it's closed.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn risk_panel(&self) -> Option<&Rc<RiskPanel>> {
-        self.risks.panel()
-    }
 
     /// Returns the risk whose example is on the stage. Returns `None` if the setup or the settings have changed since the
     /// example was made.
-    pub(crate) fn shown_risk(&self) -> Option<Risk> {
-        let policy = &self.history.world().cluster().policy;
-        let shown = self.risks.shown.as_ref().filter(|it| it.header.setup.policy == *policy)?;
-        Rc::ptr_eq(&shown.header, &self.header).then_some(shown.risk)
+    pub fn shown_risk(&self, document: &Document) -> Option<Risk> {
+        let policy = &document.world().cluster().policy;
+        let shown = self.shown.as_ref().filter(|it| it.header.setup.policy == *policy)?;
+        Rc::ptr_eq(&shown.header, document.header()).then_some(shown.risk)
     }
-}
 
-impl Model {
     /// Keeps the open panel's answers up to date with the settings at the playhead.
-    pub(super) fn follow_risks(&mut self) {
-        let (world, is_open) =
-            (self.history.world(), self.panel == Panel::Risks && !self.is_in_lesson());
-        let known = &mut self.risks.known;
-        known.take_if(|it| !is_open || !it.fits(&self.header, world.cluster()));
-        if is_open && known.is_none() {
-            *known = Some(Box::new(Known::new(&self.header, world, &self.selection.key)));
+    pub fn refresh(&mut self, run: &OpenRun) {
+        let (header, world) = (run.document.header(), run.document.world());
+        let is_open = run.panel == Panel::Risks && !run.mode.is_lesson();
+        self.known.take_if(|it| !is_open || !it.fits(header, world.cluster()));
+        if is_open && self.known.is_none() {
+            self.known = Some(Box::new(Known::new(header, world, &run.selection.key)));
         }
     }
 
-    /// Returns true if the shown run is a "What can go wrong?" example to which the user has added no request.
-    pub(super) fn is_on_risk_example(&self) -> bool {
-        self.risks.shown_as(&self.header).is_some_and(|it| requests(&self.history) <= it.requests)
+    /// Returns true if `document` is an example to which the user has added no request.
+    pub fn is_example(&self, document: &Document) -> bool {
+        self.shown_as(document.header())
+            .is_some_and(|it| requests(document.history()) <= it.requests)
     }
 
-    /// Returns true if a "What can go wrong?" example is showing, and has replaced a run that had commands.
-    pub(crate) fn has_run_behind_example(&self) -> bool {
-        self.is_on_risk_example() && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
-    }
-
-    pub(super) fn show_risk(&mut self, risk: Risk) -> Option<()> {
-        let report = self.risks.known.as_ref()?.report.as_ref()?;
+    /// Plays the example of `risk`. Returns its header, its run, and where its playback ends.
+    pub fn example(&self, risk: Risk) -> Option<(Header, History, Stop)> {
+        let report = self.known.as_ref()?.report.as_ref()?;
         let (run, end) = report.assessments().iter().find(|it| it.risk == risk)?.play()?;
         let mut header = Header::of(report.start.titled(words::question(risk)));
         header.is_quorum_example = true;
-        let (stored_place, is_continued) = (Some(self.place()), !self.is_on_risk_example());
-        let last = self.risks.shown.take().filter(|it| it.header.is_of_same_run(&self.header));
-        let (begun_with, requests) = (run.commands().len(), requests(&run));
-        let replaced = self.replaced.take();
-        let before = self.put_on_stage(header, run);
+        Some((header, run, end))
+    }
+
+    /// Notes that `example` has taken the stage from `before`, which was at `stored_place` and had itself replaced `replaced`.
+    /// Returns the user's own run, which is one of those two.
+    pub fn note_shown(
+        &mut self,
+        (risk, example): (Risk, &Document),
+        (before, stored_place): (Box<OpenRun>, String),
+        replaced: Option<ReplacedRun>,
+    ) -> Box<OpenRun> {
+        let is_continued = !self.is_example(&before.document);
+        let last =
+            self.shown.take().filter(|it| it.header.is_of_same_run(before.document.header()));
         let (own, continued) = match last.zip(replaced) {
             // Only one is kept here. Those before it are among the earlier runs.
             Some((last, own)) if is_continued => {
-                (own.run, Some(Box::new((Shown { continued: None, ..last }, *before))))
+                (own.run, Some(Box::new((Shown { continued: None, ..last }, before))))
             }
             Some((last, own)) => (own.run, last.continued),
             None => (before, None),
         };
-        self.replaced = Some(ReplacedRun { run: own, begun_with });
-        let header = Rc::clone(&self.header);
-        self.risks.shown = Some(Shown { risk, header, requests, continued, stored_place });
-        if let Some(known) = &mut self.risks.known {
+        let (header, requests) = (Rc::clone(example.header()), requests(example.history()));
+        if let Some(known) = &mut self.known {
             (known.header, known.cluster) =
-                (Rc::clone(&self.header), Rc::clone(self.history.world().cluster()));
+                (Rc::clone(&header), Rc::clone(example.world().cluster()));
         }
-        self.bookmark = None;
-        self.show_view(StageView::Sequence);
-        self.play();
-        self.steps.until = Some(end);
-        Some(())
+        self.shown =
+            Some(Shown { risk, header, requests, continued, stored_place: Some(stored_place) });
+        own
     }
 }

@@ -1,8 +1,7 @@
-//! Opening, sharing and storing runs, and swapping one for another.
+//! Runs as links, exports and entries in the browser's storage.
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod earlier;
-mod exchange;
 mod export;
 pub(super) mod figure;
 pub(super) mod hand_written;

@@ -4,6 +4,7 @@
 use super::forms::cluster::{ClusterDraft, number_in, refusal};
 use super::state::header::Header;
 use super::{ClusterMsg, Tone};
+use crate::app::outbox::Refusal;
 use crate::checked::saturate;
 use crate::dynamo::policy::{
     KEYSPACE_PRESET, Knob, KnobValue, Policy, Quorum, QuorumCount, QuorumMode, System, Topology,
@@ -44,18 +45,6 @@ pub(super) enum Edited {
     Network(Box<Network>, Box<Policy>),
     /// A running cluster can't make the change, so it takes this new setup.
     Cluster(Box<Scenario>),
-}
-
-/// The notice that says why an edit isn't possible.
-pub(super) struct Refusal {
-    pub tone: Tone,
-    pub text: String,
-}
-
-impl Refusal {
-    fn warning(text: impl Into<String>) -> Self {
-        Self { tone: Tone::Warning, text: text.into() }
-    }
 }
 
 impl From<Problem> for Refusal {

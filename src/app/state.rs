@@ -1,6 +1,5 @@
-//! Data types stored in the model. None of them depends on `Model`.
+//! Data types stored in the model and in an open run.
 
-pub(super) mod editions;
 pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;

@@ -2,14 +2,15 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 mod actions;
-mod document;
 pub(super) mod insert;
 mod nodes;
 mod open_step;
 mod replay;
+mod row_edit;
 mod rows;
 mod search;
 mod setup;
+mod setup_panel;
 mod sides;
 mod text;
 mod typed;
@@ -18,21 +19,20 @@ mod typed;
 pub(crate) use actions::ClockChoice;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use actions::Offered;
-pub(in crate::app) use replay::{Description, Original};
+pub(in crate::app) use replay::{Description, Original, Revised};
 pub(crate) use search::find;
 pub(in crate::app) use setup::overriding_step;
 pub(crate) use text::TextMsg;
 
-use super::forms::list;
-use super::{Model, Msg, Panel, Tone};
-use crate::dynamo::value::Value;
-use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
-use crate::scene::Lock;
-use crate::sim::command::{ClientOp, Command};
-use crate::sim::story::{Direction, EVENTS_MAX, Revision, STEPS_MAX, Step, StepId, Timing};
-use crate::text::log;
-use crate::text::page::{setup as words, steps};
+use super::{Msg, Panel};
+use crate::app::actions::commands::Commander;
+use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
+use crate::app::time_travel::travel::Reviser;
+use crate::dynamo::ids::OpId;
+use crate::sim::story::{Direction, StepId, Timing};
 use crate::time::SimDuration;
+use replay::beside_last_edition;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,74 +90,54 @@ impl From<TextMsg> for Msg {
     }
 }
 
-impl Model {
-    /// Returns true if nothing has happened in this run, on any branch.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn is_blank(&self) -> bool {
-        let position = self.position();
-        position.at_start && position.at_edge && !self.history.has_commands()
+/// The list of steps, the setup and the text of a run, as the page shows them.
+pub(crate) struct Outline<'a> {
+    pub(super) run: &'a OpenRun,
+}
+
+/// Handles what the user does in the list of steps, the setup and the text.
+pub(in crate::app) struct StoryEditor<'a> {
+    pub run: &'a mut OpenRun,
+    pub outbox: &'a mut Outbox,
+}
+
+impl StoryEditor<'_> {
+    fn reviser(&mut self) -> Reviser<'_> {
+        Reviser { run: self.run, outbox: self.outbox }
     }
 
-    /// Says why the steps can't be edited, if they can't.
-    pub(crate) fn lock(&self) -> Option<Lock> {
-        match self.lock_of_run() {
-            Some(Lock::Traffic) => Some(Lock::Traffic),
-            _ if self.has_unplayed_cue() => Some(Lock::Scene),
-            lock => lock,
-        }
-    }
-
-    /// Returns the reason why the run can't be replayed with edited steps: it has traffic, is too long, or has messages
-    /// delivered by hand. Returns `None` if it can be.
-    fn lock_of_run(&self) -> Option<Lock> {
-        let (run, world) = (&self.history, self.history.edge_world());
-        let holds_all = || run.commands().iter().any(|it| *it.command == Command::HoldAll);
-        match () {
-            () if world.shop().is_some() => Some(Lock::Traffic),
-            () if run.commands().len() > STEPS_MAX || run.edge().0 > EVENTS_MAX => {
-                Some(Lock::TooLong)
-            }
-            () if world.is_manual() || holds_all() => Some(Lock::ManualDelivery),
-            () => None,
-        }
-    }
-
-    fn can_edit(&self) -> bool {
-        !self.is_in_lesson()
-            && !self.is_in_first_minute()
-            && !self.is_opening()
-            && self.lock().is_none()
-    }
-
-    /// Returns true if the user's actions, such as a put or a kill, add steps to the list of steps. In an unedited lecture
-    /// scene, an action starts a what-if run instead.
-    pub(in crate::app) fn adds_steps(&self) -> bool {
-        !self.is_scene_as_opened() && self.can_edit()
+    fn commander(&mut self) -> Commander<'_> {
+        Commander { run: self.run, outbox: self.outbox }
     }
 
     /// Handles a message about the list of steps or the setup. Returns true if the run changed.
     #[inline(never)]
     pub(super) fn update_story(&mut self, msg: StoryMsg) -> bool {
         match msg {
-            StoryMsg::FromStart(msg) => return self.change_setup(*msg),
-            _ if self.is_in_lesson() => {}
-            StoryMsg::Toggle(id) if self.steps.open == Some(id) && self.is_at_row(id) => {
-                self.steps.open = None
+            // These may put another run on the stage, so the model handles them.
+            StoryMsg::FromStart(_) | StoryMsg::BackToOwnRun => {}
+            _ if self.run.mode.is_lesson() => {}
+            StoryMsg::Toggle(id)
+                if self.run.steps.open == Some(id) && self.run.outline().is_at_row(id) =>
+            {
+                self.run.steps.open = None
             }
-            StoryMsg::Toggle(id) => self.steps.open = self.seek_to_row(id).map(|()| id),
+            StoryMsg::Toggle(id) => self.run.steps.open = self.seek_to_row(id).map(|()| id),
             StoryMsg::AddAfter(id) => {
-                self.panel = self.seek_to_row(id).map_or(self.panel, |()| Panel::Network)
+                self.run.panel = self.seek_to_row(id).map_or(self.run.panel, |()| Panel::Network)
             }
             StoryMsg::Text(msg) => return self.update_text(msg),
-            StoryMsg::SideBySide => _ = self.compare_with_last_edition(),
-            StoryMsg::BackToOwnRun => {
-                self.risks.forget_continued();
-                return self.has_run_behind_example() && self.restore_replaced_run();
+            StoryMsg::SideBySide => {
+                if let Some(sides) = beside_last_edition(self.run) {
+                    self.run.pause();
+                    self.run.overlays.why = None;
+                    self.run.overlays.editions = Some(Box::new(sides));
+                }
             }
-            StoryMsg::ShowAllResults if self.has_unplayed_cue() => {}
-            StoryMsg::ShowAllResults => self.seek_to_edge(),
+            StoryMsg::ShowAllResults if self.run.cues().has_unplayed_cue() => {}
+            StoryMsg::ShowAllResults => self.run.document.seek_to_edge(),
             StoryMsg::FastClock(client) => return self.set_fast_clock(client).is_some(),
-            _ if !self.can_edit() => {}
+            _ if !self.run.can_edit() => {}
             StoryMsg::Edit(id, edit) => return self.edit_step(id, edit).is_some(),
             StoryMsg::RemoveLater => return self.remove_later_steps().is_some(),
             StoryMsg::OnlyFromNow => return self.apply_from_now().is_some(),
@@ -166,89 +146,34 @@ impl Model {
     }
 
     fn edit_step(&mut self, id: StepId, edit: RowEdit) -> Option<()> {
-        let original = self.original()?;
-        let mut story = original.played.story.clone();
-        let step = story.steps()[story.index_of(id)?].clone();
-        let name = log::step_name(&step.origin.names, &step.command, step.message());
-        let mut description = Description::new(words::edit_of(words::CHANGE, &name));
-        match edit {
-            RowEdit::ToSetup => return self.move_to_setup(original, &step),
-            RowEdit::Remove => {
-                story.remove(id)?;
-                description = Description::new(words::edit_of(words::REMOVAL, &name));
-            }
-            RowEdit::Move(direction) => {
-                story.shift(id, direction)?;
-                description = Description::new(words::edit_of(words::MOVE, &name));
-            }
-            RowEdit::Retime(timing) => story.retime(id, timing)?,
-            RowEdit::TypeStart(text) => {
-                story.retime(id, Timing::During(self.read_delay(&text)?))?
-            }
-            edit => {
-                let revision = match edit {
-                    RowEdit::MoveAcross(name) => self.moved_across(&original, id, &name)?,
-                    edit => self.revision(&step, edit)?,
-                };
-                story = original.played.revised(&original.run, id, revision)?;
-            }
-        }
-        let header = Rc::clone(&self.header);
-        self.replay_story(&original, story, header, description)
-    }
-
-    /// Converts the user's edit in the list of steps into a revision of `step`. If the typed text is invalid, warns the
-    /// user and returns `None`.
-    fn revision(&mut self, step: &Step, edit: RowEdit) -> Option<Revision> {
-        Some(match edit {
-            RowEdit::TypeValue(text) => Revision::Value(self.read_value(step, text.trim())?),
-            RowEdit::ChooseNode(name) => Revision::Node(name),
-            RowEdit::ChooseLength(length) => Revision::Length(length),
-            RowEdit::TypeLength(text) => Revision::Length(self.read_delay(&text)?),
-            RowEdit::TypeRate(text) => Revision::Rate(self.read_rate(&text)?),
-            RowEdit::TypeOffset(text) => {
-                let offset_us = super::actions::faults::read_offset_us(&text)
-                    .filter(|it| it.unsigned_abs() <= RUN_US_MAX);
-                if offset_us.is_none() {
-                    self.notify(Tone::Warning, log::no_offset(&text));
-                }
-                Revision::Offset(offset_us?)
-            }
-            _ => return None,
-        })
-    }
-
-    /// Parses a new value for a put step, with commas between a cart's items. If it's empty or too long, warns the user
-    /// and returns `None`.
-    fn read_value(&mut self, step: &Step, text: &str) -> Option<Value> {
-        let ClientOp::Put { value, .. } = &step.command.request()?.operation else {
-            return None;
+        let original = self.run.original()?;
+        let revised = match edit {
+            RowEdit::ToSetup => original.with_step_in_setup(id, &self.run.document, self.outbox)?,
+            edit => original.with_row_edit(id, edit, self.outbox)?,
         };
-        let typed = match value {
-            // An item of a file may have a comma of its own.
-            Value::Cart(items) if items.join(", ") == text => value.clone(),
-            Value::Cart(items) => Value::cart(list::items(text, items)),
-            _ => Value::Text(text.into()),
-        };
-        let problem = match () {
-            () if text.len() > VALUE_BYTES_MAX as usize
-                || typed.items().len() > ITEMS_MAX as usize =>
-            {
-                log::too_long(VALUE_BYTES_MAX)
-            }
-            () if typed == Value::Text("".into()) => steps::NO_VALUE.to_owned(),
-            () => return Some(typed),
-        };
-        self.notify(Tone::Warning, problem);
-        None
+        self.reviser().replay_story(&original, revised)
     }
 
     fn remove_later_steps(&mut self) -> Option<()> {
-        let original = self.original()?;
-        let mut story = original.played.story.clone();
-        story.truncate(self.steps_before_playhead(&original.played));
-        let description = Description::new(words::edit_of(words::REMOVAL, words::LATER_STEPS));
-        let header = Rc::clone(&self.header);
-        self.replay_story(&original, story, header, description)
+        let original = self.run.original()?;
+        let revised = original.truncated(self.run.steps_before_playhead(&original.played));
+        self.reviser().replay_story(&original, revised)
+    }
+
+    fn seek_to_row(&mut self, id: StepId) -> Option<()> {
+        self.run.return_from_visit();
+        let end = self.run.outline().end_of_row(id)?;
+        self.run.seek_to_stop(end);
+        // The next action plays.
+        self.run.playback.hold();
+        self.run.selection.request = None;
+        let list = self.run.outline().step_list();
+        let op = list.rows.iter().find(|it| it.id == id)?.request;
+        if let Some(request) = op.and_then(|op| {
+            self.run.cache.get_mut().ledger(self.run.document.history()).get(OpId(op))
+        }) {
+            self.run.selection.key = Rc::clone(self.run.document.world().names().key(request.key));
+        }
+        Some(())
     }
 }

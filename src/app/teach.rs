@@ -4,20 +4,23 @@ pub(crate) mod desk;
 mod part;
 pub(super) mod record;
 
-use crate::app::Keep;
 use crate::app::lectures::plan::{LecturePlan, Source};
+use crate::app::lectures::state::DemoPanel;
+use crate::app::lessons::catalog::Catalog;
 use crate::app::msg::{HomeworkMsg, TeachMsg};
+use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
 use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
-use crate::app::{FileKind, FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
+use crate::app::{FileKind, FileMsg, Keep, LessonFile, LessonMsg, Msg, RecordMsg, Request, Tone};
 use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
-use crate::scenario::CommandLog;
-use crate::scenario::{self, format::File, json};
+use crate::scenario::format::File;
+use crate::scenario::{self, CommandLog, json};
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, with_replies};
-use crate::text;
 use crate::text::page::{self, recording, teach as words};
+use crate::text::{self};
 use desk::{Desk, DraftKind, Form};
 use record::Recording;
 use serde_json::value::RawValue;
@@ -41,36 +44,42 @@ impl Msg {
     }
 }
 
-impl Model {
-    pub(crate) fn desk(&self) -> &Desk {
-        &self.desk
-    }
+/// Handles the teacher's drafts. It reads the run on the stage, and never changes it.
+pub(super) struct Teacher<'a> {
+    pub desk: &'a mut Desk,
+    pub run: &'a OpenRun,
+    /// The card of the demo that is on the stage, or that the run came from.
+    pub demo: Option<DemoPanel>,
+    pub catalog: &'a Catalog,
+    pub outbox: &'a mut Outbox,
+    /// The page to show next.
+    pub page: Option<TeachingPage>,
+}
 
-    /// Loads the drafts from the browser's storage. Call this before each message that uses them, so that two tabs
-    /// don't overwrite each other.
-    pub(crate) fn recall_drafts(&mut self, stored: String) {
-        self.desk.recall(stored);
+impl Teacher<'_> {
+    fn show_page(&mut self, page: TeachingPage) {
+        self.page = Some(page);
     }
 
     pub(super) fn update_teach(&mut self, msg: TeachMsg) {
-        let desk = &mut self.desk;
+        let desk = &mut *self.desk;
         match msg {
             TeachMsg::NewLecture => self.begin_draft(Form::Lecture(LecturePlan::default())),
             TeachMsg::Edit(bytes) => match scenario::text_of(&bytes) {
                 Ok(text) => self.open_in_form(&text),
                 Err(problem) => {
-                    self.notify(Tone::Error, text::log::not_opened(&problem.to_string()))
+                    self.outbox.notify(Tone::Error, text::log::not_opened(&problem.to_string()))
                 }
             },
             TeachMsg::EditShown => {
-                let lesson = self.shown_lesson().map(|open| open.text.to_string());
-                if let Some(text) = lesson.or_else(|| Some(self.demo_panel()?.slot.link.clone())) {
+                let lesson = self.run.mode.lesson().map(|open| open.text.to_string());
+                if let Some(text) = lesson.or_else(|| Some(self.demo.as_ref()?.slot.link.clone())) {
                     self.open_in_form(&text);
                 }
             }
             TeachMsg::Remove(id) => {
                 desk.remove(id);
-                self.requests.push(Request::Keep(Keep::Drafts));
+                self.outbox.requests.push(Request::Keep(Keep::Drafts));
                 self.show_page(TeachingPage::Teach);
             }
             TeachMsg::RemovePart(at) => desk.remove_part(at),
@@ -81,8 +90,6 @@ impl Model {
             TeachMsg::EditPart(at, edit) => {
                 desk.lecture().into_iter().for_each(|plan| plan.edit(at, edit.clone()))
             }
-            TeachMsg::EditSteps(at) => _ = self.edit_steps_of(at),
-            TeachMsg::SaveToPart => _ = self.save_to_part(),
             TeachMsg::AddDemo(name) => self.add_part(Source::Demo(name), ""),
             TeachMsg::AddLesson { name, title } => self.add_part(Source::Lesson(name), &title),
             TeachMsg::AddShown => self.add_shown(),
@@ -90,8 +97,8 @@ impl Model {
                 desk.lesson().into_iter().for_each(|it| it.edit(at, edit.clone()))
             }
             TeachMsg::AppendSteps => match self.append_steps() {
-                None => self.notify(Tone::Warning, recording::OTHER_RUN),
-                Some(0) => self.notify(Tone::Information, recording::NO_NEW_STEPS),
+                None => self.outbox.notify(Tone::Warning, recording::OTHER_RUN),
+                Some(0) => self.outbox.notify(Tone::Information, recording::NO_NEW_STEPS),
                 Some(_) => {}
             },
             TeachMsg::UseInLecture => {
@@ -101,14 +108,9 @@ impl Model {
                     self.add_file(Source::OwnLesson, scenario::fields_of(&text), &title);
                 }
             }
-            TeachMsg::UseInHomework => {
-                if let Some(text) = desk.lesson().and_then(Recording::checked) {
-                    self.show_page(TeachingPage::Homework);
-                    self.update_homework(HomeworkMsg::AddOwnLesson(text.into()));
-                }
-            }
+            // These change the run or the homework, so the model handles them.
+            TeachMsg::EditSteps(_) | TeachMsg::SaveToPart | TeachMsg::UseInHomework => {}
         }
-        self.keep_draft();
     }
 
     pub(super) fn update_recording(&mut self, msg: RecordMsg) {
@@ -127,34 +129,22 @@ impl Model {
                 let file = lesson
                     .checked()
                     .map(|text| Request::SaveFile { name: recording::FILE.to_owned(), text });
-                self.requests.extend(file);
+                self.outbox.requests.extend(file);
             }
-            (RecordMsg::Try, Some(lesson)) => {
-                if let Some(text) = lesson.checked() {
-                    self.open_own_lesson(&text, 1, None);
-                    self.homework.page = Some(TeachingPage::Draft);
-                }
-            }
-        }
-        self.keep_draft();
-    }
-
-    pub(super) fn keep_draft(&mut self) {
-        if self.desk.keep() {
-            self.requests.push(Request::Keep(Keep::Drafts));
+            // This opens a lesson, so the model handles it.
+            (RecordMsg::Try, _) => {}
         }
     }
 
     fn begin_draft(&mut self, form: Form) {
         self.desk.begin(form);
-        self.keep_draft();
         self.show_page(TeachingPage::Draft);
     }
 
     /// Returns a run as a file that opens in the current view.
     fn file_of(&self, run: &History, story: Option<&PlayedStory>) -> File {
-        let view = Some(self.selection.view).filter(|view| *view != Default::default());
-        let header = self.header.with_current_text(run, story);
+        let view = Some(self.run.selection.view).filter(|view| *view != Default::default());
+        let header = self.run.document.header().with_current_text(run, story);
         let file = header.file(&CommandLog::of(run), story, Reader::Anyone);
         File { view, about: None, lesson: None, ..file }
     }
@@ -162,18 +152,27 @@ impl Model {
     /// Returns the run and its editable list of steps as a file. Pending requests are played to their replies first, since
     /// the teacher may not have waited for them.
     fn whole_file(&self) -> Option<File> {
-        let run = with_replies(self.history.copy_of(self.history.position())?);
-        Some(self.file_of(&run, self.story_to_save(&self.history).as_deref()))
+        let run = with_replies(
+            self.run.document.history().copy_of(self.run.document.history().position())?,
+        );
+        Some(self.file_of(&run, self.run.story_to_save().as_deref()))
     }
 
     fn recorded(&mut self) -> Option<Box<Recording>> {
         let title = Some(
-            if self.header.has_own_title { self.title() } else { recording::HEADING }.to_owned(),
+            if self.run.document.header().has_own_title {
+                self.run.document.title()
+            } else {
+                recording::HEADING
+            }
+            .to_owned(),
         );
-        let (lesson, left_out) =
-            Recording::of(File { title, ..self.file_of(&self.history, None) }, &self.history)?;
+        let (lesson, left_out) = Recording::of(
+            File { title, ..self.file_of(self.run.document.history(), None) },
+            self.run.document.history(),
+        )?;
         if left_out > 0 {
-            self.notify(Tone::Warning, recording::left_out(left_out));
+            self.outbox.notify(Tone::Warning, recording::left_out(left_out));
         }
         Some(lesson)
     }
@@ -186,13 +185,13 @@ impl Model {
     /// Adds the new steps to the latest lesson draft, if that draft was recorded from this run. Otherwise begins a new
     /// draft.
     fn begin_recording(&mut self) {
-        self.notices.clear();
+        self.outbox.notices.clear();
         if self.desk.resume_latest(DraftKind::Lesson) && self.append_steps().is_some() {
             return self.show_page(TeachingPage::Draft);
         }
         match self.recorded() {
             Some(lesson) => self.begin_draft(Form::Lesson(lesson)),
-            None => self.notify(Tone::Information, recording::NOTHING_DONE),
+            None => self.outbox.notify(Tone::Information, recording::NOTHING_DONE),
         }
     }
 
@@ -220,10 +219,11 @@ impl Model {
                     .map(Form::Lesson)
                     .ok_or_else(fault)
             }
-            Ok(Opens::Lesson { name, .. }) => match self.lessons.catalog.meant(&name) {
+            Ok(Opens::Lesson { name, .. }) => match self.catalog.meant(&name) {
                 Some(Ok(name)) => {
                     self.desk.awaited = Some(name.to_string());
                     return self
+                        .outbox
                         .requests
                         .push(Request::Fetch(LessonFile::Lesson(name.to_string())));
                 }
@@ -232,10 +232,10 @@ impl Model {
             Ok(_) => Err(words::NOT_EDITABLE.to_owned()),
             Err(fault) => Err(text::log::not_opened(&fault.to_string())),
         };
-        self.notices.clear();
+        self.outbox.notices.clear();
         match form {
             Ok(form) => self.begin_draft(form),
-            Err(why) => self.notify(Tone::Error, why),
+            Err(why) => self.outbox.notify(Tone::Error, why),
         }
     }
 
@@ -243,31 +243,35 @@ impl Model {
     pub(super) fn edit_fetched(&mut self, name: &str, text: Option<&str>) {
         match (self.desk.awaited.take_if(|it| it == name), text) {
             (Some(_), Some(text)) if scenario::fields_of(text).is_none() => {
-                self.notify(Tone::Error, page::lesson::needs_reload(name));
+                self.outbox.notify(Tone::Error, page::lesson::needs_reload(name));
             }
             (Some(_), Some(text)) => self.open_in_form(text),
-            (Some(_), None) => self.notify(Tone::Error, page::lesson::not_fetched(name)),
+            (Some(_), None) => self.outbox.notify(Tone::Error, page::lesson::not_fetched(name)),
             (None, _) => {}
         }
     }
 
     fn add_shown(&mut self) {
         let demo =
-            self.demo_panel().filter(|it| it.way_back.is_none()).and_then(|it| it.slot.built_in());
+            self.demo.as_ref().filter(|it| it.way_back.is_none()).and_then(|it| it.slot.built_in());
         // A changed demo's title may no longer be true.
-        let title = if self.header.has_own_title && !self.is_in_demo() { self.title() } else { "" }
-            .to_owned();
-        match (self.shown_lesson(), demo) {
+        let title = if self.run.document.header().has_own_title && !self.run.mode.is_demo() {
+            self.run.document.title()
+        } else {
+            ""
+        }
+        .to_owned();
+        match (self.run.mode.lesson(), demo) {
             (Some(open), _) if open.name.is_empty() => {
                 self.add_file(Source::OwnLesson, scenario::fields_of(&open.text), &title)
             }
             (Some(open), _) => self.add_part(Source::Lesson(open.name.to_string()), &title),
             (None, Some(demo)) => self.add_part(Source::Demo(demo.example.name.to_owned()), ""),
-            (None, None) if self.history.commands().is_empty() => {
-                self.notify(Tone::Information, recording::NOTHING_DONE)
+            (None, None) if self.run.document.history().commands().is_empty() => {
+                self.outbox.notify(Tone::Information, recording::NOTHING_DONE)
             }
             (None, None) => {
-                let run = &self.history;
+                let run = self.run.document.history();
                 let actions = Vec::from_iter(run.commands().iter().map(|it| command_name(run, it)));
                 let title = if title.is_empty() { words::own_run(&actions) } else { title };
                 self.add_file(Source::Run, self.whole_file(), &title)
@@ -291,7 +295,7 @@ impl Model {
         if let Some(plan) = desk.lecture() {
             plan.add(source, title);
         }
-        self.notices.clear();
+        self.outbox.notices.clear();
         self.show_page(TeachingPage::Draft);
     }
 }

@@ -25,6 +25,7 @@ mod live;
 mod load;
 mod merging;
 mod messages;
+mod model;
 mod notices;
 mod overwrites;
 mod pieces;
@@ -40,6 +41,7 @@ mod textbook;
 mod time_moves_on;
 mod timeline;
 mod titles;
+mod values;
 mod waits;
 mod what_ifs;
 mod wording;
@@ -334,10 +336,10 @@ fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
 }
 
 fn fresh(model: &Model) -> crate::scene::Scene {
-    let (history, selection) = (&model.history, &model.selection);
+    let (history, selection) = (model.history(), &model.run.selection);
     let mut cache = SceneCache::default();
     cache.show(Extras { values: model.values(), ..model.extras() });
-    cache.scene_for(&View { history, time: model.time, selection }, model.occasion())
+    cache.scene_for(&View { history, time: model.time(), selection }, model.occasion())
 }
 
 fn carts(model: &Model) -> Vec<Vec<Rc<str>>> {
@@ -375,22 +377,21 @@ proptest! {
         let mut model = Model::new();
         for msg in all {
             send(&mut model, msg);
-            let kept = model.step_list().rows;
-            model.steps.forget_rows();
-            prop_assert_eq!(kept, model.step_list().rows);
-            let world = model.history.world();
-            prop_assert!(world.now() <= model.time);
-            prop_assert!(model.history.next_at().is_none_or(|next| model.time <= next));
+            let kept = model.run().outline().step_list().rows;
+            model.run.steps.forget_rows();
+            prop_assert_eq!(kept, model.run().outline().step_list().rows);
+            let world = model.history().world();
+            prop_assert!(world.now() <= model.time());
+            prop_assert!(model.history().next_at().is_none_or(|next| model.time() <= next));
             prop_assert_eq!(&*model.scene(), &fresh(&model));
         }
-        let (before, now, window) = (model.scene(), model.position().now, model.selection.window);
-        let cursor = model.history.cursor();
+        let (before, now, window) = (model.scene(), model.position().now, model.run.selection.window);
+        let cursor = model.history().cursor();
         update(&mut model, TimeMsg::JumpToStart);
         let _ = model.scene();
-        model.history.seek(cursor);
-        model.time = now;
-        model.selection.window = window;
-        model.changed();
+        model.run.document.seek(crate::sim::story::Stop { at: now, cursor });
+        model.run.selection.window = window;
+        model.run.refresh();
         prop_assert_eq!(&*model.scene(), &*before);
         prop_assert_eq!(svg(&model.scene()), svg(&before));
     }
@@ -407,7 +408,7 @@ proptest! {
         update(&mut other, FileMsg::OpenText(link.clone()));
         prop_assert!(other.notices().is_empty(), "{:?} {}", other.notices(), link);
         let events = |model: &Model| -> Vec<String> {
-            model.history.trace().iter().map(ToString::to_string).collect()
+            model.history().trace().iter().map(ToString::to_string).collect()
         };
         let (mine, theirs) = (events(&model), events(&other));
         let same = mine.len().min(theirs.len());
@@ -416,19 +417,7 @@ proptest! {
 }
 
 pub(super) fn run_forks(model: &mut Model) {
-    while model.has_forks_to_run() {
+    while model.run().overlays().has_forks_to_run() {
         update(model, super::WhyMsg::Work);
-    }
-}
-
-impl Model {
-    pub(crate) fn history(&self) -> &crate::sim::history::History {
-        &self.history
-    }
-
-    /// Gives the stage this size, as the page does when its window changes.
-    pub(crate) fn resize_stage(&mut self, size: Size) {
-        let needs = self.selection.needs;
-        update(self, ViewMsg::FitStage(size, needs));
     }
 }

@@ -1,14 +1,16 @@
 //! Playback, waiting, undo and branches, and the timeline's window.
 
-mod announcement;
-mod branches;
+pub(super) mod announcement;
+pub(super) mod branches;
 mod bulk;
+mod commands;
 mod dead_nodes;
 mod hurry;
+pub(super) mod motion;
 pub(super) mod naming;
-mod overlay;
+pub(super) mod overlay;
 pub(super) mod play;
 mod rounds;
 pub(super) mod travel;
 mod wait;
-mod window;
+pub(super) mod window;

@@ -1,8 +1,6 @@
 //! The single entry point for changing the model.
 
-use super::actions::faults::endpoint;
 use super::forms::partition::Sides;
-use super::model::Model;
 use super::sequence::Scroll;
 use super::setup_edit::SetupEdit;
 use super::state::notices::{Control, Topic};
@@ -11,9 +9,19 @@ use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request,
     Snapshot, TimeMsg, Tone, ViewMsg,
 };
-use crate::dynamo::ids::NodeId;
+use crate::app::actions::split::split;
+use crate::app::lectures::demo::DemoPlayer;
+use crate::app::mode::Mode;
+use crate::app::other_system::{other_systems, replay_on};
+use crate::app::risks::ShowRisk;
+use crate::app::time_travel::overlay::fit_window_to_explanation;
+use crate::app::time_travel::play::{OPENED_IN_A_BEAT, OPENED_IN_A_FRAME};
+use crate::app::time_travel::window::Window;
+use crate::app::{BrowserFailure, LoadMsg, Model, ReplayMsg, ShopMsg, WaitMsg, WhyMsg, WindowMove};
+use crate::check::why::Question;
+use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
-use crate::text::log;
+use crate::text::{self, log};
 
 /// Applies a message and returns the side effects for the browser to perform.
 pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
@@ -27,159 +35,436 @@ pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
 /// Applies a message like [`update`], but returns a snapshot instead of `Request::Remember`. This lets the page serialize
 /// only the last of several quick actions.
 pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
-    let requests = apply(model, msg);
-    model.notices.answer(None);
-    (requests, model.to_store.take())
+    model.handle(msg);
+    model.store_changed_run();
+    model.outbox.notices.answer(None);
+    (std::mem::take(&mut model.outbox.requests), model.to_store.take())
 }
 
-fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
-    // Fast path: a slice of the replays changes nothing else, so the scene stays cached.
-    if matches!(msg, Msg::Compare(CompareMsg::Work)) {
-        model.update_compare(CompareMsg::Work);
-        model.work_on_plot();
-        model.risks.work();
-        return Vec::new();
-    }
-    // Fast path: the picture follows only when typing pauses.
-    if let Msg::Story(StoryMsg::Text(TextMsg::Type(text))) = msg {
-        model.type_text(text);
-        return Vec::new();
-    }
-    if let Msg::Time(msg) = &msg
-        && model.shares_clock()
-    {
-        model.move_shared_clock(*msg);
-        return Vec::new();
-    }
-    model.notices.answer(Control::of(&msg));
-    close_outdated(model, &msg);
-    // Fast path: frames are frequent and usually change nothing while paused.
-    if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
-        let before = model.time;
-        if model.move_in_visit(TimeMsg::Frame(passed_us)) || model.frame(passed_us) {
-            model.follow_story();
-            model.follow_demo();
-            model.turn_page(Some(before));
-            model.follow_lesson();
-            model.follow_first_minute();
-            model.follow_risks();
-            model.changed();
-        }
-        return model.take_requests();
-    }
-    let time_before = model.time;
-    let mode_before = model.playback.mode;
-    // Actions happen at the playhead, so the timeline should show it afterward.
-    let is_action = match &msg {
-        Msg::Story(StoryMsg::Text(msg)) => matches!(msg, TextMsg::Pause | TextMsg::AddSteps),
-        Msg::Client(..) | Msg::Cluster(_) | Msg::Wait(_) | Msg::Story(_) | Msg::Shop(_) => true,
-        msg => matches!(msg, Msg::Compare(CompareMsg::Use(_))),
-    };
-    // Storing carts keeps a preview, because it has nothing to show without them.
-    let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
-        || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
-        || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
-    let is_setup = matches!(&msg, Msg::Cluster(it) if SetupEdit::of(it).is_some())
-        && model.is_before_first_step();
-    let mut requests = dispatch(model, if is_setup { msg.for_setup() } else { msg });
-    if is_action {
-        model.follow_demo_rule();
-    }
-    if ends_preview {
-        model.end_preview();
-    }
-    model.follow_visit();
-    model.deselect_undone_message();
-    model.follow_story();
-    model.follow_demo();
-    model.follow_first_minute();
-    model.follow_lesson();
-    if is_action || model.time != time_before || model.playback.mode != mode_before {
-        model.turn_page(None);
-        model.lessons.reset_pace();
-    }
-    model.follow_why();
-    model.follow_risks();
-    model.follow_steps();
-    model.follow_text();
-    model.lesson_changed();
-    model.changed();
-    requests.extend(model.take_requests());
-    requests
-}
-
-/// Closes any open explanation or question that `msg` makes out of date.
-fn close_outdated(model: &mut Model, msg: &Msg) {
-    let moves_on = matches!(
-        msg,
-        Msg::View(ViewMsg::OpenPanel(_))
-            | Msg::Time(TimeMsg::Cue)
-            | Msg::Lesson(
-                LessonMsg::Onward
-                    | LessonMsg::Back
-                    | LessonMsg::Again
-                    | LessonMsg::ShowTab(_)
-                    | LessonMsg::Steps(_)
-            )
-    );
-    if moves_on {
-        model.why = None;
-    }
-    if moves_on && !matches!(msg, Msg::View(_)) {
-        model.return_from_visit();
-        if model.is_in_lesson() {
-            model.notices.clear();
-        }
-    }
-    if matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Branch(_)) {
-        model.return_to_moves();
-    }
-    if moves_on {
-        model.other_system = None;
-    }
-    if !matches!(msg, Msg::Why(_) | Msg::View(_) | Msg::Time(_)) {
-        model.steps.sides = None;
-    }
-    if matches!(msg, Msg::Cluster(_) | Msg::Story(_) | Msg::Branch(_) | Msg::File(_)) {
-        model.notices.withdraw(Topic::Sloppy);
-    }
-    if outdates_choice(msg) {
-        model.editor.waiting_put = None;
-    }
-}
-
-pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
-    match msg {
-        Msg::Time(msg) if model.move_in_visit(msg) => {}
-        Msg::Time(msg) => move_playhead(model, msg),
-        Msg::Client(client, msg) => remember_if(model, |model| act_as_client(model, client, msg)),
-        Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
-        Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
-        Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
-        Msg::View(msg) => change_view(model, msg),
-        Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
-        Msg::Why(msg) => model.update_why(msg),
-        Msg::Visit(msg) => model.update_visit(msg),
-        Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
-        Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
-        Msg::FirstMinute(msg) => model.update_first_minute(msg),
-        Msg::Sequence(msg) => model.scroll = Scroll::after(msg, &model.history),
-        Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
-        Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
-        Msg::Wait(super::WaitMsg(length)) => remember_if(model, |model| model.wait(length)),
-        Msg::Loading(_) => remember_if(model, Model::stop_opening),
-        Msg::Story(msg) => remember_if(model, |model| model.update_story(msg)),
-        Msg::Risk(super::risks::ShowRisk(risk)) => _ = model.show_risk(risk),
-        Msg::History(msg) => return model.update_history(msg),
-        Msg::File(msg) => return open_or_save(model, msg),
-        Msg::Lesson(msg) => {
-            if matches!(msg, LessonMsg::ShowTab(_)) {
-                model.leave_first_minute();
+impl Model {
+    fn handle(&mut self, msg: Msg) {
+        match msg {
+            // A slice of the replays changes nothing else, so the scene stays cached.
+            Msg::Compare(CompareMsg::Work) => {
+                self.commander().update_compare(CompareMsg::Work);
+                if self.run.load.measurement.as_mut().is_some_and(|it| it.work()) {
+                    self.run.refresh();
+                }
+                self.risks.work();
             }
-            model.update_lesson(msg);
+            // The picture follows only when typing pauses.
+            Msg::Story(StoryMsg::Text(TextMsg::Type(text))) => self.story_editor().type_text(text),
+            Msg::Time(msg) if self.run.overlays.shares_clock() => {
+                self.run.overlays.move_shared_clock(msg, self.run.playback.speed());
+            }
+            Msg::Time(TimeMsg::Frame(passed_us)) => self.show_frame(passed_us),
+            msg => self.handle_input(msg),
         }
     }
-    Vec::new()
+
+    /// Frames are frequent, and usually change nothing while paused.
+    fn show_frame(&mut self, passed_us: u64) {
+        let before = self.run.document.time();
+        if self.player().move_in_visit(TimeMsg::Frame(passed_us))
+            || self.load_more(OPENED_IN_A_FRAME)
+            || self.player().frame(passed_us)
+        {
+            self.follow_script();
+            Window::of(&mut self.run).turn_page(Some(before));
+            self.risks.refresh(&self.run);
+            self.run.refresh();
+        }
+    }
+
+    fn handle_input(&mut self, msg: Msg) {
+        self.outbox.notices.answer(Control::of(&msg));
+        self.close_outdated(&msg);
+        let before = (self.run.document.time(), self.run.playback.mode);
+        // Actions happen at the playhead, so the timeline should show it afterward.
+        let is_action = match &msg {
+            Msg::Story(StoryMsg::Text(msg)) => matches!(msg, TextMsg::Pause | TextMsg::AddSteps),
+            Msg::Client(..) | Msg::Cluster(_) | Msg::Wait(_) | Msg::Story(_) | Msg::Shop(_) => true,
+            msg => matches!(msg, Msg::Compare(CompareMsg::Use(_))),
+        };
+        // Storing carts keeps a preview, because it has nothing to show without them.
+        let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
+            || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
+            || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
+        let is_setup = matches!(&msg, Msg::Cluster(it) if SetupEdit::of(it).is_some())
+            && self.run.is_before_first_step();
+        self.dispatch(if is_setup { msg.for_setup() } else { msg });
+        if is_action {
+            self.demo_player().follow_demo_rule();
+        }
+        if ends_preview {
+            self.run.end_preview();
+        }
+        self.player().follow_visit();
+        self.follow_script();
+        if is_action || (self.run.document.time(), self.run.playback.mode) != before {
+            Window::of(&mut self.run).turn_page(None);
+            self.run.pace.reset();
+        }
+        self.risks.refresh(&self.run);
+        fit_window_to_explanation(&mut self.run);
+        self.story_editor().follow_text();
+        self.run.lesson_changed();
+        self.run.refresh();
+    }
+
+    /// Lets the run's mode react to the moment that playback has reached.
+    fn follow_script(&mut self) {
+        self.player().follow_story();
+        match self.run.mode {
+            Mode::Workbench => {}
+            Mode::FirstMinute(_) => self.intro().follow_first_minute(),
+            Mode::Lesson(_) => self.tutor().follow_lesson(),
+            Mode::Demo(_) => {
+                DemoPlayer { run: &mut self.run, outbox: &mut self.outbox }
+                    .follow_demo(&mut self.bookmark);
+            }
+        }
+    }
+
+    /// Simulates up to `steps` more of the run that is loading. Returns false if none is.
+    fn load_more(&mut self, steps: u64) -> bool {
+        let Some(opening) = self.run.opening.take() else { return false };
+        self.continue_opening(opening, steps);
+        true
+    }
+
+    /// Closes any open explanation or question that `msg` makes out of date.
+    fn close_outdated(&mut self, msg: &Msg) {
+        let moves_on = matches!(
+            msg,
+            Msg::View(ViewMsg::OpenPanel(_))
+                | Msg::Time(TimeMsg::Cue)
+                | Msg::Lesson(
+                    LessonMsg::Onward
+                        | LessonMsg::Back
+                        | LessonMsg::Again
+                        | LessonMsg::ShowTab(_)
+                        | LessonMsg::Steps(_)
+                )
+        );
+        if moves_on {
+            self.run.overlays.why = None;
+        }
+        if moves_on && !matches!(msg, Msg::View(_)) {
+            self.run.return_from_visit();
+            if self.is_in_lesson() {
+                self.outbox.notices.clear();
+            }
+        }
+        if matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Branch(_)) {
+            self.run.return_to_moves();
+        }
+        if moves_on {
+            self.run.overlays.other_system = None;
+        }
+        if !matches!(msg, Msg::Why(_) | Msg::View(_) | Msg::Time(_)) {
+            self.run.overlays.editions = None;
+        }
+        if matches!(msg, Msg::Cluster(_) | Msg::Story(_) | Msg::Branch(_) | Msg::File(_)) {
+            self.outbox.notices.withdraw(Topic::Sloppy);
+        }
+        if outdates_choice(msg) {
+            self.run.editor.waiting_put = None;
+        }
+    }
+
+    /// Hands `msg` to its handler, and has the run stored if that changed it.
+    fn dispatch(&mut self, msg: Msg) {
+        let has_changed = match msg {
+            Msg::Client(client, msg) => self.commander().act_as_client(client, msg),
+            Msg::Cluster(msg) => self.change_cluster(msg),
+            Msg::Message(id, msg) => self.commander().change_message(id, &msg),
+            Msg::Branch(BranchMsg::Undo)
+                if self.run.edit_to_undo().is_none() && self.has_replaced_run() =>
+            {
+                self.restore_replaced_run()
+            }
+            Msg::Branch(msg) => self.reviser().change_branches(&msg),
+            Msg::Compare(msg) => self.commander().update_compare(msg),
+            Msg::Replay(ReplayMsg::Continue) => self.continue_on_other_system(),
+            Msg::Shop(ShopMsg::Load(LoadMsg::RunPoint(index))) => self.run_point(index),
+            Msg::Shop(msg) => self.commander().run_shop(msg),
+            Msg::Change(msg) => self.reviser().update_change(msg),
+            Msg::Values(kind) => self.choose_values(kind),
+            Msg::Wait(WaitMsg(length)) => self.commander().wait(length),
+            Msg::Loading(_) => self.player().stop_opening(),
+            Msg::Story(StoryMsg::FromStart(msg)) => match self.story_editor().change_setup(&msg) {
+                Some(has_changed) => has_changed,
+                None => return self.dispatch(*msg),
+            },
+            Msg::Story(StoryMsg::BackToOwnRun) if !self.is_in_lesson() => {
+                self.risks.forget_continued();
+                self.has_run_behind_example() && self.restore_replaced_run()
+            }
+            Msg::Story(msg) => self.story_editor().update_story(msg),
+            Msg::File(msg) => self.open_or_save(msg),
+            Msg::Time(msg) => return self.move_time(msg),
+            Msg::View(msg) => return self.change_view(msg),
+            Msg::Why(msg) => return self.update_why(msg),
+            Msg::Visit(msg) => return self.player().update_visit(msg),
+            Msg::FirstMinute(msg) => return self.update_first_minute(msg),
+            Msg::Risk(ShowRisk(risk)) => return self.show_risk(risk),
+            Msg::Replay(ReplayMsg::On(preset)) => {
+                if other_systems(&self.run).contains(&preset) {
+                    replay_on(&mut self.run, preset, &mut self.outbox);
+                }
+                false
+            }
+            Msg::Sequence(msg) => {
+                self.run.scroll = Scroll::after(msg, self.run.document.history());
+                false
+            }
+            Msg::History(msg) => {
+                let scene = self.scene();
+                return self.history_form.update(msg, &scene, &mut self.run, &mut self.outbox);
+            }
+            Msg::Lesson(msg) => {
+                if matches!(msg, LessonMsg::ShowTab(_)) {
+                    self.leave_first_minute();
+                }
+                return self.update_lesson(msg);
+            }
+        };
+        self.outbox.has_run_to_store |= has_changed;
+    }
+
+    fn move_time(&mut self, msg: TimeMsg) {
+        if self.player().move_in_visit(msg)
+            || msg == TimeMsg::Tick && self.load_more(OPENED_IN_A_BEAT)
+        {
+            return;
+        }
+        if msg == TimeMsg::Cue {
+            self.demo_player().play_cue()
+        } else {
+            self.player().move_playhead(msg)
+        }
+    }
+
+    /// Applies a change to the nodes, the network or the policy. Returns true if the run changed.
+    fn change_cluster(&mut self, msg: ClusterMsg) -> bool {
+        let command = match msg {
+            ClusterMsg::RestartAll => self.operator().restart_all(),
+            ClusterMsg::Replace(node) => self.operator().replace_node(node),
+            ClusterMsg::Restore { node, text } => self.operator().restore(node, &text),
+            ClusterMsg::AddNode => self.operator().add_node(),
+            ClusterMsg::Leave(node) => self.operator().leave(node),
+            ClusterMsg::Follow(node) => self.operator().follow(node),
+            ClusterMsg::AtPlace(action) => self.operator().act_at_place(action),
+            ClusterMsg::CutOff(nodes) => self.operator().cut_off(&nodes),
+            ClusterMsg::Partition { groups, one_way } => {
+                self.operator().partition(&groups, one_way)
+            }
+            ClusterMsg::Split => split(self.run.document.world(), &self.run.editor),
+            ClusterMsg::Fill(count) => (count > 0).then_some(Command::Fill(count)),
+            ClusterMsg::Crash(node) => return self.commander().kill(node),
+            ClusterMsg::Do(command) => return self.commander().try_command(*command),
+            ClusterMsg::CrashAt(crash) => return self.commander().crash_at(crash),
+            ClusterMsg::DeliverNext => return self.commander().deliver_next(),
+            ClusterMsg::UsePreview => return self.use_preview(),
+            ClusterMsg::TypeDrift(of, text) => {
+                return self
+                    .operator()
+                    .type_drift(of, &text)
+                    .is_some_and(|it| self.commander().try_command(it));
+            }
+            ClusterMsg::TypeClock { of, text } => {
+                return self
+                    .operator()
+                    .type_clock(of, &text)
+                    .is_some_and(|it| self.commander().try_command(it));
+            }
+            ClusterMsg::ChangeShownKey => {
+                return self.shown_trees().is_some_and(|it| self.commander().change_shown_key(&it));
+            }
+            ClusterMsg::WipeShownKey => {
+                return self.shown_trees().is_some_and(|it| self.commander().wipe_shown_key(&it));
+            }
+            ClusterMsg::Compare { node, peer } => {
+                let shown = self.shown_trees().map(|trees| trees.pair);
+                return self.commander().compare(node, peer, shown);
+            }
+            ClusterMsg::Sides(Sides { groups, is_one_way }) => {
+                let partition = self.operator().partition(&groups, is_one_way);
+                return partition.is_some_and(|it| self.commander().replace_partitions(it));
+            }
+            ClusterMsg::ChangeLink { from, to, change, text } => {
+                let rule = self.operator().link_rule(from, to, change, &text);
+                return rule.is_some_and(|it| self.commander().set_link(it));
+            }
+            ClusterMsg::SetQuorum { .. }
+            | ClusterMsg::Classic(_)
+            | ClusterMsg::SetCount(..)
+            | ClusterMsg::SetSloppy(_)
+            | ClusterMsg::SetKnob(..)
+            | ClusterMsg::ResetKnobs
+            | ClusterMsg::ChooseWeather(_)
+            | ClusterMsg::ChooseLaw(..)
+            | ClusterMsg::TypeLatency { .. }
+            | ClusterMsg::TypeShare(..) => {
+                return SetupEdit::of(&msg).is_some_and(|it| self.change_setting(it));
+            }
+        };
+        command.is_some_and(|it| self.commander().act(it))
+    }
+
+    fn change_view(&mut self, msg: ViewMsg) {
+        match msg {
+            ViewMsg::ShowView(view) => self.run.show_view(view),
+            ViewMsg::CompareVersion(version) => self.run.selection.compare(version),
+            ViewMsg::ChooseKeys(choice) => self.run.choose_keys(choice),
+            ViewMsg::ChoosePair(pair) => self.run.choose_pair(pair),
+            ViewMsg::PointAtHash(place) => self.run.selection.repair.pointed = place,
+            ViewMsg::PinHash(place) => {
+                let pinned = place.filter(|_| place != self.run.selection.repair.pinned);
+                self.run.selection.repair.pinned = pinned;
+                if let Some(trees) = self.shown_trees().filter(|_| pinned.is_some()) {
+                    self.commander().keep_trees(&trees);
+                }
+            }
+            ViewMsg::SelectKey(key) => self.commander().select_key(key),
+            ViewMsg::SelectNode(node) => {
+                self.run.selection.node = node;
+                self.run.overlays.why.take_if(|_| node.is_some());
+            }
+            ViewMsg::SelectMessage(message) => {
+                let next = self.run.document.history().edge_world().next_flight().0;
+                self.run.selection.message = message.filter(|it| *it < next);
+                if message.is_some() {
+                    self.run.overlays.why = None;
+                    // Pause so that the user has time to act on the message.
+                    self.run.pause();
+                }
+            }
+            ViewMsg::SelectRequest(request) => self.run.selection.request = request,
+            ViewMsg::Hide(role) => self.run.selection.hidden = role,
+            ViewMsg::FitStage(size, needs) => {
+                self.run.selection.stage = size;
+                self.run.selection.needs = needs;
+            }
+            ViewMsg::OpenPanel(panel) => self.run.panel = panel,
+            ViewMsg::Enlarge(is_large) => self.run.enlarge(is_large),
+            ViewMsg::ShowBackground(show) => self.run.selection.show_background = show,
+            ViewMsg::ResizeTimeline(size) => self.run.selection.timeline = size,
+            ViewMsg::MoveWindow(change) => {
+                let is_fit = change == WindowMove::Fit;
+                let request =
+                    if is_fit { self.scene().request.as_ref().map(|it| it.op) } else { None };
+                Window::of(&mut self.run).change(change, request);
+            }
+            ViewMsg::PointAtMessage(message) => self.run.timeline.pointed = message,
+            ViewMsg::DismissNotice(id) => self.outbox.notices.dismiss(id),
+        }
+    }
+
+    fn update_why(&mut self, msg: WhyMsg) {
+        let question = match msg {
+            WhyMsg::Ask(question) => Some(question),
+            WhyMsg::AskAbout(op) => {
+                let ledger = self.run.cache.get_mut().ledger(self.run.document.history());
+                Some(Question::about_request(OpId(op), ledger, self.run.document.world()))
+            }
+            WhyMsg::AskAboutStage => self.scene().headline.as_ref().and_then(|it| it.question),
+            WhyMsg::Work => return self.run.overlays.run_forks(self.run.document.history()),
+            WhyMsg::Close => return self.run.overlays.close(),
+            WhyMsg::Compare(index) => {
+                self.run.pause();
+                self.run.overlays.open_fork(
+                    index,
+                    self.run.document.history(),
+                    &self.run.selection,
+                );
+                return;
+            }
+            WhyMsg::FitStages(size, needs) => {
+                return self.run.overlays.change_comparison(|it| {
+                    (it.selection.stage, it.selection.needs) = (size, needs)
+                });
+            }
+            WhyMsg::Seek(time) => {
+                return self
+                    .run
+                    .overlays
+                    .change_comparison(|it| (it.now, it.is_playing) = (time, false));
+            }
+        };
+        self.run.ask_why(question, &mut self.outbox);
+    }
+
+    /// Returns true if the run changed.
+    fn open_or_save(&mut self, msg: FileMsg) -> bool {
+        if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
+            // Don't store the first minute's run, since it is about to be replaced.
+            self.leave_first_minute();
+            self.outbox.has_run_to_store = false;
+        }
+        match msg {
+            FileMsg::OpenText(text) => self.open_text(&text),
+            FileMsg::OpenFile(bytes) => self.open_file(&bytes),
+            FileMsg::ChoosePreset(preset) => return self.choose_preset(preset),
+            FileMsg::BuildCluster(draft) => return self.change_setting(SetupEdit::Cluster(&draft)),
+            FileMsg::ChoosePlaces(places) => return self.choose_places(places),
+            FileMsg::TypeRing(text) => self.ring_form.type_text(text),
+            FileMsg::UseRing => return self.use_ring(),
+            FileMsg::Clocks(ClocksMsg::Type(text)) => self.clocks_form.type_text(text),
+            FileMsg::Clocks(ClocksMsg::Compare) => self.clocks_form.compare(),
+            FileMsg::Clocks(ClocksMsg::Share) => {
+                self.outbox.requests.push(Request::CopyLink(self.clocks_form.link()));
+            }
+            FileMsg::StartOver if self.is_in_lesson() => self.update_lesson(LessonMsg::Again),
+            FileMsg::StartOver => return self.start_over(),
+            FileMsg::Replay => return self.replay(),
+            FileMsg::ReturnTo(place) => self.return_to(&place),
+            FileMsg::Share => self.share(),
+            FileMsg::ShowCode => {
+                // The QR code covers the stage.
+                self.run.pause();
+                self.outbox.requests.push(Request::ShowCode(self.shortest_link()));
+            }
+            FileMsg::Exports(msg) => {
+                self.run.pause();
+                let preview = self.export_settings.preview(
+                    msg,
+                    &self.run.view(),
+                    self.history_form.focus(&self.run),
+                );
+                self.outbox.requests.extend(preview.map(Request::Exports));
+            }
+            FileMsg::Embed => self.outbox.requests.push(Request::ShowEmbed(self.embed_link())),
+            FileMsg::Save => {
+                let name = log::file_name().to_owned();
+                self.outbox.requests.push(Request::SaveFile { name, text: self.run.saved_run() });
+            }
+            FileMsg::LinkCopied => self.outbox.notify(Tone::Information, log::copied()),
+            FileMsg::LocalLinkCopied => {
+                self.outbox.notify(Tone::Warning, crate::text::link::COPIED_LOCAL)
+            }
+            FileMsg::FragmentCopied => {
+                self.outbox.notify(
+                    Tone::Warning,
+                    format!("{} {}", log::copied(), crate::text::link::FROM_FILE),
+                );
+            }
+            FileMsg::BrowserFailed(failure) => {
+                self.outbox.notices.show_once(Tone::Warning, failure_text(failure))
+            }
+        }
+        false
+    }
+}
+
+fn failure_text(failure: BrowserFailure) -> &'static str {
+    match failure {
+        BrowserFailure::Storage => log::not_remembered(),
+        BrowserFailure::Clipboard => log::not_copied(),
+        BrowserFailure::ClipboardInFrame => text::link::NOT_COPIED_IN_FRAME,
+        BrowserFailure::File => log::not_read(),
+    }
 }
 
 /// Returns true if `msg` could change what a pending put would write or replace. A put is pending while the page asks the
@@ -192,217 +477,4 @@ fn outdates_choice(msg: &Msg) -> bool {
             | Msg::Time(TimeMsg::Frame(_) | TimeMsg::Tick)
             | Msg::Client(_, ClientMsg::AnswerPut(_))
     )
-}
-
-/// Runs `act`, and stores the run if `act` returns true to say that the run changed. A lesson's run isn't stored, because
-/// it's restored from its URL.
-fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) {
-    if act(model) && !model.is_in_lesson() {
-        model.remember();
-    }
-}
-
-fn move_playhead(model: &mut Model, msg: TimeMsg) {
-    match msg {
-        TimeMsg::Frame(passed_us) => {
-            model.frame(passed_us);
-        }
-        // Stepping event by event would take about three minutes.
-        TimeMsg::Tick if model.is_in_first_minute() => model.jump_to_end(),
-        TimeMsg::Tick => model.tick(),
-        TimeMsg::TogglePlay if model.playback.is_paused() => model.play(),
-        TimeMsg::Cue => model.play_cue(),
-        TimeMsg::Play => model.play(),
-        TimeMsg::TogglePlay | TimeMsg::Pause => model.pause(),
-        TimeMsg::StepForward => model.step_forward(),
-        TimeMsg::StepBack => model.step_back(),
-        TimeMsg::JumpToStart => model.jump_to_start(),
-        TimeMsg::LetPass(length) => model.let_pass(length),
-        TimeMsg::JumpToEnd => model.jump_to_end(),
-        TimeMsg::SeekTo(time) => model.seek_to(time),
-        TimeMsg::SeekToEvent(event) => model.seek_to_event(event),
-        TimeMsg::InspectEvent(event) => model.inspect_event(event),
-        TimeMsg::Faster => model.playback.shift_speed(1),
-        TimeMsg::Slower => model.playback.shift_speed(-1),
-        TimeMsg::SetSpeed(speed) => model.playback.set_speed(speed),
-    }
-}
-
-/// Handles a client's request, or an edit to its draft. Returns true if the run changed.
-fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
-    match msg {
-        ClientMsg::Get => return model.get(client),
-        ClientMsg::Put => return model.put(client),
-        ClientMsg::PutOrAsk => return model.put_or_ask(client),
-        ClientMsg::AnswerPut(answer) => return model.answer_put(client, answer),
-        ClientMsg::Delete => return model.delete(client),
-        ClientMsg::Merge(rule) => return model.merge(client, &rule),
-        ClientMsg::TypeKey(text) => model.type_key(client, &text),
-        ClientMsg::AddItem(text) => model.add_item(client, &text),
-        ClientMsg::RemoveItem(text) => model.editor.remove_item(client, &text),
-        ClientMsg::ChooseCoordinator(node) => {
-            model.editor.choose_coordinator(client, node, model.history.world())
-        }
-        ClientMsg::AskOnce(node, msg) => {
-            model.editor.coordinator_override = Some(NodeId(node));
-            let has_changed = act_as_client(model, client, *msg);
-            model.editor.coordinator_override = None;
-            return has_changed;
-        }
-        ClientMsg::ForgetContext => model.forget_context(client),
-        ClientMsg::SetConditional(is_on) => model.set_conditional(client, is_on),
-        ClientMsg::SetBlind(is_on) => model.set_blind(client, is_on),
-        ClientMsg::PutProposed => return model.put_proposed(client),
-        ClientMsg::TryAgain => return model.put_again(client),
-        ClientMsg::SerialGet => return model.serial_get(client),
-        ClientMsg::Update(msg) => {
-            return model.change_merging(client, msg);
-        }
-    }
-    false
-}
-
-/// Applies a change to the nodes, the network or the policy. Returns true if the run changed.
-fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
-    match msg {
-        ClusterMsg::Crash(node) => model.kill(node),
-        ClusterMsg::Do(command) => model.try_command(*command),
-        ClusterMsg::CrashAt(crash) => model.crash_at(crash),
-        ClusterMsg::TypeDrift(of, text) => model
-            .read_rate(&text)
-            .is_some_and(|it| model.try_command(Command::Drift(endpoint(of), it))),
-        ClusterMsg::RestartAll => model.restart_all(),
-        ClusterMsg::Split => model.split(),
-        ClusterMsg::Replace(node) => model.replace_node(node),
-        ClusterMsg::Restore { node, text } => model.restore(node, &text),
-        ClusterMsg::UsePreview => model.use_preview(),
-        ClusterMsg::ChangeShownKey => model.change_shown_key(),
-        ClusterMsg::WipeShownKey => model.wipe_shown_key(),
-        ClusterMsg::AddNode => model.add_node(),
-        ClusterMsg::Fill(count) => count > 0 && model.store_carts(count),
-        ClusterMsg::Leave(node) => model.leave(node),
-        ClusterMsg::Follow(node) => model.follow(node),
-        ClusterMsg::AtPlace(action) => model.act_at_place(action),
-        ClusterMsg::CutOff(nodes) => model.cut_off(&nodes),
-        ClusterMsg::Compare { node, peer } => model.compare(node, peer),
-        ClusterMsg::Partition { groups, one_way } => {
-            model.partition(&groups, one_way).is_some_and(|it| model.act(it))
-        }
-        ClusterMsg::Sides(Sides { groups, is_one_way }) => {
-            model.partition(&groups, is_one_way).is_some_and(|it| model.replace_partitions(it))
-        }
-        ClusterMsg::ChangeLink { from, to, change, text } => {
-            model.change_link(from, to, change, &text)
-        }
-        ClusterMsg::TypeClock { of, text } => model.type_clock(of, &text),
-        ClusterMsg::DeliverNext => model.deliver_next(),
-        ClusterMsg::SetQuorum { .. }
-        | ClusterMsg::Classic(_)
-        | ClusterMsg::SetCount(..)
-        | ClusterMsg::SetSloppy(_)
-        | ClusterMsg::SetKnob(..)
-        | ClusterMsg::ResetKnobs
-        | ClusterMsg::ChooseWeather(_)
-        | ClusterMsg::ChooseLaw(..)
-        | ClusterMsg::TypeLatency { .. }
-        | ClusterMsg::TypeShare(..) => {
-            SetupEdit::of(&msg).is_some_and(|it| model.change_setting(it))
-        }
-    }
-}
-
-/// Handles an undo, a redo or an action on a branch. Returns true if the current run changed or was replaced.
-fn change_branches(model: &mut Model, msg: &BranchMsg) -> bool {
-    match msg {
-        BranchMsg::Undo => model.undo(),
-        BranchMsg::Redo => model.redo(),
-        BranchMsg::Switch(branch) => model.switch_branch(*branch),
-        BranchMsg::Rename(branch, name) => model.rename_branch(*branch, name),
-        BranchMsg::Delete(branch) => model.delete_branch(*branch),
-    }
-}
-
-fn change_view(model: &mut Model, msg: ViewMsg) {
-    match msg {
-        ViewMsg::ShowView(view) => model.show_view(view),
-        ViewMsg::CompareVersion(version) => model.selection.compare(version),
-        ViewMsg::ChooseKeys(choice) => model.choose_keys(choice),
-        ViewMsg::ChoosePair(pair) => model.choose_pair(pair),
-        ViewMsg::PointAtHash(place) => model.selection.repair.pointed = place,
-        ViewMsg::PinHash(place) => model.pin_hash(place),
-        ViewMsg::SelectKey(key) => model.select_key(key),
-        ViewMsg::SelectNode(node) => model.selection.node = node,
-        ViewMsg::SelectMessage(message) => {
-            model.selection.message = message;
-            if message.is_some() {
-                // Pause so that the user has time to act on the message.
-                model.pause();
-            }
-        }
-        ViewMsg::SelectRequest(request) => model.selection.request = request,
-        ViewMsg::Hide(role) => model.selection.hidden = role,
-        ViewMsg::FitStage(size, needs) => {
-            model.selection.stage = size;
-            model.selection.needs = needs;
-        }
-        ViewMsg::OpenPanel(panel) => model.panel = panel,
-        ViewMsg::Enlarge(is_large) => model.enlarge(is_large),
-        ViewMsg::ShowBackground(show) => model.selection.show_background = show,
-        ViewMsg::ResizeTimeline(size) => model.selection.timeline = size,
-        ViewMsg::MoveWindow(change) => model.move_window(change),
-        ViewMsg::PointAtMessage(message) => model.timeline.pointed = message,
-        ViewMsg::DismissNotice(id) => model.notices.dismiss(id),
-    }
-}
-
-fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
-    if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
-        // Don't store the first minute's run, since it is about to be replaced.
-        model.leave_first_minute();
-        model.to_store = None;
-    }
-    match msg {
-        FileMsg::OpenText(text) => return model.open_text(&text),
-        FileMsg::OpenFile(bytes) => return model.open_file(&bytes),
-        FileMsg::ChoosePreset(preset) => {
-            remember_if(model, |model| model.choose_preset(preset));
-        }
-        FileMsg::BuildCluster(draft) => {
-            remember_if(model, |model| model.change_setting(SetupEdit::Cluster(&draft)));
-        }
-        FileMsg::ChoosePlaces(places) => remember_if(model, |model| model.choose_places(places)),
-        FileMsg::TypeRing(text) => model.ring_form.type_text(text),
-        FileMsg::UseRing => remember_if(model, Model::use_ring),
-        FileMsg::Clocks(ClocksMsg::Type(text)) => model.clocks_form.type_text(text),
-        FileMsg::Clocks(ClocksMsg::Compare) => model.clocks_form.compare(),
-        FileMsg::Clocks(ClocksMsg::Share) => {
-            return vec![Request::CopyLink(model.clocks_form.link())];
-        }
-        FileMsg::StartOver if model.is_in_lesson() => model.update_lesson(LessonMsg::Again),
-        FileMsg::StartOver => remember_if(model, Model::start_over),
-        FileMsg::Replay => remember_if(model, Model::replay),
-        FileMsg::ReturnTo(place) => model.return_to(&place),
-        FileMsg::Share => return vec![Request::CopyLink(model.link())],
-        FileMsg::ShowCode => {
-            // The QR code covers the stage.
-            model.pause();
-            return vec![Request::ShowCode(model.shortest_link())];
-        }
-        FileMsg::Exports(msg) => return model.update_export(msg),
-        FileMsg::Embed => return vec![Request::ShowEmbed(model.embed_link())],
-        FileMsg::Save => {
-            let name = log::file_name().to_owned();
-            return vec![Request::SaveFile { name, text: model.saved_run() }];
-        }
-        FileMsg::LinkCopied => model.notify(Tone::Information, log::copied()),
-        FileMsg::LocalLinkCopied => model.notify(Tone::Warning, crate::text::link::COPIED_LOCAL),
-        FileMsg::FragmentCopied => {
-            model.notify(
-                Tone::Warning,
-                format!("{} {}", log::copied(), crate::text::link::FROM_FILE),
-            );
-        }
-        FileMsg::BrowserFailed(failure) => model.browser_failed(failure),
-    }
-    Vec::new()
 }

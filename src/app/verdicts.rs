@@ -1,11 +1,11 @@
 //! What the checkers found, in words.
 
-use crate::app::model::Model;
+use crate::app::open_run::OpenRun;
 use crate::check::findings::{Finding, Findings};
 use crate::check::why::Question;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
-use crate::scene::LostWrite;
+use crate::scene::{LostWrite, Scene};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::World;
@@ -51,16 +51,19 @@ pub struct Interval {
     pub end: Option<usize>,
 }
 
-impl Model {
-    /// Returns the last few findings up to the cursor, newest first.
-    pub fn verdicts(&self) -> Vec<VerdictLine> {
-        let scene = self.scene();
-        let names = self.history.world().names();
-        let Some(key) = names.find_key(&self.selection.key) else { return Vec::new() };
-        let mut cache = self.cache.borrow_mut();
-        let findings = &mut self.findings.borrow_mut();
-        lines(&self.history, cache.ledger(&self.history), findings, key.id, &scene.versions.lost)
-    }
+/// Returns the last few findings up to the cursor, newest first.
+pub(super) fn newest(run: &OpenRun, scene: &Scene) -> Vec<VerdictLine> {
+    let names = run.document.world().names();
+    let Some(key) = names.find_key(&run.selection.key) else { return Vec::new() };
+    let mut cache = run.cache.borrow_mut();
+    let findings = &mut run.findings.borrow_mut();
+    lines(
+        run.document.history(),
+        cache.ledger(run.document.history()),
+        findings,
+        key.id,
+        &scene.versions.lost,
+    )
 }
 
 /// Returns a key's last few findings. `lost` lists its lost writes.

@@ -4,8 +4,9 @@ mod clip;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::app::model::Model;
+use crate::app::open_run::OpenRun;
 use crate::app::state::playback::GAP_US_MAX;
+use crate::app::time_travel::play::RunPlayer;
 use crate::app::{PageView, Playback, Speed, TimeMsg, VisitMsg};
 use crate::projection::TimeWindow;
 use crate::sim::history::{Cursor, History};
@@ -46,82 +47,39 @@ pub(crate) struct WatchedVisit {
     pub title: String,
 }
 
-impl Model {
-    pub(crate) fn watched_visit(&self) -> Option<WatchedVisit> {
-        let Visit { clip, cart, .. } = self.visit.as_deref()?;
+impl WatchedVisit {
+    pub(crate) fn of(run: &OpenRun) -> Option<WatchedVisit> {
+        let Visit { clip, cart, .. } = run.visit.as_deref()?;
         let title = words::watching(clip.fate, cart);
         Some(WatchedVisit { second: Second::number_at(clip.sample.began), title })
     }
+}
 
-    /// Returns where playback was before the user began to watch one shopper's visit. Returns `None` if they aren't
-    /// watching one.
-    pub(super) fn place_before_visit(&self) -> Option<Stop> {
-        self.visit.as_ref().map(|it| Stop { at: it.before.time, cursor: it.before.cursor })
+impl Visit {
+    /// Returns where playback was before the user began to watch.
+    pub(super) fn place_before(&self) -> Stop {
+        Stop { at: self.before.time, cursor: self.before.cursor }
     }
+}
 
-    pub(super) fn update_visit(&mut self, msg: VisitMsg) {
-        match msg {
-            VisitMsg::Watch(second) => _ = self.watch_visit(second),
-            VisitMsg::Leave => self.return_from_visit(),
-        }
-    }
-
-    fn watch_visit(&mut self, number: u64) -> Option<()> {
-        let seconds = self.history.edge_world().shop()?.seconds();
-        let second = seconds.iter().find(|second| second.number == number)?;
-        let fate = second.worst()?;
-        let sample = second.sample(fate)?;
-        self.return_from_visit();
-        self.history.watch(sample);
-        let Some(clip) = Clip::of(fate, sample, self.history.whole_trace()) else {
-            self.history.unwatch();
-            return None;
-        };
-        let before = Before {
-            cursor: self.history.cursor(),
-            time: self.time,
-            was_playing: !self.playback.is_paused(),
-            speed: self.playback.speed(),
-            key: Rc::clone(&self.selection.key),
-            request: self.selection.request,
-            window: self.timeline.window_before.unwrap_or(self.selection.window),
-        };
-        self.clear_trace_caches();
-        self.seek_to_event(clip.first_event);
-        let selection = &mut self.selection;
-        selection.key = Rc::clone(self.history.world().names().key(sample.key));
-        selection.window = TimeWindow::Around(self.time, sample.ended);
-        selection.node = None;
-        selection.message = None;
-        selection.compared.clear();
-        if selection.view == PageView::Keys {
-            selection.view = PageView::Ring;
-        }
-        selection.request = Some(clip.request_at(&self.history).0);
-        self.playback.set_speed(Speed::COMMON);
-        self.playback.mode = Playback::Playing;
-        self.visit = Some(Box::new(Visit { clip, cart: Rc::clone(&self.selection.key), before }));
-        Some(())
-    }
-
+impl OpenRun {
     pub(super) fn return_from_visit(&mut self) {
         let Some(before) = self.end_visit() else { return };
         self.pause();
-        self.history.seek(before.cursor);
-        self.time = before.time;
+        self.document.seek(Stop { at: before.time, cursor: before.cursor });
         if before.was_playing {
-            self.playback.mode = self.playing_mode();
+            self.playback.mode = self.document.playing_mode();
         }
     }
 
     /// Stops watching the shopper's visit, and leaves playback where it is.
-    pub(super) fn stop_watching(&mut self) {
+    fn stop_watching(&mut self) {
         self.end_visit();
     }
 
     fn end_visit(&mut self) -> Option<Before> {
         let Visit { cart, before, .. } = *self.visit.take()?;
-        self.history.unwatch();
+        self.document.unwatch();
         let selection = &mut self.selection;
         // A client's request may have just chosen another key.
         if selection.key == cart {
@@ -135,32 +93,81 @@ impl Model {
         self.clear_trace_caches();
         Some(before)
     }
+}
+
+impl RunPlayer<'_> {
+    pub(super) fn update_visit(&mut self, msg: VisitMsg) {
+        match msg {
+            VisitMsg::Watch(second) => _ = self.watch_visit(second),
+            VisitMsg::Leave => self.run.return_from_visit(),
+        }
+    }
+
+    fn watch_visit(&mut self, number: u64) -> Option<()> {
+        let seconds = self.run.document.history().edge_world().shop()?.seconds();
+        let second = seconds.iter().find(|second| second.number == number)?;
+        let fate = second.worst()?;
+        let sample = second.sample(fate)?;
+        self.run.return_from_visit();
+        self.run.document.watch(sample);
+        let Some(clip) = Clip::of(fate, sample, self.run.document.history().whole_trace()) else {
+            self.run.document.unwatch();
+            return None;
+        };
+        let before = Before {
+            cursor: self.run.document.history().cursor(),
+            time: self.run.document.time(),
+            was_playing: !self.run.playback.is_paused(),
+            speed: self.run.playback.speed(),
+            key: Rc::clone(&self.run.selection.key),
+            request: self.run.selection.request,
+            window: self.run.timeline.window_before.unwrap_or(self.run.selection.window),
+        };
+        self.run.clear_trace_caches();
+        self.run.seek_to_event(clip.first_event);
+        let selection = &mut self.run.selection;
+        selection.key = Rc::clone(self.run.document.world().names().key(sample.key));
+        selection.window = TimeWindow::Around(self.run.document.time(), sample.ended);
+        selection.node = None;
+        selection.message = None;
+        selection.compared.clear();
+        if selection.view == PageView::Keys {
+            selection.view = PageView::Ring;
+        }
+        selection.request = Some(clip.request_at(self.run.document.history()).0);
+        self.run.playback.set_speed(Speed::COMMON);
+        self.run.playback.mode = Playback::Playing;
+        self.run.visit =
+            Some(Box::new(Visit { clip, cart: Rc::clone(&self.run.selection.key), before }));
+        Some(())
+    }
 
     /// Stops watching the shopper's visit once the run has changed, or playback has left the replayed stretch.
     pub(super) fn follow_visit(&mut self) {
-        let Some(visit) = &self.visit else { return };
-        let plays_on = !self.playback.is_paused() && self.time > visit.clip.sample.ended;
+        let Some(visit) = &self.run.visit else { return };
+        let plays_on =
+            !self.run.playback.is_paused() && self.run.document.time() > visit.clip.sample.ended;
         if plays_on
-            || self.playback.fast_forward_end().is_some()
-            || !self.history.is_in_excerpt(self.time)
+            || self.run.playback.fast_forward_end().is_some()
+            || !self.run.document.history().is_in_excerpt(self.run.document.time())
         {
-            self.stop_watching();
+            self.run.stop_watching();
         }
     }
 
     /// Handles a playback message while the user watches one shopper's visit. It skips the hidden steps of all other
     /// shoppers. Returns false if the message should be handled as usual.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
-        let Some(clip) = self.visit.as_ref().map(|visit| visit.clip) else { return false };
-        let is_playing = !self.playback.is_paused();
-        let request = clip.request_at(&self.history);
-        let next_at = clip.next_at(&self.history);
+        let Some(clip) = self.run.visit.as_ref().map(|visit| visit.clip) else { return false };
+        let is_playing = !self.run.playback.is_paused();
+        let request = clip.request_at(self.run.document.history());
+        let next_at = clip.next_at(self.run.document.history());
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
                 let us =
-                    passed_us.min(GAP_US_MAX) * self.playback.speed().us_a_second() / 1_000_000;
-                let after = |pace| self.time + SimDuration::from_us(us * pace);
-                let to = match clip.is_waiting(&self.history) {
+                    passed_us.min(GAP_US_MAX) * self.run.playback.speed().us_a_second() / 1_000_000;
+                let after = |pace| self.run.document.time() + SimDuration::from_us(us * pace);
+                let to = match clip.is_waiting(self.run.document.history()) {
                     true => after(clip.waiting_pace()).min(next_at).max(after(1)),
                     false => after(1),
                 };
@@ -168,56 +175,57 @@ impl Model {
             }
             TimeMsg::Tick if is_playing => self.play_visit_to(clip, next_at),
             TimeMsg::StepForward => match self.next_shown().map(|event| event.number) {
-                Some(event) => self.seek_to_event(event),
+                Some(event) => self.run.seek_to_event(event),
                 None => {
-                    self.stop_watching();
+                    self.run.stop_watching();
                     self.step_forward();
                 }
             },
             TimeMsg::Play | TimeMsg::TogglePlay if !is_playing => {
-                if self.history.has_passed(clip.sample.ended) {
-                    self.stop_watching();
-                } else if self.time < clip.start {
-                    self.seek_to_event(clip.first_event);
+                if self.run.document.history().has_passed(clip.sample.ended) {
+                    self.run.stop_watching();
+                } else if self.run.document.time() < clip.start {
+                    self.run.seek_to_event(clip.first_event);
                 }
                 self.play();
             }
             TimeMsg::StepBack => self.step_back_in_visit(),
             _ => return false,
         }
-        let now = clip.request_at(&self.history);
-        if now != request && self.visit.is_some() {
-            self.selection.request = Some(now.0);
+        let now = clip.request_at(self.run.document.history());
+        if now != request && self.run.visit.is_some() {
+            self.run.selection.request = Some(now.0);
         }
         true
     }
 
     fn next_shown(&self) -> Option<&TraceEvent> {
-        let future = &self.history.whole_trace()[self.history.trace().len()..];
-        future.iter().find(|event| is_step(&self.history, event))
+        let future =
+            &self.run.document.history().whole_trace()[self.run.document.history().trace().len()..];
+        future.iter().find(|event| is_step(self.run.document.history(), event))
     }
 
     fn step_back_in_visit(&mut self) {
-        let mut past = self.history.trace().iter().rev();
-        let last = past.find(|event| event.at < self.time && is_step(&self.history, event));
+        let mut past = self.run.document.history().trace().iter().rev();
+        let last = past.find(|event| {
+            event.at < self.run.document.time() && is_step(self.run.document.history(), event)
+        });
         match last.map(|event| event.number) {
-            Some(event) => self.seek_to_event(event),
+            Some(event) => self.run.seek_to_event(event),
             None => self.step_back(),
         }
     }
 
     fn play_visit_to(&mut self, clip: Clip, to: SimTime) {
-        self.time = to.min(clip.sample.ended);
-        if let Some((_, resumes)) = clip.gap.filter(|gap| (gap.0..gap.1).contains(&self.time)) {
-            self.time = resumes;
-            self.history.seek_time(resumes);
+        let mut to = to.min(clip.sample.ended);
+        if let Some((_, resumes)) = clip.gap.filter(|gap| (gap.0..gap.1).contains(&to)) {
+            to = resumes;
+            self.run.document.seek_to(resumes);
         }
         // Simulating a new step would end the excerpt.
-        while !self.history.is_at_edge() && self.history.next_at() <= Some(self.time) {
-            self.history.step();
-        }
-        if self.time == clip.sample.ended {
-            self.pause();
+        self.run.document.play_recorded_to(to);
+        if self.run.document.time() == clip.sample.ended {
+            self.run.pause();
         }
     }
 }

@@ -104,7 +104,7 @@ mod tests {
                 panic!("{file}: no link")
             };
             let again = opened(&shared);
-            assert_eq!(again.title(), model.title(), "{file}");
+            assert_eq!(again.document().title(), model.document().title(), "{file}");
         }
     }
 

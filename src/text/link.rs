@@ -93,3 +93,7 @@ pub(crate) fn invalid(why: &str) -> String {
 pub(crate) fn not_understood(parts: &str, advice: &str) -> String {
     format!("no part of the link was understood ({parts}). {}", advice.trim_end_matches('.'))
 }
+
+pub(crate) fn stops_before(line: &str) -> String {
+    format!("The link has all your text, but its run stops before “{line}”.")
+}

@@ -11,6 +11,8 @@ use super::screen::Screen;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
 use super::{browser, crash};
+use crate::app::KeysPanel;
+use crate::app::change::ChangeLine;
 use crate::app::story::TextMsg;
 use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
@@ -376,11 +378,11 @@ impl App {
         }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());
-        } else if let Some(line) = self.model.change_line() {
+        } else if let Some(line) = ChangeLine::of(self.model.run()) {
             self.announcer.tell(line.text);
         } else if self.model.page_view() == crate::scene::StageView::Keys
             && let Some(headline) = &self.model.scene().headline
-            && self.model.keys_panel().choice.is_preview()
+            && KeysPanel::of(self.model.run()).choice.is_preview()
         {
             // Previews aren't in the log.
             self.announcer.tell(headline.text.clone());

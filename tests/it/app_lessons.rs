@@ -48,7 +48,7 @@ pub fn watch(model: &mut Model) {
         }
         update(model, TimeMsg::Frame(100_000));
     }
-    panic!("{} never finishes step {}", model.title(), card(model).step);
+    panic!("{} never finishes step {}", model.document().title(), card(model).step);
 }
 
 pub fn play_on(model: &mut Model) {
@@ -139,10 +139,10 @@ fn go_through(name: &str, is_right: bool) {
                     continue;
                 }
                 update(&mut model, LessonMsg::Why);
-                while model.has_forks_to_run() {
+                while model.run().overlays().has_forks_to_run() {
                     update(&mut model, crate::app::WhyMsg::Work);
                 }
-                let why = model.why().expect("an explanation");
+                let why = model.run().overlays().why().expect("an explanation");
                 let lines = why.light.causes.iter().map(|cause| &*cause.text);
                 let text = Vec::from_iter([&*why.asked.text].into_iter().chain(lines)).join("\n");
                 crate::tests::snapshot::sentence(

@@ -77,7 +77,7 @@ fn every_example_opens_at_its_beginning_and_can_be_played_to_its_end() {
         update(&mut model, FileMsg::OpenText(format!("example={}", example.name)));
         assert!(model.notices().is_empty(), "{}: {:?}", example.name, model.notices());
         assert!(model.position().at_start, "{}", example.name);
-        assert_eq!(model.title(), example.title);
+        assert_eq!(model.document().title(), example.title);
         update(&mut model, TimeMsg::JumpToEnd);
         assert!(!model.scene().account.is_empty(), "{}", example.name);
     }
@@ -219,7 +219,7 @@ fn a_link_sets_the_example_the_moment_and_the_appearance() {
     let requests = update(&mut model, FileMsg::OpenText(link.to_owned()));
     assert_eq!(requests, [Request::ShowTheme(Theme::Dark)]);
     assert!(model.notices().is_empty(), "{:?}", model.notices());
-    assert_eq!(model.title(), "Two carts, one key");
+    assert_eq!(model.document().title(), "Two carts, one key");
     assert_eq!(model.position().now, SimTime(12_000));
     update(&mut model, FileMsg::OpenText("example=nothing".to_owned()));
     assert_eq!(notice(&model).0, Tone::Error);

@@ -122,7 +122,11 @@ fn why_asks_about_the_headline() {
         let headline = model.scene().headline.clone().expect("a headline");
         assert_eq!(headline.question.map(<&str>::from), question, "{name}: {}", headline.text);
         update(&mut model, WhyMsg::AskAboutStage);
-        assert_eq!(model.why().map(|panel| panel.asked.question), headline.question, "{name}");
+        assert_eq!(
+            model.run().overlays().why().map(|panel| panel.asked.question),
+            headline.question,
+            "{name}"
+        );
         snapshot::sentence(&format!("headlines: subject, {name}"), &headline.text, &[]);
     }
 }

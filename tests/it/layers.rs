@@ -232,24 +232,29 @@ fn an_import_against_the_layers_is_seen() {
     }
 }
 
-#[test]
-fn parts_of_the_model_do_not_depend_on_the_model() {
+/// Returns the product's files under `src/app`, each with its code up to its tests.
+fn app_code() -> Vec<(String, String)> {
     let app = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app");
-    let others = [
-        "drafts",
-        "lessons/state",
-        "lectures/plan",
-        "lectures/state",
-        "homework/state",
-        "teach/desk",
-        "teach/record",
-    ];
-    let others = others.map(|name| app.join(name).with_extension("rs"));
-    let states = ["state", "lessons/state"].map(|folder| rust_files(&app.join(folder))).concat();
-    for file in states.into_iter().chain(others) {
+    let read = |file: PathBuf| {
+        let name =
+            file.strip_prefix(&app).expect("a file of app").to_string_lossy().replace('\\', "/");
         let text = std::fs::read_to_string(&file).expect("a text");
-        let code = text.split("mod tests {").next().unwrap_or_default();
-        assert!(!words(code).iter().any(|word| word.ends_with("Model")), "{}", file.display());
+        (name, text.split("mod tests {").next().unwrap_or_default().to_owned())
+    };
+    rust_files(&app).into_iter().map(read).filter(|(name, _)| !name.contains("tests")).collect()
+}
+
+#[test]
+fn no_handler_sees_the_model() {
+    // These are outside the model, like the page: they draw one, or play one of their own.
+    let outside = ["notes.rs", "homework/paper.rs", "lectures/poster.rs"];
+    for (name, code) in app_code() {
+        let is_model = name.starts_with("model") || name == "update.rs";
+        if !is_model {
+            let sees = words(&code).iter().any(|it| *it == "Model" || it.ends_with("app::Model"));
+            assert!(!sees || outside.contains(&&*name), "{name}");
+            assert!(!can_change_model(&code), "{name}");
+        }
     }
 }
 
@@ -264,12 +269,31 @@ fn can_change_model(text: &str) -> bool {
 }
 
 #[test]
-fn at_most_three_files_of_the_lessons_can_change_the_model() {
-    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app/lessons");
-    let mut files = rust_files(&lessons);
-    files.push(lessons.with_extension("rs"));
-    files.retain(|file| can_change_model(&std::fs::read_to_string(file).expect("a text")));
-    assert!(files.len() <= 3, "put new methods on the lessons' own types: {files:#?}");
+fn the_model_stays_small() {
+    let files = Vec::from_iter(app_code().into_iter().filter(|(_, code)| can_change_model(code)));
+    let blocks = files.iter().flat_map(|(_, code)| {
+        code.split(
+            "
+impl Model {",
+        )
+        .skip(1)
+    });
+    let methods = blocks.map(|it| {
+        it.split(
+            "
+}",
+        )
+        .next()
+        .unwrap_or_default()
+        .matches(" fn ")
+        .count()
+    });
+    let methods: usize = methods.sum();
+    assert!(
+        files.len() <= 10 && (1..=150).contains(&methods),
+        "{methods} methods in {} files",
+        files.len()
+    );
 }
 
 #[test]

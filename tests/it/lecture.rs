@@ -51,7 +51,10 @@ fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
         let ends = [FRAME, TimeMsg::Tick, TimeMsg::Cue].map(|onward| {
             let mut model = Model::new();
             open(&mut model, number);
-            assert!(model.lecture().expect("a scene").watch.is_some() && !model.is_moving());
+            assert!(
+                model.run().cues().lecture().expect("a scene").watch.is_some()
+                    && !model.is_moving()
+            );
             for tone in tones {
                 update(&mut model, TimeMsg::Cue);
                 // At most 30 seconds of frames, as for a lesson's step.
@@ -70,7 +73,7 @@ fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
                 );
                 assert_eq!(faults(&scene.stage), [""; 0]);
             }
-            assert!(model.lecture().expect("a scene").is_over);
+            assert!(model.run().cues().lecture().expect("a scene").is_over);
             (model.position().now, model.saved_run(), model.drafts().to_vec())
         });
         assert!(ends.iter().all(|end| *end == ends[0]), "scene {number}: {ends:?}");
@@ -82,7 +85,7 @@ fn a_changed_scene_offers_no_cue() {
     let mut model = Model::new();
     open(&mut model, 0);
     update(&mut model, ClusterMsg::Crash(0));
-    let card = model.lecture().expect("a scene");
+    let card = model.run().cues().lecture().expect("a scene");
     assert_eq!((card.cue, card.watch, card.is_over), (None, None, false));
 }
 
@@ -93,7 +96,7 @@ fn undo_brings_back_the_users_run_after_any_number_of_scenes() {
     let own = model.saved_run();
     (0..LECTURE.len()).for_each(|number| open(&mut model, number));
     update(&mut model, BranchMsg::Undo);
-    assert_eq!((model.saved_run(), model.lecture()), (own, None));
+    assert_eq!((model.saved_run(), model.run().cues().lecture()), (own, None));
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn elsewhere() -> Vec<Vec<ViewMsg>> {
 }
 
 fn is_on_clients(model: &Model) -> bool {
-    model.panel() == Panel::Home && model.scene().node.is_none()
+    model.run().panel() == Panel::Home && model.scene().node.is_none()
 }
 
 #[test]

@@ -110,7 +110,8 @@ fn a_task_offers_and_accepts_only_its_moves() {
         "show": [{"restart": ["B"]}]});
     let mut model = opened(&file(json!([task])));
     let offered = |model: &Model| {
-        [MoveWord::Restart, MoveWord::Crash, MoveWord::Put].map(|word| model.offer().has(word))
+        [MoveWord::Restart, MoveWord::Crash, MoveWord::Put]
+            .map(|word| model.run().offer().has(word))
     };
     assert_eq!(offered(&model), [true, false, false]);
     update(&mut model, ClusterMsg::Crash(0));
@@ -121,7 +122,7 @@ fn a_task_offers_and_accepts_only_its_moves() {
     onward(&mut model);
     assert_eq!(offered(&model), [false, false, true], "the puzzle has its own moves");
     update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
-    assert_eq!(model.offer(), Offer::default());
+    assert_eq!(model.run().offer(), Offer::default());
 
     task["allow"] = json!(["crash"]);
     let problem = lesson::parse(&file(json!([task])).to_string()).expect_err("show isn't allowed");
@@ -160,7 +161,7 @@ fn a_built_in_lesson_shows_a_term_only_after_using_it() {
     let offer = |link: &str| {
         let mut model = Model::new();
         open(&mut model, link);
-        model.offer()
+        model.run().offer()
     };
     assert_eq!(offer("lesson=tour").counts, [true, false, false]);
     assert_eq!(offer("lesson=tour&step=3").counts, [true; 3]);
@@ -168,7 +169,7 @@ fn a_built_in_lesson_shows_a_term_only_after_using_it() {
         [2, 3].map(|step| offer(&format!("lesson=vector-clocks&step={step}")).has_context);
     assert_eq!(contexts, [false, true]);
     assert!(!offer("lesson=quorum&step=8").has_sloppy_switch);
-    assert_eq!(opened(&file(json!([{"say": "Look."}]))).offer(), Offer::default());
+    assert_eq!(opened(&file(json!([{"say": "Look."}]))).run().offer(), Offer::default());
 }
 
 #[test]

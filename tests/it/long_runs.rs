@@ -332,11 +332,11 @@ fn a_long_run_is_opened_between_frames() {
     update(&mut model, Msg::Time(TimeMsg::Pause));
     let before = model.scene();
     update(&mut model, Msg::File(FileMsg::OpenText(text.clone())));
-    assert!(model.is_opening() && model.is_moving(), "it is too long for one go");
+    assert!(model.run().is_opening() && model.is_moving(), "it is too long for one go");
     assert!(model.notices().last().is_some_and(|notice| &*notice.text == log::opening()));
     assert_eq!(model.scene().account, before.account, "the run on screen stays meanwhile");
     let mut frames = 0;
-    while model.is_opening() {
+    while model.run().is_opening() {
         update(&mut model, Msg::Time(TimeMsg::Frame(16_000)));
         frames += 1;
     }
@@ -352,6 +352,6 @@ fn a_long_run_is_opened_between_frames() {
     let mut other = Model::new();
     update(&mut other, Msg::File(FileMsg::OpenText(text)));
     update(&mut other, Msg::Client(0, ClientMsg::Put));
-    assert!(!other.is_opening());
+    assert!(!other.run().is_opening());
     assert!(other.notices().iter().any(|notice| &*notice.text == log::not_opened_after_all()));
 }

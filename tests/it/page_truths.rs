@@ -86,13 +86,13 @@ fn start_over_is_empty_after_a_reload_and_replay_is_not() {
     let mut model = Model::new();
     put(&mut model, 0);
     let mut reloaded = opened(&model.saved_run());
-    assert!(reloaded.can_replay());
+    assert!(reloaded.run().can_replay());
     update(&mut reloaded, FileMsg::Replay);
     update(&mut reloaded, TimeMsg::JumpToEnd);
     assert!(!reloaded.scene().account.is_empty());
     update(&mut reloaded, FileMsg::StartOver);
     update(&mut reloaded, TimeMsg::JumpToEnd);
-    assert!(reloaded.scene().account.is_empty() && !reloaded.can_replay());
+    assert!(reloaded.scene().account.is_empty() && !reloaded.run().can_replay());
 }
 
 #[test]

@@ -15,7 +15,11 @@ fn each_link_of_a_poster_opens_its_question_and_its_picture() {
         for link in poster["links"].as_array().unwrap() {
             let mut model = Model::new();
             update(&mut model, FileMsg::OpenText(link.as_str().unwrap().to_owned()));
-            assert_eq!(poster["question"], *model.lecture().unwrap().watch.unwrap(), "{link}");
+            assert_eq!(
+                poster["question"],
+                *model.run().cues().lecture().unwrap().watch.unwrap(),
+                "{link}"
+            );
             for (is_large, field) in [(false, "view"), (true, "projected_view")] {
                 update(&mut model, ViewMsg::Enlarge(is_large));
                 let view = json!(model.page_view());

@@ -245,7 +245,7 @@ fn a_quorum_question_hides_its_unknown_and_then_plays_at_the_limit() {
         for (letter, place) in [("R", 1), ("W", 2)] {
             let is_asked = ask.contains(&format!("smallest {letter}"));
             assert_eq!(words_of(&model.scene().stage).contains(&format!("{letter} = ?")), is_asked);
-            assert_eq!(model.offer().counts[place], !is_asked);
+            assert_eq!(model.run().offer().counts[place], !is_asked);
         }
         let answer = look_up(&mut model);
         let scene = model.scene();

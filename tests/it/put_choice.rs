@@ -47,11 +47,11 @@ fn each_answer_writes_the_cart_that_it_announced() {
             let before = model.saved_run();
             update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
             assert_eq!(model.saved_run(), before, "nothing is sent yet");
-            let choice = model.put_choice().expect("a choice");
+            let choice = model.run().forms().put_choice().expect("a choice");
             let option = choice.options.iter().find(|one| one.answer == answer).expect("an option");
             assert_eq!([joined(&option.items), joined(&option.dropped)], [cart, dropped]);
             update(&mut model, Msg::Client(BOB, ClientMsg::AnswerPut(answer)));
-            assert!(model.is_moving() && model.put_choice().is_none());
+            assert!(model.is_moving() && model.run().forms().put_choice().is_none());
             update(&mut model, TimeMsg::JumpToEnd);
             assert_eq!(stored(&model), [cart], "{preset}");
             assert_eq!(joined(&model.drafts()[1].items), cart);
@@ -66,8 +66,8 @@ fn a_put_asks_only_if_it_would_drop_something() {
         edit.iter().for_each(|msg| act(&mut model, BOB, msg.clone()));
         let before = model.saved_run();
         update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
-        assert_eq!(model.put_choice().is_some(), model.saved_run() == before);
-        model.put_choice().is_some()
+        assert_eq!(model.run().forms().put_choice().is_some(), model.saved_run() == before);
+        model.run().forms().put_choice().is_some()
     };
     assert!(asks("dynamo", &[ClientMsg::Get]));
     assert!(!asks("dynamo", &[ClientMsg::ForgetContext]));
@@ -85,7 +85,7 @@ fn a_put_keeps_a_sibling_that_came_only_with_a_puts_reply() {
         update(&mut model, FileMsg::ChoosePreset(preset));
         for client in [ALICE, BOB, BOB, BOB] {
             act(&mut model, client, ClientMsg::PutOrAsk);
-            assert!(model.put_choice().is_none(), "{preset}");
+            assert!(model.run().forms().put_choice().is_none(), "{preset}");
         }
         assert!(stored(&model).contains(&"milk".to_owned()), "{preset}");
     }
@@ -98,7 +98,7 @@ fn undoing_a_delete_needs_an_answer_too() {
     act(&mut model, BOB, ClientMsg::PutOrAsk);
     act(&mut model, BOB, ClientMsg::Get);
     update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
-    let choice = model.put_choice().expect("a choice");
+    let choice = model.run().forms().put_choice().expect("a choice");
     snapshot::sentence("clients: a put undoes a delete", &choice.options[1].drops, &["Alice"]);
 }
 
@@ -123,7 +123,7 @@ fn asking_holds_playback_and_any_other_action_withdraws_the_question() {
     update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
     assert!(!model.is_moving());
     update(&mut model, Msg::Client(BOB, ClientMsg::AnswerPut(PutAnswer::Cancel)));
-    assert!(model.is_moving() && model.put_choice().is_none());
+    assert!(model.is_moving() && model.run().forms().put_choice().is_none());
     assert_eq!(model.saved_run(), before);
     update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
     update(&mut model, TimeMsg::JumpToEnd);

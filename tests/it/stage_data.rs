@@ -249,7 +249,7 @@ fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
                         .then(|| (format!("{name} scrolls"), format!("{room:?}"))),
                 );
             }
-            if model.lecture().expect("a scene").cue.is_none() {
+            if model.run().cues().lecture().expect("a scene").cue.is_none() {
                 break;
             }
             update(&mut model, TimeMsg::Cue);

@@ -1,25 +1,24 @@
 //! Changes the rules of one link.
 
-use crate::app::actions::faults::endpoint;
-use crate::app::model::Model;
+use crate::app::actions::commands::Commander;
+use crate::app::actions::faults::{Operator, endpoint};
 use crate::app::setup_edit::{read_delay, read_share};
 use crate::scene::{End, LinkChange};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::latency::Latency;
-use crate::time::SimDuration;
 
-impl Model {
-    /// Sets the rule for one link. Returns false if the link doesn't exist or `text` is invalid.
-    pub(in crate::app) fn change_link(
+impl Operator<'_> {
+    /// Returns the rule for one link. Returns `None` if the link doesn't exist or `text` is invalid.
+    pub(in crate::app) fn link_rule(
         &mut self,
         from: End,
         to: End,
         change: LinkChange,
         text: &str,
-    ) -> bool {
+    ) -> Option<LinkRule> {
         if !(from.sends_to(to) && self.exists(from) && self.exists(to)) {
-            return false;
+            return None;
         }
         let travel = LinkEffect::Travel;
         let usual = LinkConditions::default;
@@ -35,9 +34,15 @@ impl Model {
             LinkChange::Duplicate => read_share(text)
                 .map(|share| travel(LinkConditions { duplicate: Some(share), ..usual() })),
         };
-        let Ok(effect) = effect.map_err(|it| self.notify(it.tone, it.text)) else { return false };
-        let rule = LinkRule { from: endpoint(from), to: endpoint(to), kind: None, effect };
-        let rules = &self.history.world().faults().rules;
+        let effect = self.outbox.accept(effect)?;
+        Some(LinkRule { from: endpoint(from), to: endpoint(to), kind: None, effect })
+    }
+}
+
+impl Commander<'_> {
+    /// Makes `rule` its link's only one. Returns true if the run changed.
+    pub(in crate::app) fn set_link(&mut self, rule: LinkRule) -> bool {
+        let rules = &self.run.document.world().faults().rules;
         let mut of_link = rules.iter().filter(|one| (one.from, one.to) == (rule.from, rule.to));
         let first = of_link.next();
         let second = of_link.next();
@@ -49,9 +54,5 @@ impl Model {
             self.act(Command::ClearLink(rule.from, rule.to));
         }
         self.act(Command::Link(rule))
-    }
-
-    pub(in crate::app) fn read_delay(&mut self, text: &str) -> Option<SimDuration> {
-        read_delay(text).map_err(|it| self.notify(it.tone, it.text)).ok()
     }
 }

@@ -1,10 +1,10 @@
 //! Asks before a put drops a sibling. A put replaces every version that its client has read, and the
 //! client's cart may lack their items.
 
-use crate::app::model::Model;
+use crate::app::actions::client_forms::ClientForms;
+use crate::app::actions::commands::Commander;
 use crate::app::state::put::WaitingPut;
 use crate::app::{PutAnswer, PutChoice, PutOption, Tone};
-use crate::dynamo::crdt::DataType;
 use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Replacing;
 use crate::dynamo::value::Value;
@@ -68,75 +68,61 @@ fn option(
     }
 }
 
-impl Model {
-    /// Returns the question about siblings that the user must answer before a put is sent, if one is open.
-    pub fn put_choice(&self) -> Option<Rc<PutChoice>> {
-        self.editor.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
-    }
-
+impl Commander<'_> {
     /// Puts the client's cart, or pauses and asks if that would drop a sibling. Returns true if it put.
-    pub(in crate::app) fn put_or_ask(&mut self, client: u16) -> bool {
-        let Some(choice) = self.choice_for(client) else { return self.put(client) };
-        let via = self.editor.coordinator_override;
-        let was_playing = !self.playback.is_paused();
-        self.editor.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
+    pub(super) fn put_or_ask(&mut self, client: u16) -> bool {
+        let Some(choice) = self.run.forms().choice_for(client) else { return self.put(client) };
+        let via = self.run.editor.coordinator_override;
+        let was_playing = !self.run.playback.is_paused();
+        self.run.editor.waiting_put =
+            Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
         // Another reply would change what the put replaces.
-        self.pause();
+        self.run.pause();
         false
     }
 
-    /// Returns the item that the Put button would add to the client's cart. The button adds an item so that two puts don't
-    /// write the same value.
-    pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
-        let world = self.history.world();
-        let draft = self.editor.draft(client).filter(|_| !self.is_in_lesson())?;
-        let is_plain = self.data_types().get(usize::from(client)) == Some(&DataType::Plain);
-        let held = world.names().find_key(&draft.key).zip(world.clients().get(usize::from(client)));
-        // With siblings in hand, Put asks what to do about them.
-        let must_merge = held.is_some_and(|(key, it)| it.key_to_merge() == Some(key.id));
-        self.editor.proposal(client, &self.history).filter(|_| is_plain && !must_merge)
-    }
-
-    pub(in crate::app) fn put_proposed(&mut self, client: u16) -> bool {
-        if self.proposed_item(client).is_some() {
-            self.editor.add_proposal(client, &self.history);
+    pub(super) fn put_proposed(&mut self, client: u16) -> bool {
+        if self.run.forms().proposed_item(client).is_some() {
+            self.run.editor.add_proposal(client, self.run.document.history());
         }
         self.put_or_ask(client)
     }
 
-    pub(in crate::app) fn set_blind(&mut self, client: u16, is_blind: bool) {
-        let Some(draft) = self.editor.draft_mut(client) else { return };
-        draft.is_blind = is_blind;
-        self.selection.blind_clients.retain(|other| *other != client);
-    }
-
     /// Sends or cancels a put, once the user has chosen what to do about its siblings. Returns true if the put was sent.
-    pub(in crate::app) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
-        let Some(put) = self.editor.waiting_put.take_if(|put| put.choice.client == client) else {
+    pub(super) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
+        let Some(put) = self.run.editor.waiting_put.take_if(|put| put.choice.client == client)
+        else {
             return false;
         };
         if put.was_playing {
-            self.playback.mode = self.playing_mode();
+            self.run.playback.mode = self.run.document.playing_mode();
         }
         let chosen = put.choice.options.iter().find(|option| option.answer == answer);
         let Some(PutOption { items, .. }) = chosen else { return false };
         let bytes: usize = items.iter().map(|item| item.len()).sum();
         if items.len() > ITEMS_MAX as usize || bytes > VALUE_BYTES_MAX as usize {
-            self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
+            self.outbox.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
             return false;
         }
-        self.editor.coordinator_override = put.via;
+        self.run.editor.coordinator_override = put.via;
         let is_sent = self.write(client, Value::cart(items.iter().map(AsRef::as_ref)));
-        self.editor.coordinator_override = None;
-        if is_sent && let Some(draft) = self.editor.draft_mut(client) {
+        self.run.editor.coordinator_override = None;
+        if is_sent && let Some(draft) = self.run.editor.draft_mut(client) {
             draft.items.clone_from(items);
         }
         is_sent
     }
+}
+
+impl ClientForms<'_> {
+    /// Returns the question about siblings that the user must answer before a put is sent, if one is open.
+    pub(crate) fn put_choice(&self) -> Option<Rc<PutChoice>> {
+        self.editor.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
+    }
 
     /// Describes what the client would lose by keeping only the sibling with the ID `kept`. Returns `None` if it would lose
     /// nothing.
-    pub(in crate::app) fn loss_of_keeping(&self, client: u16, kept: u32) -> Option<String> {
+    pub(super) fn loss_of_keeping(&self, client: u16, kept: u32) -> Option<String> {
         let mut others = self.held_siblings(client);
         let kept = others.remove(others.iter().position(|sibling| sibling.id == kept)?);
         others.retain(|other| other.value != kept.value);
@@ -145,7 +131,7 @@ impl Model {
     }
 
     fn choice_for(&self, client: u16) -> Option<PutChoice> {
-        let world = self.history.world();
+        let world = self.document.world();
         let replacing = world.cluster().policy.replacing();
         let has_context = matches!(replacing, Replacing::Seen | Replacing::SeenIfNothingElse)
             && !self.selection.blind_clients.contains(&client);
@@ -182,7 +168,7 @@ impl Model {
 
     /// Returns the versions in the client's last reply for its selected key.
     fn held_siblings(&self, client: u16) -> Vec<HeldSibling> {
-        let world = self.history.world();
+        let world = self.document.world();
         let Some(draft) = self.editor.draft(client) else { return Vec::new() };
         let Some(key) = world.names().find_key(&draft.key) else { return Vec::new() };
         let Some(client) = world.clients().get(usize::from(client)) else { return Vec::new() };
@@ -191,7 +177,7 @@ impl Model {
             return Vec::new();
         }
         let mut cache = self.cache.borrow_mut();
-        let index = cache.index(&self.history);
+        let index = cache.index(self.document.history());
         let siblings = held.siblings.iter().map(|version| HeldSibling {
             id: version.origin.0,
             author: index.author(world.names(), key.id, version),

@@ -1,23 +1,20 @@
 //! Splits the network in one press, so that the first two clients are on different sides.
 
-use crate::app::model::Model;
+use crate::app::state::editor::Editor;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::sim::command::Command;
 use crate::sim::world::World;
 
-impl Model {
-    /// Splits the network in two. Returns false if it's partitioned already, or has a single node.
-    pub(in crate::app) fn split(&mut self) -> bool {
-        let world = self.history.world();
-        let key = self.drafts().first().map_or("", |draft| &draft.key);
-        let coordinators: Vec<Option<NodeId>> =
-            world.clients().iter().map(|client| self.editor.via(client.id.0, world)).collect();
-        if !world.faults().cuts.is_empty() {
-            return false;
-        }
-        let sides = between_data_centers(world).or_else(|| halves(world, key, &coordinators));
-        sides.is_some_and(|sides| self.act(Command::Partition(sides.into())))
+/// Splits the network in two. Returns `None` if it's partitioned already, or has a single node.
+pub(in crate::app) fn split(world: &World, editor: &Editor) -> Option<Command> {
+    let key = editor.drafts().first().map_or("", |draft| &draft.key);
+    let coordinators: Vec<Option<NodeId>> =
+        world.clients().iter().map(|client| editor.via(client.id.0, world)).collect();
+    if !world.faults().cuts.is_empty() {
+        return None;
     }
+    let sides = between_data_centers(world).or_else(|| halves(world, key, &coordinators));
+    sides.map(|sides| Command::Partition(sides.into()))
 }
 
 /// Returns the two sides of a split that cuts the first node's data center off from the other data centers, if there
@@ -74,7 +71,7 @@ mod tests {
     /// Returns the nodes that each of the first two clients reaches after a split.
     fn reached(model: &mut Model) -> [Vec<u16>; 2] {
         update(model, ClusterMsg::Split);
-        let world = model.history.world();
+        let world = model.history().world();
         [0, 1].map(|client| {
             let from = Endpoint::Client(ClientId(client));
             let is_reached = |node: &&NodeId| !world.faults().blocks(from, Endpoint::Node(**node));
@@ -111,7 +108,7 @@ mod tests {
             let mut model = opened(format!("preset={preset}"));
             assert!(reached(&mut model).iter().all(|side| !side.is_empty()), "{preset}");
             update(&mut model, ClusterMsg::Split);
-            assert_eq!(model.history.done().len(), 1, "{preset}");
+            assert_eq!(model.history().done().len(), 1, "{preset}");
         }
     }
 }

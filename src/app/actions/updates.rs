@@ -1,13 +1,12 @@
 //! A client's sets and counters: choosing a key's type, and sending adds, removes and increments.
 
-use crate::app::model::Model;
+use crate::app::actions::commands::Commander;
 use crate::app::{ClientMsg, Draft, Tone};
 use crate::checked::narrow;
 use crate::dynamo::crdt::{DataType, Update};
 use crate::limits::NAME_BYTES_MAX;
 use crate::scene::{KeyForm, ValueKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
-use crate::sim::key_types::KeyTypes;
 use crate::text::log;
 use crate::text::page::merging::{ITEMS, key_name};
 use std::rc::Rc;
@@ -50,9 +49,9 @@ fn is_update(command: &Command) -> bool {
     matches!(command, Command::Invoke(Invocation { operation: ClientOp::Update(_), .. }))
 }
 
-impl Model {
+impl Commander<'_> {
     /// Handles a client's controls for sets and counters. Returns true if the run changed.
-    pub(in crate::app) fn change_merging(&mut self, client: u16, msg: UpdateMsg) -> bool {
+    pub(super) fn change_merging(&mut self, client: u16, msg: UpdateMsg) -> bool {
         let update = match msg {
             UpdateMsg::Remove(item) => Update::Remove(item),
             UpdateMsg::Decrement => Update::Increment(-1),
@@ -61,7 +60,8 @@ impl Model {
                 return false;
             }
             UpdateMsg::TypeItem(text) => {
-                self.editor
+                self.run
+                    .editor
                     .draft_mut(client)
                     .into_iter()
                     .for_each(|it| it.item = text.as_str().into());
@@ -73,22 +73,23 @@ impl Model {
 
     /// Handles Put on a set or a counter by sending an add or an increment. Returns whether it was sent, or `None` for
     /// a plain key.
-    pub(in crate::app) fn put_update(&mut self, client: u16) -> Option<bool> {
-        let draft = Rc::clone(self.editor.draft(client)?);
-        let form = self.cache.borrow_mut().key_form(&self.history, client, &draft.key);
+    pub(super) fn put_update(&mut self, client: u16) -> Option<bool> {
+        let draft = Rc::clone(self.run.editor.draft(client)?);
+        let form =
+            self.run.cache.borrow_mut().key_form(self.run.document.history(), client, &draft.key);
         let update = match (draft.data_type(&form), draft.item.trim()) {
             (DataType::Plain, _) => return None,
             (DataType::Counter, _) => Update::Increment(1),
             (DataType::Set, "") => Update::Add(usual_item(client).into()),
             (DataType::Set, item) if item.len() > NAME_BYTES_MAX as usize => {
-                self.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
+                self.outbox.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
                 return Some(false);
             }
             (DataType::Set, item) => Update::Add(item.into()),
         };
         let is_sent = self.invoke(client, ClientOp::Update(update));
         if is_sent {
-            self.editor.draft_mut(client)?.item = Rc::default();
+            self.run.editor.draft_mut(client)?.item = Rc::default();
         }
         Some(is_sent)
     }
@@ -96,8 +97,8 @@ impl Model {
     /// Sets the data type for every client that uses this client's key. A written key can't change its type, so the
     /// clients may move to another key.
     fn choose_type(&mut self, client: u16, wanted: DataType) -> Option<()> {
-        let old = Rc::clone(&self.editor.draft(client)?.key);
-        let types = self.key_types();
+        let old = Rc::clone(&self.run.editor.draft(client)?.key);
+        let types = self.run.document.key_types();
         let fits = |key: &Rc<str>| types.of_key(key).is_none_or(|is| is == wanted);
         // A counter named "cart" would confuse, and so would a cart named "likes".
         let confusing_name = key_name(
@@ -105,7 +106,7 @@ impl Model {
             0,
         );
         let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*confusing_name));
-        let values = self.editor.draft(client)?.plain_values();
+        let values = self.run.editor.draft(client)?.plain_values();
         let is_number = (wanted, values) == (DataType::Plain, ValueKind::Numbers);
         let usual = is_number.then(|| values.usual_key().into());
         let key = own
@@ -113,10 +114,10 @@ impl Model {
             .chain(usual)
             .chain((0..).map(|count| key_name(wanted, count)))
             .find(fits)?;
-        for client in 0..narrow::<u16>(self.editor.drafts().len()) {
-            if self.editor.draft(client)?.key == old {
+        for client in 0..narrow::<u16>(self.run.editor.drafts().len()) {
+            if self.run.editor.draft(client)?.key == old {
                 self.type_key(client, &key);
-                let draft = self.editor.draft_mut(client)?;
+                let draft = self.run.editor.draft_mut(client)?;
                 (draft.wanted, draft.values) = (wanted, values);
                 draft.values_before = (wanted != DataType::Plain).then_some(values);
             }
@@ -124,25 +125,14 @@ impl Model {
         Some(())
     }
 
-    /// Returns the data type that each client's controls show: a plain value, a set or a counter.
-    pub(crate) fn data_types(&self) -> Rc<[DataType]> {
-        let form = |client, key| self.cache.borrow_mut().key_form(&self.history, client, key);
-        let drafts = (0..).zip(self.editor.drafts());
-        drafts.map(|(client, draft)| draft.data_type(&form(client, &draft.key))).collect()
-    }
-
-    fn key_types(&self) -> KeyTypes {
-        KeyTypes::of(self.history.done().iter().map(|logged| &*logged.command))
-    }
-
     /// Returns false, with a notice, if a command would mix types on a key.
-    pub(in crate::app) fn fits_types(&mut self, command: &Command) -> bool {
-        let done = self.history.done().iter().map(|logged| &*logged.command);
+    pub(super) fn fits_types(&mut self, command: &Command) -> bool {
+        let done = self.run.document.history().done().iter().map(|logged| &*logged.command);
         if !done.chain([command]).any(is_update) {
             return true;
         }
-        let Err(error) = self.key_types().follow(command) else { return true };
-        self.notify(Tone::Warning, log::type_error(&error));
+        let Err(error) = self.run.document.key_types().follow(command) else { return true };
+        self.outbox.notify(Tone::Warning, log::type_error(&error));
         false
     }
 }

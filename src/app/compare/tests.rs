@@ -7,14 +7,18 @@ impl Model {
     /// Starts the "Compare settings" feature, runs its replays to the end, and returns its table.
     pub(crate) fn compare_to_the_end(&mut self) -> Rc<SettingsTable> {
         update(self, CompareMsg::Start);
-        while self.is_comparing() {
+        while self.run.is_comparing() {
             update(self, CompareMsg::Work);
         }
-        Rc::clone(&self.compare.as_ref().expect("a comparison").table)
+        Rc::clone(&self.run.compare.as_ref().expect("a comparison").table)
     }
 
     fn is_table_outdated(&self) -> bool {
-        self.compare.as_ref().expect("a comparison").is_outdated(&self.history)
+        self.run.compare.as_ref().expect("a comparison").is_outdated(self.history())
+    }
+
+    fn current_cell(&self) -> Option<usize> {
+        self.run.compare.as_ref()?.current_cell(self.history().world())
     }
 }
 
@@ -22,7 +26,7 @@ impl Model {
 fn a_cell_sets_r_and_w_and_only_other_changes_outdate_the_table() {
     let mut model = Model::new();
     update(&mut model, CompareMsg::Start);
-    assert_eq!((model.panel(), model.current_cell()), (Panel::Compare, Some(4)));
+    assert_eq!((model.run().panel(), model.current_cell()), (Panel::Compare, Some(4)));
     update(&mut model, CompareMsg::Use(2));
     let quorum = &model.scene().quorum;
     assert_eq!((quorum.r, quorum.w, model.current_cell()), (1, 3, Some(2)));
@@ -41,9 +45,9 @@ fn canceling_or_another_run_stops_the_replays() {
     for stop in [CompareMsg::Cancel.into(), crate::app::Msg::File(FileMsg::ChoosePreset("riak"))] {
         update(&mut model, CompareMsg::Start);
         update(&mut model, CompareMsg::Work);
-        assert!(model.is_comparing());
+        assert!(model.run().is_comparing());
         update(&mut model, stop);
-        assert!(!model.is_comparing());
+        assert!(!model.run().is_comparing());
     }
 }
 
@@ -62,10 +66,14 @@ fn the_card_has_the_caveat_of_its_own_w_and_the_table_that_of_any_w() {
         update(&mut model, FileMsg::ChoosePreset(preset));
         update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w });
         update(&mut model, CompareMsg::Start);
-        let notes = &model.compare.as_ref().expect("a comparison").table.notes;
+        let notes = &model.run.compare.as_ref().expect("a comparison").table.notes;
         let noted = [RIAK_LOWERS_DW, FOLLOWERS_CAN_LAG]
             .into_iter()
             .find(|text| notes.iter().any(|note| note.as_str() == *text));
-        assert_eq!((model.quorum_caveat(), noted), (on_card, in_table), "{preset}, W = {w}");
+        assert_eq!(
+            (model.document().quorum_caveat(), noted),
+            (on_card, in_table),
+            "{preset}, W = {w}"
+        );
     }
 }

@@ -2,16 +2,18 @@
 
 use super::state::Homework;
 use super::task::Task;
-use crate::app::Keep;
-use crate::app::lessons::state::open::{OpenLesson, Part, ScriptState};
-use crate::app::{LessonMsg, Model, Request, Tone};
+use crate::app::document::Document;
+use crate::app::lessons::state::open::{OpenLesson, Part};
+use crate::app::mode::Mode;
+use crate::app::outbox::{Outbox, Refusal};
+use crate::app::{Keep, Request};
 use crate::checked::narrow;
 use crate::homework::assignment::Assignment;
 use crate::homework::exercise;
 use crate::homework::work::{Answers, Attempt, HandIn, Work};
 use crate::lesson::{Act, Step};
 use crate::scene::{Onward, PracticeKind};
-use crate::text::log;
+use crate::sim::world::World;
 use crate::text::page::homework as words;
 
 /// The homework information on an open task's card.
@@ -125,7 +127,7 @@ impl Homework {
     }
 
     /// Returns the assignment's practice question of this `kind` that follows `number`, if there is one.
-    fn after(&self, kind: PracticeKind, number: u8) -> Option<Task> {
+    pub(in crate::app) fn after(&self, kind: PracticeKind, number: u8) -> Option<Task> {
         if number < self.assignment.count(kind) {
             Some(Task::Practice(kind, number + 1))
         } else {
@@ -159,18 +161,11 @@ impl Homework {
             }
         }
     }
-}
 
-impl Model {
-    pub(in crate::app) fn task(&self) -> Option<(Task, &OpenLesson)> {
-        let open = self.shown_lesson()?;
-        Some((open.task?, open))
-    }
-
-    pub(crate) fn task_status(&self) -> Option<TaskStatus> {
-        let (task, open) = self.task()?;
-        let homework = &self.homework;
-        let hint = match (open.part(), homework.has_attempt(task, open)) {
+    pub(in crate::app) fn task_status(&self, mode: &Mode) -> Option<TaskStatus> {
+        let open = mode.lesson()?;
+        let task = open.task?;
+        let hint = match (open.part(), self.has_attempt(task, open)) {
             (Part::Puzzle(_), false) => words::PUZZLE_COUNTS,
             (Part::Puzzle(_), true) => words::PUZZLE_KEPT,
             (Part::Step(step), false) if is_question(step) => words::ANSWER_COUNTS,
@@ -180,67 +175,51 @@ impl Model {
         let is_last = match task {
             Task::Lesson(_) => open.onward() == Onward::ToList,
             Task::Practice(kind, number) => {
-                open.onward() == Onward::Next && homework.after(kind, number).is_none()
+                open.onward() == Onward::Next && self.after(kind, number).is_none()
             }
         };
         let warning = match open.part() {
-            _ if homework.has_attempt(task, open) => None,
+            _ if self.has_attempt(task, open) => None,
             Part::Puzzle(_) => Some(words::SHOW_ME_COSTS),
             Part::Step(step) if is_question(step) => Some(words::NO_ANSWER_COSTS),
             _ => None,
         };
-        let student = homework.work().map(|work| work.student.clone()).unwrap_or_default();
+        let student = self.work().map(|work| work.student.clone()).unwrap_or_default();
         Some(TaskStatus { student, hint, warning, is_last })
     }
 
-    /// Returns true while a homework question waits for the student's first answer, which is the one that is marked. During
-    /// that time, an action in the run could change or reveal the right answer.
-    pub(in crate::app) fn awaits_first_answer(&self) -> bool {
-        self.task().is_some_and(|(task, open)| {
-            matches!((open.part(), &open.script_state), (Part::Step(step), ScriptState::Ready) if is_question(step))
-                && !self.homework.has_attempt(task, open)
-        })
+    /// Tells `open` whether its current part still lacks the attempt that is marked.
+    pub(in crate::app) fn note_attempt(&self, open: &mut OpenLesson) {
+        open.is_unattempted = open.task.is_some_and(|task| !self.has_attempt(task, open));
     }
 
-    pub(super) fn open_task(&mut self, task: Task) {
-        let homework = &self.homework;
-        let Some(TaskLesson { name, text, step }) = homework.lesson_of(task) else { return };
-        match OpenLesson::read(name, &text) {
-            Ok((mut open, run)) => {
-                open.task = Some(task);
-                if let (Task::Practice(kind, number), Some(work)) = (task, homework.work()) {
-                    open.exercise = Some(exercise(kind, &work.student, number).0);
-                }
-                self.close_lesson();
-                self.show_opened(open, run, narrow(step));
-            }
-            Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
+    /// Returns the lesson of `task`, its document and the step to resume at, counted from 1.
+    pub(in crate::app) fn read_task(
+        &self,
+        task: Task,
+        outbox: &mut Outbox,
+    ) -> Option<(OpenLesson, Document, u32)> {
+        let TaskLesson { name, text, step } = self.lesson_of(task)?;
+        let (mut open, document) =
+            outbox.accept(OpenLesson::read(name, &text).map_err(Refusal::not_opened))?;
+        open.task = Some(task);
+        if let (Task::Practice(kind, number), Some(work)) = (task, self.work()) {
+            open.exercise = Some(exercise(kind, &work.student, number).0);
         }
-    }
-
-    /// Opens an assignment's next practice question on `Onward`, or the previous one on `Back`. If there is no such
-    /// question, it shows the assignment's checklist. Returns true if it handled `msg`.
-    pub(in crate::app) fn update_task(&mut self, msg: &LessonMsg) -> bool {
-        let Some((Task::Practice(kind, number), open)) = self.task() else { return false };
-        let next = match msg {
-            LessonMsg::Onward if open.onward() == Onward::Next => self.homework.after(kind, number),
-            LessonMsg::Back if number > 1 => Some(Task::Practice(kind, number - 1)),
-            LessonMsg::Back => None,
-            _ => return false,
-        };
-        match next {
-            Some(task) => self.open_task(task),
-            None => self.show_homework(),
-        }
-        true
+        Some((open, document, narrow(step)))
     }
 
     /// Records the open step's answer or the puzzle's solution, unless a first attempt is already recorded. Call it
     /// before a script shows the result, so that a reload can't take an answer back.
-    pub(in crate::app) fn keep_attempt(&mut self) {
-        let Some((task, open)) = self.task() else { return };
+    pub(in crate::app) fn keep_attempt(
+        &mut self,
+        open: &mut OpenLesson,
+        world: &World,
+        requests: &mut Vec<Request>,
+    ) {
+        let Some(task) = open.task else { return };
         let step = open.at + 1;
-        let said = open.phase.quiz().map(|quiz| quiz.said(self.history.world()));
+        let said = open.phase.quiz().map(|quiz| quiz.said(world));
         let puzzle = match (open.part(), &open.solution) {
             (Part::Puzzle(_), Some(moves)) if !open.phase.is_shown() => {
                 Some(Attempt::Moves(moves.clone()))
@@ -248,7 +227,7 @@ impl Model {
             (Part::Puzzle(_), _) => Some(Attempt::Shown),
             _ => None,
         };
-        let Homework { assignment, binder, .. } = &mut self.homework;
+        let Self { assignment, binder, .. } = self;
         let Some(work) = binder.work_mut(assignment) else { return };
         let (answers, number) = match task {
             Task::Practice(kind, number) => {
@@ -264,6 +243,7 @@ impl Model {
         if let Some(said) = said {
             answers.entry(number).or_insert(said);
         }
-        self.requests.push(Request::Keep(Keep::Homework));
+        self.note_attempt(open);
+        requests.push(Request::Keep(Keep::Homework));
     }
 }

@@ -2,7 +2,8 @@
 
 use super::state::Homework;
 use super::{HomeworkMsg, Submission};
-use crate::app::Model;
+use crate::app::lessons::catalog::Catalog;
+use crate::app::outbox::Outbox;
 use crate::homework::work::parse;
 use crate::scenario::json;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -28,7 +29,7 @@ impl KeptMarking {
 }
 
 impl HomeworkMsg {
-    pub(super) fn changes_marking(&self) -> bool {
+    pub(in crate::app) fn changes_marking(&self) -> bool {
         matches!(
             self,
             Self::AddFiles(_)
@@ -43,7 +44,7 @@ impl HomeworkMsg {
 
 impl Homework {
     /// Returns an empty text if there are no hand-ins, so that removing them leaves no student's data in the tab.
-    pub(super) fn write_marking(&self) -> String {
+    pub(in crate::app) fn write_marking(&self) -> String {
         if self.marking.is_empty() {
             return String::new();
         }
@@ -55,17 +56,15 @@ impl Homework {
         let json = json::or_panic(json::compact(&kept));
         BASE64_STANDARD.encode(compress_to_vec(json.as_bytes(), EFFORT))
     }
-}
 
-impl Model {
-    pub(super) fn recall_marking(&mut self, text: &str) {
+    pub(super) fn recall_marking(&mut self, text: &str, catalog: &Catalog, outbox: &mut Outbox) {
         let Some(KeptMarking { files, gradebook, column }) = KeptMarking::read(text) else {
             return;
         };
-        self.update_homework(HomeworkMsg::AddFiles(files));
+        self.update(HomeworkMsg::AddFiles(files), catalog, outbox);
         if let Some((file, bytes)) = gradebook {
-            self.update_homework(HomeworkMsg::SetGradebook(file, bytes));
-            self.update_homework(HomeworkMsg::ChooseColumn(column));
+            self.update(HomeworkMsg::SetGradebook(file, bytes), catalog, outbox);
+            self.update(HomeworkMsg::ChooseColumn(column), catalog, outbox);
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::state::{Paper, PaperPart, PaperQuestion};
 use crate::app::Model;
 use crate::app::lessons::state::open::{OpenLesson, Part};
+use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::export;
 use crate::homework::assignment::Assignment;
@@ -10,7 +11,8 @@ use crate::homework::exercise;
 use crate::homework::library::Library;
 use crate::homework::practice::Exercise;
 use crate::lesson::Act;
-use crate::scene::{AnswerForm, LessonPart, Scene, Size, StageView};
+use crate::projection::{Selection, View};
+use crate::scene::{AnswerForm, Extras, LessonCard, LessonPart, Scene, Size, StageView};
 use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
@@ -49,21 +51,20 @@ impl Paper {
 
 /// Plays a lesson's steps and returns its questions.
 fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQuestion> {
-    let Ok((mut open, run)) = OpenLesson::read(name, text) else { return Vec::new() };
+    let Ok((mut open, document)) = OpenLesson::read(name, text) else { return Vec::new() };
     open.exercise = exercise;
     let lesson = Rc::clone(&open.lesson);
     let mut model = Model::new();
     model.close_lesson();
-    model.show_opened(open, run, 1);
+    model.show_opened(open, document, 1);
     let mut questions = Vec::new();
     let mut story = Vec::new();
     let mut asked = Vec::new();
     let last = lesson.steps().iter().rposition(|step| matches!(step.act, Act::Ask(_)));
     for at in 0..last.map_or(0, |last| last + 1) {
-        model.begin_at(narrow(at + 1));
-        model.selection.stage = STAGE;
-        model.changed();
-        let Some(card) = model.paper_card() else { break };
+        model.tutor().begin_at(narrow(at + 1));
+        model.run.refresh();
+        let Some(card) = step_card(&model) else { break };
         story.extend(card.say.clone());
         // Our own questions state what they need, and some ask for R or W.
         if name.is_empty() && exercise.is_none() && matches!(card.part, LessonPart::Asks(_)) {
@@ -72,14 +73,15 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
                 format!("({})", page::badge(system.preset, system.quorum, system.mode, 0)).into(),
             );
         }
-        let picture = matches!(card.part, LessonPart::Asks(_)).then(|| model.paper_picture(&asked));
-        let first_command = model.history.done().len();
-        model.perform();
-        model.skip_ahead();
-        let Some(played) = model.paper_card() else { break };
+        let picture = matches!(card.part, LessonPart::Asks(_))
+            .then(|| picture(&model.run, model.extras(), &asked));
+        let first_command = model.document().history().done().len();
+        model.tutor().perform();
+        model.player().skip_ahead();
+        let Some(played) = step_card(&model) else { break };
         match (&card.part, &played.part) {
             (LessonPart::Asks(form), LessonPart::Reveals(reveal)) => {
-                asked.extend(first_command..model.history.done().len());
+                asked.extend(first_command..model.document().history().done().len());
                 let (options, blank) = match form {
                     AnswerForm::Choice(all) => (all.iter().map(|it| it.text.clone()).collect(), ""),
                     AnswerForm::Nodes(_) => (Vec::new(), words::NODES),
@@ -107,47 +109,39 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
     questions
 }
 
-impl Model {
-    /// Returns the open question's picture as SVG. `asked` has the indices of the commands that earlier questions played.
-    /// The picture avoids showing how those commands ended.
-    fn paper_picture(&mut self, asked: &[usize]) -> String {
-        let view = self.selection.view;
-        // The ring shows the same copies, but not how an earlier request ended.
-        if view == StageView::Quorum && self.has_band_of(asked) {
-            self.selection.view = StageView::Ring;
-            self.changed();
-        }
-        // The headline would go into the picture's title, and may tell the answer.
-        let picture = export::svg(&Scene { headline: None, ..Scene::clone(&self.scene()) });
-        self.selection.view = view;
-        self.changed();
-        picture
+/// Draws the open question of `run`, and returns the picture as SVG. `asked` has the indices of the commands that earlier
+/// questions played. The picture avoids showing how those commands ended.
+fn picture(run: &OpenRun, extras: Extras, asked: &[usize]) -> String {
+    let mut selection = Selection { stage: STAGE, ..run.selection.clone() };
+    // The ring shows the same copies, but not how an earlier request ended.
+    if selection.view == StageView::Quorum && has_band_of(run, asked) {
+        selection.view = StageView::Ring;
     }
+    let mut cache = run.cache.borrow_mut();
+    cache.show(extras);
+    let scene = cache.scene(&View { selection: &selection, ..run.view() });
+    // The headline would go into the picture's title, and may tell the answer.
+    export::svg(&Scene { headline: None, ..scene })
+}
 
-    /// Returns true if the Quorum view still shows the request of one of these commands, as the key's last read or last
-    /// write.
-    fn has_band_of(&self, commands: &[usize]) -> bool {
-        let key = &self.selection.key;
-        let focus = self.extras().focus;
-        let keeps_last = |is_read: bool| {
-            let last = self.history.done().iter().rposition(|logged| {
-                let request = logged.command.request();
-                request.is_some_and(|it| it.key == *key && it.operation.is_read() == is_read)
-            });
-            last.is_some_and(|at| commands.contains(&at)) && !focus.replaces_earlier(key, is_read)
-        };
-        keeps_last(false) || keeps_last(true)
-    }
+/// Returns true if the Quorum view still shows the request of one of these commands, as the key's last read or last
+/// write.
+fn has_band_of(run: &OpenRun, commands: &[usize]) -> bool {
+    let key = &run.selection.key;
+    let focus = run.focus();
+    let keeps_last = |is_read: bool| {
+        let last = run.document.history().done().iter().rposition(|logged| {
+            let request = logged.command.request();
+            request.is_some_and(|it| it.key == *key && it.operation.is_read() == is_read)
+        });
+        last.is_some_and(|at| commands.contains(&at)) && !focus.replaces_earlier(key, is_read)
+    };
+    keeps_last(false) || keeps_last(true)
+}
 
-    fn paper_card(&self) -> Option<Rc<crate::scene::LessonCard>> {
-        let open = self
-            .lessons
-            .current
-            .open
-            .as_ref()
-            .filter(|open| matches!(open.part(), Part::Step(_)))?;
-        Some(open.scene(self).card)
-    }
+fn step_card(model: &Model) -> Option<Rc<LessonCard>> {
+    let open = model.run.mode.lesson().filter(|open| matches!(open.part(), Part::Step(_)))?;
+    Some(open.scene(&model.run, &model.lessons).card)
 }
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! A hand-in that was opened as a link. It shows what was recorded, and no marks.
 
-use crate::app::Keep;
-use crate::app::{Listed, Model, Request, Tone};
+use crate::app::homework::state::Homework;
+use crate::app::outbox::Outbox;
+use crate::app::{Keep, Listed, Request, Tone};
 use crate::homework::inbox::Submission;
 use crate::homework::work::{Answers, Attempt, HandIn};
 use crate::link::TeachingPage as Page;
@@ -49,25 +50,26 @@ pub(in crate::app) fn hand_in_link(text: &str) -> Option<String> {
     is_meant.then(|| Submission::hand_in(text).map_or(bare, |it| it.link()))
 }
 
-impl Model {
-    pub(super) fn mark_received(&mut self) {
-        let homework = &mut self.homework;
-        homework.received.iter().for_each(|hand_in| homework.marking.add_link(&hand_in.link()));
-        self.show_page(Page::Marks);
+impl Homework {
+    pub(in crate::app) fn mark_received(&mut self) {
+        if let Some(hand_in) = &self.received {
+            self.marking.add_link(&hand_in.link());
+        }
     }
 
-    pub(super) fn continue_received(&mut self) {
-        let homework = &mut self.homework;
-        let Some(hand_in) = &homework.received else { return };
-        homework.binder.adopt(hand_in);
+    /// Takes the hand-in's answers as the student's own. Returns true if its assignment is now the open one.
+    pub(in crate::app) fn continue_received(&mut self, outbox: &mut Outbox) -> bool {
+        let Some(hand_in) = &self.received else { return false };
+        self.binder.adopt(hand_in);
         if hand_in.assignment.lessons.iter().all(|lesson| lesson.own.is_none()) {
-            homework.assignment = hand_in.assignment.clone();
+            self.assignment = hand_in.assignment.clone();
         }
-        if homework.assignment.id() == hand_in.assignment.id() {
-            return self.show_page(Page::Assignment);
+        if self.assignment.id() == hand_in.assignment.id() {
+            return true;
         }
         // Only the assignment's link holds a teacher's own lessons.
-        self.requests.push(Request::Keep(Keep::Homework));
-        self.notify(Tone::Warning, words::NEEDS_ASSIGNMENT);
+        outbox.requests.push(Request::Keep(Keep::Homework));
+        outbox.notify(Tone::Warning, words::NEEDS_ASSIGNMENT);
+        false
     }
 }

@@ -276,7 +276,7 @@ impl LecturePlan {
         }
     }
 
-    pub(super) fn slot(&self, at: usize) -> Result<Slot, String> {
+    pub(in crate::app) fn slot(&self, at: usize) -> Result<Slot, String> {
         let whole = self.link()?;
         let part = self.parts.get(at).ok_or_else(|| words::no_part(self.parts.len()))?;
         let link = |at: usize| format!("{whole}&part={}", at + 1);

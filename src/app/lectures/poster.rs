@@ -54,15 +54,14 @@ impl Poster {
         let lecture = LecturePlan::from_code("").ok().expect_or_default();
         let part = lecture.parts.iter().position(|part| part.demo() == Some(index));
         links.extend(part.map(|at| format!("lecture&part={}", at + 1)));
-
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(links[0].clone()));
-        let question = model.demo_question().expect_or_default().to_string();
+        let question = model.run.cues().demo_question().expect_or_default().to_string();
         let draw = |model: &Model| STAGES.map(|stage| PosterPicture::of(model, stage));
-        let view = model.selection.view.name();
+        let view = model.run.selection.view.name();
         let mut pictures = Vec::from(draw(&model));
         update(&mut model, ViewMsg::Enlarge(true));
-        let projected_view = model.selection.view.name();
+        let projected_view = model.run.selection.view.name();
         if projected_view != view {
             pictures.extend(draw(&model));
         }
@@ -79,7 +78,7 @@ impl PosterPicture {
             is_large: least_letters > 0,
             needs: StageNeeds { controls: false, least_letters },
             offers_settings: false,
-            ..model.selection.clone()
+            ..model.run.selection.clone()
         };
         let extras = model.extras();
         let history = HistoryFocus { is_editable: false, ..extras.history.clone() };
@@ -90,7 +89,7 @@ impl PosterPicture {
             purpose: crate::scene::Purpose::Poster,
             ..extras
         });
-        let view = View { history: &model.history, time: model.time, selection: &selection };
+        let view = View { selection: &selection, ..model.run.view() };
         let scene =
             cache.scene_for(&view, Occasion { medium: Medium::Poster, ..Occasion::default() });
         let [light, dark] =

@@ -1,6 +1,7 @@
 //! The demo on the stage, and its place in a lecture.
 
 use crate::app::examples::{LECTURE, LectureScene};
+use crate::app::lectures::stored::StoredChange;
 use crate::app::state::header::Header;
 use crate::dynamo::ids::OpId;
 use crate::projection::headline::Highlight;
@@ -87,6 +88,8 @@ pub(in crate::app) struct OpenDemo {
     pub new_rule: Option<NewRule>,
     /// Where the current cue (the part of the demo that one press plays) ends.
     pub until: Option<Stop>,
+    /// The changes that led to `varied`, for the browser's storage.
+    pub changes: Vec<StoredChange>,
 }
 
 /// The texts that a demo shows after the lecturer has changed its rules.

@@ -1,7 +1,9 @@
 //! Plays a demo's story with the lecturer's changes. A rule goes into the setup, and a fault stays at its cue.
 
-use super::state::{DemoState, NewRule, OpenDemo};
-use crate::app::model::Model;
+use super::state::{NewRule, OpenDemo};
+use crate::app::document::Edit;
+use crate::app::lectures::demo::DemoPlayer;
+use crate::app::lectures::stored::StoredChange;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
 use crate::app::story::overriding_step;
@@ -13,6 +15,7 @@ use crate::sim::history::{History, Logged};
 use crate::sim::story::{PlayedStory, Stop};
 use crate::sort::Gather;
 use crate::text::page::{contrast, lecture as words};
+use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -44,23 +47,24 @@ fn precedes_question(
     counterpart.is_some_and(|it| it < run.world_at(varied.stops[0].cursor).next_op())
 }
 
-impl Model {
+impl DemoPlayer<'_> {
     /// Replays the lecture's prepared run as soon as the lecturer changes a protocol setting. Does nothing if the lecturer
     /// has also sent requests, because the replay would drop them.
     pub(in crate::app) fn follow_demo_rule(&mut self) {
-        let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
+        let own =
+            self.run.mode.demo().map_or(&[][..], |it| it.own_commands(self.run.document.history()));
         let is_due =
             own.last().is_some_and(is_rule) && own.iter().all(|it| it.command.request().is_none());
         if is_due && self.vary_demo() {
-            self.remember();
+            self.outbox.remember();
         }
     }
 
     /// Plays the lecture's prepared run with the lecturer's changes. Returns false if there are no changes.
     pub(super) fn play_what_if(&mut self) -> bool {
         let has_changed = self.vary_demo();
-        if has_changed && !self.history.is_at_edge() {
-            self.play();
+        if has_changed && !self.run.document.history().is_at_edge() {
+            self.player().play();
         }
         has_changed
     }
@@ -70,86 +74,101 @@ impl Model {
     fn header_with_rules(&mut self, own: &[Logged]) -> Option<Rc<Header>> {
         let (first, last) =
             (own.iter().find(|it| is_rule(it))?, own.iter().rfind(|it| is_rule(it))?);
-        let before = self.history.world_at(first.after);
-        let scenario = self.setup_with_change(&before, &last.command)?;
-        Some(Rc::new(self.header.with(scenario))).filter(|it| it.setup != self.header.setup)
+        let before = self.run.document.history().world_at(first.after);
+        let scenario = self.run.document.setup_with_change(&before, &last.command, self.outbox)?;
+        Some(Rc::new(self.run.document.header().with(scenario)))
+            .filter(|it| it.setup != self.run.document.header().setup)
     }
 
     /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue (the part that one press
     /// plays) in which they were made. If the last cue is over, or the setup changed, it returns to the opening question
     /// instead, so that old results aren't mistaken for new ones. After a change to a clock that the setup sets, that
     /// clock's first write is replayed too. Returns false if nothing changed.
-    fn vary_demo(&mut self) -> bool {
-        self.return_from_visit();
-        let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
-        let Some(demo) = self.open_demo.take_if(|_| is_changed) else { return false };
-        let mut own = demo.own_commands(&self.history).to_vec();
+    pub(super) fn vary_demo(&mut self) -> bool {
+        self.run.return_from_visit();
+        if !self.run.cues().has_what_if() {
+            return false;
+        }
+        let Some(mut demo) = self.run.mode.take_demo() else { return false };
+        demo.changes.extend(StoredChange::of(&demo, &self.run.document));
+        let mut own = demo.own_commands(self.run.document.history()).to_vec();
         let has_rule = own.iter().any(is_rule);
         let made_in = demo.cue_at(Stop::before(&own[0]));
         let mut cue = made_in.unwrap_or(0);
-        if let Some(header) = self.header_with_rules(&own) {
-            self.header = header;
+        let mut header = Rc::clone(self.run.document.header());
+        if let Some(with_rules) = self.header_with_rules(&own) {
+            header = with_rules;
             own.retain(|it| !is_rule(it));
         }
         if own.iter().any(is_rule) {
             cue = 0;
         }
         let original = played(demo.written.scenario());
-        let written = Self::story_of_file(&demo.written, &original);
+        let written = demo.written.story_of_file(&original);
         let mut story = match &demo.varied {
             Some(varied) => varied.story.clone(),
             None => written.with_cues(&original, &demo.written_stops),
         };
-        story.setup = self.header.setup.clone();
+        story.setup = header.setup.clone();
         let replaced_before = story.replaced_clocks().len();
         // A clock that is set after the end may have drifted all along, so it's set as late as possible.
         let clock_cue = made_in.unwrap_or(demo.stops.len().saturating_sub(2));
         for logged in own.chunks(1) {
             let is_clock = matches!(*logged[0].command, Command::Skew(..));
-            story.add_what_ifs(if is_clock { clock_cue } else { cue }, &self.history, logged);
+            story.add_what_ifs(
+                if is_clock { clock_cue } else { cue },
+                self.run.document.history(),
+                logged,
+            );
         }
         let clocks = story.replaced_clocks();
         if story.setup == demo.written.setup && story.what_if_count() == 0 {
-            self.header = Rc::clone(&demo.written);
-            self.load_history(original);
+            self.run.load_history(Rc::clone(&demo.written), original, SimTime::ZERO);
             self.begin_demo(demo.slot);
-            self.read_saved_story();
+            self.run.apply(Edit::RestoreStory, self.outbox);
             return true;
         }
         let (history, varied) = story.play(RUN_STEPS_MAX);
-        let (mut before, after) = (Ending::of(&original), Ending::of(&history));
+        let after = Ending::of(&history);
+        demo.compare((&original, &written), (&history, &varied), &after);
+        let stamped = first_stamped(&history, &after, &clocks);
+        let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
+        let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
+        demo.script = history.commands().to_vec();
+        demo.stops.clone_from(&varied.stops);
+        (demo.varied, demo.has_ended, demo.until) = (Some(varied), false, None);
+        self.run.load_history(header, history, SimTime::ZERO);
+        self.show_demo(*demo, first);
+        if let Some(start) = earlier_start {
+            self.run.seek_to_stop(start);
+        }
+        true
+    }
+}
+
+impl OpenDemo {
+    /// Words how the run with the lecturer's changes differs from the original. `after` is how it ends.
+    fn compare(
+        &mut self,
+        (original, written): (&History, &PlayedStory),
+        (history, varied): (&History, &PlayedStory),
+        after: &Ending<'_>,
+    ) {
+        let mut before = Ending::of(original);
         let counterparts =
             written.iter().filter_map(|(step, it)| Some((it.op?, varied.step(step.id)?.op)));
         before.counterparts =
             Some(counterparts.gather()).filter(|it: &BTreeMap<_, _>| !it.is_empty());
-        let contrast = before.contrast(&after);
+        let contrast = before.contrast(after);
         let line = contrast::line(&contrast, &before);
-        let [old, new] = [&demo.written.setup.policy, &story.setup.policy];
-        let new_rule = (old != new).then(|| NewRule {
+        let [old, new] = [&self.written.setup.policy, &varied.story.setup.policy];
+        self.new_rule = (old != new).then(|| NewRule {
             question: words::what_if(old, new).into(),
-            earlier_change: precedes_question(&contrast, &before, &history, &varied)
+            earlier_change: precedes_question(&contrast, &before, history, varied)
                 .then(|| words::already_changed(&line)),
-            overridden: overriding_step(old, &history),
+            overridden: overriding_step(old, history),
         });
-        let stamped = first_stamped(&history, &after, &clocks);
-        let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
-        let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
-        let demo = OpenDemo {
-            script: history.commands().to_vec(),
-            stops: varied.stops.clone(),
-            varied: Some(varied),
-            has_ended: false,
-            contrast: Some(line),
-            rescued: before.rescued(&contrast, &after),
-            new_rule,
-            until: None,
-            ..demo
-        };
-        self.load_history(history);
-        self.show_demo(demo, first);
-        if let Some(start) = earlier_start {
-            self.seek_to_stop(start);
-        }
-        true
+        self.rescued = before.rescued(&contrast, after);
+        self.contrast = Some(line);
     }
 }

@@ -4,7 +4,8 @@ use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::{Phase, Quiz};
-use crate::app::Model;
+use crate::app::mode::Mode;
+use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::homework::spoken::spoken;
@@ -22,9 +23,9 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl OpenLesson {
-    pub(in crate::app) fn scene(&self, model: &Model) -> LessonScene {
-        let Model { lessons, history, time, .. } = model;
-        let moment = self.described_moment(history, *time);
+    pub(in crate::app) fn scene(&self, run: &OpenRun, lessons: &Lessons) -> LessonScene {
+        let (history, time) = (run.document.history(), run.document.time());
+        let moment = self.described_moment(history, time);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
         let recap = if self.phase.has_recap() { self.lesson.recap.as_ref() } else { None };
         let (say, asks): (Option<Rc<str>>, Option<Rc<str>>) = match self.part() {
@@ -44,11 +45,12 @@ impl OpenLesson {
                 (Some(ended.into()), self.lesson.point().map(fill))
             }
         };
-        let note = if self.is_speaking { lessons.note(history, *time) } else { None };
-        let part = self.card_part(model, &moment);
-        let light = model
+        let note = if self.is_speaking { lessons.note(self, history, time) } else { None };
+        let part = self.card_part(run, lessons, &moment);
+        let light = run
+            .overlays
             .why()
-            .map_or_else(|| self.spotlight(&part, history, *time), |why| why.light.clone());
+            .map_or_else(|| self.spotlight(&part, history, time), |why| why.light.clone());
         let outdated = words::outdated(&self.prompts.outdated).map(Rc::from);
         let step = self.lesson.steps().get(self.at);
         let held = self.held_text().map(fill);
@@ -81,7 +83,7 @@ impl OpenLesson {
         LessonScene {
             card: Rc::new(card),
             light,
-            passing: lessons.pace.caption(*time).filter(|_| model.is_moving()),
+            passing: run.pace.caption(time).filter(|_| run.is_moving()),
             uses,
             panel,
             has_diagram: self.has_diagram,
@@ -97,7 +99,7 @@ impl OpenLesson {
         Some(&self.lesson.steps().get(self.at)?.stop.as_ref()?.say)
     }
 
-    fn card_part(&self, model: &Model, moment: &Moment<'_>) -> LessonPart {
+    fn card_part(&self, run: &OpenRun, lessons: &Lessons, moment: &Moment<'_>) -> LessonPart {
         if let Some(review) = self.phase.review() {
             return LessonPart::Reviews(review.clone());
         }
@@ -107,7 +109,7 @@ impl OpenLesson {
                     after: explanation(self, step, moment),
                     is_over: self.is_over(),
                 },
-                Act::Ask(_) => self.question_part(step, moment, model.why.is_some()),
+                Act::Ask(_) => self.question_part(step, moment, run.overlays.why.is_some()),
                 Act::You(task) => {
                     let hint = if self.prompts.hints > 0 { task.hint.as_ref() } else { None };
                     let after = if self.is_over() { step.after.as_ref() } else { None };
@@ -129,7 +131,7 @@ impl OpenLesson {
                     Some(PuzzleStatus::Known(judgment)) => &judgment.still[..],
                     Some(PuzzleStatus::Checking) | None => &[],
                 };
-                let moves = self.moves_made(&model.history);
+                let moves = self.moves_made(run.document.history());
                 let can_go_on = !puzzle.has_tests() && moves < usize::from(puzzle.moves);
                 let hints = puzzle.hints.iter().take(self.prompts.hints);
                 LessonPart::Puzzles(PuzzleCard {
@@ -139,7 +141,7 @@ impl OpenLesson {
                     in_menu: self
                         .pad
                         .as_deref()
-                        .map(|pad| menu_moves(pad, &puzzle.allow, model.values())),
+                        .map(|pad| menu_moves(pad, &puzzle.allow, run.values())),
                     is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
                     is_shown: self.phase.is_shown() && self.is_over(),
                     still: still.iter().map(missing).collect(),
@@ -160,7 +162,7 @@ impl OpenLesson {
                     has_more_hints: self.prompts.hints < puzzle.hints.len(),
                 })
             }
-            Part::End => LessonPart::Ends(model.lessons.ending(self)),
+            Part::End => LessonPart::Ends(lessons.ending(self)),
         }
     }
 
@@ -207,16 +209,17 @@ impl OpenLesson {
     }
 }
 
-impl Lessons {
+impl Mode {
     /// Returns the table that the open lesson ends with, if it's at its end.
-    pub(super) fn table(&self) -> Option<Rc<[Vec<String>]>> {
-        let open = self.open().filter(|open| open.phase.review().is_none())?;
+    pub(in crate::app) fn table(&self) -> Option<Rc<[Vec<String>]>> {
+        let open = self.lesson().filter(|open| open.phase.review().is_none())?;
         if matches!(open.part(), Part::End) { open.lesson.table.clone() } else { None }
     }
+}
 
-    pub(super) fn has_note(&self) -> bool {
-        self.open()
-            .is_some_and(|open| open.speaker_note().is_some() || self.lecture_note(open).is_some())
+impl Lessons {
+    pub(in crate::app) fn has_note(&self, open: &OpenLesson) -> bool {
+        open.speaker_note().is_some() || self.lecture_note(open).is_some()
     }
 
     /// Returns the teacher's note if the lesson is part of a lecture. Only the lesson's first step has it.
@@ -228,8 +231,12 @@ impl Lessons {
     }
 
     /// Returns the step's speaker note, whether or not the card shows it.
-    pub(in crate::app) fn note(&self, history: &History, time: SimTime) -> Option<Rc<str>> {
-        let open = self.shown()?;
+    pub(in crate::app) fn note(
+        &self,
+        open: &OpenLesson,
+        history: &History,
+        time: SimTime,
+    ) -> Option<Rc<str>> {
         let own = open.speaker_note().map(|note| note.fill(&open.described_moment(history, time)));
         let notes = Vec::from_iter(self.lecture_note(open).into_iter().chain(own.as_deref()));
         if notes.is_empty() { None } else { Some(notes.join(" ").into()) }
@@ -238,7 +245,7 @@ impl Lessons {
     fn ending(&self, open: &OpenLesson) -> LessonEnd {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
-        let next = self.next();
+        let next = self.next(open);
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);

@@ -110,7 +110,7 @@ pub(in crate::app) enum Catalog {
 
 /// The furthest step reached in each lesson, by lesson name. 0 means finished.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(super) struct Progress(BTreeMap<String, u32>);
+pub(in crate::app) struct Progress(BTreeMap<String, u32>);
 
 const TO_THE_END: u32 = 0;
 
@@ -161,7 +161,7 @@ impl Catalog {
     }
 
     /// Builds the list for display.
-    pub(super) fn list(&self, progress: &Progress) -> LessonList {
+    pub(in crate::app) fn list(&self, progress: &Progress) -> LessonList {
         let listed = match self {
             Self::Unasked | Self::Coming => return LessonList::Coming,
             Self::Failed => return LessonList::Failed(words::LIST_FAILED.into()),
@@ -201,7 +201,7 @@ pub(crate) fn merged_progress(one: &str, other: &str) -> String {
 
 impl Progress {
     /// Parses stored progress, treating invalid text as no progress.
-    pub(super) fn read(text: &str) -> Self {
+    pub(in crate::app) fn read(text: &str) -> Self {
         serde_json::from_str(text).unwrap_or_default()
     }
 
@@ -210,7 +210,7 @@ impl Progress {
     }
 
     #[cfg(any(test, target_arch = "wasm32"))]
-    pub(super) fn is_empty(&self) -> bool {
+    pub(in crate::app) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
@@ -241,7 +241,7 @@ impl Progress {
     }
 
     /// Adds the progress that another tab or frame has stored.
-    pub(super) fn merge(&mut self, other: Self) {
+    pub(in crate::app) fn merge(&mut self, other: Self) {
         for (name, step) in other.0 {
             match step {
                 TO_THE_END => self.finish(&name),

@@ -1,14 +1,14 @@
 //! Tracks a learner's off-script moves. They can change a step's result so that its text no longer fits.
 
-use super::state::Lessons;
 use super::state::hold::Hold;
 use super::state::open::{Detour, OpenLesson, Part, ScriptState};
+use crate::app::mode::Mode;
 use crate::lesson::{Act, Step};
 
-impl Lessons {
+impl Mode {
     /// Notes that the learner made a move.
     pub(in crate::app) fn note_move(&mut self) {
-        if let Some(open) = self.open_mut() {
+        if let Some(open) = self.lesson_mut() {
             open.prompts.is_hint_fresh = false;
             open.prompts.is_nudged = false;
             // A move that replaces the last one has the same place in the run.
@@ -17,8 +17,7 @@ impl Lessons {
                 (board.foreseen, board.tested) = (None, None);
             }
         }
-        if self.shown().is_some()
-            && let Some(open) = self.open_mut()
+        if let Some(open) = self.lesson_mut()
             && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
         {
             open.hold = Hold::default();

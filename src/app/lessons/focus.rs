@@ -1,7 +1,7 @@
 //! Tells the stage what the open step is about.
 
-use super::state::Lessons;
 use super::state::open::{OpenLesson, Part};
+use crate::app::mode::Mode;
 use crate::checked::narrow;
 use crate::dynamo::ids::OpId;
 use crate::lesson::{Act, Look};
@@ -13,13 +13,13 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use std::rc::Rc;
 
-impl Lessons {
+impl Mode {
     pub(in crate::app) fn hides_repairs(&self) -> bool {
-        self.shown().is_some_and(OpenLesson::hides_repairs)
+        self.lesson().is_some_and(OpenLesson::hides_repairs)
     }
 
     pub(in crate::app) fn history_focus(&self) -> Option<HistoryFocus> {
-        let OpenLesson { lesson, at, .. } = self.shown()?;
+        let OpenLesson { lesson, at, .. } = self.lesson()?;
         let rungs = |part| lesson.rungs(part).iter().map(|it| Guarantee::ALL[*it as usize]);
         let is_fresh = |rung: &Guarantee| !(0..*at).flat_map(rungs).any(|it| it == *rung);
         let asked = lesson.asked_model(*at).map(Guarantee::Model);
@@ -35,7 +35,7 @@ impl Lessons {
 
     /// Selects the puzzle's key again, if the lesson's steps have since selected another key.
     pub(super) fn recall_puzzle_key(&self, selection: &mut Selection) {
-        let Some(lesson) = self.open().map(|open| &open.lesson) else {
+        let Some(lesson) = self.lesson().map(|open| &open.lesson) else {
             return;
         };
         let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
@@ -49,7 +49,7 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    pub(super) fn focus(&self, history: &History) -> Focus {
+    pub(in crate::app) fn focus(&self, history: &History) -> Focus {
         let lesson = &self.lesson;
         let at = self.at;
         let focus = Focus {
@@ -68,7 +68,6 @@ impl OpenLesson {
                 self.begun.get(&lesson.steps().len()).map(|run| run.history.world().trace_length());
             return Focus {
                 first_event,
-
                 goal: lesson.puzzle().and_then(|it| it.latency_goal()),
                 ..focus
             };

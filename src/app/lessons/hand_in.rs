@@ -1,8 +1,8 @@
 //! Creates and opens lesson receipts.
 
-use super::state::Lessons;
 use super::state::open::{OpenLesson, Part};
 use super::state::phase::Phase;
+use crate::app::mode::Mode;
 use crate::homework::answer::AnswerDraft;
 use crate::homework::answer_key::SavedBoard;
 use crate::homework::receipt::Receipt;
@@ -59,8 +59,8 @@ impl OpenLesson {
     }
 }
 
-impl Lessons {
+impl Mode {
     pub(super) fn receipt_link(&self) -> Option<String> {
-        self.open()?.as_receipt().link()
+        self.lesson()?.as_receipt().link()
     }
 }

@@ -1,7 +1,7 @@
 //! Holds playback where a learner should look or act: at a step's deciding message, and at a puzzle's replies.
 
 use super::state::open::{OpenLesson, Part, ScriptState};
-use crate::app::Model;
+use crate::app::time_travel::motion::Motion;
 use crate::dynamo::message::{Message, Purpose};
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, place};
@@ -47,21 +47,24 @@ fn is_copy(message: &Message) -> bool {
 /// Returns true if a puzzle's playback should pause. Usually it pauses when a client has had a reply since `first_event`
 /// and copies are still in flight. If the solution needs a precisely timed move, it pauses whenever some messages have just
 /// arrived and others are still in flight.
-pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
-    let Some(open) = model.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
+pub(super) fn is_due(motion: &Motion<'_>, first_event: u32) -> bool {
+    let Some(open) = motion.mode.lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
     else {
         return false;
     };
-    if !model.lessons.is_learners_turn(&model.history) || !model.history.is_at_edge() {
+    if !motion.mode.is_learners_turn(motion.document.history())
+        || !motion.document.history().is_at_edge()
+    {
         return false;
     }
-    let (trace, world) = (model.history.trace(), model.history.world());
-    let mut flying = world.flights().filter(|it| model.shows(it) && world.loss_ahead(it).is_none());
+    let (trace, world) = (motion.document.history().trace(), motion.document.history().world());
+    let mut flying =
+        world.flights().filter(|it| motion.shows(it) && world.loss_ahead(it).is_none());
     if matches!(open.part(), Part::Puzzle(puzzle) if puzzle.solution.has_timed_move()) {
         let mut latest = trace.iter().rev().take_while(|event| event.at == world.now());
-        model.history.next_at() != Some(world.now())
+        motion.document.history().next_at() != Some(world.now())
             && latest
-                .any(|event| matches!(&event.kind, TraceKind::Delivered(it) if model.shows(it)))
+                .any(|event| matches!(&event.kind, TraceKind::Delivered(it) if motion.shows(it)))
             && flying.next().is_some()
     } else {
         let has_reply = trace[place(trace, first_event)..].iter().any(|event| {

@@ -3,22 +3,19 @@
 use super::state::Lessons;
 use super::state::open::{Answered, Part};
 use super::state::phase::Phase;
-use crate::app::Keep;
-use crate::app::Request;
+use crate::app::lessons::state::open::OpenLesson;
+use crate::app::mode::Mode;
+use crate::app::{Keep, Request};
 use crate::homework::answer::AnswerDraft;
 use crate::homework::answer_key::SavedBoard;
 use crate::lesson::LessonRun;
 use crate::sim::world::World;
 
-impl Lessons {
+impl Mode {
     /// Fills in the learner's earlier answer to the open part of the lesson. If that part is a puzzle that they solved,
     /// returns the replayed run of their solution, and otherwise `None`.
     pub(super) fn resume_part(&mut self, world: &World) -> Option<LessonRun> {
-        // A class mustn't see its teacher's rehearsal.
-        if self.current.slot.is_some() {
-            return None;
-        }
-        let open = self.open_mut().filter(|open| open.keeps_answers())?;
+        let open = self.lesson_mut().filter(|open| open.keeps_answers())?;
         if let Some(Answered { said: Some(said), .. }) = open.answers.get(&open.at)
             && let Phase::Question(quiz) = &mut open.phase
         {
@@ -35,23 +32,23 @@ impl Lessons {
     }
 
     /// Takes the answers out of the open lesson. They stay in the browser's storage.
-    pub(super) fn start_afresh(&mut self) {
-        if let Some(open) = self.open_mut().filter(|open| open.keeps_answers()) {
+    pub(in crate::app) fn start_afresh(&mut self) {
+        if let Some(open) = self.lesson_mut().filter(|open| open.keeps_answers()) {
             open.answers.clear();
             open.solution = None;
         }
     }
+}
 
-    /// Continues the open lesson with an attempt from another tab. Returns the index of the open part.
-    pub(super) fn claim(&mut self, id: u32, requests: &mut Vec<Request>) -> Option<usize> {
-        let open = self.current.open.as_mut()?;
+impl Lessons {
+    /// Continues `open` with an attempt from another tab.
+    pub(super) fn claim(&mut self, id: u32, open: &mut OpenLesson, requests: &mut Vec<Request>) {
         self.kept.claim(id, open);
         requests.push(Request::Keep(Keep::Answers));
-        Some(open.at)
     }
 
-    pub(super) fn keep_answers(&mut self, requests: &mut Vec<Request>) {
-        if let Some(open) = self.current.open.as_ref().filter(|open| open.keeps_answers()) {
+    pub(super) fn keep_answers(&mut self, open: &OpenLesson, requests: &mut Vec<Request>) {
+        if open.keeps_answers() {
             self.kept.keep(open);
             requests.push(Request::Keep(Keep::Answers));
         }

@@ -2,8 +2,9 @@
 //! stretches are fast-forwarded, with a caption showing the time skipped.
 
 use super::state::open::{Part, ScriptState};
-use super::state::{Lessons, Pace, Stretch};
-use crate::app::Model;
+use super::state::{Pace, Stretch};
+use crate::app::mode::Mode;
+use crate::app::time_travel::motion::Motion;
 use crate::lesson::Act;
 use crate::projection::CROSS;
 use crate::sim::history::History;
@@ -34,16 +35,21 @@ impl Stretch {
     }
 
     /// Measures the stretch of time from the playhead to the next visible event, and picks the speed at which to play it.
-    pub(super) fn ahead(model: &Model, usual: u64) -> Self {
-        let Model { lessons, history, time, .. } = model;
-        let until = next_seen(model);
-        let is_test = lessons.open().is_some_and(|open| open.test().is_some());
-        let pace = pace_until(model, until, usual) * if is_test { TEST_PACE } else { 1 };
-        Self { branch: history.current(), done: history.done().len(), from: *time, until, pace }
+    pub(super) fn ahead(motion: &Motion<'_>, usual: u64) -> Self {
+        let (history, time) = (motion.document.history(), motion.document.time());
+        let until = next_seen(motion);
+        let is_test = motion.mode.lesson().is_some_and(|open| open.test().is_some());
+        let pace = pace_until(motion, until, usual) * if is_test { TEST_PACE } else { 1 };
+        Self { branch: history.current(), done: history.done().len(), from: time, until, pace }
     }
 }
 
 impl Pace {
+    /// Resets the speed-up that playback builds up over many idle stretches. Called after a user action.
+    pub(in crate::app) fn reset(&mut self) {
+        self.stretches = 0;
+    }
+
     /// Returns the speed multiplier that was computed for the current idle period, or `None` if the playhead has left that
     /// period.
     pub(super) fn known(&self, history: &History, time: SimTime) -> Option<u64> {
@@ -71,15 +77,10 @@ impl Pace {
     }
 }
 
-impl Lessons {
-    /// Resets the speed-up that playback builds up over many idle stretches. Called after a user action.
-    pub(in crate::app) fn reset_pace(&mut self) {
-        self.pace.stretches = 0;
-    }
-
+impl Mode {
     /// Returns true if the learner may act while messages are in flight.
     pub(super) fn is_learners_turn(&self, history: &History) -> bool {
-        let Some(open) = self.open() else { return false };
+        let Some(open) = self.lesson() else { return false };
         match (&open.script_state, open.part()) {
             _ if open.phase.review().is_some() => false,
             (ScriptState::Ready, Part::Puzzle(puzzle)) => {
@@ -92,41 +93,51 @@ impl Lessons {
 }
 
 /// Returns the speed multiplier to use from the playhead to `until`, the time of the next visible event.
-fn pace_until(model: &Model, until: SimTime, usual: u64) -> u64 {
-    let length = until.since(model.time).as_us();
-    if !model.is_waiting() {
+fn pace_until(motion: &Motion<'_>, until: SimTime, usual: u64) -> u64 {
+    let length = until.since(motion.document.time()).as_us();
+    if !motion.is_waiting() {
         // Don't speed up while the learner can still act on a message.
-        let pace =
-            if model.lessons.is_learners_turn(&model.history) { 1 } else { length / HOP.as_us() };
+        let pace = if motion.mode.is_learners_turn(motion.document.history()) {
+            1
+        } else {
+            length / HOP.as_us()
+        };
         return pace.max(usual);
     }
-    let idle = (model.playback.speed().us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
+    let idle = (motion.playback.speed().us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
     if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
 }
 
 /// Returns the time of the next visible event. If the playhead is at the run's end, simulates a copy of the run to find it.
-fn next_seen(model: &Model) -> SimTime {
+fn next_seen(motion: &Motion<'_>) -> SimTime {
     let crossed = |event: &TraceEvent| match event.kind {
-        TraceKind::Lost(..) => Some(event.at + CROSS).filter(|until| *until > model.time),
+        TraceKind::Lost(..) => {
+            Some(event.at + CROSS).filter(|until| *until > motion.document.time())
+        }
         _ => None,
     };
-    let recent =
-        model.history.trace().iter().rev().take_while(|event| event.at + CROSS > model.time);
-    if let Some(until) = recent.filter_map(crossed).min().filter(|_| model.shows_loss()) {
+    let recent = motion
+        .document
+        .history()
+        .trace()
+        .iter()
+        .rev()
+        .take_while(|event| event.at + CROSS > motion.document.time());
+    if let Some(until) = recent.filter_map(crossed).min().filter(|_| motion.shows_loss()) {
         return until;
     }
-    if !model.history.is_at_edge() {
-        let events = model.history.whole_trace();
-        let ahead = &events[place(events, model.history.world().trace_length())..];
-        let next = ahead.iter().find(|event| is_seen(model, event));
-        return next.map_or(model.history.edge_world().now(), |event| event.at);
+    if !motion.document.history().is_at_edge() {
+        let events = motion.document.history().whole_trace();
+        let ahead = &events[place(events, motion.document.history().world().trace_length())..];
+        let next = ahead.iter().find(|event| is_seen(motion, event));
+        return next.map_or(motion.document.history().edge_world().now(), |event| event.at);
     }
-    let mut history = model.history.aside();
-    let mut performance = model.lessons.open().and_then(|open| match &open.script_state {
-        ScriptState::Plays(performance, _) if model.is_performing() => Some(performance.clone()),
+    let mut history = motion.document.history().aside();
+    let mut performance = motion.mode.lesson().and_then(|open| match &open.script_state {
+        ScriptState::Plays(performance, _) if motion.is_performing() => Some(performance.clone()),
         _ => None,
     });
-    let mut until = model.time;
+    let mut until = motion.document.time();
     for _ in 0..LOOK_AHEAD_MAX {
         let known = history.world().trace_length();
         let next = match &performance {
@@ -141,7 +152,7 @@ fn next_seen(model: &Model) -> SimTime {
         };
         let events = history.trace();
         let mut news = events[place(events, known)..].iter();
-        if is_over || news.any(|event| is_seen(model, event)) {
+        if is_over || news.any(|event| is_seen(motion, event)) {
             break;
         }
     }
@@ -149,10 +160,10 @@ fn next_seen(model: &Model) -> SimTime {
 }
 
 /// Returns true if the event is visible on the stage.
-fn is_seen(model: &Model, event: &TraceEvent) -> bool {
+fn is_seen(motion: &Motion<'_>, event: &TraceEvent) -> bool {
     match &event.kind {
         TraceKind::Sent(flight) | TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
-            model.shows(flight) && flight.envelope.from != flight.envelope.to
+            motion.shows(flight) && flight.envelope.from != flight.envelope.to
         }
         TraceKind::Fired(..) | TraceKind::Noted(..) => false,
         _ => true,

@@ -1,7 +1,7 @@
 //! Chooses the buttons of a puzzle or a task. The author's own attempts show which ones it needs.
 
-use super::state::Lessons;
 use super::state::open::{OpenLesson, Part};
+use crate::app::mode::Mode;
 use crate::app::state::editor::Editor;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::value::Value;
@@ -113,9 +113,9 @@ fn buttons(allowed: &[MoveWord], requests: &[&Invocation]) -> Vec<PadButton> {
     all.into_iter().filter_map(|(button, is_needed)| is_needed.then_some(button)).collect()
 }
 
-impl Lessons {
+impl Mode {
     fn pad(&self) -> Option<&Pad> {
-        self.shown()?.pad.as_deref()
+        self.lesson()?.pad.as_deref()
     }
 
     /// Gives each client a coordinator that it can reach. Does nothing unless the lesson's buttons let the learner choose
@@ -140,7 +140,7 @@ impl Lessons {
     /// Changes the cart that the client is about to put, if an equal cart was written before. Two equal carts would look
     /// like one version. The learner can't change the cart, because the lesson's buttons include no field for items.
     pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
-        let Some(open) = self.shown().filter(|open| open.pad.is_some()) else { return };
+        let Some(open) = self.lesson().filter(|open| open.pad.is_some()) else { return };
         let solution = open.script().map(|it| it.commands()).unwrap_or_default();
         let written: Vec<&Value> = history
             .done()

@@ -4,6 +4,7 @@ use super::state::Lessons;
 use super::state::hold::Hold;
 use super::state::open::{OpenLesson, Part, Prompts, ScriptState};
 use super::state::phase::{Phase, Quiz};
+use crate::app::mode::Mode;
 use crate::app::{LessonMsg, Request};
 use crate::checked::narrow;
 use crate::lesson::{Act, LessonRun, Step};
@@ -129,7 +130,7 @@ impl OpenLesson {
         }
     }
 
-    pub(super) fn link(&self) -> Option<String> {
+    pub(in crate::app) fn link(&self) -> Option<String> {
         if let Some(exercise) = self.exercise {
             return Some(exercise.link());
         }
@@ -168,16 +169,22 @@ impl Quiz {
     }
 }
 
-impl Lessons {
+impl Mode {
     /// Returns true if the page still shows the moment at which a lesson's script ended.
     pub(in crate::app) fn is_at_step_end(&self, history: &History, time: SimTime) -> bool {
-        let open = self.shown();
+        let open = self.lesson();
         open.and_then(|open| open.described(history)).is_some_and(|run| run.at == time)
     }
+}
 
+impl Lessons {
     /// Updates the URL and the stored progress.
-    pub(super) fn record_step(&mut self, link: String, requests: &mut Vec<Request>) {
-        let Some(open) = &self.current.open else { return };
+    pub(super) fn record_step(
+        &mut self,
+        open: &OpenLesson,
+        link: String,
+        requests: &mut Vec<Request>,
+    ) {
         let step = narrow::<u32>(open.at + 1);
         let link =
             self.current.slot.as_ref().map_or(link, |slot| format!("{}&step={step}", slot.link));

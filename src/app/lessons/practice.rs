@@ -2,35 +2,43 @@
 
 use super::state::Lessons;
 use super::state::open::OpenLesson;
+use crate::app::mode::Mode;
 use crate::homework::practice::Exercise;
 use crate::scene::Withheld;
 
 /// A fresh seed is at most this, so that it's easy to read out.
 const FRESH_SEED_MAX: u32 = 9_999;
 
-impl Lessons {
-    pub(super) fn shown_exercise(&self) -> Option<(&OpenLesson, Exercise)> {
-        let open = self.shown()?;
+impl Mode {
+    pub(in crate::app) fn shown_exercise(&self) -> Option<(&OpenLesson, Exercise)> {
+        let open = self.lesson()?;
         Some((open, open.exercise?))
     }
 
     /// Returns what the stage must hide while a practice question is open.
-    pub(super) fn withheld(&self) -> Option<Withheld> {
+    pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
         self.shown_exercise().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
     }
 
-    pub(super) fn practices_order(&self) -> bool {
+    pub(in crate::app) fn practices_order(&self) -> bool {
         self.shown_exercise().is_some_and(|(_, it)| it.withheld == Withheld::Order)
     }
+}
 
-    pub(super) fn fresh_seed(&self) -> u32 {
+impl Lessons {
+    pub(in crate::app) fn fresh_seed(&self) -> u32 {
         1 + self.sitting.shuffled % FRESH_SEED_MAX
     }
 
     /// Records whether the learner answered a practice question correctly. Only the first answer to each question counts.
-    pub(super) fn count_answer(&mut self, Exercise { kind, seed, .. }: Exercise) {
-        let open = self.open().filter(|open| open.is_over());
-        if let Some(answered) = open.and_then(|open| open.answers.get(&0)) {
+    pub(super) fn count_answer(
+        &mut self,
+        open: &OpenLesson,
+        Exercise { kind, seed, .. }: Exercise,
+    ) {
+        if open.is_over()
+            && let Some(answered) = open.answers.get(&0)
+        {
             let is_right = answered.said.as_ref().map(|said| *said == answered.was);
             self.sitting.results.entry((kind, seed)).or_insert(is_right);
         }

@@ -1,8 +1,8 @@
 //! Counts, restricts and evaluates puzzle moves.
 
-use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part};
+use crate::app::mode::Mode;
 use crate::app::state::editor::Editor;
 use crate::checked::narrow;
 use crate::dynamo::ids::OpId;
@@ -15,11 +15,11 @@ use crate::text::page::lesson as words;
 use crate::time::SimTime;
 use std::ops::RangeFrom;
 
-impl Lessons {
+impl Mode {
     /// Prefills each client's cart with its first put from the puzzle's solution, so that a put by the learner changes
     /// something. Also turns off any conditional puts that earlier steps turned on.
     pub(super) fn prepare_drafts(&self, editor: &mut Editor) {
-        let Some(Part::Puzzle(puzzle)) = self.open().map(|open| open.part()) else {
+        let Some(Part::Puzzle(puzzle)) = self.lesson().map(|open| open.part()) else {
             return;
         };
         for command in puzzle.solution.commands().iter().rev() {
@@ -37,14 +37,14 @@ impl Lessons {
     }
 
     pub(in crate::app) fn is_in_puzzle(&self) -> bool {
-        self.shown().is_some_and(|open| open.phase.board().is_some())
+        self.lesson().is_some_and(|open| open.phase.board().is_some())
     }
 
     /// Returns the IDs of the requests that the learner made in a puzzle. A new get waits for these to finish. Returns
     /// `None` if the solution has a timed move or the puzzle is a teacher's, since the puzzle may then need overlapping
     /// requests.
     pub(super) fn awaited_by_get(&self, history: &History) -> Option<RangeFrom<OpId>> {
-        let open = self.shown().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
+        let open = self.lesson().filter(|open| open.is_being_solved() && !open.name.is_empty())?;
         let Part::Puzzle(puzzle) = open.part() else { return None };
         let given = history.done().iter().take(open.phase.board()?.before);
         let first = OpId(narrow(given.filter(|it| it.command.takes_op()).count()));
@@ -55,7 +55,7 @@ impl Lessons {
     /// delay could matter: the solution has a timed move, the lesson is about suspicions or hints, or a teacher wrote the
     /// puzzle.
     pub(in crate::app) fn waits_for_recovery(&self) -> bool {
-        let Some(open) = self.shown().filter(|open| open.is_being_solved()) else { return false };
+        let Some(open) = self.lesson().filter(|open| open.is_being_solved()) else { return false };
         let Part::Puzzle(puzzle) = open.part() else { return false };
         !open.name.is_empty()
             && !puzzle.solution.has_timed_move()
@@ -90,7 +90,7 @@ impl OpenLesson {
 
     /// Returns the message that tells the learner why `command` isn't allowed, or `None` if it is. Tasks and puzzles can
     /// limit the kinds of move, and puzzles also limit the number of moves.
-    pub(super) fn refusal(&self, command: &Command, history: &History) -> Option<String> {
+    pub(in crate::app) fn refusal(&self, command: &Command, history: &History) -> Option<String> {
         let allow = self.allowed_moves()?;
         let before = self.phase.board().map_or(0, |board| board.before);
         let refusal = if !move_of(command).is_some_and(|word| allow.contains(&word)) {

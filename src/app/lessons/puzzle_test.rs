@@ -1,10 +1,10 @@
 //! Tracks a puzzle's tests. A test plays only when the learner asks, and their moves are set aside until it ends.
 
-use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::phase::Phase;
 use super::state::puzzle_test::{PuzzleTest, TestPhase};
+use crate::app::mode::Mode;
 use crate::lesson::LessonRun;
 use crate::sim::history::History;
 use crate::time::SimTime;
@@ -12,9 +12,9 @@ use crate::time::SimTime;
 /// How long a puzzle shows one test case's result before the next case begins, in real time.
 pub(super) const REST_US: u64 = 1_500_000;
 
-impl Lessons {
+impl Mode {
     pub(super) fn puzzle_test(&self) -> Option<&PuzzleTest> {
-        self.shown()?.test()
+        self.lesson()?.test()
     }
 
     pub(in crate::app) fn is_between_cases(&self) -> bool {
@@ -74,7 +74,7 @@ impl OpenLesson {
     }
 
     /// Ends the puzzle's test, and returns the run with the learner's own moves.
-    pub(super) fn leave_test(&mut self) -> Option<LessonRun> {
+    pub(in crate::app) fn leave_test(&mut self) -> Option<LessonRun> {
         let Phase::Puzzle { board, is_shown: false, .. } = &mut self.phase else { return None };
         let test = board.test.take()?;
         board.offers_test = !test.has_failed();

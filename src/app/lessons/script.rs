@@ -1,22 +1,23 @@
 //! Advances a part's script, and records how a step ended.
 
-use super::state::Lessons;
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use super::state::phase::Phase;
+use crate::app::document::{Document, Edit};
+use crate::app::mode::Mode;
 use crate::app::state::playback::PlaybackState;
 use crate::lesson::{Act, Step};
 use crate::projection::Selection;
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-impl Lessons {
+impl Mode {
     /// Returns the time of the next event in the running script.
     pub(in crate::app) fn next_performed(
         &self,
         history: &History,
         time: SimTime,
     ) -> Option<SimTime> {
-        let open = self.open()?;
+        let open = self.lesson()?;
         match &open.script_state {
             ScriptState::Plays(performance, _) => {
                 performance.next_at(history).into_iter().chain(open.hold.next_after(time)).min()
@@ -32,20 +33,21 @@ impl OpenLesson {
     pub(super) fn advance(
         &mut self,
         until: Option<SimTime>,
-        history: &mut History,
-        time: &mut SimTime,
+        document: &mut Document,
         playback: &mut PlaybackState,
     ) -> Option<bool> {
         let ScriptState::Plays(performance, _) = &mut self.script_state else { return None };
-        let is_over = performance.go_on(history, until.unwrap_or(SimTime(u64::MAX)))
+        document.apply(Edit::Perform(performance, until.unwrap_or(SimTime(u64::MAX)))).ok()?;
+        let history = document.history();
+        let is_over = performance.is_over()
             // Stop waiting if no events are left.
             || performance.next_at(history).is_none();
         let now = history.world().now().max(performance.now());
         let reached = until.filter(|_| !is_over).unwrap_or(now);
-        if self.hold.next_after(*time) == Some(reached) {
+        if self.hold.next_after(document.time()) == Some(reached) {
             playback.hold();
         }
-        *time = (*time).max(now).max(reached);
+        document.rest_until(now.max(reached));
         self.operations = performance.operations().to_vec();
         Some(is_over)
     }
@@ -60,6 +62,7 @@ impl OpenLesson {
             let was = question.outcome(&quiz.prediction, &self.moment(history, time));
             self.answers.insert(self.at, Answered { said, was });
         }
+        self.has_new_answer = self.answers.contains_key(&self.at);
         self.judge_detour();
         self.script_state = ScriptState::Over;
     }

@@ -1,9 +1,9 @@
-//! The model's lesson state. Nothing here depends on `Model`.
+//! The state of the lessons that outlives a lesson's run.
 
 pub(super) mod board;
 mod course;
 pub(super) mod hold;
-pub(super) mod kept;
+pub(in crate::app) mod kept;
 pub(super) mod offer;
 pub(in crate::app) mod open;
 pub(super) mod phase;
@@ -12,16 +12,13 @@ mod sitting;
 
 use super::catalog::{Catalog, Progress};
 use crate::app::lectures::state::Slot;
-use crate::app::state::run::InactiveRun;
+use crate::app::open_run::OpenRun;
 use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
-use crate::scene::LessonScene;
 use crate::sim::history::BranchId;
 use crate::time::SimTime;
 use kept::KeptAnswers;
-use open::OpenLesson;
 use sitting::Sitting;
-use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A top-level tab of the page.
@@ -43,30 +40,12 @@ pub enum LessonFile {
 
 #[derive(Debug, Default)]
 pub(in crate::app) struct Lessons {
-    pub(super) tab: Tab,
+    pub tab: Tab,
     pub catalog: Catalog,
-    pub(super) progress: Progress,
-    pub(super) kept: KeptAnswers,
-    pub(super) sitting: Sitting,
+    pub progress: Progress,
+    pub kept: KeptAnswers,
+    pub sitting: Sitting,
     pub current: CurrentLesson,
-    pub(super) pace: Pace,
-    /// A cache of the open lesson's card and highlights. The next change clears it.
-    pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
-}
-
-impl Lessons {
-    pub fn open(&self) -> Option<&OpenLesson> {
-        self.current.open.as_deref()
-    }
-
-    pub fn open_mut(&mut self) -> Option<&mut OpenLesson> {
-        self.current.open.as_deref_mut()
-    }
-
-    /// Returns the open lesson, or `None` if the page shows the free-play workbench instead.
-    pub fn shown(&self) -> Option<&OpenLesson> {
-        if self.tab == Tab::Lessons { self.open() } else { None }
-    }
 }
 
 /// The state that lasts only until the current lesson closes.
@@ -74,17 +53,16 @@ impl Lessons {
 pub(in crate::app) struct CurrentLesson {
     /// The lesson being fetched.
     pub awaited: Option<Awaited>,
-    pub open: Option<Box<OpenLesson>>,
     /// The run that isn't on the page. During a lesson, it's the free-play workbench's run. In the workbench, it's the
     /// lesson's run.
-    pub(super) inactive: Option<Box<InactiveRun>>,
+    pub inactive: Option<Box<OpenRun>>,
     /// The lesson's place in a lecture. Set only if the lesson that is open or being fetched is part of one.
     pub slot: Option<Rc<Slot>>,
 }
 
 /// The state that a lesson's playback needs to speed through idle periods.
 #[derive(Debug, Default)]
-pub(super) struct Pace {
+pub(in crate::app) struct Pace {
     /// The idle period currently playing.
     pub(super) stretch: Option<Stretch>,
     /// The number of idle periods played since the last user action.
@@ -93,11 +71,11 @@ pub(super) struct Pace {
 
 #[derive(Debug)]
 pub(in crate::app) struct Awaited {
-    pub(super) name: String,
+    pub name: String,
     /// The step to open, starting at 1.
-    pub(super) step: u32,
-    pub(super) receipt: Option<Receipt>,
-    pub(super) failure: Option<LoadFailure>,
+    pub step: u32,
+    pub receipt: Option<Receipt>,
+    pub failure: Option<LoadFailure>,
 }
 
 /// A period with no visible events.

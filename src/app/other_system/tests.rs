@@ -35,12 +35,12 @@ fn replayed(text: &str, preset: &'static str) -> Model {
     let mut model = opened(text);
     update(&mut model, ReplayMsg::On(preset));
     run_forks(&mut model);
-    assert!(model.comparison().is_some(), "{:?}", model.notices());
+    assert!(model.run().overlays().comparison().is_some(), "{:?}", model.notices());
     model
 }
 
 fn replay(model: &Model) -> &OtherSystem {
-    model.other_system.as_ref().expect("a replay")
+    model.run.overlays.other_system.as_ref().expect("a replay")
 }
 
 fn other(model: &Model) -> &History {
@@ -127,7 +127,9 @@ fn a_context_comes_from_the_other_systems_own_reply() {
 }
 
 fn incompatibility_cases() -> Vec<(Value, Value, &'static str, Vec<Incompatibility>)> {
-    use {Incompatibility as M, Level::Count, QuorumCount as Q};
+    use Incompatibility as M;
+    use Level::Count;
+    use QuorumCount as Q;
     let (none, dynamo) = (&Value::Null, || json!({}));
     let one = |more: Value| json!([put(0, "Alice", "milk", &more)]);
     let five = || json!({"quorum": {"n": 5, "r": 4, "w": 1}});
@@ -184,7 +186,7 @@ fn steps_that_do_not_apply_are_named() {
         let found: Vec<_> =
             replay(&model).command_feed.remarks.iter().map(|it| it.incompatibility).collect();
         assert_eq!(found, expected, "{cluster} {script} on {preset}");
-        assert_eq!(model.system_replay().unwrap().skipped.len(), expected.len());
+        assert_eq!(model.run().overlays().system_replay().unwrap().skipped.len(), expected.len());
     }
 }
 
@@ -228,7 +230,10 @@ fn traffic_is_counted_up_to_the_shared_clock_which_runs_in_real_time() {
     let expected = file(&json!({"preset": "cassandra", "boundary": "next"}), &script);
     let totals = |run: &History| run.world().shop().unwrap().totals();
     assert_eq!(totals(other(&model)), totals(&scenario::play(&parsed(&expected)).history));
-    let (whole, shown) = (model.system_replay().unwrap().totals, model.comparison().unwrap());
+    let (whole, shown) = (
+        model.run().overlays().system_replay().unwrap().totals,
+        model.run().overlays().comparison().unwrap(),
+    );
     assert_ne!(whole[0].answers[0], whole[0].answers[1], "strict quorums save fewer visits");
     assert!(shown.outcomes.is_empty() && shown.difference.is_some());
 
@@ -238,8 +243,8 @@ fn traffic_is_counted_up_to_the_shared_clock_which_runs_in_real_time() {
         TimeMsg::Frame(16_000).into(),
     ];
     play.into_iter().for_each(|msg| drop(update(&mut model, msg)));
-    assert_eq!(model.comparison().unwrap().now, SimTime(1_016_000));
-    assert_ne!(model.system_replay().unwrap().totals, whole);
+    assert_eq!(model.run().overlays().comparison().unwrap().now, SimTime(1_016_000));
+    assert_ne!(model.run().overlays().system_replay().unwrap().totals, whole);
 }
 
 #[test]
@@ -249,12 +254,12 @@ fn closing_keeps_the_run_and_continuing_can_be_undone() {
     let before = model.saved_run();
     assert!(Ledger::of(other(&model).trace()).iter().all(|op| op.outcome.is_some()));
     update(&mut model, WhyMsg::Close);
-    assert!(model.comparison().is_none() && model.saved_run() == before);
+    assert!(model.run().overlays().comparison().is_none() && model.saved_run() == before);
 
     update(&mut model, ReplayMsg::On("mysql"));
     update(&mut model, ReplayMsg::Continue);
-    assert_eq!((model.system().preset, model.history.commands().len()), ("mysql", 1));
-    assert!(model.comparison().is_none() && model.position().at_edge);
+    assert_eq!((model.system().preset, model.history().commands().len()), ("mysql", 1));
+    assert!(model.run().overlays().comparison().is_none() && model.position().at_edge);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(model.saved_run(), before);
 }
@@ -270,17 +275,17 @@ fn files(folder: &str) -> Vec<PathBuf> {
 
 /// Replays on every other system. Each replay must be a valid file that plays the same way again.
 fn replays_everywhere(model: &Model, name: &Path) {
-    for preset in PRESETS.map(|it| it.name).into_iter().filter(|it| *it != model.header.preset) {
-        let (run, selection) = (&model.history, model.selection.clone());
+    for preset in PRESETS.map(|it| it.name).into_iter().filter(|it| *it != model.header().preset) {
+        let (run, selection) = (model.history(), model.run.selection.clone());
         let about = format!("{} on {preset}", name.display());
         // Only Cassandra has data centers.
-        if model.header.setup.data_centers.is_some() {
-            let replay = OtherSystem::new(&model.header, run, model.time, preset, selection);
+        if model.header().setup.data_centers.is_some() {
+            let replay = OtherSystem::new(model.header(), run, model.time(), preset, selection);
             assert!(replay.is_err(), "{about}");
             continue;
         }
         let mut it =
-            OtherSystem::new(&model.header, run, model.time, preset, selection).expect(&about);
+            OtherSystem::new(model.header(), run, model.time(), preset, selection).expect(&about);
         while it.sides.scene.is_none() {
             it.build(run);
         }
@@ -303,7 +308,7 @@ fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
     ) {
         let model = opened(&std::fs::read_to_string(&path).expect("a file"));
         assert!(model.notices().iter().all(|it| it.tone != Tone::Error), "{}", path.display());
-        let world = model.history.edge_world();
+        let world = model.history().edge_world();
         if world.now() <= LONGEST && world.steps() < 20_000 {
             replays_everywhere(&model, &path);
         }
@@ -324,9 +329,9 @@ fn lessons_replay_on_every_system() {
             model
         };
         // A lesson that skips hours or days is replayed up to the step before.
-        let is_short = |model: &Model| model.history.edge_world().now().0 <= 10 * LONGEST.0;
+        let is_short = |model: &Model| model.history().edge_world().now().0 <= 10 * LONGEST.0;
         let model = (1..=steps).rev().map(open_at).find(is_short).expect("a short first step");
-        if model.history.edge().0 < 20_000 {
+        if model.history().edge().0 < 20_000 {
             replays_everywhere(&model, &path);
             replayed += 1;
         }
@@ -351,7 +356,7 @@ fn the_first_difference_is_one_in_the_results() {
         [("quorum", "riak"), ("failover", "cassandra"), ("fast-clock", "dynamo")]
     {
         let model = replayed(&format!("example={example}"), preset);
-        let shown = model.comparison().expect("a comparison");
+        let shown = model.run().overlays().comparison().expect("a comparison");
         let differs = shown.outcomes.iter().any(|row| row.answers[0] != row.answers[1]);
         let at = shown.difference.as_ref().map(|it| it.at);
         assert_eq!(

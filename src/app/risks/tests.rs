@@ -33,7 +33,7 @@ fn page(link: &str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(link.to_owned()));
     update(&mut model, TimeMsg::JumpToEnd);
-    assert!(!model.notices.has_error(), "{link}: {:?}", model.notices());
+    assert!(!model.outbox.notices.has_error(), "{link}: {:?}", model.notices());
     model
 }
 
@@ -181,18 +181,21 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
     for cluster in effort::thinned(clusters(), 3) {
         let mut model = page(&file(&cluster, &json!([])));
         update(&mut model, ViewMsg::Enlarge(true));
-        model.selection.needs = StageNeeds { controls: false, least_letters: 189 };
+        model.run.selection.needs = StageNeeds { controls: false, least_letters: 189 };
         for (risk, answer) in Risk::VARIANTS.iter().copied().zip(answers(&mut model)) {
             show(&mut model, risk);
             let case = format!("{risk:?} of {cluster}");
             let replayed = page(&model.link());
             assert!(replayed.notices().is_empty(), "{case}: {:?}", replayed.notices());
             assert_eq!(
-                has_happened(risk, &replayed.history),
+                has_happened(risk, replayed.history()),
                 matches!(answer, RiskAnswer::Yes(..)),
                 "{case}"
             );
-            assert!(model.step_list().rows.len() <= 10 && model.lock().is_none(), "{case}");
+            assert!(
+                model.run().outline().step_list().rows.len() <= 10 && model.run().lock().is_none(),
+                "{case}"
+            );
             let [alone, beside] = PRESENTED.map(|size| {
                 model.resize_stage(size);
                 model.scene().stage.sequence.clone().expect("the Sequence view")
@@ -205,7 +208,7 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
                 let marks = [sequence::WENT_BACK, sequence::read(true)[1]];
                 assert!(marks.iter().any(|it| picture.contains(it)), "{case}");
             }
-            assert_eq!(model.history.world().names().nodes[0].as_ref(), "Oslo");
+            assert_eq!(model.history().world().names().nodes[0].as_ref(), "Oslo");
         }
     }
 }
@@ -231,7 +234,7 @@ fn a_count_is_what_its_example_takes_away() {
         let mut model = page(&file(&cluster, &json!([])));
         for (at, risk) in [(0, Risk::PutFails), (1, Risk::GetFails), (5, Risk::LostWrite)] {
             show(&mut model, risk);
-            let taken = model.history.commands().iter().rev().find_map(|it| match &*it.command {
+            let taken = model.history().commands().iter().rev().find_map(|it| match &*it.command {
                 Command::Kill(nodes) | Command::Wipe(nodes, _) => Some(nodes.len()),
                 _ => None,
             });
@@ -279,16 +282,16 @@ fn undo_returns_to_the_users_run_after_any_examples_and_edits() {
         let higher_r =
             || StoryMsg::FromStart(Box::new(ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 }.into()));
         update(&mut model, higher_r());
-        assert!(!has_happened(Risk::StaleRead, &model.history) && model.shown_risk().is_none());
+        assert!(!has_happened(Risk::StaleRead, model.history()) && model.shown_risk().is_none());
         update(&mut model, BranchMsg::Undo);
-        assert!(has_happened(Risk::StaleRead, &model.history));
+        assert!(has_happened(Risk::StaleRead, model.history()));
         if has_put {
             update(&mut model, higher_r());
             show(&mut model, Risk::BackInTime);
         }
         update(&mut model, BranchMsg::Undo);
         assert_eq!((model.saved_run(), model.values()), (own, ValueKind::Carts));
-        assert_eq!(model.selection.view, StageView::default());
+        assert_eq!(model.run.selection.view, StageView::default());
     }
 }
 
@@ -318,9 +321,9 @@ fn the_examples_use_the_members_that_the_run_has_come_to() {
         json!({"preset": "cassandra", "nodes": five, "data_centers": racks}),
     ] {
         let mut model = page(&file(&cluster, &script));
-        let policy = model.history.world().cluster().policy.clone();
+        let policy = model.history().world().cluster().policy.clone();
         show(&mut model, Risk::PutFails);
-        let world = model.history.world();
+        let world = model.history().world();
         let names = BTreeSet::from_iter(
             world
                 .cluster()
@@ -373,10 +376,10 @@ fn a_headline_names_the_stand_in_that_counted() {
         |model: &Model| model.scene().headline.as_ref().expect("a headline").text.to_string();
     let mut model = page(&file(&clusters()[0], &json!([])));
     show(&mut model, Risk::StaleRead);
-    let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+    let ledger = crate::sim::ledger::Ledger::of(model.history().trace());
     let put = ledger.iter().next().expect("a put");
     let stand_in = put.told_by.iter().find(|it| it.is_stand_in()).expect("a stand-in");
-    assert!(headline(&model).contains(&**model.history.world().names().node(stand_in.holder)));
+    assert!(headline(&model).contains(&**model.history().world().names().node(stand_in.holder)));
 }
 
 #[test]
@@ -392,7 +395,7 @@ fn a_what_if_lists_an_unfinished_put_as_both_pictures_end() {
     run_forks(&mut model);
     update(&mut model, WhyMsg::Compare(0));
     run_forks(&mut model);
-    let outcomes = &model.comparison().expect("two runs").outcomes;
+    let outcomes = &model.run().overlays().comparison().expect("two runs").outcomes;
     let [put, _, last] = &outcomes[..] else { panic!("{outcomes:?}") };
     assert_eq!(put.answers[0], put.answers[1]);
     assert_ne!(last.answers[0], last.answers[1]);
@@ -405,7 +408,7 @@ fn an_example_offers_the_way_back_even_after_an_edit() {
     let own = model.saved_run();
     show(&mut model, Risk::PutFails);
     assert_eq!(model.branches().undo.as_deref(), Some(crate::text::log::new_run()));
-    let first = model.step_list().rows[0].id;
+    let first = model.run().outline().step_list().rows[0].id;
     update(&mut model, StoryMsg::Edit(first, RowEdit::Remove));
     assert!(model.has_run_behind_example());
     update(&mut model, StoryMsg::BackToOwnRun);

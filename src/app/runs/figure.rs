@@ -1,27 +1,5 @@
 //! Links to and from a figure, which is a run shown with `embed=1`.
 
-use crate::app::examples::LECTURE;
-use crate::app::model::Model;
-
-impl Model {
-    /// Returns the link for embedding the run in another page. An unchanged lecture demo is linked by name, so that it
-    /// keeps its cues (the points where playback stops).
-    pub(in crate::app) fn embed_link(&self) -> String {
-        if let Some(lesson) = self.lesson_link() {
-            return lesson;
-        }
-        let link = match self.lecture().filter(|demo| demo.cue.is_some() || demo.is_over) {
-            Some(demo) => {
-                let at = demo.watch.is_none().then(|| format!("at={}&", self.time.as_us()));
-                let name = LECTURE[demo.number].example.name;
-                self.in_current_view(&format!("{}example={name}", at.unwrap_or_default()))
-            }
-            None => self.shortest_link(),
-        };
-        format!("embed=1&{link}")
-    }
-}
-
 /// Returns the full-page link for `text`, a link to an embedded figure. It opens the same run and view. Returns `None` for
 /// any other link.
 #[cfg(any(test, target_arch = "wasm32"))]

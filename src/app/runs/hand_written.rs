@@ -181,7 +181,7 @@ fn sentences(all: Vec<String>) -> String {
 }
 
 /// Adds an option to a link, so that its clients write this kind of value. With `None`, returns the link unchanged.
-pub(super) fn with_values(link: String, values: Option<ValueKind>) -> String {
+pub(in crate::app) fn with_values(link: String, values: Option<ValueKind>) -> String {
     match values {
         Some(kind) => format!("values={}&{link}", kind.name()),
         None => link,

@@ -1,11 +1,20 @@
-//! What reopens beside a run's steps: the playhead, the clients' forms, the view, and how far Undo may go.
+//! What reopens beside a run's steps: the playhead, the clients' forms, the view, named branches, a lecturer's
+//! changes to a demo, and how far Undo may go.
 
 use crate::app::Draft;
+use crate::app::document::{Document, Edit, StoredBranch};
+use crate::app::lectures::demo::DemoPlayer;
 use crate::app::lectures::state::{Bookmark, Slot};
-use crate::app::model::Model;
+use crate::app::lectures::stored::StoredWhatIf;
+use crate::app::mode::Mode;
+use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
+use crate::app::state::header::Header;
+use crate::app::state::run::played;
 use crate::dynamo::ids::OpId;
-use crate::scenario::json;
+use crate::scenario::{self, json};
 use crate::scene::{StageView, ValueKind};
+use crate::sim::story::Stop;
 use crate::time::SimTime;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -31,24 +40,32 @@ pub(in crate::app) struct Place {
     /// The built-in scene that the run is a what-if of, and the moment at which the lecturer left that scene.
     #[serde(skip_serializing_if = "Option::is_none")]
     scene: Option<(usize, u64)>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    what_if: Option<StoredWhatIf>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    branches: Vec<StoredBranch>,
 }
 
 impl Place {
-    pub(super) fn of(model: &Model) -> Self {
-        let bookmark = model.bookmark.as_ref().filter(|it| !it.slot.is_in_lecture);
+    pub(in crate::app) fn of(run: &OpenRun, bookmark: Option<&Bookmark>) -> Self {
+        let what_if = StoredWhatIf::of(run, bookmark);
+        let bookmark = run.cues().way_back(bookmark).or_else(|| bookmark.cloned());
+        let bookmark = bookmark.filter(|it| !it.slot.is_in_lecture);
         Self {
-            at_us: model.time.as_us(),
-            drafts: model.editor.drafts().to_vec(),
-            view: Some(model.selection.view),
-            key: Some(Rc::clone(&model.selection.key)),
-            blind_clients: model.selection.blind_clients.clone(),
-            connections: model.editor.connections(),
-            edited: model.editions.commands_at_edit(&model.history),
+            at_us: run.document.time().as_us(),
+            drafts: run.editor.drafts().to_vec(),
+            view: Some(run.selection.view),
+            key: Some(Rc::clone(&run.selection.key)),
+            blind_clients: run.selection.blind_clients.clone(),
+            connections: run.editor.connections(),
+            edited: run.document.editions().commands_at_edit(run.document.history()),
+            branches: run.document.named_branches(),
+            what_if,
             scene: bookmark.and_then(|it| Some((it.slot.demo?, it.at.as_us()))),
         }
     }
 
-    fn text(&self) -> String {
+    pub(in crate::app) fn text(&self) -> String {
         json::or_panic(json::compact(self))
     }
 
@@ -59,56 +76,80 @@ impl Place {
 }
 
 /// Splits a stored run into its place and its link. The link opens even if the place is damaged or missing.
-pub(super) fn split_stored(text: &str) -> (Option<String>, &str) {
+pub(in crate::app) fn split_stored(text: &str) -> (Option<String>, &str) {
     let Some((place, link)) = text.strip_prefix("place=").and_then(|it| it.split_once('&')) else {
         return (None, text);
     };
     (URL_SAFE_NO_PAD.decode(place).ok().and_then(|it| String::from_utf8(it).ok()), link)
 }
 
-impl Model {
-    /// Serializes the playhead, drafts and view of the run that a reload opens.
-    pub fn place(&self) -> String {
-        let loading = self.opening.as_ref().and_then(|it| it.place.as_ref());
-        let kept = loading.or_else(|| self.risks.stored_place(&self.header));
-        kept.cloned().unwrap_or_else(|| Place::of(self).text())
+impl Place {
+    /// Returns the way back to the built-in scene that the run came from.
+    fn bookmark(&self) -> Option<Bookmark> {
+        let (scene, at_us) = self.scene?;
+        Some(Bookmark { slot: Rc::new(Slot::of_demo(scene)?), at: SimTime(at_us) })
     }
 
-    /// Restores the playhead, drafts and view from `text`, which `place` produced. If a run is still loading, they're
-    /// restored once it has loaded. Ignores invalid text.
-    pub(in crate::app) fn return_to(&mut self, text: &str) {
-        if let Some(opening) = &mut self.opening {
-            opening.place = Some(text.to_owned());
-            return;
+    /// Plays the built-in scene that `stored` is a what-if of, and makes the lecturer's changes again. Returns `None` unless
+    /// that gives the stored run, which a later version of the scene may not.
+    pub(in crate::app) fn reopen_scene(&self, stored: &Document) -> Option<Box<OpenRun>> {
+        let (what_if, slot) = (self.what_if.as_ref()?, self.bookmark()?.slot);
+        let scenario = scenario::parse(slot.built_in()?.example.text).ok()?;
+        let history = played(&scenario);
+        let header = Rc::new(Header::of(scenario).in_place_of(stored.header()));
+        let mut run =
+            OpenRun::new(Document::of_script(header, history, SimTime::ZERO), Mode::Workbench);
+        let mut player = DemoPlayer { run: &mut run, outbox: &mut Outbox::default() };
+        player.begin_demo(slot);
+        player.run.apply(Edit::RestoreStory, player.outbox);
+        player.repeat(what_if)?;
+        let [own, other] = [&run.document, stored].map(|it| {
+            let commands = it.history().commands().iter();
+            (&it.header().setup.policy, Vec::from_iter(commands.map(Stop::before)))
+        });
+        if own == other { Some(run) } else { None }
+    }
+
+    /// Brings `run` to this place. `bookmark` gets the way back to the demo that the run is a what-if of.
+    pub(in crate::app) fn restore(
+        mut self,
+        run: &mut OpenRun,
+        bookmark: &mut Option<Bookmark>,
+        outbox: &mut Outbox,
+    ) {
+        if let Some(what_if) = &self.what_if
+            && let Some(way_back) = (DemoPlayer { run, outbox }).repeat(what_if)
+        {
+            *bookmark = Some(way_back);
+        } else if let Some(way_back) =
+            self.bookmark().filter(|_| run.cues().written_demo().is_none())
+        {
+            *bookmark = Some(way_back);
         }
-        let Ok(mut place) = serde_json::from_str::<Place>(text) else { return };
-        self.editions.edited_before_reload = place.edited;
-        self.show_view(place.view.unwrap_or(self.selection.view));
-        self.run_on_to(SimTime(place.at_us));
-        self.seek_to_cue();
-        if let Some((scene, at_us)) = place.scene.filter(|_| self.open_demo.is_none()) {
-            let bookmark = |slot| Bookmark { slot: Rc::new(slot), at: SimTime(at_us) };
-            self.bookmark = Slot::of_demo(scene).map(bookmark);
-        }
+        run.apply(Edit::Reopen { edited: self.edited, branches: self.branches }, outbox);
+        run.show_view(self.view.unwrap_or(run.selection.view));
+        run.pause();
+        run.document.run_on_to(SimTime(self.at_us));
+        DemoPlayer { run, outbox }.seek_to_cue();
         // Up to 0.5.0, a client drafted a cart even for a key that holds text. That becomes the text to put.
-        for draft in place.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
-            if ValueKind::of_key(&self.history, &draft.key) == Some(ValueKind::Numbers) {
+        for draft in self.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
+            if ValueKind::of_key(run.document.history(), &draft.key) == Some(ValueKind::Numbers) {
                 Rc::make_mut(draft).item = draft.items.join(", ").into();
             }
         }
-        if place.drafts.len() == self.editor.drafts().len() {
-            let world = self.history.world();
-            self.editor.restore(&place.drafts, world, &mut self.selection);
-            if !self.has_scripted_carts() {
-                self.editor.keep_carts(self.cache.get_mut().ledger(&self.history), world);
+        if self.drafts.len() == run.editor.drafts().len() {
+            let world = run.document.world();
+            run.editor.restore(&self.drafts, world, &mut run.selection);
+            if !run.has_scripted_carts() {
+                run.editor.keep_carts(run.cache.get_mut().ledger(run.document.history()), world);
             }
-            for (client, op) in place.connections {
-                self.editor.await_connection(client, OpId(op));
+            for (client, op) in self.connections {
+                run.editor.await_connection(client, OpId(op));
             }
-            self.selection.blind_clients = place.blind_clients;
+            run.selection.blind_clients = self.blind_clients;
         }
-        if let Some(key) = place.key {
-            self.look_at(key);
+        if let Some(key) = self.key {
+            run.look_at(key);
         }
     }
 }

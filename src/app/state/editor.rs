@@ -31,6 +31,8 @@ pub(in crate::app) struct Editor {
     /// Each client's last request, if it may fail over to another node. Choosing a client's coordinator clears its entry.
     connecting: Vec<Option<OpId>>,
     proposals: values::Proposals,
+    /// The forms at each place that Undo or Redo may return to.
+    left: Vec<carts::LeftForms>,
     /// Whether the value that the page suggests for a put must also differ from the values that later steps write.
     pub sees_later_steps: bool,
     /// Overrides the draft's coordinator for the current request.
@@ -113,6 +115,18 @@ impl Editor {
             }
         }
         selection.key = key;
+    }
+
+    pub fn set_conditional(&mut self, client: u16, is_on: bool) {
+        if let Some(draft) = self.draft_mut(client) {
+            draft.is_conditional = is_on;
+        }
+    }
+
+    pub fn set_blind(&mut self, client: u16, is_blind: bool, selection: &mut Selection) {
+        let Some(draft) = self.draft_mut(client) else { return };
+        draft.is_blind = is_blind;
+        selection.blind_clients.retain(|other| *other != client);
     }
 
     /// Restores the selection's `blind_clients` for clients that are set to always write without a context. Each then

@@ -1,6 +1,6 @@
 //! The state of the first-minute intro.
 
-use crate::app::state::run::InactiveRun;
+use crate::app::open_run::OpenRun;
 use crate::dynamo::ids::NodeId;
 use crate::scene::Beat;
 
@@ -13,6 +13,6 @@ pub(in crate::app) struct FirstMinute {
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
     /// The user's run from before the first-minute intro began.
-    pub before: Box<InactiveRun>,
+    pub before: Box<OpenRun>,
     pub is_replay: bool,
 }

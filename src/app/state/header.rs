@@ -7,7 +7,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
 use crate::scenario::format::File;
 use crate::scenario::{
-    self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, letter_name,
+    self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, json, letter_name,
 };
 use crate::sim::history::History;
 use crate::sim::latency::Latency;
@@ -160,16 +160,27 @@ impl Header {
         run: &History,
         story: Option<&PlayedStory>,
     ) -> Rc<Self> {
-        // A run with traffic has commands that aren't steps, and no text describes those.
-        let story = story.filter(|it| it.commands == run.commands().len());
         let (Some(typed), Some(story)) = (&self.text, story) else { return Rc::clone(self) };
-        let text = typed.for_run(self.scenario(), run, story).text.into();
+        // The list of steps ends where traffic begins, but the text goes on.
+        let has_traffic = run.edge_world().shop().is_some();
+        let whole = if has_traffic { Some(self.scenario().story_of(run)) } else { None };
+        let text = typed.for_run(self.scenario(), run, whole.as_ref().unwrap_or(story)).text.into();
         let text = TypedText { text, ..typed.clone() };
         Rc::new(Self { text: Some(text), ..Self::clone(self) })
     }
 
     pub(in crate::app) fn for_new_run(self) -> Self {
         Self { identity: Rc::default(), ..self }
+    }
+
+    /// Returns this header as another state of the run that `other` belongs to.
+    pub(in crate::app) fn in_place_of(self, other: &Self) -> Self {
+        Self {
+            identity: Rc::clone(&other.identity),
+            is_opened: other.is_opened,
+            loaded_from: other.loaded_from.clone(),
+            ..self
+        }
     }
 
     pub(in crate::app) fn is_of_same_run(&self, other: &Self) -> bool {
@@ -205,6 +216,21 @@ impl Header {
             text: self.text.as_ref().filter(|_| reader != Reader::Audience).map(|it| &*it.text),
         });
         log.file_with(self.scenario(), story)
+    }
+
+    /// Returns [`Self::file`] as compact JSON.
+    pub(in crate::app) fn file_text(
+        &self,
+        log: &CommandLog,
+        story: Option<&PlayedStory>,
+        reader: Reader,
+    ) -> String {
+        json::or_panic(json::compact(&self.file(log, story, reader)))
+    }
+
+    /// Returns the whole story of this header's file: its setup and all its steps. `run` is the result of playing the file.
+    pub(in crate::app) fn story_of_file(&self, run: &History) -> PlayedStory {
+        self.scenario().story_of(run).until_end_of(run, &self.setup)
     }
 
     /// Returns the whole scenario, for saving, replaying and starting over.

@@ -1,9 +1,11 @@
 //! Snapshots of a run for deferred storage. Taking one only copies pointers. It is serialized when the
 //! browser stores it, or after a panic.
 
+use crate::app::lectures::state::Bookmark;
+use crate::app::open_run::OpenRun;
 use crate::app::runs::place::Place;
 use crate::app::state::header::{Header, Reader};
-use crate::scenario::{CommandLog, json};
+use crate::scenario::CommandLog;
 use crate::sim::story::PlayedStory;
 use std::rc::Rc;
 
@@ -18,6 +20,17 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
+    /// `bookmark` is the way back to the lecture's scene that was last on the stage.
+    pub(in crate::app) fn of(run: &OpenRun, bookmark: Option<&Bookmark>) -> Self {
+        Self {
+            header: Rc::clone(run.document.header()),
+            log: CommandLog::of(run.document.history()),
+            story: run.story_to_save(),
+            place: Place::of(run, bookmark),
+            is_demo: run.mode.is_demo(),
+        }
+    }
+
     /// Serializes the run and the place in the format that `FileMsg::OpenText` accepts.
     pub fn text(&self) -> String {
         self.place.stored_with(&self.run(Reader::ThisBrowser))
@@ -25,7 +38,7 @@ impl Snapshot {
 
     /// Serializes the run as a scenario.
     pub(in crate::app) fn run(&self, reader: Reader) -> String {
-        json::or_panic(json::compact(&self.header.file(&self.log, self.story.as_deref(), reader)))
+        self.header.file_text(&self.log, self.story.as_deref(), reader)
     }
 }
 

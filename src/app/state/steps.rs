@@ -1,8 +1,6 @@
 //! The list of steps: its rows, and what the user is doing with it.
 
-use super::editions::KeptStory;
 use super::header::Header;
-use super::side_by_side::SideBySide;
 use super::story_text::{StoryText, TypedSteps};
 use crate::app::ClusterDraft;
 use crate::app::verdicts::VerdictLine;
@@ -178,11 +176,6 @@ pub(in crate::app) struct Steps {
     pub until: Option<Stop>,
     /// The moment of the run for which the clients' carts were last worked out.
     pub followed: Option<Progress>,
-    /// The side-by-side comparison of the run before and after the last edit.
-    pub sides: Option<Box<SideBySide>>,
-    /// The cached story (the run's setup and steps), with the ID of the root branch that it belongs to. Each edit of the
-    /// story starts a new root branch.
-    pub story: RefCell<Option<(BranchId, KeptStory)>>,
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
@@ -192,8 +185,8 @@ pub(in crate::app) struct Steps {
 }
 
 impl Steps {
-    /// Clears the cached rows, verdicts and side-by-side comparison, which were built from the trace.
+    /// Clears the cached rows and verdicts, which were built from the trace.
     pub fn forget_rows(&mut self) {
-        (self.sides, self.rows, self.verdicts) = Default::default();
+        (self.rows, self.verdicts) = Default::default();
     }
 }

@@ -1,13 +1,14 @@
 //! Lists the possible targets of each action under "Add a step", such as nodes and clients.
 
 use crate::app::change::ChangeMsg;
-use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ShopMsg, WaitMsg};
+use crate::app::open_run::OpenRun;
+use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Msg, ShopMsg, WaitMsg};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
 use crate::limits::NODES_MAX;
 use crate::scene::Action;
 use crate::sim::client::Client;
-use crate::sim::world::Health;
+use crate::sim::world::{Health, World};
 use crate::text::page::{self, actions as words};
 use std::rc::Rc;
 
@@ -41,9 +42,9 @@ pub(crate) struct ClockChoice {
     pub us_per_day: i64,
 }
 
-impl Model {
-    pub(crate) fn offered(&self, action: Action) -> Offered {
-        let world = self.history.world();
+impl Offered {
+    pub(crate) fn of(run: &OpenRun, action: Action) -> Self {
+        let world = run.document.world();
         let (policy, is_split) = (&world.cluster().policy, !world.faults().cuts.is_empty());
         let is = |wanted: Health| move |_, health| health == wanted;
         let is_follower = |node, health| {
@@ -52,48 +53,53 @@ impl Model {
                 && world.newest_leader() != Some(node)
         };
         match action {
-            Action::Put => self.for_clients(&|_| true, &ClientMsg::PutProposed),
-            Action::Get => self.for_clients(&|_| true, &ClientMsg::Get),
-            Action::Delete => self.for_clients(&|_| true, &ClientMsg::Delete),
-            Action::Merge => self.for_clients(
+            Action::Put => Self::for_clients(world, &|_| true, &ClientMsg::PutProposed),
+            Action::Get => Self::for_clients(world, &|_| true, &ClientMsg::Get),
+            Action::Delete => Self::for_clients(world, &|_| true, &ClientMsg::Delete),
+            Action::Merge => Self::for_clients(
+                world,
                 &|it| it.key_to_merge().is_some(),
                 &ClientMsg::Merge(MergeChoice::Union),
             ),
-            Action::Kill => self.for_nodes(&|_, health| health != Health::Down, ClusterMsg::Crash),
-            Action::Restart => self.for_nodes(&is(Health::Down), ClusterMsg::restart),
-            Action::Pause => self.for_nodes(&is(Health::Up), ClusterMsg::pause),
-            Action::Resume => self.for_nodes(&is(Health::Paused), ClusterMsg::resume),
-            Action::Wipe => self.for_nodes(&|_, _| true, ClusterMsg::wipe),
-            Action::CutOff => self.for_nodes(&|_, _| true, |node| ClusterMsg::CutOff(vec![node])),
-            Action::Leave => self.for_nodes(&|_, _| true, ClusterMsg::Leave),
-            Action::Replace => self.for_nodes(&is(Health::Down), ClusterMsg::Replace),
-            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::clean_up),
-            Action::Promote => self.for_nodes(&is_follower, |node| ClusterMsg::promote(node, true)),
-            Action::Follow => self.for_nodes(&is_follower, ClusterMsg::Follow),
-            Action::Split => {
-                Offered::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::Split)
+            Action::Kill => {
+                Self::for_nodes(world, &|_, health| health != Health::Down, ClusterMsg::Crash)
             }
-            Action::Heal => Offered::at_once(is_split, ClusterMsg::heal()),
+            Action::Restart => Self::for_nodes(world, &is(Health::Down), ClusterMsg::restart),
+            Action::Pause => Self::for_nodes(world, &is(Health::Up), ClusterMsg::pause),
+            Action::Resume => Self::for_nodes(world, &is(Health::Paused), ClusterMsg::resume),
+            Action::Wipe => Self::for_nodes(world, &|_, _| true, ClusterMsg::wipe),
+            Action::CutOff => {
+                Self::for_nodes(world, &|_, _| true, |node| ClusterMsg::CutOff(vec![node]))
+            }
+            Action::Leave => Self::for_nodes(world, &|_, _| true, ClusterMsg::Leave),
+            Action::Replace => Self::for_nodes(world, &is(Health::Down), ClusterMsg::Replace),
+            Action::CleanUp => Self::for_nodes(world, &is(Health::Up), ClusterMsg::clean_up),
+            Action::Promote => {
+                Self::for_nodes(world, &is_follower, |node| ClusterMsg::promote(node, true))
+            }
+            Action::Follow => Self::for_nodes(world, &is_follower, ClusterMsg::Follow),
+            Action::Split => Self::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::Split),
+            Action::Heal => Self::at_once(is_split, ClusterMsg::heal()),
             Action::Join => {
-                Offered::at_once(world.hosts().len() < usize::from(NODES_MAX), ClusterMsg::AddNode)
+                Self::at_once(world.hosts().len() < usize::from(NODES_MAX), ClusterMsg::AddNode)
             }
             Action::StoreCarts => {
-                Offered::at_once(world.filled().count < CARTS, ClusterMsg::Fill(CARTS))
+                Self::at_once(world.filled().count < CARTS, ClusterMsg::Fill(CARTS))
             }
-            Action::AddClient => Offered::at_once(self.can_add_client(), ChangeMsg::AddClient),
+            Action::AddClient => Self::at_once(run.can_add_client(), ChangeMsg::AddClient),
             Action::Shop => match world.shop().filter(|it| it.is_open()) {
-                Some(_) => Offered::AtOnce(ShopMsg::Close.into()),
-                None => Offered::AtOnce(
+                Some(_) => Self::AtOnce(ShopMsg::Close.into()),
+                None => Self::AtOnce(
                     ShopMsg::Open(world.shop().map(|it| it.traffic()).unwrap_or_default()).into(),
                 ),
             },
-            Action::Wait => Offered::Choices(
+            Action::Wait => Self::Choices(
                 page::WAITS.map(|(length, name)| (name.into(), Msg::Wait(WaitMsg(length)))).into(),
             ),
-            Action::Compare => self.for_pairs(),
-            Action::Place => self.for_places(),
+            Action::Compare => Self::for_pairs(world, &run.selection.key),
+            Action::Place => Self::for_places(world),
             Action::Restore if world.hosts().iter().all(|it| it.health != Health::Down) => {
-                Offered::Choices(Vec::new())
+                Self::Choices(Vec::new())
             }
             Action::Restore
             | Action::Clock
@@ -101,52 +107,34 @@ impl Model {
             | Action::Link
             | Action::Network
             | Action::Messages
-            | Action::Rule => Offered::Form,
+            | Action::Rule => Self::Form,
         }
     }
 
-    /// Lists each client's and member's clock, with its name and its offset in microseconds.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn clocks(&self) -> Vec<ClockChoice> {
-        let world = self.history.world();
-        let all = world.clocks().map(|(of, clock)| ClockChoice {
-            of: crate::projection::why::end(of),
-            name: Rc::clone(world.names().endpoint(of)),
-            offset_us: clock.rounded_offset_us(world.now()),
-            us_per_day: clock.drift.us_per_day,
-        });
-        all.collect()
-    }
-
-    fn for_clients(&self, fits: &dyn Fn(&Client) -> bool, msg: &ClientMsg) -> Offered {
-        let world = self.history.world();
+    fn for_clients(world: &World, fits: &dyn Fn(&Client) -> bool, msg: &ClientMsg) -> Self {
         let choice = |it: &Rc<Client>| {
             (Rc::clone(world.names().client(it.id)), Msg::Client(it.id.0, msg.clone()))
         };
-        Offered::Choices(world.clients().iter().filter(|it| fits(it)).map(choice).collect())
+        Self::Choices(world.clients().iter().filter(|it| fits(it)).map(choice).collect())
     }
 
     fn for_nodes(
-        &self,
+        world: &World,
         fits: &dyn Fn(NodeId, Health) -> bool,
         msg: fn(u16) -> ClusterMsg,
-    ) -> Offered {
-        let world = self.history.world();
+    ) -> Self {
         let members = world.cluster().view.members.iter();
         let members = members.filter(|it| fits(**it, world.hosts()[usize::from(it.0)].health));
-        Offered::Choices(
+        Self::Choices(
             members.map(|it| (Rc::clone(world.names().node(*it)), msg(it.0).into())).collect(),
         )
     }
 
-    /// Offers pairs of nodes to run anti-entropy between. Each pair is two running replicas of the selected key.
-    fn for_pairs(&self) -> Offered {
-        let world = self.history.world();
+    /// Offers pairs of nodes to run anti-entropy between. Each pair is two running replicas of `key`.
+    fn for_pairs(world: &World, key: &str) -> Self {
         let (cluster, names) = (world.cluster(), world.names());
-        let mut replicas = cluster
-            .view
-            .ring
-            .primaries(names.key_or_unused(&self.selection.key), cluster.policy.quorum.n);
+        let mut replicas =
+            cluster.view.ring.primaries(names.key_or_unused(key), cluster.policy.quorum.n);
         replicas.retain(|it| {
             cluster.policy.compares_copies()
                 && world.hosts()[usize::from(it.0)].health == Health::Up
@@ -161,17 +149,31 @@ impl Model {
                 ));
             }
         }
-        Offered::Choices(choices)
+        Self::Choices(choices)
     }
 
-    fn for_places(&self) -> Offered {
-        let world = self.history.world();
+    fn for_places(world: &World) -> Self {
         let buttons = crate::projection::place_buttons(world, &|node| world.is_down(node));
-        Offered::Choices(
+        Self::Choices(
             buttons
                 .into_iter()
                 .map(|it| (it.label, ClusterMsg::AtPlace(it.action).into()))
                 .collect(),
         )
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+impl ClockChoice {
+    /// Lists each client's and member's clock, with its name and its offset in microseconds.
+    pub(crate) fn all(run: &OpenRun) -> Vec<Self> {
+        let world = run.document.world();
+        let all = world.clocks().map(|(of, clock)| Self {
+            of: crate::projection::why::end(of),
+            name: Rc::clone(world.names().endpoint(of)),
+            offset_us: clock.rounded_offset_us(world.now()),
+            us_per_day: clock.drift.us_per_day,
+        });
+        all.collect()
     }
 }

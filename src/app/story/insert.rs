@@ -1,16 +1,15 @@
 //! Inserts a step at the playhead when the user acts in the past, and plays only that step.
 
 use super::Description;
-use crate::app::state::steps::Progress;
-use crate::app::{Model, Playback, Tone};
+use crate::app::Tone;
+use crate::app::document::Edit;
+use crate::app::time_travel::travel::Reviser;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::story::{PlayedStory, Stop};
 use crate::text::log;
 use crate::time::SimTime;
 use std::mem::discriminant;
-use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Place {
@@ -56,19 +55,21 @@ pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool 
     }
 }
 
-impl Model {
+impl Reviser<'_> {
     /// Inserts the command as a step, and returns whether the run changed. Returns `None` if the caller should apply the
     /// command as usual. That happens at the run's end, and for commands such as starting traffic, which begin a stretch
     /// that can't be replayed.
     pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
-        if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
+        if !self.run.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
             return None;
         }
-        self.selection.request = None;
-        let run = &self.history;
-        let replaces_last = continues_setting(run, self.time, command);
+        self.run.selection.request = None;
+        let run = self.run.document.history();
+        let replaces_last = continues_setting(run, self.run.document.time(), command);
         let replayed = self
-            .editions
+            .run
+            .document
+            .editions()
             .first_story(run)
             .map_or(0, |it| it.played.commands.min(it.shared_with(run)));
         if run.done().len() < run.commands().len() || replaces_last && run.done().len() <= replayed
@@ -76,27 +77,19 @@ impl Model {
             let place = if replaces_last { Place::InsteadOfLast } else { Place::AtPlayhead };
             return Some(self.insert_step(command, place).is_some());
         }
-        self.steps.open = None;
-        if replaces_last && self.history.retract() && changes_nothing(command, &self.history) {
+        self.run.steps.open = None;
+        if replaces_last
+            && self.run.apply(Edit::Retract, self.outbox)
+            && changes_nothing(command, self.run.document.history())
+        {
             return Some(true);
         }
         None
     }
 
-    /// Counts the steps before the moment on screen. If the user has opened a skipped step at that very moment, the count
-    /// includes it and the skipped steps before it.
-    pub(super) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
-        let done = played.steps_before(self.history.done().len());
-        let open =
-            self.steps.open.and_then(|id| played.story.index_of(id)).filter(|at| *at >= done);
-        let is_skipped =
-            |last: &usize| played.steps[done..=*last].iter().all(|it| it.command.is_none());
-        open.filter(is_skipped).map_or(done, |last| last + 1)
-    }
-
     pub(super) fn insert_step(&mut self, command: &Command, place: Place) -> Option<()> {
-        let (original, mut past) = (self.original()?, self.history.aside());
-        let at = self.steps_before_playhead(&original.played);
+        let (original, mut past) = (self.run.original()?, self.run.document.history().aside());
+        let at = self.run.steps_before_playhead(&original.played);
         let last = past
             .commands()
             .len()
@@ -108,9 +101,9 @@ impl Model {
             .find(|it| last.is_some() && it.1.command == last)
             .map(|it| it.0.id);
         let is_undone = changes_nothing(command, &past);
-        let mut commands = self.own_carts(command).into_iter().chain([command.clone()]);
-        if !commands.all(|it| past.act(self.time, it)) {
-            self.notify(Tone::Error, log::full());
+        let mut commands = self.run.own_carts(command).into_iter().chain([command.clone()]);
+        if !commands.all(|it| past.act(self.run.document.time(), it)) {
+            self.outbox.notify(Tone::Error, log::full());
             return None;
         }
         let (mut story, id) = original.played.with_last_of(&past, at)?;
@@ -124,60 +117,24 @@ impl Model {
         let name = log::step_name(past.world().names(), command, message);
         let mut description = Description::new(name);
         description.shown = Some(id);
-        let (header, time) = (Rc::clone(&self.header), self.time);
-        self.steps.open = None;
-        self.replay_story(&original, story, header, description)?;
+        let time = self.run.document.time();
+        self.run.steps.open = None;
+        self.replay_story(&original, original.revised(story, description))?;
         if is_undone {
-            self.history.seek(
-                self.history.commands().get(last?).map_or(self.history.edge(), |it| it.after),
-            );
-            self.time =
-                time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
+            let next = self.run.document.history().commands().get(last?);
+            self.run
+                .document
+                .seek_cursor(next.map_or(self.run.document.history().edge(), |it| it.after));
+            self.run
+                .document
+                .rest_until(time.min(self.run.document.history().next_at().unwrap_or(time)));
         } else if !command.is_setting() {
-            let mut later = self.history.done().len()..self.history.commands().len();
-            self.play_until_command(
-                later.find(|it| self.history.commands()[*it].command.is_numbered()),
-            );
+            let mut later = self.run.document.history().done().len()
+                ..self.run.document.history().commands().len();
+            let next =
+                later.find(|it| self.run.document.history().commands()[*it].command.is_numbered());
+            self.run.play_until_command(next);
         }
         Some(())
-    }
-
-    /// Plays until just before the command at `index`, or to the run's end if `index` is `None`.
-    pub(super) fn play_until_command(&mut self, index: Option<usize>) {
-        let next = index.map(|it| Stop::before(&self.history.commands()[it]));
-        self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));
-        self.playback.continue_in(Playback::Playing, false);
-    }
-
-    pub(in crate::app) fn has_finished_step(&self) -> bool {
-        self.steps.until.is_some_and(|until| self.history.cursor() >= until.cursor)
-    }
-
-    /// Goes to the end of the inserted step that is playing. Returns false if none is.
-    pub(in crate::app) fn finish_step(&mut self) -> bool {
-        self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
-    }
-
-    /// Stops playback at the end of an inserted step. Also updates each client's cart to match the moment on screen.
-    pub(in crate::app) fn follow_story(&mut self) {
-        if self.playback.is_paused() {
-            self.steps.until = None;
-        } else if self.has_finished_step() {
-            self.finish_step();
-        }
-        if self.has_scripted_carts() {
-            self.steps.followed = None;
-            return;
-        }
-        let run = &self.history;
-        let progress = Progress::of(run, run.world(), run.done().len());
-        if self.steps.followed.replace(progress) != Some(progress) {
-            self.editor.follow_values(&self.history);
-            self.follow_carts();
-        }
-    }
-
-    pub(in crate::app) fn follow_carts(&mut self) {
-        self.editor.follow_run(self.cache.get_mut().ledger(&self.history), self.history.world());
     }
 }

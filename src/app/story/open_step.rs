@@ -1,7 +1,7 @@
 //! Lists the editable fields of the step that is open in the list of steps.
 
-use crate::app::Model;
 use crate::app::state::steps::{NodeChoice, OpenStep, StepField};
+use crate::app::story::Outline;
 use crate::app::time_travel::naming::event_of;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::value::Value;
@@ -50,7 +50,7 @@ fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
     fields
 }
 
-impl Model {
+impl Outline<'_> {
     pub(super) fn open_step(&self, id: StepId) -> OpenStep {
         let read_only = OpenStep {
             id,
@@ -60,11 +60,11 @@ impl Model {
             is_setting: false,
             note: None,
         };
-        self.can_edit().then(|| self.editable_step(id)).flatten().unwrap_or(read_only)
+        self.run.can_edit().then(|| self.editable_step(id)).flatten().unwrap_or(read_only)
     }
 
     fn editable_step(&self, id: StepId) -> Option<OpenStep> {
-        let original = self.original()?;
+        let original = self.run.original()?;
         let (run, played) = (&original.run, &original.played);
         let (at, steps) = (played.story.index_of(id)?, played.story.steps());
         let (step, logged) = (&steps[at], played.steps[at].command.map(|it| &run.commands()[it]));

@@ -1,24 +1,26 @@
 //! Replays an edited story as a new branch, and compares it with the run as it was.
 
-use super::{EVENTS_MAX, overriding_step};
+use super::overriding_step;
+use crate::app::Tone;
+use crate::app::document::editions::Summary;
+use crate::app::document::{Edit, Replayed};
+use crate::app::open_run::OpenRun;
+use crate::app::outbox::Outbox;
 use crate::app::sequence::{Scroll, SequenceMsg};
-use crate::app::state::editions::{Edit, KeptStory, Summary};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::side_by_side::{self, Replay, SideBySide};
-use crate::app::time_travel::travel::Destination;
-use crate::app::{Model, Tone};
+use crate::app::time_travel::travel::Reviser;
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::findings::lost_requests;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::Policy;
-use crate::limits::BRANCHES_MAX;
 use crate::projection::systems;
 use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{Cursor, History, Logged};
-use crate::sim::story::{Author, Fate, PlayedStory, StepId, Stop, Story, with_replies};
+use crate::sim::story::{EVENTS_MAX, Fate, PlayedStory, StepId, Stop, Story, with_replies};
 use crate::text::log;
 use crate::text::page::{change, setup as words, steps};
 use crate::text::why::Wording;
@@ -30,6 +32,14 @@ use std::rc::Rc;
 pub(in crate::app) struct Original {
     pub run: History,
     pub played: PlayedStory,
+    pub header: Rc<Header>,
+}
+
+/// An edited story that is yet to be played.
+pub(in crate::app) struct Revised {
+    pub story: Story,
+    pub header: Rc<Header>,
+    pub description: Description,
 }
 
 /// The name of an edit to the run, and the place to show after the run is replayed.
@@ -51,15 +61,6 @@ pub(in crate::app) struct Description {
     pub is_unspoken: bool,
 }
 
-/// A story's new run, and how to show it.
-pub(super) struct Replayed {
-    pub run: History,
-    pub played: PlayedStory,
-    pub header: Rc<Header>,
-    pub stop: Stop,
-    pub summary: Summary,
-}
-
 impl Description {
     pub fn new(name: String) -> Self {
         Self {
@@ -79,122 +80,108 @@ impl Description {
     }
 }
 
-impl Model {
-    /// Copies the current branch and its list of steps, as the starting point of an edit. The unplayed parts of a lecture
-    /// scene are left out, so that they stay a surprise.
-    pub(in crate::app) fn original(&self) -> Option<Original> {
-        let run = match self.has_unplayed_cue() && self.has_cue_ahead() {
-            true => self.history.aside(),
-            false => self.history.copy_of(self.history.position())?,
-        };
-        let is_by_hand = run.world().held().next().is_some();
-        let run = if is_by_hand { run } else { with_replies(run) };
-        let mut story = self.story_of(&run);
-        // A message can be changed in a run whose steps can't.
-        if story.commands < run.commands().len() {
-            Rc::make_mut(&mut story).record(&run, run.commands().len(), Author::File);
-        }
-        let played = story.until_end_of(&run, &self.header.setup);
-        Some(Original { run, played })
+impl Original {
+    /// Returns `story` as an edit that leaves the setup alone.
+    pub(in crate::app) fn revised(&self, story: Story, description: Description) -> Revised {
+        Revised { story, header: Rc::clone(&self.header), description }
     }
 
-    /// Replays the steps in `story` with the setup from `header`, and shows the new run. Returns `None` and keeps the
-    /// current run if nothing changed or the replay is too long.
-    pub(in crate::app) fn replay_story(
-        &mut self,
-        original: &Original,
-        mut story: Story,
-        header: Rc<Header>,
-        description: Description,
-    ) -> Option<()> {
+    /// Plays the edited story, and compares it with this run. Returns `None` if nothing changed or the replay is too long.
+    fn replay(&self, revised: Revised, outbox: &mut Outbox) -> Option<Replayed> {
+        let Revised { mut story, header, description } = revised;
         (story.preset, story.setup) = (header.preset, header.setup.clone());
-        if story == original.played.story {
+        if story == self.played.story {
             return None;
         }
-        let (run, played) = story.play(2 * EVENTS_MAX.max(original.run.edge().0));
+        let (run, played) = story.play(2 * EVENTS_MAX.max(self.run.edge().0));
         if run.is_full() {
             let wait = run.edge_world().wait_progress().map(|it| steps::wait_too_long(it.1));
-            self.notify(Tone::Error, wait.as_deref().unwrap_or(steps::TOO_LONG));
+            outbox.notify(Tone::Error, wait.as_deref().unwrap_or(steps::TOO_LONG));
             return None;
         }
         let shown =
             description.shown.and_then(|id| played.step(id)?.command).map(|it| &run.commands()[it]);
         let end = Stop { at: played.ends_at, cursor: run.edge() };
         let stop = shown.map_or(end, |it| Stop { at: it.at, cursor: Cursor(it.after.0 + 1) });
-        let scroll = self
-            .scroll
-            .and_then(|it| it.offset(&self.history))
-            .filter(|_| description.message.is_some());
         let summary = match description.is_unspoken {
             true => Summary::unspoken(description.name.into(), played.ends_at),
-            false => summarize(original, (&run, &played), description),
+            false => summarize(self, (&run, &played), description),
         };
-        self.show_replay(Replayed { run, played, header, stop, summary })?;
+        Some(Replayed { run, played, header, stop, summary })
+    }
+}
+
+impl Reviser<'_> {
+    /// Plays `revised`, an edit of `original`, and shows the new run. Returns `None` if the current run stays.
+    pub(in crate::app) fn replay_story(
+        &mut self,
+        original: &Original,
+        revised: Revised,
+    ) -> Option<()> {
+        let scroll = self.run.scroll.and_then(|it| it.offset(self.run.document.history()));
+        let scroll = scroll.filter(|_| revised.description.message.is_some());
+        let replayed = original.replay(revised, self.outbox)?;
+        self.show_replay(replayed)?;
         // A changed arrow stays in sight.
-        self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
+        self.run.scroll = scroll
+            .and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), self.run.document.history()));
         Some(())
     }
 
     /// Shows the replayed run as a new branch. Undo leads back to the old one.
     pub(super) fn show_replay(&mut self, replayed: Replayed) -> Option<()> {
-        let Replayed { run, played, header, stop, summary } = replayed;
-        let story = KeptStory::new(Rc::new(played), run.commands());
-        let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
-        else {
-            self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
+        let open = self.run.steps.open.filter(|id| replayed.played.step(*id).is_some());
+        if !self.travel(Edit::Replay(Box::new(replayed))) {
             return None;
-        };
+        }
         // The next action plays on.
-        self.playback.hold();
-        self.undone.clear();
-        self.notices.withdraw(Topic::Branches);
-        self.notices.withdraw(Topic::Time);
-        self.scroll = None;
-        self.name_branch(&log::branch_with(&summary.name));
-        self.steps.open.take_if(|id| story.played.step(*id).is_none());
-        self.editions.describe(&self.history, Edit { story, before, summary });
-        self.steps.story.take();
+        self.run.playback.hold();
+        self.outbox.notices.withdraw(Topic::Branches);
+        self.outbox.notices.withdraw(Topic::Time);
+        self.run.scroll = None;
+        self.run.steps.open = open;
         Some(())
     }
+}
 
-    pub(super) fn compare_with_last_edition(&mut self) -> Option<()> {
-        let edit = Rc::clone(self.editions.last_action(&self.history)?);
-        let mut old = with_replies(self.history.copy_of(edit.before.position)?);
-        // A setting after the last request affected nothing, and its headline would misname the run.
-        let is_setting = |it: &Logged| matches!(*it.command, Command::Set(_) | Command::Network(_));
-        while old.commands().last().is_some_and(is_setting) && old.retract() {}
-        let new = self.history.copy_of(self.history.position())?;
-        let presets = [
-            self.editions.header(self.history.root_of(edit.before.position)?)?.preset,
-            self.header.preset,
-        ];
-        let end = old.world().now().max(new.world().now());
-        let selection = self.selection.without_picks();
-        let mut sides =
-            SideBySide::new([old, new].map(|it| Replay::new(it, VecDeque::new())), end, selection);
-        let runs = sides.runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {
-            ledger: cache.ledger(history),
-            history,
-        });
-        let both = systems::Both {
-            presets,
-            sides: runs,
-            counterparts: &edit.summary.counterparts,
-            remarks: &[],
-        };
-        let (difference, counterparts) = both.first_difference().unzip();
-        let summary = side_by_side::Summary {
-            change: words::SIDES_TITLE.into(),
-            difference,
-            outcomes: both.outcomes(),
-        };
-        (sides.differing, sides.summary) = (counterparts.unwrap_or_default(), Some(summary));
-        sides.draw();
-        self.pause();
-        self.why = None;
-        self.steps.sides = Some(Box::new(sides));
-        Some(())
-    }
+/// Returns the run before and after its last edit, side by side.
+pub(in crate::app) fn beside_last_edition(run: &OpenRun) -> Option<SideBySide> {
+    let edit = Rc::clone(run.document.editions().last_action(run.document.history())?);
+    let mut old = with_replies(run.document.history().copy_of(edit.before.position)?);
+    // A setting after the last request affected nothing, and its headline would misname the run.
+    let is_setting = |it: &Logged| matches!(*it.command, Command::Set(_) | Command::Network(_));
+    while old.commands().last().is_some_and(is_setting) && old.retract() {}
+    let new = run.document.history().copy_of(run.document.history().position())?;
+    let presets = [
+        run.document
+            .editions()
+            .header(run.document.history().root_of(edit.before.position)?)?
+            .preset,
+        run.document.header().preset,
+    ];
+    let end = old.world().now().max(new.world().now());
+    let selection = run.selection.without_picks();
+    let mut sides =
+        SideBySide::new([old, new].map(|it| Replay::new(it, VecDeque::new())), end, selection);
+    let runs = sides.runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {
+        ledger: cache.ledger(history),
+        history,
+    });
+    let both = systems::Both {
+        presets,
+        sides: runs,
+        counterparts: &edit.summary.counterparts,
+        remarks: &[],
+    };
+    let (difference, counterparts) = both.first_difference().unzip();
+    let summary = side_by_side::Summary {
+        change: words::SIDES_TITLE.into(),
+        difference,
+        outcomes: both.outcomes(),
+    };
+    (sides.differing, sides.summary) = (counterparts.unwrap_or_default(), Some(summary));
+    sides.draw();
+    Some(sides)
 }
 
 fn lost_in(ending: &Ending<'_>) -> BTreeSet<OpId> {

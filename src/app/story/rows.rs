@@ -1,9 +1,9 @@
 //! Makes the list of steps from the run's story, and from the commands that the story doesn't cover.
 
-use super::STEPS_MAX;
 use crate::app::state::steps::{Progress, Rows, StepList, StepRow};
+use crate::app::story::Outline;
 use crate::app::time_travel::naming::{event_of, message_of};
-use crate::app::{Model, verdicts};
+use crate::app::verdicts;
 use crate::check::findings::Judged;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{CardTone, Lock};
@@ -12,7 +12,7 @@ use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
-use crate::sim::story::{Blocker, PlayedStory, Step, StepId, Stop, step_from};
+use crate::sim::story::{Blocker, PlayedStory, STEPS_MAX, Step, StepId, Stop, step_from};
 use crate::sim::world::World;
 use crate::text::forms::{Context, Phrase, Style};
 use crate::text::page::steps as words;
@@ -167,17 +167,17 @@ impl StepRow {
     }
 }
 
-impl Model {
+impl Outline<'_> {
     pub(crate) fn step_list(&self) -> StepList {
-        let (run, lock) = (&self.history, self.lock());
+        let (run, lock) = (self.run.document.history(), self.run.lock());
         let (done, all) = (run.done().len(), run.commands().len());
-        let hides_future = self.has_unplayed_cue();
+        let hides_future = self.run.cues().has_unplayed_cue();
         let progress = match hides_future {
             true => Progress::of(run, run.world(), done),
             false => Progress::of(run, run.edge_world(), all),
         };
         let first = if all > STEPS_MAX { (done / PAGE * PAGE).saturating_sub(PAGE) } else { 0 };
-        let mut known = self.steps.rows.borrow_mut();
+        let mut known = self.run.steps.rows.borrow_mut();
         let outdated = known.take_if(|it| it.made_at != (progress, first, lock));
         let known = known.get_or_insert_with(|| {
             let listed = first..if all > STEPS_MAX { all.min(first + 2 * PAGE) } else { all };
@@ -191,9 +191,9 @@ impl Model {
                 self.rows(listed, hides_future).into_iter().enumerate().map(shared).collect();
             Rows { made_at: (progress, first, lock), rows, unlisted, open: None }
         });
-        known.open.take_if(|it| Some(it.id) != self.steps.open);
+        known.open.take_if(|it| Some(it.id) != self.run.steps.open);
         if known.open.is_none() {
-            known.open = self.steps.open.map(|id| Rc::new(self.open_step(id)));
+            known.open = self.run.steps.open.map(|id| Rc::new(self.open_step(id)));
         }
         let is_ahead = |row: &Rc<StepRow>| row.after.is_some_and(|it| it >= run.cursor());
         let begun = known.rows.iter().rposition(|it| !is_ahead(it)).map_or(0, |last| last + 1);
@@ -203,23 +203,25 @@ impl Model {
             unlisted: known.unlisted,
             lock,
             open: known.open.clone(),
-            waiting: self.header.text.as_ref().map(|it| Rc::clone(&it.waiting)),
+            waiting: self.run.document.header().text.as_ref().map(|it| Rc::clone(&it.waiting)),
         }
     }
 
     fn rows(&self, listed: Range<usize>, hides_future: bool) -> Vec<StepRow> {
-        let (run, mut cache) = (&self.history, self.cache.borrow_mut());
+        let (run, mut cache) = (self.run.document.history(), self.run.cache.borrow_mut());
         let world = if hides_future { run.world() } else { run.edge_world() };
         let mut keys =
             run.commands().iter().filter_map(|it| it.command.request()).map(|it| &it.key);
         let names_keys = keys.next().is_some_and(|first| keys.any(|it| it != first));
         let is_whole = listed.len() == run.commands().len();
-        let story = if is_whole { self.story() } else { self.empty_story() };
+        let story =
+            if is_whole { self.run.document.story() } else { self.run.document.empty_story() };
         let known = Known { run, story: &story, ledger: cache.ledger(run), world, names_keys };
-        let edit = self.editions.latest(run).filter(|_| is_whole);
+        let edit = self.run.document.editions().latest(run).filter(|_| is_whole);
         let mut rows = known.in_story_order(known.rows(listed));
         let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
-        let judged = self.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
+        let judged =
+            self.run.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
         let compared = edit.filter(|it| it.story.played.commands == run.commands().len());
         for row in &mut rows {
             known.add_result(row, &judged);
@@ -232,20 +234,33 @@ impl Model {
 
     /// Returns the point in the run at which the step `id` ends. Returns `None` for a step of a lecture scene that hasn't
     /// begun yet.
-    fn end_of_row(&self, id: StepId) -> Option<Stop> {
+    pub(super) fn end_of_row(&self, id: StepId) -> Option<Stop> {
         let list = self.step_list();
         let at = list.rows.iter().position(|it| it.id == id)?;
-        let edge = Stop::at_edge(&self.history);
+        let edge = Stop::at_edge(self.run.document.history());
         let end = list.rows[at].end.unwrap_or_else(|| {
-            let replayed =
-                self.editions.last_action(&self.history).map(|it| it.story.played.ends_at);
-            let rests_at = Some(self.time).filter(|_| self.history.is_at_edge()).or(replayed);
-            let latest = self.history.edge_world().next_event_at().unwrap_or(SimTime(u64::MAX));
+            let replayed = self
+                .run
+                .document
+                .editions()
+                .last_action(self.run.document.history())
+                .map(|it| it.story.played.ends_at);
+            let rests_at = Some(self.run.document.time())
+                .filter(|_| self.run.document.history().is_at_edge())
+                .or(replayed);
+            let latest = self
+                .run
+                .document
+                .history()
+                .edge_world()
+                .next_event_at()
+                .unwrap_or(SimTime(u64::MAX));
             Stop { at: rests_at.unwrap_or(edge.at).clamp(edge.at, latest.max(edge.at)), ..edge }
         });
-        let here = Stop { at: self.time, cursor: self.history.cursor() };
+        let here =
+            Stop { at: self.run.document.time(), cursor: self.run.document.history().cursor() };
         match list.lock {
-            Some(Lock::Scene | Lock::Traffic) if self.has_unplayed_cue() => {
+            Some(Lock::Scene | Lock::Traffic) if self.run.cues().has_unplayed_cue() => {
                 (at < list.begun).then(|| end.min(here))
             }
             _ => Some(end),
@@ -253,22 +268,6 @@ impl Model {
     }
 
     pub(super) fn is_at_row(&self, id: StepId) -> bool {
-        self.end_of_row(id).is_some_and(|end| end.cursor == self.history.cursor())
-    }
-
-    pub(super) fn seek_to_row(&mut self, id: StepId) -> Option<()> {
-        self.return_from_visit();
-        self.seek_to_stop(self.end_of_row(id)?);
-        // The next action plays.
-        self.playback.hold();
-        self.selection.request = None;
-        let list = self.step_list();
-        let op = list.rows.iter().find(|it| it.id == id)?.request;
-        if let Some(request) =
-            op.and_then(|op| self.cache.get_mut().ledger(&self.history).get(OpId(op)))
-        {
-            self.selection.key = Rc::clone(self.history.world().names().key(request.key));
-        }
-        Some(())
+        self.end_of_row(id).is_some_and(|end| end.cursor == self.run.document.history().cursor())
     }
 }

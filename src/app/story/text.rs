@@ -1,12 +1,12 @@
 //! The **Text** panel, which shows the story as editable text. Typing replays the story, and any other change to the
 //! run rewrites the lines that it affects.
 
-use super::replay::Replayed;
-use crate::app::state::editions::Summary;
+use crate::app::document::editions::Summary;
+use crate::app::document::{Edit, Replayed};
 use crate::app::state::header::Header;
 use crate::app::state::story_text::{Stamp, StoryText, TextPanel, TypedSteps};
-use crate::app::time_travel::travel::Destination;
-use crate::app::{Model, Panel, Tone};
+use crate::app::story::{Outline, StoryEditor};
+use crate::app::{Panel, Tone};
 use crate::notation::{Reading, Remarks, TypedText};
 use crate::scene::{Lock, StageView};
 use crate::sim::history::History;
@@ -29,86 +29,77 @@ pub(crate) enum TextMsg {
     ClearSteps,
 }
 
-impl Model {
+impl Outline<'_> {
     pub(crate) fn text_panel(&self) -> Option<TextPanel> {
-        self.steps.text.as_ref().map(|it| it.panel(self.text_lock()))
+        self.run.steps.text.as_ref().map(|it| it.panel(self.run.text_lock()))
     }
 
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn shows_text(&self) -> bool {
-        self.steps.text.is_some()
+        self.run.steps.text.is_some()
     }
+}
 
-    /// Returns why the **Text** panel is read-only, if it is. A story that the user typed stays editable even if it's too
-    /// long, so that they can shorten it.
-    fn text_lock(&self) -> Option<Lock> {
-        let is_typed =
-            self.steps.text.as_ref().is_some_and(|it| it.edition == Some(self.history.root()));
-        self.lock().filter(|it| !(is_typed && *it == Lock::TooLong))
-    }
-
+impl StoryEditor<'_> {
     /// Handles a message of the **Text** panel, or of the field under **Add a step**. Returns true if the run or its text
     /// changed.
     pub(super) fn update_text(&mut self, msg: TextMsg) -> bool {
         match msg {
             TextMsg::Open => {
                 self.show_text();
-                return self.steps.text.as_ref().is_some_and(|it| it.is_mended)
+                return self.run.steps.text.as_ref().is_some_and(|it| it.is_mended)
                     && self.replay_text();
             }
             TextMsg::Close => {
                 let has_changed = self.replay_text();
-                self.steps.text = None;
+                self.run.steps.text = None;
                 return has_changed;
             }
             TextMsg::Recall(text) => {
-                self.editions.set_text(
-                    self.history.root(),
-                    &mut self.header,
-                    TypedText::read(&text),
-                );
+                self.run.apply(Edit::SetText(TypedText::read(&text)), self.outbox);
                 self.show_text();
                 return true;
             }
             TextMsg::Type(text) => self.type_text(text),
             TextMsg::Pause => return self.replay_text(),
             TextMsg::TypeSteps(text) => _ = self.type_steps(text),
-            TextMsg::ClearSteps => self.steps.typed = TypedSteps::default(),
+            TextMsg::ClearSteps => self.run.steps.typed = TypedSteps::default(),
             TextMsg::AddSteps => return self.add_typed_steps().is_some(),
         }
         false
     }
 
     pub(in crate::app) fn type_text(&mut self, text: Rc<str>) {
-        if self.text_lock().is_none()
-            && let Some(own) = &mut self.steps.text
+        if self.run.text_lock().is_none()
+            && let Some(own) = &mut self.run.steps.text
         {
             own.text = text;
         }
     }
 
     fn show_text(&mut self) {
-        if self.steps.text.is_none() {
+        if self.run.steps.text.is_none() {
             self.write_text();
         }
-        self.panel = Panel::Home;
+        self.run.panel = Panel::Home;
         // The ring shows only the last moment.
-        if self.selection.view == StageView::Ring && self.lock().is_none() {
-            self.show_view(StageView::Sequence);
+        if self.run.selection.view == StageView::Ring && self.run.lock().is_none() {
+            self.run.show_view(StageView::Sequence);
         }
     }
 
     /// Fills the panel with the run's text.
     #[inline(never)]
     fn write_text(&mut self) {
-        let (run, lock) = (&self.history, self.lock());
+        let (run, lock) = (self.run.document.history(), self.run.lock());
         let story = match lock {
             Some(Lock::Traffic | Lock::ManualDelivery) => {
-                Rc::new(self.header.scenario().story_of(run))
+                Rc::new(self.run.document.header().scenario().story_of(run))
             }
-            _ => self.story(),
+            _ => self.run.document.story(),
         };
-        self.steps.text = Some(Box::new(StoryText::of(&self.header, run, &story, lock)));
+        self.run.steps.text =
+            Some(Box::new(StoryText::of(self.run.document.header(), run, &story, lock)));
     }
 
     /// Keeps the text that came from a link or a file. If a line has an error, it shows the text in the **Text** panel. The
@@ -121,51 +112,54 @@ impl Model {
     ) {
         let error = remarks.first_error();
         let shows_text =
-            error.is_some() && !presents && !self.selection.is_figure && !self.is_opening();
+            error.is_some() && !presents && !self.run.selection.is_figure && !self.run.is_opening();
         // The run's file brings the text along, unless it's too long for one.
-        if !self.is_opening() && self.header.text.is_none() {
-            self.editions.set_text(self.history.root(), &mut self.header, TypedText::read(text));
+        if !self.run.is_opening() && self.run.document.header().text.is_none() {
+            self.run.apply(Edit::SetText(TypedText::read(text)), self.outbox);
         }
         if shows_text {
             self.show_text();
         } else if let Some(first) = error.or(remarks.0.first()) {
             let tone = if error.is_some() { Tone::Error } else { Tone::Warning };
-            self.notify(tone, words::on_line(first.line(), first.sentence()));
+            self.outbox.notify(tone, words::on_line(first.line(), first.sentence()));
         }
     }
 
     /// Updates the open text panel to match the run, unless the change came from typing there.
     pub(in crate::app) fn follow_text(&mut self) {
-        let own = self.steps.text.as_ref();
-        if own.is_some_and(|it| !it.stamp.is_current(&self.header, &self.history)) {
+        let own = self.run.steps.text.as_ref();
+        if own.is_some_and(|it| {
+            !it.stamp.is_current(self.run.document.header(), self.run.document.history())
+        }) {
             self.write_text();
         }
     }
 
     /// Keeps the typed text, and plays the story up to its first invalid line. Returns false if nothing was typed.
     fn replay_text(&mut self) -> bool {
-        let Some(mut own) = self.steps.text.take_if(|it| it.text != it.read || it.is_mended) else {
+        let Some(mut own) = self.run.steps.text.take_if(|it| it.text != it.read || it.is_mended)
+        else {
             return false;
         };
         let (typed, played) = own.pause();
-        let has_edition = own.edition == Some(self.history.root());
+        let has_edition = own.edition == Some(self.run.document.history().root());
         if let Some((run, played)) = played {
-            let made = self.editions.latest(&self.history).filter(|_| has_edition);
-            if let Some(before) = made.map(|it| it.before.clone()) {
-                let branch = self.history.current();
-                self.travel(Destination::Return(&before)).map(|_| self.history.delete(branch));
+            if has_edition {
+                self.reviser().travel(Edit::DiscardReplay);
             }
-            own.edition =
-                self.show_reading(&own.reading, run, played).map(|()| self.history.root());
-        } else if !has_edition && let Some(original) = self.original() {
+            own.edition = self
+                .show_reading(&own.reading, run, played)
+                .map(|()| self.run.document.history().root());
+        } else if !has_edition && let Some(original) = self.run.original() {
             // New words for the same steps are an edit too, so that Undo takes them back.
             let (run, played) = original.played.story.play(2 * EVENTS_MAX);
-            let replayed = typed_replay(Rc::clone(&self.header), run, played);
-            own.edition = self.show_replay(replayed).map(|()| self.history.root());
+            let replayed = typed_replay(Rc::clone(self.run.document.header()), run, played);
+            own.edition =
+                self.reviser().show_replay(replayed).map(|()| self.run.document.history().root());
         }
-        self.editions.set_text(self.history.root(), &mut self.header, typed);
-        own.stamp = Stamp::of(&self.header, &self.history);
-        self.steps.text = Some(own);
+        self.run.apply(Edit::SetText(typed), self.outbox);
+        own.stamp = Stamp::of(self.run.document.header(), self.run.document.history());
+        self.run.steps.text = Some(own);
         true
     }
 
@@ -176,11 +170,11 @@ impl Model {
         run: History,
         played: PlayedStory,
     ) -> Option<()> {
-        let mut header = self.header.with(reading.scenario.clone());
+        let mut header = self.run.document.header().with(reading.scenario.clone());
         (header.more_nodes, header.setup) = (None, reading.story.setup.clone());
-        self.steps.open = None;
-        self.show_replay(typed_replay(Rc::new(header), run, played))?;
-        self.use_key(reading.values, &reading.key);
+        self.run.steps.open = None;
+        self.reviser().show_replay(typed_replay(Rc::new(header), run, played))?;
+        self.run.use_key(reading.values, &reading.key);
         Some(())
     }
 }

@@ -63,7 +63,7 @@ pub(crate) struct Desk {
     /// The index of the part that was removed last.
     removed_at: usize,
     /// The built-in lesson that is being fetched for editing.
-    pub(super) awaited: Option<String>,
+    pub(in crate::app) awaited: Option<String>,
     /// The drafts as last read from the browser's storage, still serialized.
     recalled: String,
 }
@@ -75,7 +75,7 @@ impl Desk {
 
     /// Loads the drafts that this or another tab has stored. Does nothing if the stored text is unchanged, so that a
     /// failed store doesn't roll back any edits.
-    pub(super) fn recall(&mut self, stored: String) {
+    pub(in crate::app) fn recall(&mut self, stored: String) {
         if stored != self.recalled
             && let Ok(drafts) = serde_json::from_str(&stored)
         {
@@ -132,7 +132,7 @@ impl Desk {
     }
 
     /// Saves the open form's contents as its draft. Returns true if that changed the drafts.
-    pub(super) fn keep(&mut self) -> bool {
+    pub(in crate::app) fn keep(&mut self) -> bool {
         let draft = self.open.as_ref().map(|(id, form)| form.stored(*id));
         let Some(draft) = draft.filter(|it| Some(it) != self.drafts.first()) else { return false };
         // Bringing a part back would undo what was typed since.

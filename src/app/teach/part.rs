@@ -1,9 +1,11 @@
 //! Opens a lecture's own run in the workbench, and saves it back to its part.
 
+use crate::app::Tone;
 use crate::app::lectures::plan::{LecturePlan, Source};
-use crate::app::{LessonMsg, Model, Tab, Tone};
+use crate::app::teach::Teacher;
+use crate::app::teach::desk::Desk;
 use crate::checked::narrow;
-use crate::link::{Opens, PageLink, TeachingPage};
+use crate::link::TeachingPage;
 use crate::scenario::{LecturePart, json};
 use crate::sim::summary::hash_of;
 use crate::text::page::{lecture, recording, teach as words};
@@ -28,46 +30,26 @@ impl LecturePlan {
     }
 }
 
-impl Model {
-    /// Returns the title of the lecture part that the current run was opened from, if any.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn edited_part(&self) -> Option<Rc<str>> {
-        self.header.part.as_ref().map(|it| it.title.as_str().into())
-    }
-
-    pub(super) fn edit_steps_of(&mut self, at: usize) -> Option<()> {
-        let draft = self.desk.open.as_ref()?.0;
-        let plan = self.desk.lecture()?;
+impl Desk {
+    /// Returns what identifies part `at` of the open lecture, and its run's file. Returns `None` unless that part is a run.
+    pub(in crate::app) fn part_to_edit(
+        &mut self,
+        at: usize,
+    ) -> Option<(Rc<LecturePart>, Box<RawValue>)> {
+        let draft = self.open.as_ref()?.0;
+        let plan = self.lecture()?;
         let part = Rc::new(plan.describe_part(draft, at)?);
         let Source::Run(file) = plan.parts[at].plays.clone() else { return None };
-        self.notices.clear();
-        self.update_lesson(LessonMsg::ShowTab(Tab::Sandbox));
-        self.open_scenario(file.get(), &PageLink::to(Opens::Run(file.get().to_owned())), None);
-        match &mut self.opening {
-            Some(opening) => opening.part = Some(part),
-            None if self.notices.has_error() => {}
-            None => self.begin_editing(part),
-        }
-        Some(())
+        Some((part, file))
     }
+}
 
-    pub(in crate::app) fn begin_editing(&mut self, part: Rc<LecturePart>) {
-        let header = Rc::make_mut(&mut self.header);
-        header
-            .first_system
-            .iter_mut()
-            .for_each(|it| Rc::make_mut(it).part = Some(Rc::clone(&part)));
-        header.part = Some(part);
-        self.close_panels();
-        self.seek_to_edge();
-        self.follow_carts();
-        self.remember();
-    }
-
-    pub(super) fn save_to_part(&mut self) -> Option<()> {
-        let part = self.header.part.clone()?;
-        if self.history.commands().is_empty() {
-            self.notify(Tone::Information, recording::NOTHING_DONE);
+impl Teacher<'_> {
+    /// Saves the run to the lecture's part that it was opened from. Returns `None` if nothing was saved.
+    pub(in crate::app) fn save_to_part(&mut self) -> Option<()> {
+        let part = self.run.document.header().part.clone()?;
+        if self.run.document.history().commands().is_empty() {
+            self.outbox.notify(Tone::Information, recording::NOTHING_DONE);
             return None;
         }
         let file =
@@ -78,10 +60,10 @@ impl Model {
                 let part = &mut plan.parts[at];
                 part.replace_run(file);
                 let cue = part.asked_cue().map(|it| lecture::numbered(it, &part.cue_labels()[it]));
-                self.notices.clear();
+                self.outbox.notices.clear();
                 self.show_page(TeachingPage::Draft);
                 let saved = words::saved_to_part(at + 1, cue.as_deref());
-                match self.header.text.as_ref().and_then(|it| it.waiting.first()) {
+                match self.run.document.header().text.as_ref().and_then(|it| it.waiting.first()) {
                     Some(line) => (Tone::Warning, words::part_stops(&saved, &line.text)),
                     None => (Tone::Information, saved),
                 }
@@ -91,12 +73,7 @@ impl Model {
                 (Tone::Warning, words::PART_IS_GONE.to_owned())
             }
         };
-        self.notify(notice.0, notice.1);
-        for header in self.editions.headers_mut().chain([&mut self.header]).map(Rc::make_mut) {
-            header.first_system.iter_mut().for_each(|it| Rc::make_mut(it).part = None);
-            header.part = None;
-        }
-        self.remember();
+        self.outbox.notify(notice.0, notice.1);
         Some(())
     }
 }

@@ -16,7 +16,7 @@ fn badges_cover_no_text_on_a_phone() {
         (0..2 * demo.labels.len()).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
-        let Some(why) = model.why() else { continue };
+        let Some(why) = model.run().overlays().why() else { continue };
         let (stage, mut taken) = (&model.scene().stage, Vec::new());
         let nodes = stage.nodes.iter().map(|it| (End::Node(it.id), it.area));
         for (end, card) in nodes.chain(stage.clients.iter().map(|it| (End::Client(it.id), it.area)))

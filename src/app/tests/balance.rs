@@ -1,5 +1,6 @@
 //! Checks that the Keys view compares load fairly when it previews random tokens.
 
+use crate::app::actions::keys::TokenSlider;
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::scenario;
 use crate::scene::{Copies, KeysChoice, Mark, StageView};
@@ -20,21 +21,21 @@ fn with_tokens(tokens: u16) -> KeysChoice {
 
 fn typical(model: &Model, known: &mut TypicalLoads, choice: KeysChoice) -> usize {
     let tokens = choice.tokens.expect("tokens");
-    known.busiest(&Placed::of(&model.history, choice), tokens).expect("an average")
+    known.busiest(&Placed::of(model.history(), choice), tokens).expect("an average")
 }
 
 #[test]
 fn the_sliders_first_step_from_even_tokens_is_one_random_token() {
     let mut model = previewing(KeysChoice::default());
-    let slider = model.token_slider();
+    let slider = TokenSlider::of(model.run());
     assert_eq!(slider.stops[slider.at..=slider.at + 1], [None, Some(1)]);
     for (at, tokens) in slider.stops.iter().copied().enumerate().rev() {
         update(&mut model, ViewMsg::ChooseKeys(KeysChoice { tokens, ..KeysChoice::default() }));
-        assert_eq!(model.token_slider().at, at);
+        assert_eq!(TokenSlider::of(model.run()).at, at);
     }
     update(&mut model, ViewMsg::ChooseKeys(with_tokens(16)));
     update(&mut model, ClusterMsg::UsePreview);
-    let random = model.token_slider();
+    let random = TokenSlider::of(model.run());
     assert_eq!((random.stops[0], random.stops[random.at]), (Some(1), Some(16)));
     assert_ne!(random.label, slider.label);
 }
@@ -83,8 +84,8 @@ fn more_tokens_typically_balance_better_and_the_headline_has_both_averages() {
 #[test]
 fn a_key_keeps_its_given_position_in_a_preview_in_the_new_run_and_in_its_link() {
     let position = |model: &Model| {
-        let placed = Placed::of(&model.history, model.selection.keys);
-        let key = model.history.world().names().find_key("cart:42").expect("the clients' key");
+        let placed = Placed::of(model.history(), model.run.selection.keys);
+        let key = model.history().world().names().find_key("cart:42").expect("the clients' key");
         placed.keys.iter().find(|it| it.id == key.id).expect("a dot").position
     };
     let bars = |model: &Model| model.scene().stage.drawing.bars.clone();
@@ -102,13 +103,13 @@ fn a_key_keeps_its_given_position_in_a_preview_in_the_new_run_and_in_its_link() 
         update(&mut model, ClusterMsg::UsePreview);
         assert_eq!((position(&model), bars(&model)), (given, preview));
         assert_eq!(
-            model.history.world().cluster().view.ring.tokens().len(),
+            model.history().world().cluster().view.ring.tokens().len(),
             6 * usize::from(tokens)
         );
         let mut opened = Model::new();
         update(&mut opened, FileMsg::OpenText(model.link()));
         assert_eq!((opened.notices(), position(&opened)), (&[][..], given));
-        assert_eq!(opened.history.fingerprint(), model.history.fingerprint());
+        assert_eq!(opened.history().fingerprint(), model.history().fingerprint());
     }
 }
 

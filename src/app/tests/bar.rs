@@ -31,7 +31,7 @@ fn no_two_puts_from_the_bar_look_alike() {
     let mut model = opened("preset=cassandra");
     for turn in 0..24 {
         let client = u16::from(turn % 3 == 0);
-        let proposal = model.proposed_item(client);
+        let proposal = model.run().forms().proposed_item(client);
         ask(&mut model, client, ClientMsg::PutProposed);
         let cart = &model.drafts()[usize::from(client)].items;
         assert!(proposal.is_none_or(|item| cart.last() == Some(&item)), "turn {turn}");
@@ -39,19 +39,19 @@ fn no_two_puts_from_the_bar_look_alike() {
             ask(&mut model, 1 - client, ClientMsg::Get);
         }
     }
-    let carts = written_in(model.history.done(), &model.drafts()[0].key).map(log::value);
+    let carts = written_in(model.history().done(), &model.drafts()[0].key).map(log::value);
     assert_eq!(BTreeSet::from_iter(carts).len(), 24);
 }
 
 #[test]
 fn a_cart_that_the_user_has_changed_goes_out_as_it_is() {
     let mut model = opened("workbench");
-    assert_eq!(model.proposed_item(0), None);
+    assert_eq!(model.run().forms().proposed_item(0), None);
     ask(&mut model, 0, ClientMsg::AddItem("kelp".to_owned()));
     ask(&mut model, 0, ClientMsg::PutProposed);
-    assert!(model.proposed_item(0).is_some());
+    assert!(model.run().forms().proposed_item(0).is_some());
     ask(&mut model, 0, ClientMsg::RemoveItem("kelp".to_owned()));
-    assert_eq!(model.proposed_item(0), None);
+    assert_eq!(model.run().forms().proposed_item(0), None);
     ask(&mut model, 0, ClientMsg::PutProposed);
     assert_eq!(model.drafts()[0].items, ["milk".into()]);
 }
@@ -91,9 +91,9 @@ fn sloppy_is_dimmed_exactly_where_it_cannot_save_a_put() {
             update(&mut model, ClusterMsg::Crash(node));
         }
         ask(&mut model, 0, ClientMsg::AskOnce(0, Box::new(ClientMsg::Put)));
-        let ended = model.history.world().clients()[0].ended.unwrap();
+        let ended = model.history().world().clients()[0].ended.unwrap();
         let is_saved = ended.outcome == crate::dynamo::message::Outcome::Ok;
-        assert_eq!(model.why_sloppy_is_idle().is_none(), is_saved, "{cluster}");
+        assert_eq!(model.document().why_sloppy_is_idle().is_none(), is_saved, "{cluster}");
         let verdict = model.scene().quorum.verdict;
         assert_eq!(matches!(verdict, QuorumVerdict::SloppyOverlap { .. }), is_saved, "{cluster}");
     }
@@ -117,9 +117,9 @@ fn a_view_with_controls_closes_the_panel_that_would_cover_them() {
         let mut model = opened("workbench");
         update(&mut model, ViewMsg::OpenPanel(panel));
         update(&mut model, ViewMsg::ShowView(StageView::Sequence));
-        assert_eq!(model.panel(), panel);
+        assert_eq!(model.run().panel(), panel);
         update(&mut model, ViewMsg::ShowView(StageView::Keys));
-        assert_eq!(model.panel(), Panel::Home);
+        assert_eq!(model.run().panel(), Panel::Home);
     }
 }
 
@@ -133,15 +133,15 @@ fn a_classic_setting_is_strict_and_one_undo() {
         for (classic, puts) in Classic::VARIANTS.iter().flat_map(|it| [(*it, 0), (*it, 1)]) {
             let mut model = opened(link);
             (0..puts).for_each(|_| ask(&mut model, 0, ClientMsg::Put));
-            let before = model.history.world().cluster().policy.clone();
+            let before = model.history().world().cluster().policy.clone();
             assert_eq!(chosen(&model), []);
             update(&mut model, ClusterMsg::Classic(classic));
             assert_eq!(chosen(&model), [classic]);
-            assert!(!model.history.world().cluster().policy.uses_stand_ins());
-            assert!(model.notices.about(Topic::Sloppy).is_some());
+            assert!(!model.history().world().cluster().policy.uses_stand_ins());
+            assert!(model.outbox.notices.about(Topic::Sloppy).is_some());
             update(&mut model, BranchMsg::Undo);
-            assert_eq!(model.history.world().cluster().policy, before);
-            assert!(model.notices.about(Topic::Sloppy).is_none());
+            assert_eq!(model.history().world().cluster().policy, before);
+            assert!(model.outbox.notices.about(Topic::Sloppy).is_none());
         }
     }
 }
@@ -153,6 +153,6 @@ fn write_all_fails_with_one_replica_down() {
     let replica = super::live::replicas(&model)[1];
     update(&mut model, ClusterMsg::Crash(replica));
     ask(&mut model, 0, ClientMsg::Put);
-    let ended = model.history.world().clients()[0].ended.unwrap();
+    let ended = model.history().world().clients()[0].ended.unwrap();
     assert_ne!(ended.outcome, crate::dynamo::message::Outcome::Ok);
 }

@@ -1,5 +1,6 @@
 //! Checks that redo reverses undo and that only deleting a branch loses history.
 
+use crate::app::document::Edit;
 use crate::app::tests::{acting, branch_messages, time_messages};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::scene::NodeState;
@@ -12,13 +13,17 @@ use std::rc::Rc;
 
 /// Returns the undo label of the command at this index.
 fn command_name(model: &Model, place: usize) -> String {
-    log::command_name(model.history.world().names(), &model.history.commands()[place].command, None)
+    log::command_name(
+        model.history().world().names(),
+        &model.history().commands()[place].command,
+        None,
+    )
 }
 
 /// Returns the run's current branch, its fingerprint, the cursor and the playhead's time.
 fn position(model: &Model) -> (BranchId, u64, Cursor, SimTime) {
-    let history = &model.history;
-    (history.current(), history.fingerprint(), history.cursor(), model.time)
+    let history = model.history();
+    (history.current(), history.fingerprint(), history.cursor(), model.time())
 }
 
 /// A branch's commands and length, which fully determine it.
@@ -30,7 +35,7 @@ struct BranchLog {
 
 impl BranchLog {
     fn of(model: &Model) -> Self {
-        Self { commands: model.history.commands().to_vec(), steps: model.history.edge() }
+        Self { commands: model.history().commands().to_vec(), steps: model.history().edge() }
     }
 
     /// Returns true if `self` is a prefix of `other`.
@@ -43,9 +48,9 @@ impl BranchLog {
 }
 
 fn branch_logs(model: &mut Model) -> Vec<BranchLog> {
-    let all: Vec<BranchId> = model.history.branches().map(|branch| branch.id).collect();
+    let all: Vec<BranchId> = model.history().branches().map(|branch| branch.id).collect();
     let branch_log = |branch: BranchId| {
-        model.history.switch(branch);
+        model.run.apply(Edit::SwitchBranch(branch), &mut model.outbox);
         BranchLog::of(model)
     };
     all.into_iter().map(branch_log).collect()
@@ -77,7 +82,7 @@ proptest! {
         for msg in all {
             update(&mut model, msg);
         }
-        model.seek_to_edge();
+        model.run.document.seek_to_edge();
         update(&mut model, TimeMsg::Pause);
         let mut states = Vec::new();
         for _ in 0..times {
@@ -101,7 +106,7 @@ proptest! {
             update(&mut model, msg);
         }
         update(&mut model, TimeMsg::Pause);
-        let (before, count) = (position(&model), model.history.branches().count());
+        let (before, count) = (position(&model), model.history().branches().count());
         let mut positions = Vec::new();
         for _ in 0..times {
             let here = position(&model);
@@ -109,11 +114,11 @@ proptest! {
                 prop_assert_eq!(position(&model), here);
                 break;
             }
-            prop_assert!(model.time <= here.3, "undo never moves forward in time");
+            prop_assert!(model.time() <= here.3, "undo never moves forward in time");
             positions.push(here);
         }
         let most = count + usize::from(!positions.is_empty());
-        prop_assert!(model.history.branches().count() <= most, "repeated undos add at most one branch");
+        prop_assert!(model.history().branches().count() <= most, "repeated undos add at most one branch");
         while let Some(there) = positions.pop() {
             prop_assert!(!update(&mut model, BranchMsg::Redo).is_empty());
             prop_assert_eq!((there.1, there.2, there.3), {
@@ -162,7 +167,7 @@ fn killed() -> Model {
 #[test]
 fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
     let mut model = killed();
-    let edge = model.time;
+    let edge = model.time();
     let (kill, put) = (command_name(&model, 1), command_name(&model, 2));
     assert!(kill.contains('C') && put.contains("Bob"), "{kill}, {put}");
     assert_eq!(model.branches().undo.as_deref(), Some(&*put));
@@ -171,14 +176,14 @@ fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
     assert_eq!(model.branches().undo.as_deref(), Some(&*kill));
     update(&mut model, BranchMsg::Undo);
     assert_eq!(state_of(&model, 2), NodeState::Up);
-    assert!(model.time < edge);
+    assert!(model.time() < edge);
     assert_eq!(names(&model), [log::first_branch(), &log::branch_without(&kill)]);
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(state_of(&model, 2), NodeState::Up);
     assert_eq!(model.branches().redo, None, "a new command clears the redo stack");
     update(&mut model, BranchMsg::Switch(0));
-    assert_eq!((state_of(&model, 2), model.time), (NodeState::Down, edge));
+    assert_eq!((state_of(&model, 2), model.time()), (NodeState::Down, edge));
 }
 
 #[test]
@@ -186,7 +191,7 @@ fn in_a_read_only_run_undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
     // Holding all messages makes the run read-only.
     update(&mut model, ClusterMsg::hold_all(true));
-    let kill = model.history.commands()[1].clone();
+    let kill = model.history().commands()[1].clone();
     assert!(matches!(*kill.command, Command::Kill(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));
     let name = command_name(&model, 1);
@@ -195,9 +200,9 @@ fn in_a_read_only_run_undo_removes_the_last_command_before_the_playhead() {
     }
     update(&mut model, BranchMsg::Undo);
     assert_eq!(state_of(&model, 2), NodeState::Up);
-    assert_eq!(model.history.commands().len(), 1, "later commands stay on the old branch");
+    assert_eq!(model.history().commands().len(), 1, "later commands stay on the old branch");
     update(&mut model, BranchMsg::Redo);
-    assert_eq!(model.history.commands().len(), 4);
+    assert_eq!(model.history().commands().len(), 4);
 }
 
 #[test]
@@ -232,7 +237,7 @@ fn undo_restores_a_replaced_run() {
         update(&mut model, TimeMsg::JumpToEnd);
         let before = (position(&model), model.saved_run(), model.branches());
         update(&mut model, msg);
-        assert!(model.history.commands().is_empty(), "{what}: a new run");
+        assert!(model.history().commands().is_empty(), "{what}: a new run");
         assert_eq!(model.branches().undo.as_deref(), Some(log::new_run()), "{what}");
         assert!(!update(&mut model, BranchMsg::Undo).is_empty(), "{what}: it is remembered");
         assert_eq!((position(&model), model.saved_run(), model.branches()), before, "{what}");
@@ -254,7 +259,7 @@ fn undo_removes_new_commands_before_restoring_the_old_run() {
     let put_name = command_name(&model, 0);
     assert_eq!(&*undo(&model), put_name);
     update(&mut model, BranchMsg::Undo);
-    assert!(model.history.last_done().is_none(), "the put is undone");
+    assert!(model.history().last_done().is_none(), "the put is undone");
     assert_eq!(&*undo(&model), log::new_run());
     update(&mut model, BranchMsg::Redo);
     assert_eq!(model.saved_run(), second);

@@ -1,6 +1,7 @@
 //! Captions, announcements and playback while nodes are down. B, C and D are the cart's replicas.
 
 use super::live::{ALICE, BOB, click, request, workbench};
+use crate::app::time_travel::announcement::announcement;
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Speed, TimeMsg, update};
 use crate::dynamo::note::Note;
 use crate::effort;
@@ -34,7 +35,7 @@ fn headline(model: &Model) -> String {
 }
 
 fn is_pending(model: &Model) -> bool {
-    model.history.world().clients().iter().any(|client| !client.pending.is_empty())
+    model.history().world().clients().iter().any(|client| !client.pending.is_empty())
 }
 
 /// Sends the message from `step` repeatedly until the requests have ended. Returns the headline shown before each one.
@@ -132,7 +133,7 @@ fn a_delivered_hint_leaves_the_headline_to_a_pending_request() {
     request(&mut model, ALICE, ClientMsg::Put);
     update(&mut model, ClusterMsg::restart(1));
     while model
-        .history
+        .history()
         .world()
         .flights()
         .all(|flight| flight.envelope.message.kind().is_background())
@@ -155,7 +156,7 @@ fn a_result_is_announced_with_its_quorum() {
             request(&mut model, ALICE, via(3, msg));
             let scene = model.scene();
             let result = scene.account.iter().rfind(|line| line.importance == Importance::Outcome);
-            let heard = model.announcement(result.expect("a result"));
+            let heard = announcement(model.run(), result.expect("a result"));
             assert!(heard.contains(expected), "{heard}");
         }
     }
@@ -170,9 +171,9 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(text));
-        let trace = model.history.whole_trace();
-        let mut cache = model.cache.borrow_mut();
-        let index = cache.index(&model.history);
+        let trace = model.history().whole_trace();
+        let mut cache = model.run.cache.borrow_mut();
+        let index = cache.index(model.history());
         for request in index.ledger.iter() {
             let Some(end) = request.completed_event else { continue };
             let mut reported = None;
@@ -190,7 +191,7 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
             }
             let Some(filled) = reported else { continue };
             let named =
-                index.final_count(&model.history, request.op).expect("a count").counted.len();
+                index.final_count(model.history(), request.op).expect("a count").counted.len();
             checked += 1;
             if named != usize::from(filled) {
                 wrong.push(format!("{}, {}: {named}, not {filled}", path.display(), request.op));

@@ -19,13 +19,13 @@ fn cassandra(view: StageView) -> Model {
 fn a_node_that_crashes_before_its_first_heartbeat_is_suspected() {
     for (ms, node) in [0, 1, 50, 199, 500].into_iter().flat_map(|ms| [(ms, 0), (ms, 3)]) {
         let mut model = cassandra(StageView::Gossip);
-        model.let_pass(SimDuration::from_ms(ms));
+        model.player().let_pass(SimDuration::from_ms(ms));
         update(&mut model, TimeMsg::Frame(16_000));
         update(&mut model, ClusterMsg::Crash(node));
         for _ in 0..1_000 {
             update(&mut model, TimeMsg::Frame(100_000));
         }
-        let others = model.history.world().hosts().iter().filter(|it| it.node.id().0 != node);
+        let others = model.history().world().hosts().iter().filter(|it| it.node.id().0 != node);
         for host in others {
             assert!(host.node.failure_detector().is_given_up(NodeId(node)), "{node} at {ms} ms");
         }
@@ -35,15 +35,15 @@ fn a_node_that_crashes_before_its_first_heartbeat_is_suspected() {
 #[test]
 fn leftovers_stay_until_a_cleanup_and_the_saved_run_repeats_it() {
     let mut model = cassandra(StageView::Keys);
-    assert_eq!(model.header.setup.policy.placement, Placement::BalancedTokens);
+    assert_eq!(model.header().setup.policy.placement, Placement::BalancedTokens);
     update(&mut model, ClusterMsg::Fill(60));
     update(&mut model, ClusterMsg::AddNode);
     update(&mut model, TimeMsg::JumpToEnd);
     let leftovers = |model: &Model| -> usize {
-        let placed = Placed::of(&model.history, KeysChoice::default());
+        let placed = Placed::of(model.history(), KeysChoice::default());
         placed.members.nodes.iter().map(|node| placed.leftovers(*node)).sum()
     };
-    let hosts = model.history.world().hosts();
+    let hosts = model.history().world().hosts();
     let (nodes, moved) = (hosts.len(), hosts[hosts.len() - 1].node.store().own_count());
     assert!(moved > 0);
     assert_eq!(leftovers(&model), moved);
@@ -54,7 +54,7 @@ fn leftovers_stay_until_a_cleanup_and_the_saved_run_repeats_it() {
     }
     assert_eq!(leftovers(&model), 0);
     let saved = scenario::parse(&model.saved_run()).expect("a saved run");
-    assert_eq!(scenario::play(&saved).history.fingerprint(), model.history.fingerprint());
+    assert_eq!(scenario::play(&saved).history.fingerprint(), model.history().fingerprint());
 }
 
 #[test]

@@ -4,7 +4,7 @@ mod rules;
 
 use super::lecture::{after_cues, demo_named};
 use super::live::{ALICE, BOB, click, replicas, request};
-use crate::app::change::{ChangeMsg, Picked};
+use crate::app::change::{ChangeLine, ChangeMsg, ChangePanel, Picked};
 use crate::app::lectures::state::DemoState;
 use crate::app::state::run::played;
 use crate::app::{
@@ -30,13 +30,13 @@ fn two_puts_and_a_get(model: &mut Model) {
     let bobs = Endpoint::Node(NodeId(replicas(model)[1]));
     let act = |model: &mut Model, msg: Msg| {
         update(model, msg);
-        let is_manual = model.history.world().is_manual();
+        let is_manual = model.history().world().is_manual();
         click(model, if is_manual { TimeMsg::JumpToEnd } else { TimeMsg::Frame(0) });
     };
     for (client, msg) in [(ALICE, ClientMsg::Put), (ALICE, ClientMsg::Put), (BOB, ClientMsg::Get)] {
         act(model, Msg::Client(client, msg));
         while let Some(next) =
-            model.history.world().held().min_by_key(|it| it.envelope.to != bobs).map(|it| it.id)
+            model.history().world().held().min_by_key(|it| it.envelope.to != bobs).map(|it| it.id)
         {
             act(model, Msg::Message(next.0, MessageMsg::Deliver));
         }
@@ -67,14 +67,14 @@ fn deliveries() -> [Model; 3] {
 }
 
 fn record(model: &Model, op: u32) -> OpRecord {
-    Ledger::of(model.history.trace()).get(OpId(op)).expect("the request").clone()
+    Ledger::of(model.history().trace()).get(OpId(op)).expect("the request").clone()
 }
 
 /// Returns the ID of a put's message to the replica at this index of the preference list. Bob's coordinator is at index
 /// 1.
 fn copy(model: &Model, op: u32, replica: usize) -> u64 {
     let wanted = (Some(OpId(op)), MessageKind::Put, NodeId(replicas(model)[replica]).into());
-    let mut flights = model.history.trace().iter().filter_map(TraceEvent::flight);
+    let mut flights = model.history().trace().iter().filter_map(TraceEvent::flight);
     let found = flights.find(|it| {
         (it.envelope.message.op(), it.envelope.message.kind(), it.envelope.to) == wanted
     });
@@ -82,12 +82,12 @@ fn copy(model: &Model, op: u32, replica: usize) -> u64 {
 }
 
 fn finished(model: &Model, message: u64) -> FinishedFlight<'_> {
-    FinishedFlight::of(&model.history, FlightId(message)).expect("a finished message")
+    FinishedFlight::of(model.history(), FlightId(message)).expect("a finished message")
 }
 
 pub(super) fn pick(model: &mut Model, message: u64) -> Option<Rc<Picked>> {
     update(model, ChangeMsg::Pick(message, None));
-    model.change_panel()?.picked
+    ChangePanel::of(model.run())?.picked
 }
 
 fn delay_bobs_copy(model: &mut Model, until: u32) {
@@ -105,7 +105,7 @@ fn drop_copy(model: &mut Model, op: u32, replica: usize) {
 
 /// Returns true if a get missed a put that was saved before the get began. Assumes that only Alice puts, one put at a time.
 fn has_stale_read(model: &Model) -> bool {
-    let ledger = Ledger::of(model.history.trace());
+    let ledger = Ledger::of(model.history().trace());
     let done = || ledger.iter().filter(|it| it.is_acknowledged());
     done().filter(|it| !it.is_write()).any(|get| {
         let newest = get.record.iter().flat_map(|it| &it.siblings).map(|it| it.origin).max();
@@ -117,20 +117,25 @@ fn has_stale_read(model: &Model) -> bool {
 
 fn assert_link_replays(model: &Model) {
     let other = opened(model.link());
-    assert_eq!(other.history.fingerprint(), model.history.fingerprint(), "{}", model.saved_run());
+    assert_eq!(
+        other.history().fingerprint(),
+        model.history().fingerprint(),
+        "{}",
+        model.saved_run()
+    );
 }
 
 /// Drops or delays a random message. Returns true if the run changed, since not every message can be dropped or delayed.
 fn change_at_random(model: &mut Model, random: &mut Stream) -> bool {
-    let message = random.below(model.history.world().next_flight().0.max(1));
+    let message = random.below(model.history().world().next_flight().0.max(1));
     let Some(picked) = pick(model, message) else { return false };
     let place = picked.places.get(random.next_u32() as usize % (picked.places.len() + 1));
-    let branch = model.history.current();
+    let branch = model.history().current();
     update(
         model,
         place.map_or(ChangeMsg::Drop(message), |it| ChangeMsg::Delay { message, after: it.0 }),
     );
-    model.history.current() != branch
+    model.history().current() != branch
 }
 
 #[test]
@@ -140,7 +145,7 @@ fn one_delay_makes_bobs_read_stale_in_a_new_workbench_and_by_hand() {
         assert!(!has_stale_read(&model));
         delay_bobs_copy(&mut model, GET);
         assert!(has_stale_read(&model), "{}", model.saved_run());
-        assert!(model.change_line().is_some_and(|it| it.text.contains("Bob")));
+        assert!(ChangeLine::of(model.run()).is_some_and(|it| it.text.contains("Bob")));
         assert_link_replays(&model);
     }
 }
@@ -187,7 +192,7 @@ fn a_change_survives_an_earlier_drop() {
         for replica in 1..3 {
             drop_copy(&mut model, 0, replica);
             assert!(finished(&model, copy(&model, 0, replica)).is_lost());
-            let ledger = Ledger::of(model.history.trace());
+            let ledger = Ledger::of(model.history().trace());
             assert_eq!(ledger.iter().count(), 3);
             if replica == 1 {
                 assert!(has_stale_read(&model), "{}", model.saved_run());
@@ -203,14 +208,14 @@ fn undo_and_redo_take_one_press_for_each_change() {
     // This leaves a fork that the next one discards.
     request(&mut model, BOB, ClientMsg::Get);
     update(&mut model, BranchMsg::Undo);
-    let state = |model: &Model| (model.history.fingerprint(), model.change_line());
+    let state = |model: &Model| (model.history().fingerprint(), ChangeLine::of(model.run()));
     let mut states = vec![state(&model)];
     delay_bobs_copy(&mut model, GET);
     states.push(state(&model));
     drop_copy(&mut model, 0, 2);
     states.push(state(&model));
     assert_eq!(request(&mut model, BOB, ClientMsg::Get), Outcome::Ok);
-    assert_eq!(model.change_line(), None);
+    assert_eq!(ChangeLine::of(model.run()), None);
     states.push(state(&model));
     for (msg, order) in [(BranchMsg::Undo, [2, 1, 0]), (BranchMsg::Redo, [1, 2, 3])] {
         for at in order {
@@ -228,11 +233,11 @@ fn drops_and_delays_make_reads_stale_only_without_overlap() {
         let mut model = with_quorum(model, r, w);
         two_puts_and_a_get(&mut model);
         assert!(!has_stale_read(&model));
-        let (original, seeds) = (model.history.aside(), effort::small_or(12, 500));
+        let (original, seeds) = (model.history().aside(), effort::small_or(12, 500));
         let (mut changes, mut stale) = (0, 0);
         for seed in 0..seeds {
             let mut random = Stream::new(seed, StreamPurpose::Link(0, 0));
-            model.load_history(original.aside());
+            model.load(original.aside());
             for _ in 0..4 {
                 changes += u64::from(change_at_random(&mut model, &mut random));
                 stale += u32::from(has_stale_read(&model));
@@ -259,7 +264,11 @@ fn changed_scenarios_are_saved_exactly() {
         changes += (0..3).filter(|_| change_at_random(&mut model, &mut random)).count();
         let saved =
             scenario::parse(&model.saved_run()).unwrap_or_else(|it| panic!("{path:?}: {it:?}"));
-        assert_eq!(played(&saved).fingerprint(), model.history.fingerprint_when_over(), "{path:?}");
+        assert_eq!(
+            played(&saved).fingerprint(),
+            model.history().fingerprint_when_over(),
+            "{path:?}"
+        );
     }
     assert!(changes > files, "only {changes} changes in {files} files");
 }
@@ -277,7 +286,7 @@ fn undo_returns_to_a_demos_script() {
 
 #[test]
 fn traffic_offers_no_changes() {
-    assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
+    assert_eq!(ChangePanel::of(after_cues(demo_named("shop"), 0).run()), None);
 }
 
 /// Returns a model with R = 1, in which Alice puts her cart, adds eggs and puts it again. Bob then reads it.

@@ -100,9 +100,9 @@ impl Claims {
     fn ring(&mut self, model: &Model) {
         let (scene, fork) = (model.scene(), Fork::of(model));
         let said = &*scene.stage.drawing.description;
-        let Some(shop) = shop::on_stage(&model.history) else { return };
+        let Some(shop) = shop::on_stage(model.history()) else { return };
         if scene.stage.middle.iter().any(|it| it.text.contains("no quorum")) && fork.is_calm() {
-            let names = model.history.world().names();
+            let names = model.history().world().names();
             let failing = shop.carts().filter(|key| !fork.serves(names.key(key.id))).count() as u64;
             let shown = numbers(said)[1];
             let is_true = shown == failing || shown < failing && fork.is_split();
@@ -117,17 +117,17 @@ impl Claims {
             return;
         }
         let group = said.split_once("): ").and_then(|it| it.1.split_once('.')).expect("a group").0;
-        let names = (0..).map(NodeId).zip(&model.history.world().names().nodes);
+        let names = (0..).map(NodeId).zip(&model.history().world().names().nodes);
         let group = names.filter(|(_, name)| group.split([' ', ',']).any(|it| it == &***name));
         let fork = Fork::of(model).without(group.map(|(node, _)| node).collect());
-        self.check(Claim::MustOverlap, !fork.can_read(&model.selection.key), said);
+        self.check(Claim::MustOverlap, !fork.can_read(&model.run.selection.key), said);
     }
 
     /// Checks the shop's headline. It may blame a fault only if the same shoppers fare better in a run without faults.
     fn headline(&mut self, model: &Model) {
         let scene = model.scene();
         let figures = scene.strip.as_ref().and_then(|strip| strip.figures.as_ref());
-        let figures = figures.filter(|_| shop::on_stage(&model.history).is_some());
+        let figures = figures.filter(|_| shop::on_stage(model.history()).is_some());
         let Some((figures, headline)) = figures.zip(scene.headline.as_ref()) else { return };
         let (said, [.., from, to]) = (split(&headline.text).0, &numbers(&figures.counted)[..])
         else {
@@ -141,7 +141,7 @@ impl Claims {
         if ![" down", " paused", " split"].iter().any(|fault| said.contains(fault)) {
             return;
         }
-        let healthy = || forks::without_faults(&model.history, *from..*to);
+        let healthy = || forks::without_faults(model.history(), *from..*to);
         let is_true = match said {
             _ if said.contains("fail") => healthy().not_saved < failed,
             _ if said.contains("stale") => healthy().stale < stale,
@@ -155,11 +155,11 @@ impl Claims {
     /// nothing is lost.
     fn words(&mut self, model: &Model) {
         let whole = format!("{:?}", Scene { strip: None, ..Scene::clone(&model.scene()) });
-        let policy = &model.history.world().cluster().policy;
+        let policy = &model.history().world().cluster().policy;
         let banned = [
             (Claim::NoFileWords, &["seed", "fill"][..], true),
             (Claim::NoHintsInALog, &["hint", "hints"], policy.has_leaders()),
-            (Claim::NothingIsLost, &["lost"], forks::keeps_every_write(&model.history)),
+            (Claim::NothingIsLost, &["lost"], forks::keeps_every_write(model.history())),
         ];
         for (claim, words, _) in banned.into_iter().filter(|it| it.2) {
             let found = whole.split('"').skip(1).step_by(2).find(|text| {

@@ -38,7 +38,7 @@ fn story(seed: u64) -> String {
 /// Lists the versions that the replicas sent for `read`, without those that another's counters outrank.
 fn by_the_textbook(model: &Model, read: OpId) -> Vec<Rc<Version>> {
     let mut sent = Vec::new();
-    for event in model.history.trace() {
+    for event in model.history().trace() {
         if let TraceKind::Noted(_, Note::Answered { op, record: Some(copy), .. }) = &event.kind
             && *op == read
         {
@@ -56,12 +56,12 @@ fn a_version_that_its_clock_would_keep_is_read_or_accounted_for() {
         let story = story(seed);
         let mut model = workbench(&format!("story={story}"));
         update(&mut model, TimeMsg::JumpToEnd);
-        let ledger = Ledger::of(model.history.trace());
+        let ledger = Ledger::of(model.history().trace());
         let read = ledger.iter().next_back().unwrap();
         let result = &read.record.as_ref().expect(&story).siblings;
         let mut missing = by_the_textbook(&model, read.op);
         missing.retain(|it| result.iter().all(|kept| !kept.same_as(it)));
-        let inquiry = Inquiry::explain(&model.history, model.time, Question::Reply(read.op));
+        let inquiry = Inquiry::explain(model.history(), model.time(), Question::Reply(read.op));
         let steps = inquiry.as_ref().and_then(Inquiry::steps).unwrap();
         let named = steps.iter().find_map(|step| match step.fact {
             Fact::Remembered(write) => Some(write),

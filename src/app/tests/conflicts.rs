@@ -33,10 +33,10 @@ fn only_a_get_with_siblings_offers_merge() {
 
 fn explained(model: &mut Model, msg: WhyMsg) -> &Inquiry {
     update(model, msg);
-    while model.has_forks_to_run() {
+    while model.run().overlays().has_forks_to_run() {
         update(model, WhyMsg::Work);
     }
-    &model.why.as_ref().expect("an explanation").inquiry
+    &model.run.overlays.why.as_ref().expect("an explanation").inquiry
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn why_explains_the_siblings_first_and_their_delay_second() {
         (facts().any(|it| matches!(it, Fact::Concurrent { .. })), facts().any(Fact::is_wait))
     };
     assert_eq!(tells(explained(&mut model, WhyMsg::AskAboutStage)), (true, false));
-    let second = model.why().expect("a panel").related[0].question;
+    let second = model.run().overlays().why().expect("a panel").related[0].question;
     assert!(matches!(second, Question::Delay(_)));
     assert_eq!(tells(explained(&mut model, WhyMsg::Ask(second))), (false, true));
 }
@@ -80,7 +80,7 @@ fn two_puts_through_one_node_compare_as_plain_counters_and_say_what_the_writer_s
     let texts: Vec<&str> = marks
         .filter_map(|it| if let Mark::Text(label) = it { Some(&*label.text) } else { None })
         .collect();
-    let node = model.history.world().names().node(NodeId(alices.expect("a coordinator")));
+    let node = model.history().world().names().node(NodeId(alices.expect("a coordinator")));
     for text in [format!("{node}:2"), format!("{node}:3"), format!("saw {node}:1")] {
         assert!(texts.contains(&text.as_str()), "{text} in {texts:?}");
     }
@@ -104,7 +104,7 @@ fn a_put_after_a_timed_out_one_names_it_as_the_sibling() {
     request(&mut model, ALICE, ClientMsg::Put);
     let key = &model.drafts()[0].key;
     let put = log::RequestSubject { client: "Alice", kind: RequestKind::Put, key };
-    let node = model.history.world().names().node(NodeId(replicas(&model)[0]));
+    let node = model.history().world().names().node(NodeId(replicas(&model)[0]));
     assert_eq!(
         *headline(&model),
         log::conflict(node, key, 2, log::ConflictCause::Unconfirmed(put))
@@ -119,7 +119,7 @@ fn a_client_whose_number_skipped_unseen_writes_is_told_to_get() {
     let mut model = workbench("nodes=3");
     let alices = model.drafts()[0].coordinator;
     update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
-    let node = model.history.world().names().node(NodeId(alices.expect("a coordinator"))).clone();
+    let node = model.history().world().names().node(NodeId(alices.expect("a coordinator"))).clone();
     let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
     for client in [ALICE, ALICE, BOB] {
         request(&mut model, client, ClientMsg::Put);
@@ -182,7 +182,7 @@ pub(super) fn with_three_siblings() -> Model {
 fn reading_first_drops_no_item_that_nobody_removed() {
     let mut model = with_three_siblings();
     request(&mut model, ALICE, ClientMsg::Get);
-    let ledger = Ledger::of(model.history.trace());
+    let ledger = Ledger::of(model.history().trace());
     let mut tried = 0;
     for (change, _) in explained(&mut model, WhyMsg::AskAboutStage).alternatives() {
         let Change::ReadFirst { context, value, .. } = change else { continue };

@@ -11,7 +11,7 @@ fn shown(model: &Model, client: u16) -> Option<u16> {
 
 /// Returns the nodes that the last request's client tried.
 fn asked(model: &Model) -> Vec<u16> {
-    let ledger = Ledger::of(model.history.trace());
+    let ledger = Ledger::of(model.history().trace());
     ledger.iter().next_back().expect("a request").asked.iter().map(|node| node.0).collect()
 }
 

@@ -28,7 +28,7 @@ fn a_stand_in_shows_the_copies_that_it_keeps_for_different_replicas() {
         {"crash": ["A", "C"]},
         {"put": {"client": "Bob", "key": "cart", "value": ["jam"], "via": "D"}}"#,
     );
-    let store = model.history.world().hosts()[3].node.store();
+    let store = model.history().world().hosts()[3].node.store();
     assert!(store.hinted().count() > 1 && store.hinted().any(|it| it.2.siblings.len() == 1));
     let held =
         Vec::from_iter(model.scene().stage.nodes[3].holds.iter().map(|it| it.text.to_string()));
@@ -77,7 +77,7 @@ fn a_jump_of_several_writes_is_not_drawn_as_one() {
 #[test]
 fn the_digest_comes_from_the_node_that_the_lesson_names() {
     let model = played(at_step("repair", 7));
-    let digests = model.history.trace().iter().filter_map(|event| match event.kind {
+    let digests = model.history().trace().iter().filter_map(|event| match event.kind {
         TraceKind::Noted(_, Note::HeardDigest { replica, .. }) => Some(replica.holder.0),
         _ => None,
     });

@@ -1,5 +1,6 @@
 //! Checks that the built-in lessons keep their layout stable, pause at each step's deciding message, and can resume.
 
+use crate::app::lessons::rules_switched_off;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, Model, Msg, Request, TimeMsg,
     ViewMsg, update,
@@ -159,7 +160,7 @@ fn prose_changes_no_picture() {
             walk(open_in(Model::new(), &name, 1, file), |model| {
                 all.push((
                     model.scene().stage.clone(),
-                    model.offer(),
+                    model.run().offer(),
                     model.lesson().expect("a lesson").light.clone(),
                 ));
             });
@@ -358,7 +359,7 @@ fn the_stage_names_each_rule_that_a_lesson_has_switched_off() {
         ("clock-skew", 1, &[]),
     ] {
         let model = open(name, step);
-        assert_eq!(model.rules_switched_off(), rules, "{name}, step {step}");
+        assert_eq!(rules_switched_off(model.run()), rules, "{name}, step {step}");
         assert!(rules.is_empty() || model.lesson().expect("a lesson").has_counts, "{name}");
     }
 }

@@ -148,7 +148,7 @@ fn a_history_without_times_leaves_only_linearizability_open() {
 #[test]
 fn the_demo_hides_its_ladder_until_it_has_played() {
     let mut model = opened("scene=new-then-old");
-    assert_eq!((model.selection.view, ladder(&model)), (StageView::History, vec![Hidden; 4]));
+    assert_eq!((model.run.selection.view, ladder(&model)), (StageView::History, vec![Hidden; 4]));
     update(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(ladder(&model), [No, Yes, Yes, Yes]);
     let asks = actions(&model).into_iter().filter(|it| matches!(it.0, HistoryAction::Ask(_)));
@@ -186,7 +186,7 @@ fn the_lesson_steps_down_one_rung_at_a_time() {
         (vec![Yes; 4], Some(0)),
     ];
     assert_eq!(ladders(&mut model), expected);
-    assert!(model.editor.drafts().iter().all(|draft| &*draft.key == "cart"));
+    assert!(model.run.editor.drafts().iter().all(|draft| &*draft.key == "cart"));
 }
 
 #[test]
@@ -248,14 +248,14 @@ fn a_move_after_undo_plays() {
     for (via, msg) in [(0, ClientMsg::Put), (1, ClientMsg::Get)] {
         update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(via))));
         update(&mut model, Msg::Client(0, msg));
-        while !model.history.world().clients()[0].pending.is_empty() {
+        while !model.history().world().clients()[0].pending.is_empty() {
             update(&mut model, TimeMsg::Frame(20_000));
         }
     }
     update(&mut model, BranchMsg::Undo);
-    assert!(model.playback.is_paused() && !model.history.world().is_quiet());
+    assert!(model.run.playback.is_paused() && !model.history().world().is_quiet());
     update(&mut model, Msg::Client(0, ClientMsg::Get));
-    assert!(!model.playback.is_paused());
+    assert!(!model.run.playback.is_paused());
 }
 
 #[test]

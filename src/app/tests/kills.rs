@@ -12,7 +12,7 @@ fn kill_coordinator(model: &mut Model) {
     update(model, Msg::Client(ALICE, ClientMsg::Put));
     let sender = (0..10).find_map(|_| {
         update(model, TimeMsg::StepForward);
-        let mut flights = model.history.world().flights();
+        let mut flights = model.history().world().flights();
         flights.find_map(|it| match (it.envelope.from, it.envelope.to) {
             (Endpoint::Node(from), Endpoint::Node(_)) => it.envelope.message.op().map(|_| from),
             _ => None,
@@ -22,7 +22,7 @@ fn kill_coordinator(model: &mut Model) {
 }
 
 fn copies(model: &Model) -> usize {
-    let world = model.history.world();
+    let world = model.history().world();
     let nodes = replicas(model).into_iter().filter_map(|node| world.node(NodeId(node)));
     nodes.filter(|node| node.store().placed().next().is_some()).count()
 }
@@ -33,7 +33,7 @@ fn a_write_outlives_its_coordinator_also_after_undo_and_in_a_saved_run() {
     kill_coordinator(&mut model);
     assert_eq!(copies(&model), 1);
     update(&mut model, BranchMsg::Undo);
-    assert_eq!(model.history.done().len(), 1);
+    assert_eq!(model.history().done().len(), 1);
     update(&mut model, BranchMsg::Redo);
     click(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(copies(&model), 3);
@@ -51,7 +51,7 @@ fn a_kill_in_a_puzzle_loses_the_copies() {
     let mut model = super::course::open("any-node", 7);
     kill_coordinator(&mut model);
     click(&mut model, TimeMsg::JumpToEnd);
-    assert!(matches!(*model.history.done()[1].command, Command::Crash(_)));
+    assert!(matches!(*model.history().done()[1].command, Command::Crash(_)));
     assert!(copies(&model) <= 1);
 }
 
@@ -61,13 +61,13 @@ fn a_what_if_kills() {
     update(&mut model, ClusterMsg::Crash(1));
     update(&mut model, TimeMsg::Cue);
     let kill = Command::Kill(vec![NodeId(1)]);
-    assert!(model.history.commands().iter().any(|it| *it.command == kill));
+    assert!(model.history().commands().iter().any(|it| *it.command == kill));
 }
 
 #[test]
 fn copies_that_outlive_their_coordinator_show_among_many_siblings() {
     let mut model = super::conflicts::with_three_siblings();
-    let put = model.history.world().next_op().0;
+    let put = model.history().world().next_op().0;
     kill_coordinator(&mut model);
     click(&mut model, TimeMsg::JumpToEnd);
     let scene = model.scene();

@@ -1,17 +1,19 @@
 //! Checks that each demo makes a different point, and that a lecturer can leave its script and come back.
 
 use crate::app::examples::LECTURE;
+use crate::app::visit::WatchedVisit;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::dynamo::message::Outcome;
 use crate::effort;
 use crate::scene::{End, Hue, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
-use crate::text::page::{gossip, workbench::split};
+use crate::text::page::gossip;
+use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
 pub(super) fn open(model: &mut Model, link: String) {
     update(model, FileMsg::OpenText(link));
-    while model.is_opening() {
+    while model.run().is_opening() {
         update(model, TimeMsg::Frame(0));
     }
 }
@@ -34,7 +36,7 @@ fn any_what_if_leads_back_to_where_the_demo_was() {
         FileMsg::ChoosePreset("riak").into(),
         FileMsg::StartOver.into(),
     ];
-    let place = |model: &Model| (model.lecture(), model.time, model.saved_run());
+    let place = |model: &Model| (model.run().cues().lecture(), model.time(), model.saved_run());
     for (number, demo) in effort::thinned(LECTURE.iter().enumerate(), 40) {
         for cues in 0..=demo.labels.len() {
             // Each stop tries two of them, in turn.
@@ -114,11 +116,11 @@ fn going_back_undoes_one_cue_at_a_time() {
     for (number, demo) in effort::thinned(LECTURE.iter().enumerate(), 8) {
         let mut model = after_cues(number, demo.labels.len());
         for cues in (0..demo.labels.len()).rev() {
-            let link = model.earlier_stop().expect("an earlier stop").link();
+            let link = model.run().cues().earlier_stop().expect("an earlier stop").link();
             open(&mut model, link);
-            assert_eq!(model.time, after_cues(number, cues).time, "demo {number}");
+            assert_eq!(model.time(), after_cues(number, cues).time(), "demo {number}");
         }
-        assert_eq!(model.earlier_stop(), None);
+        assert_eq!(model.run().cues().earlier_stop(), None);
     }
 }
 
@@ -141,7 +143,7 @@ fn a_new_rule_holds_for_every_request_after_the_question() {
         update(&mut model, ClusterMsg::SetSloppy(false));
         update(&mut model, TimeMsg::Cue);
         update(&mut model, TimeMsg::JumpToEnd);
-        Vec::from_iter(Ledger::of(model.history.trace()).iter().map(|it| it.outcome))
+        Vec::from_iter(Ledger::of(model.history().trace()).iter().map(|it| it.outcome))
     };
     assert!(outcomes(0).contains(&Some(Outcome::Unknown)));
     for cues in 1..=LECTURE[number].labels.len() {
@@ -222,10 +224,10 @@ fn no_view_calls_a_request_refused_that_reached_no_node() {
     use crate::text::page::history::REFUSED;
     for name in ["stale-read", "one-seat"] {
         let mut model = after_cues(demo_named(name), 0);
-        let nodes = model.history.world().hosts().iter().map(|it| it.node.id().0).collect();
+        let nodes = model.history().world().hosts().iter().map(|it| it.node.id().0).collect();
         update(&mut model, ClusterMsg::CutOff(nodes));
         (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
-        let ledger = Ledger::of(model.history.trace());
+        let ledger = Ledger::of(model.history().trace());
         assert!(ledger.iter().any(|it| it.is_unsent()), "{name}");
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::History] {
             update(&mut model, ViewMsg::ShowView(view));
@@ -241,11 +243,11 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
     let mut model = after_cues(demo_named("one-seat"), 1);
     update(&mut model, ClusterMsg::CutOff(vec![1, 2]));
     (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
-    let ledger = Ledger::of(model.history.trace());
+    let ledger = Ledger::of(model.history().trace());
     let mut unanswered = 0;
     for op in ledger.iter().map(|it| it.op.0) {
-        model.selection.request = Some(op);
-        model.changed();
+        model.run.selection.request = Some(op);
+        model.run.refresh();
         let card = model.scene().request.clone().expect("a card");
         let failed = card.coordinations.iter().filter(|it| it.outcome == RequestOutcome::Unknown);
         for replica in failed.flat_map(|it| &it.replicas) {
@@ -262,7 +264,7 @@ fn watching_a_visit_leaves_the_demo_where_it_was() {
     let before = model.demo_panel().expect("a demo").state;
     let (second, _) = model.scene().strip.as_ref().and_then(|it| it.worst).expect("a failure");
     update(&mut model, crate::app::VisitMsg::Watch(second));
-    assert!(model.watched_visit().is_some());
+    assert!(WatchedVisit::of(model.run()).is_some());
     assert_eq!(model.demo_panel().expect("a demo").state, before);
 }
 

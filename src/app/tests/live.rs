@@ -29,14 +29,14 @@ pub(super) fn click(model: &mut Model, msg: impl Into<Msg>) {
 
 pub(super) fn request(model: &mut Model, client: u16, msg: ClientMsg) -> Outcome {
     click(model, Msg::Client(client, msg));
-    let client = &model.history.world().clients()[usize::from(client)];
+    let client = &model.history().world().clients()[usize::from(client)];
     assert!(client.pending.is_empty(), "playback rests during a request");
     client.ended.expect("a request").outcome
 }
 
 /// Returns the replicas of Alice's key.
 pub(super) fn replicas(model: &Model) -> Vec<u16> {
-    let world = model.history.world();
+    let world = model.history().world();
     let key = world.names().key_or_unused(&model.drafts()[0].key);
     let cluster = world.cluster();
     cluster.view.ring.primaries(key, cluster.policy.quorum.n).iter().map(|node| node.0).collect()

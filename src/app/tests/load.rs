@@ -17,7 +17,7 @@ use crate::time::SimDuration;
 
 pub(super) fn pass(model: &mut Model, ms: u64) {
     update(model, TimeMsg::LetPass(SimDuration::from_ms(ms)));
-    while model.playback.fast_forward_end().is_some() && !model.playback.is_paused() {
+    while model.run.playback.fast_forward_end().is_some() && !model.run.playback.is_paused() {
         update(model, TimeMsg::Frame(16_000));
     }
 }
@@ -35,17 +35,17 @@ fn begun(preset: &'static str) -> Model {
     let file = format!(r#"{{"version": 1, "clients": ["Alice"], "cluster": {cluster}}}"#);
     update(&mut model, FileMsg::OpenText(file.as_str().into()));
     update(&mut model, ViewMsg::ShowView(StageView::Load));
-    assert!(!model.offers_load());
+    assert!(!model.document().offers_load());
     update(&mut model, LoadMsg::Begin);
     model
 }
 
 fn shop(model: &Model) -> &Shop {
-    model.history.world().shop().expect("a shop")
+    model.history().world().shop().expect("a shop")
 }
 
 fn bottleneck(model: &Model) -> Option<Bottleneck> {
-    load(&model.history).bottleneck
+    load(model.history()).bottleneck
 }
 
 fn headline(model: &Model) -> String {
@@ -56,7 +56,10 @@ fn headline(model: &Model) -> String {
 fn one_click_gives_busy_nodes_and_each_control_has_its_bottleneck() {
     let mut model = begun("dynamo");
     pass(&mut model, 3_100);
-    assert!(matches!(bottleneck(&model), Some(Bottleneck::None { .. })) && model.offers_load());
+    assert!(
+        matches!(bottleneck(&model), Some(Bottleneck::None { .. }))
+            && model.document().offers_load()
+    );
     update(&mut model, LoadMsg::ToggleSlow(1));
     assert_eq!(bottleneck(&model), None, "nothing is known right after a change");
     update(&mut model, visits(20, 0));
@@ -83,11 +86,11 @@ fn a_cluster_recovers_from_twice_its_ceiling() {
         let mut model = begun(preset);
         update(&mut model, visits(2 * ceiling, 0));
         pass(&mut model, seconds * 1_000);
-        assert!(model.history.bytes() <= RUN_BYTES_MAX && !model.history.is_full(), "{preset}");
-        assert!(model.history.world().hosts().iter().all(|host| host.jobs.waiting() <= 25));
-        println!("{preset}: {} MB. {}", model.history.bytes() >> 20, headline(&model));
+        assert!(model.history().bytes() <= RUN_BYTES_MAX && !model.history().is_full(), "{preset}");
+        assert!(model.history().world().hosts().iter().all(|host| host.jobs.waiting() <= 25));
+        println!("{preset}: {} MB. {}", model.history().bytes() >> 20, headline(&model));
         match shop(&model).closed() {
-            None => assert!(load(&model.history).is_overloaded(), "{preset}"),
+            None => assert!(load(model.history()).is_overloaded(), "{preset}"),
             Some((_, why)) => {
                 assert!(
                     why == Closing::Backlog && headline(&model).contains("hints"),
@@ -136,7 +139,7 @@ fn the_log_and_why_show_the_waiting() {
         update(&mut model, Msg::Client(0, ClientMsg::AddItem("milk".into())));
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         pass(&mut model, 2_500);
-        let inquiry = Inquiry::explain(&model.history, model.time, Question::Reply(OpId(0)));
+        let inquiry = Inquiry::explain(model.history(), model.time(), Question::Reply(OpId(0)));
         assert!(names_a_queue(&inquiry.expect("an answer")), "{preset}");
         assert!(model.scene().account.iter().any(|line| line.text.contains("jobs waiting")));
         // A failed visit has the same cause.
@@ -145,9 +148,9 @@ fn the_log_and_why_show_the_waiting() {
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
         assert!(
-            format!("{:?}", model.why()).contains("jobs waiting"),
+            format!("{:?}", model.run().overlays().why()).contains("jobs waiting"),
             "{preset}: {:?}",
-            model.why()
+            model.run().overlays().why()
         );
     }
 }
@@ -167,19 +170,20 @@ fn a_replay_on_mysql_and_a_lessons_replay_put_the_same_load_on_one_leader() {
     let mut model = begun("dynamo");
     update(&mut model, visits(100, 0));
     pass(&mut model, 3_500);
-    let mut leader_replay = LeaderReplay::new(&model.history);
-    leader_replay.follow(&model.history, model.time);
-    leader_replay.follow(&model.history, crate::time::SimTime(1));
-    let followed = load(leader_replay.follow(&model.history, model.history.world().now()));
+    let mut leader_replay = LeaderReplay::new(model.history());
+    leader_replay.follow(model.history(), model.time());
+    leader_replay.follow(model.history(), crate::time::SimTime(1));
+    let followed = load(leader_replay.follow(model.history(), model.history().world().now()));
     update(&mut model, ReplayMsg::On("mysql"));
     run_forks(&mut model);
-    let replayed = load(&model.other_system.as_ref().expect("a replay").sides.runs[1].history);
+    let replayed =
+        load(&model.run.overlays.other_system.as_ref().expect("a replay").sides.runs[1].history);
     for side in [&followed, &replayed] {
         assert!(side.has_leader && side.is_overloaded());
         assert_eq!((side.capacity, side.visits[0]), (Some(100), 300));
         assert!(side.nodes.iter().all(|node| node.writes > 2 * node.reads), "{side:?}");
     }
-    let stages = &model.comparison().expect("two stages").stages;
+    let stages = &model.run().overlays().comparison().expect("two stages").stages;
     assert!(stages.iter().all(|(stage, _)| stage.view == StageView::Load));
 }
 
@@ -191,7 +195,7 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
     pass(&mut model, 2_100);
     update(&mut model, LoadMsg::Measure);
     let mut slices = 0;
-    while model.is_measuring() {
+    while model.run().is_measuring() {
         update(&mut model, CompareMsg::Work);
         slices += 1;
     }
@@ -216,18 +220,18 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
         }
         assert!(stage.drawing.buttons.len() >= 4);
     }
-    let rate = model.load.measurement.as_ref().expect("a plot").scaling.rates[7];
+    let rate = model.run.load.measurement.as_ref().expect("a plot").scaling.rates[7];
     update(&mut model, LoadMsg::RunPoint(7));
-    let world = model.history.world();
-    assert_eq!((model.header.preset, world.hosts().len()), ("mysql", 12));
+    let world = model.history().world();
+    assert_eq!((model.header().preset, world.hosts().len()), ("mysql", 12));
     assert_eq!(
         (shop(&model).traffic().visits_per_second, world.cluster().policy.capacity),
         (rate, Some(20))
     );
-    assert!(model.load.measurement.is_some());
+    assert!(model.run.load.measurement.is_some());
     update(&mut model, BranchMsg::Undo);
     update(&mut model, BranchMsg::Undo);
-    assert_eq!(model.header.preset, "dynamo");
+    assert_eq!(model.header().preset, "dynamo");
 }
 
 #[test]
@@ -238,9 +242,9 @@ fn a_lessons_bars_fill_with_the_first_visits() {
     update(&mut model, visits(40, 0));
     for _ in 0..4 {
         pass(&mut model, 400);
-        let nodes = scored(&model.history, &Focus::default()).nodes;
+        let nodes = scored(model.history(), &Focus::default()).nodes;
         // 40 visits make 360 jobs a second, and six nodes can do 600.
         let busy = nodes.iter().map(|node| node.busy()).sum::<u32>() / 6;
-        assert!((350..=800).contains(&busy), "{busy} at {:?}", model.time);
+        assert!((350..=800).contains(&busy), "{busy} at {:?}", model.time());
     }
 }

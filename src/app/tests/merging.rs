@@ -17,16 +17,16 @@ fn a_key_keeps_its_type_and_the_saved_run_repeats_it() {
     assert_eq!(model.scene().clients[0].form.offered, [DataType::Plain]);
     update(&mut model, FileMsg::ChoosePreset("riak"));
     send(&mut model, 0, UpdateMsg::ChooseType(DataType::Set));
-    assert_eq!(*model.data_types(), [DataType::Set; 2]);
+    assert_eq!(*model.run().forms().data_types(), [DataType::Set; 2]);
     send(&mut model, 0, ClientMsg::PutOrAsk);
     send(&mut model, 1, ClientMsg::PutOrAsk);
     send(&mut model, 0, UpdateMsg::Remove("eggs".into()));
     send(&mut model, 0, ClientMsg::Get);
     assert_eq!(model.scene().clients[0].form.items, ["jam".into()]);
 
-    let before = model.history.done().len();
+    let before = model.history().done().len();
     send(&mut model, 0, ClientMsg::Delete);
-    assert_eq!(model.history.done().len(), before, "a set can't be deleted");
+    assert_eq!(model.history().done().len(), before, "a set can't be deleted");
 
     send(&mut model, 0, UpdateMsg::ChooseType(DataType::Counter));
     assert_eq!(&*model.drafts()[1].key, "likes");
@@ -39,7 +39,7 @@ fn a_key_keeps_its_type_and_the_saved_run_repeats_it() {
     let commands = |run: &crate::sim::history::History| {
         run.commands().iter().map(|it| it.command.to_string()).collect::<Vec<_>>()
     };
-    assert_eq!(commands(&again), commands(&model.history));
+    assert_eq!(commands(&again), commands(model.history()));
 }
 
 #[test]

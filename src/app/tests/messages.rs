@@ -35,12 +35,12 @@ fn in_hand() -> Model {
 #[test]
 fn time_stands_still_until_the_next_message_is_delivered() {
     let mut model = in_hand();
-    let (now, first) = (model.time, waiting(&model));
+    let (now, first) = (model.time(), waiting(&model));
     assert!(!first.is_empty() && now < SimTime(100_000), "{first:?} wait at {now:?}");
     update(&mut model, ClusterMsg::DeliverNext);
     frames(&mut model);
     assert!(!waiting(&model).contains(&first[0]), "the one that has waited longest goes first");
-    assert!(model.time < SimTime(100_000), "nothing has timed out");
+    assert!(model.time() < SimTime(100_000), "nothing has timed out");
     for _ in 0..9 {
         update(&mut model, ClusterMsg::DeliverNext);
         frames(&mut model);
@@ -52,10 +52,10 @@ fn time_stands_still_until_the_next_message_is_delivered() {
 #[test]
 fn play_advances_time_during_manual_delivery() {
     let mut model = in_hand();
-    let now = model.time;
+    let now = model.time();
     update(&mut model, TimeMsg::Play);
     frames(&mut model);
-    assert!(model.time > now);
+    assert!(model.time() > now);
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn ending_manual_delivery_releases_held_messages() {
     let mut other = Model::new();
     update(&mut other, FileMsg::OpenText(model.saved_run()));
     update(&mut other, TimeMsg::JumpToEnd);
-    assert_eq!(other.history.fingerprint_when_over(), model.history.fingerprint_when_over());
+    assert_eq!(other.history().fingerprint_when_over(), model.history().fingerprint_when_over());
 }
 
 #[test]
@@ -82,20 +82,20 @@ fn in_a_read_only_run_dropping_a_past_message_creates_a_branch() {
     }
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
-    let (end, events) = (model.time, model.history.whole_trace().len());
+    let (end, events) = (model.time(), model.history().whole_trace().len());
     let sent = model.scene().timeline.strokes[1].id;
     update(&mut model, super::ViewMsg::SelectMessage(Some(sent)));
     assert!(model.scene().message.as_ref().is_some_and(|message| message.has_happened));
     update(&mut model, Msg::Message(sent, MessageMsg::NeverHappened));
     let message = model.scene().message.clone().expect("the message is still selected");
     assert!(matches!(message.end, MessageEnd::Lost(_)), "{message:?}");
-    assert!(model.time < end && message.sent <= model.time);
+    assert!(model.time() < end && message.sent <= model.time());
     let branches = model.branches().branches;
     let is_named = log::branch_without("*").split('*').all(|part| branches[1].name.contains(part));
     assert!(branches[1].is_shown && is_named, "{branches:?}");
-    assert_eq!(model.history.commands().len(), 4, "the hold, its end, the put and the loss");
+    assert_eq!(model.history().commands().len(), 4, "the hold, its end, the put and the loss");
     update(&mut model, BranchMsg::Switch(0));
-    assert_eq!(model.history.whole_trace().len(), events);
+    assert_eq!(model.history().whole_trace().len(), events);
 }
 
 #[test]
@@ -140,5 +140,5 @@ fn arrival_times_can_be_relative_or_absolute() {
     assert_eq!(end, Some(MessageEnd::Arrives(SimTime(250_000))));
     assert_eq!(said, log::no_arrival("soon"));
     let (_, said) = type_arrival("0 s");
-    assert_eq!(said, log::arrival_is_past("0 s", &page::time(model.time)));
+    assert_eq!(said, log::arrival_is_past("0 s", &page::time(model.time())));
 }

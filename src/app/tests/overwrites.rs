@@ -68,7 +68,7 @@ fn played(system: &str, seed: u64, rounds: &[Vec<Value>]) -> Model {
 
 /// Returns the request numbers of the puts that the Steps list shows as lost. Panics if the list shows any other verdict.
 fn shown_as_lost(model: &Model) -> BTreeSet<usize> {
-    let rows = model.step_list().rows;
+    let rows = model.run().outline().step_list().rows;
     let lost = rows.iter().filter_map(|it| it.verdict.as_ref()).map(|it| match it.question {
         Question::LostUpdate(OpId(write)) => {
             assert!(it.op != write && it.remark() != it.title, "the row's own put isn't lost");
@@ -114,7 +114,7 @@ fn calls_and_replies_decide_a_lost_update_on_every_system() {
         }));
         for system in SYSTEMS {
             let model = played(system, seed, &rounds);
-            let ledger = Ledger::of(model.history.whole_trace());
+            let ledger = Ledger::of(model.history().whole_trace());
             let calls = Vec::from_iter(ledger.iter().map(Call::of));
             let lost = judged_as_lost(&calls);
             assert_eq!(shown_as_lost(&model), lost, "{system}, seed {seed}: {calls:#?}");
@@ -132,7 +132,7 @@ fn calls_and_replies_decide_a_lost_update_on_every_system() {
 fn a_later_put_without_a_get_leaves_the_earlier_one_saved() {
     for system in SYSTEMS {
         let model = played(system, 1, &[vec![put("Mia", 1)], vec![put("Noor", 2)]]);
-        let rows = model.step_list().rows;
+        let rows = model.run().outline().step_list().rows;
         let results = Vec::from_iter(rows.iter().filter_map(|it| it.result.clone()));
         assert_eq!(results[0], results[2], "{system}");
         assert_eq!(shown_as_lost(&model), BTreeSet::new(), "{system}");

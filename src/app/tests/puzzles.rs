@@ -94,7 +94,7 @@ impl Learner {
     }
 
     fn node(&self, name: &Value) -> u16 {
-        let names = &self.model.history.world().names().nodes;
+        let names = &self.model.history().world().names().nodes;
         let node = (0..).zip(names.iter()).find(|(_, node)| name == &***node);
         node.unwrap_or_else(|| panic!("{}: no node {name}", self.place)).0
     }
@@ -122,15 +122,15 @@ impl Learner {
     }
 
     fn act(&mut self, msg: impl Into<Msg>) {
-        let before = self.model.history.done().last().map(|it| Rc::clone(&it.command));
+        let before = self.model.history().done().last().map(|it| Rc::clone(&it.command));
         update(&mut self.model, msg);
-        if let Some(choice) = self.model.put_choice() {
+        if let Some(choice) = self.model.run().forms().put_choice() {
             update(
                 &mut self.model,
                 Msg::Client(choice.client, ClientMsg::AnswerPut(PutAnswer::KeepMine)),
             );
         }
-        let last = self.model.history.done().last().map(|it| &it.command);
+        let last = self.model.history().done().last().map(|it| &it.command);
         let is_new = last.is_some_and(|last| before.is_none_or(|it| !Rc::ptr_eq(&it, last)));
         assert!(is_new, "{}: {:?}", self.place, self.model.notices());
         self.said.clear();

@@ -1,15 +1,20 @@
 //! Whatever the user does, a reload, a new tab and a link bring back what was on the screen.
 
 use super::live::{ALICE, BOB, click, workbench};
+use crate::app::examples::LECTURE;
 use crate::app::risks::ShowRisk;
 use crate::app::runs::earlier::EarlierRuns;
-use crate::app::story::{RowEdit, StoryMsg};
+use crate::app::state::story_text::StoryText;
+use crate::app::story::{RowEdit, StoryMsg, TextMsg};
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, Model, Msg, Panel, Snapshot, TimeMsg,
     ViewMsg, update, update_lazily,
 };
 use crate::check::risks::Risk;
-use crate::scene::StageView;
+use crate::dynamo::policy::QuorumCount;
+use crate::dynamo::quorum::level::Level;
+use crate::effort;
+use crate::scene::{Lock, StageView};
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::BTreeSet;
@@ -27,6 +32,9 @@ enum Action {
     WhatIf,
     Undo,
     Example,
+    TypeLine,
+    MistypeLine,
+    NameBranch,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
@@ -81,6 +89,14 @@ impl Tab {
         tab
     }
 
+    fn type_line(&mut self, line: &str) {
+        let text = format!("{}\n{line}\n", text_of(&self.model).trim_end());
+        for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Close] {
+            self.send(msg);
+        }
+        assert!(text_of(&self.model).contains(line));
+    }
+
     fn act(&mut self, action: Action, random: &mut TestRng) {
         let client = pick(random, &[ALICE, BOB]);
         match action {
@@ -107,7 +123,7 @@ impl Tab {
                 self.play(pick(random, &[ClusterMsg::Crash(2), ClusterMsg::RestartAll]));
             }
             Action::EditRow => {
-                if let Some(row) = self.model.step_list().rows.get(1) {
+                if let Some(row) = self.model.run().outline().step_list().rows.get(1) {
                     self.play(StoryMsg::Edit(row.id, RowEdit::Remove));
                 }
             }
@@ -115,8 +131,16 @@ impl Tab {
                 let quorum = ClusterMsg::SetQuorum { n: 3, r: pick(random, &[1, 3]), w: 2 };
                 self.play(StoryMsg::FromStart(Box::new(quorum.into())));
             }
-            Action::Undo if self.model.history.commands().len() > 1 => self.send(BranchMsg::Undo),
+            Action::Undo if self.model.history().commands().len() > 1 => self.send(BranchMsg::Undo),
             Action::Undo => {}
+            Action::TypeLine => {
+                self.type_line(pick(random, &["Bob reads  # aloud", "C goes down"]))
+            }
+            Action::MistypeLine => self.type_line(pick(random, &["Alice putts figs", "Kill Z"])),
+            Action::NameBranch => {
+                let branch = pick(random, &self.model.branches().branches).id;
+                self.send(BranchMsg::Rename(branch, format!("mine {}", random.next_u32())));
+            }
             Action::Example => {
                 self.send(ViewMsg::OpenPanel(Panel::Risks));
                 while self.model.risk_panel().is_some_and(|it| it.rows.is_empty()) {
@@ -135,17 +159,37 @@ fn pick<T: Clone>(random: &mut TestRng, all: &[T]) -> T {
     all[random.next_u32() as usize % all.len()].clone()
 }
 
-/// Returns what a link keeps: the setup, the rows with their results, and the playhead.
-fn shared(model: &Model) -> Vec<String> {
-    let list = model.step_list();
-    let rows = list.rows.iter().map(|it| format!("{:?}", (&it.phrase, &it.cart, &it.result)));
-    rows.chain([format!("{:?}", (&model.header.setup.policy, model.time))]).collect()
+/// Returns what the **Text** panel would show.
+fn text_of(model: &Model) -> String {
+    let story = model.document().story();
+    // A locked text isn't played, which spares time.
+    StoryText::of(model.header(), model.history(), &story, Some(Lock::TooLong)).text.to_string()
 }
 
-/// Returns what only this browser keeps: the clients' forms, the view and the key.
+/// Returns the first bad line of the typed text, and those below it.
+fn waiting_lines(model: &Model) -> Vec<String> {
+    let lines = model.run().outline().step_list().waiting.unwrap_or_default();
+    lines.iter().map(|it| it.text.clone()).collect()
+}
+
+/// Returns what a link keeps: the setup, the rows with their results, the text and the playhead.
+fn shared(model: &Model) -> Vec<String> {
+    let list = model.run().outline().step_list();
+    let rows = list.rows.iter().map(|it| format!("{:?}", (&it.phrase, &it.cart, &it.result)));
+    let rest = format!("{:?}", (&model.header().setup.policy, model.time(), waiting_lines(model)));
+    rows.chain([text_of(model), rest]).collect()
+}
+
+/// Returns what only this browser keeps: the clients' forms, the view, the key and the named branches.
 fn private(model: &Model) -> String {
-    let selection = &model.selection;
-    format!("{:?}", (model.drafts(), selection.view, &selection.key, &selection.blind_clients))
+    let (selection, history) = (&model.run.selection, model.history());
+    let branches = BTreeSet::from_iter(history.named_branches().map(|(name, end)| {
+        let branch = history.copy_of(end).expect("a branch");
+        let commands = Vec::from_iter(branch.commands().iter().map(|it| (it.at, it.after)));
+        format!("{:?}", (name, &branch.beginning().cluster().policy.quorum, commands))
+    }));
+    let (view, key, blind) = (selection.view, &selection.key, &selection.blind_clients);
+    format!("{:?}", (model.drafts(), view, key, blind, branches))
 }
 
 /// Reopens the tab's run, and checks that it's the same and goes on in the same way.
@@ -172,14 +216,19 @@ fn check(tab: &mut Tab, how: Reopening, case: &str) {
 #[test]
 fn what_reopens_is_what_was_on_the_screen() {
     let mut reached = BTreeSet::new();
-    for seed in 0..24 {
+    for seed in 0..effort::small_or(8, 40) {
         let random = &mut TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
         let (mut tab, mut done) = (Tab::default(), Vec::new());
         tab.play(Msg::Client(ALICE, ClientMsg::Put));
         for _ in 0..16 {
             let action = pick(random, Action::VARIANTS);
+            let waiting = waiting_lines(&tab.model);
             tab.act(action, random);
             done.push(action);
+            if !matches!(action, Action::Undo | Action::Example) {
+                let text = text_of(&tab.model);
+                assert!(waiting.iter().all(|it| text.contains(it)), "seed {seed}: {done:?}");
+            }
             if action == Action::Example || pick(random, &[true, false]) {
                 let how = pick(random, Reopening::VARIANTS);
                 check(&mut tab, how, &format!("seed {seed}: {how:?} after {done:?}"));
@@ -187,16 +236,71 @@ fn what_reopens_is_what_was_on_the_screen() {
             }
         }
     }
-    assert_eq!(reached.len(), Action::VARIANTS.len() * Reopening::VARIANTS.len(), "{reached:?}");
+    let actions = BTreeSet::from_iter(reached.iter().map(|(action, _)| action));
+    assert_eq!(actions.len(), Action::VARIANTS.len(), "{reached:?}");
+    if !effort::is_small() {
+        assert_eq!(reached.len(), actions.len() * Reopening::VARIANTS.len(), "{reached:?}");
+    }
+}
+
+/// Makes changes to the scene on the stage, and checks after each message that `reload` brings the scene back as it is.
+fn check_what_ifs(mut tab: Tab, reload: impl Fn(&mut Tab) -> Model) {
+    let seen = |model: &Model| (model.demo_panel(), model.time());
+    tab.play(TimeMsg::Cue);
+    let quorum = tab.model.history().world().cluster().policy.quorum;
+    let w = if quorum.w.of(quorum.n) == 1 { 2 } else { 1 };
+    let rule = ClusterMsg::SetCount(QuorumCount::W, Some(Level::Count(w)));
+    let (cue, pause) = (TimeMsg::Cue, TimeMsg::Pause);
+    let presses: [Vec<Msg>; 5] = [
+        vec![ClusterMsg::Crash(1).into(), pause.into()],
+        vec![cue.into(), cue.into(), pause.into()],
+        vec![rule.into(), pause.into()],
+        vec![cue.into(), cue.into(), pause.into()],
+        vec![TimeMsg::JumpToEnd.into()],
+    ];
+    for (at, messages) in presses.into_iter().enumerate() {
+        messages.into_iter().for_each(|msg| tab.send(msg));
+        let reloaded = reload(&mut tab);
+        let (shown, expected) = (seen(&reloaded), seen(&tab.model));
+        assert!(expected.0.is_some() && reloaded.is_in_demo(), "press {at}");
+        assert_eq!(shown, expected, "press {at}");
+        assert_eq!(reloaded.history().commands(), tab.model.history().commands(), "press {at}");
+    }
 }
 
 #[test]
-fn a_scenes_what_if_keeps_its_way_back() {
+fn a_scenes_what_if_reopens_at_its_place() {
+    let scenes = LECTURE.iter().filter(|it| !it.example.text.contains("\"traffic\""));
+    for scene in effort::thinned(scenes, 4) {
+        println!("{}", scene.example.name);
+        let model = workbench(&format!("example={}", scene.example.name));
+        check_what_ifs(Tab { model, ..Tab::default() }, |tab| {
+            tab.reopened(Reopening::Reload).model
+        });
+    }
+}
+
+#[test]
+fn a_lectures_what_if_reopens_at_its_place() {
+    let link = "lecture&part=2";
+    check_what_ifs(Tab { model: workbench(link), ..Tab::default() }, |tab| {
+        let mut model = workbench(link);
+        update(&mut model, FileMsg::ReturnTo(tab.model.place()));
+        model
+    });
+}
+
+#[test]
+fn a_what_if_of_a_scene_that_has_changed_since_opens_as_it_was_stored() {
     let mut tab = Tab { model: workbench("example=quorum"), ..Tab::default() };
     tab.play(ClusterMsg::Crash(1));
-    let way_back = tab.model.way_back().expect("a way back");
-    let panel = tab.reopened(Reopening::Reload).model.demo_panel().expect("the scene's bar");
-    assert_eq!(panel.way_back, Some(way_back));
+    let place = tab.model.place().replacen("\"scripted\":", "\"scripted\":10", 1);
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenFile(tab.model.saved_run().into_bytes()));
+    update(&mut model, FileMsg::ReturnTo(place));
+    assert!(!model.is_in_demo());
+    assert_eq!(model.saved_run(), tab.model.saved_run());
+    assert_eq!(model.way_back(), tab.model.way_back());
 }
 
 #[test]

@@ -16,11 +16,11 @@ fn no_retry_sells_a_seat_twice() {
     assert_eq!(names(&model), ["Alice", "Bob"]);
     (0..4).for_each(|_| _ = update(&mut model, TimeMsg::Cue));
     for msg in [ClientMsg::TryAgain, ClientMsg::Put] {
-        let commands = model.history.commands().len();
+        let commands = model.history().commands().len();
         update(&mut model, Msg::Client(0, msg));
         update(&mut model, TimeMsg::JumpToEnd);
         let scene = model.scene();
-        assert_eq!(model.history.commands().len(), commands + 1);
+        assert_eq!(model.history().commands().len(), commands + 1);
         assert!(matches!(scene.clients[0].activity, Activity::Ended(_, RequestOutcome::Refused)));
         assert!(scene.stage.nodes.iter().all(|node| &*node.holds[0].text == "Bob"));
     }

@@ -24,12 +24,12 @@ fn stored_carts_change_nothing_about_the_clients_first_requests() {
             let mut opened = Model::new();
             update(&mut opened, FileMsg::OpenText(model.link()));
             assert_eq!(
-                opened.history.fingerprint(),
-                model.history.fingerprint(),
+                opened.history().fingerprint(),
+                model.history().fingerprint(),
                 "{}",
                 preset.name
             );
-            let held = model.history.world().clients()[1].held.values();
+            let held = model.history().world().clients()[1].held.values();
             (results, Vec::from_iter(held.flat_map(|record| record.values().cloned())))
         });
         assert_eq!(results[0], results[1], "{}", preset.name);
@@ -39,13 +39,13 @@ fn stored_carts_change_nothing_about_the_clients_first_requests() {
 #[test]
 fn storing_carts_is_one_step_for_undo_and_redo() {
     let mut model = Model::new();
-    let stored = |model: &Model| model.history.world().stored_keys().len();
+    let stored = |model: &Model| model.history().world().stored_keys().len();
     act(&mut model, ClusterMsg::Fill(50));
     assert!(model.scene().headline.as_ref().is_some_and(|it| it.text.contains("50")));
     for _ in 0..2 {
         assert_eq!(stored(&model), 50);
         update(&mut model, BranchMsg::Undo);
-        assert_eq!((stored(&model), model.history.branches().count()), (0, 2));
+        assert_eq!((stored(&model), model.history().branches().count()), (0, 2));
         update(&mut model, BranchMsg::Redo);
     }
 }
@@ -53,7 +53,7 @@ fn storing_carts_is_one_step_for_undo_and_redo() {
 #[test]
 fn a_wiped_node_says_how_many_of_its_carts_are_back() {
     let mut model = Model::new();
-    let stored = |model: &Model| model.history.world().hosts()[2].node.store().own_count();
+    let stored = |model: &Model| model.history().world().hosts()[2].node.store().own_count();
     act(&mut model, ClusterMsg::Fill(120));
     let had = stored(&model);
     act(&mut model, ClusterMsg::wipe(2));

@@ -14,6 +14,7 @@ mod text;
 mod typed;
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
+use crate::app::change::ChangeLine;
 use crate::app::state::steps::StepRow;
 use crate::app::story::{Offered, RowEdit, StoryMsg};
 use crate::app::{
@@ -35,7 +36,7 @@ use strum::VariantArray;
 const DAY: SimDuration = SimDuration::from_s(86_400);
 
 fn rows(model: &Model) -> Rc<[Rc<StepRow>]> {
-    model.step_list().rows
+    model.run().outline().step_list().rows
 }
 
 fn edit(model: &mut Model, row: usize, edit: RowEdit) {
@@ -52,7 +53,7 @@ fn with_nodes(nodes: &str) -> FileMsg {
 }
 
 fn requests(model: &Model) -> Vec<OpRecord> {
-    Ledger::of(model.history.whole_trace()).iter().cloned().collect()
+    Ledger::of(model.history().whole_trace()).iter().cloned().collect()
 }
 
 /// Returns the values that the last request's reply had.
@@ -131,7 +132,10 @@ fn a_longer_wait_brings_the_deleted_value_back() {
     assert_eq!(model.scene().headline.as_ref().map(|it| it.tone), Some(CardTone::Warning));
     let wait = rows(&model)[3].id;
     update(&mut model, StoryMsg::Toggle(wait));
-    assert!(model.step_list().open.unwrap().note.is_some(), "the row says what expired");
+    assert!(
+        model.run().outline().step_list().open.unwrap().note.is_some(),
+        "the row says what expired"
+    );
 }
 
 #[test]
@@ -157,13 +161,13 @@ fn the_merge_is_back_after_any_other_system() {
     for preset in ["cassandra", "riak", "dynamodb", "mysql"] {
         let mut model = merged_siblings();
         set_up(&mut model, ClusterMsg::SetSloppy(false));
-        let before = (model.history.fingerprint(), carts(&model));
+        let before = (model.history().fingerprint(), carts(&model));
         set_up(&mut model, FileMsg::ChoosePreset(preset));
         assert_eq!(model.system().preset, preset);
         assert_eq!(skipped(&model), if preset == "riak" { vec![] } else { vec![3] }, "{preset}");
         assert_eq!(verdicts(&model).contains(&"lost-update"), preset != "riak", "{preset}");
         set_up(&mut model, FileMsg::ChoosePreset("dynamo"));
-        assert_eq!((model.history.fingerprint(), carts(&model)), before, "{preset}");
+        assert_eq!((model.history().fingerprint(), carts(&model)), before, "{preset}");
     }
 }
 
@@ -171,14 +175,14 @@ fn the_merge_is_back_after_any_other_system() {
 fn the_merge_is_back_after_a_rule_a_clock_and_an_undo() {
     let mut model = merged_siblings();
     let (before, clocks) =
-        (model.history.fingerprint(), Knob::Versioning.value(&model.header.setup.policy));
+        (model.history().fingerprint(), Knob::Versioning.value(&model.header().setup.policy));
     set_up(&mut model, ClusterMsg::SetKnob(Knob::Versioning, KnobValue::Word("last-write-wins")));
     update(&mut model, StoryMsg::FastClock(Some(ALICE)));
     assert_eq!(last_reply(&model), ["milk"]);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(last_reply(&model), ["bread"]);
     set_up(&mut model, ClusterMsg::SetKnob(Knob::Versioning, clocks));
-    assert_eq!(model.history.fingerprint(), before);
+    assert_eq!(model.history().fingerprint(), before);
 }
 
 #[test]
@@ -192,7 +196,7 @@ fn removing_a_kill_saves_the_put_and_strikes_out_the_restart() {
     click(&mut model, ClusterMsg::restart(node));
     edit(&mut model, 0, RowEdit::Remove);
     assert!(requests(&model)[0].is_acknowledged());
-    assert_eq!((skipped(&model), model.history.commands().len()), (vec![1], 1));
+    assert_eq!((skipped(&model), model.history().commands().len()), (vec![1], 1));
     assert_eq!(Vec::from_iter(rows(&model).iter().map(|it| it.number)), [Some(1), None]);
 }
 
@@ -221,14 +225,14 @@ fn a_step_about_a_missing_node_returns_with_its_node() {
     click(&mut model, ClusterMsg::AddNode);
     click(&mut model, ClusterMsg::wipe(6));
     request(&mut model, ALICE, ClientMsg::Put);
-    let before = model.history.fingerprint();
+    let before = model.history().fingerprint();
     set_up(&mut model, with_nodes("4"));
     assert_eq!(skipped(&model), [0]);
     assert!(model.saved_run().contains(r#""wipe":{"nodes":["G"]"#), "{}", model.saved_run());
     request(&mut model, BOB, ClientMsg::Get);
     update(&mut model, BranchMsg::Undo);
     set_up(&mut model, with_nodes("6"));
-    assert_eq!((skipped(&model), model.history.fingerprint()), (vec![], before));
+    assert_eq!((skipped(&model), model.history().fingerprint()), (vec![], before));
     set_up(&mut model, with_nodes("Sx, Sy, Sz, Su, Sv, Sw"));
     assert!(skipped(&model).is_empty() && model.saved_run().contains(r#""kill":["Sw"]"#));
 }
@@ -236,12 +240,12 @@ fn a_step_about_a_missing_node_returns_with_its_node() {
 #[test]
 fn more_tokens_leave_the_key_where_it_is() {
     let mut model = merged_siblings();
-    let position = |model: &Model| model.history.world().names().position_of("cart:42");
+    let position = |model: &Model| model.history().world().names().position_of("cart:42");
     let before = position(&model);
     for tokens in [16, 2] {
         let draft = ClusterDraft { tokens: tokens.to_string(), ..ClusterDraft::default() };
         set_up(&mut model, FileMsg::BuildCluster(draft));
-        assert_eq!(model.history.world().cluster().view.ring.tokens().len(), 6 * tokens);
+        assert_eq!(model.history().world().cluster().view.ring.tokens().len(), 6 * tokens);
         assert_eq!((position(&model), rows(&model).len()), (before, 4));
     }
 }
@@ -251,7 +255,7 @@ fn new_nodes_never_bridge_a_partition() {
     let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::Split);
     set_up(&mut model, with_nodes("8"));
-    let world = model.history.world();
+    let world = model.history().world();
     for node in world.cluster().view.members.iter() {
         let clients = world.clients().iter().map(|it| crate::dynamo::ids::Endpoint::Client(it.id));
         assert_eq!(clients.filter(|it| !world.faults().blocks(*it, (*node).into())).count(), 1);
@@ -262,18 +266,18 @@ fn new_nodes_never_bridge_a_partition() {
 fn settings_in_the_bar_make_one_row_and_can_move_to_the_setup_and_back() {
     let mut model = workbench("workbench");
     let w = |model: &Model| {
-        [model.history.beginning(), model.history.edge_world()]
+        [model.history().beginning(), model.history().edge_world()]
             .map(|it| it.cluster().policy.quorum.writes())
     };
     click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 1 });
     assert_eq!((rows(&model).len(), w(&model)), (0, [1, 1]));
     request(&mut model, ALICE, ClientMsg::Put);
-    let branches = model.history.branches().count();
+    let branches = model.history().branches().count();
     for (w, count) in [(2, 2), (1, 1), (2, 2), (3, 2)] {
         click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w });
-        assert_eq!((rows(&model).len(), model.history.branches().count()), (count, branches));
+        assert_eq!((rows(&model).len(), model.history().branches().count()), (count, branches));
     }
-    let offer = |model: &Model| model.change_line().unwrap().offers.pop().unwrap().1;
+    let offer = |model: &Model| ChangeLine::of(model.run()).unwrap().offers.pop().unwrap().1;
     let from_start = offer(&model);
     update(&mut model, from_start);
     assert_eq!((rows(&model).len(), w(&model)), (1, [3, 3]));
@@ -316,19 +320,20 @@ fn side_by_side_pairs_requests_by_their_steps() {
     let mut model = merged_siblings();
     edit(&mut model, 0, RowEdit::Remove);
     update(&mut model, StoryMsg::SideBySide);
-    let outcomes = model.comparison().expect("two runs").outcomes.clone();
+    let outcomes = model.run().overlays().comparison().expect("two runs").outcomes.clone();
     let differs = Vec::from_iter(outcomes.iter().map(|it| it.answers[0] != it.answers[1]));
     assert_eq!(differs, [true, false, true, true]);
     update(&mut model, WhyMsg::Close);
-    assert!(!model.shares_clock());
+    assert!(!model.run().overlays().shares_clock());
 }
 
 #[test]
 fn a_switch_of_branches_brings_its_setup_and_its_carts() {
     let mut model = merged_siblings();
-    let state =
-        |it: &Model| (it.saved_run(), carts(it), rows(it).len(), it.setup_panel().system.preset);
-    let (branch, before) = (model.history.current().0, state(&model));
+    let state = |it: &Model| {
+        (it.saved_run(), carts(it), rows(it).len(), it.run().outline().setup_panel().system.preset)
+    };
+    let (branch, before) = (model.history().current().0, state(&model));
     set_up(&mut model, FileMsg::ChoosePreset("cassandra"));
     assert_ne!(state(&model).1, before.1);
     update(&mut model, BranchMsg::Switch(branch));
@@ -361,7 +366,7 @@ fn bad_input_is_refused_and_changes_nothing() {
         (0, long),
         (1, RowEdit::TypeStart("soon".to_owned())),
     ] {
-        model.notices.clear();
+        model.outbox.notices.clear();
         edit(&mut model, row, bad);
         assert_eq!((model.notices().len(), &model.saved_run()), (1, &before));
     }
@@ -369,16 +374,18 @@ fn bad_input_is_refused_and_changes_nothing() {
 
 #[test]
 fn a_run_that_cannot_be_replayed_takes_settings_from_now_on() {
-    let Offered::AtOnce(shop) = Model::new().offered(Action::Shop) else { panic!("no shop") };
+    let Offered::AtOnce(shop) = Offered::of(Model::new().run(), Action::Shop) else {
+        panic!("no shop")
+    };
     for (msg, lock) in
         [(ClusterMsg::hold_all(true).into(), Lock::ManualDelivery), (shop, Lock::Traffic)]
     {
         let mut model = merged_siblings();
         update(&mut model, msg);
-        assert_eq!(model.step_list().lock, Some(lock));
+        assert_eq!(model.run().outline().step_list().lock, Some(lock));
         edit(&mut model, 0, RowEdit::Remove);
         set_up(&mut model, ClusterMsg::SetSloppy(false));
-        assert_eq!((model.history.commands().len(), model.history.branches().count()), (6, 1));
+        assert_eq!((model.history().commands().len(), model.history().branches().count()), (6, 1));
     }
 }
 
@@ -387,10 +394,10 @@ fn a_long_run_lists_the_steps_around_the_playhead() {
     let mut model = workbench("workbench");
     for round in 0..101 {
         update(&mut model, ClusterMsg::pause(0));
-        assert_eq!(model.step_list().lock.is_some(), round == 100);
+        assert_eq!(model.run().outline().step_list().lock.is_some(), round == 100);
         update(&mut model, ClusterMsg::resume(0));
     }
-    let list = model.step_list();
+    let list = model.run().outline().step_list();
     assert_eq!(
         (list.rows.last().unwrap().number, list.unlisted[0] + list.rows.len()),
         (Some(202), 202)
@@ -415,7 +422,7 @@ fn every_choice_of_every_action_adds_a_step() {
     for link in ["workbench", "preset=mysql&nodes=6"] {
         for action in unused.clone() {
             let mut model = eventful(link);
-            let msg = match model.offered(action) {
+            let msg = match Offered::of(model.run(), action) {
                 Offered::AtOnce(msg) => Some(msg),
                 Offered::Choices(all) if all.is_empty() => continue,
                 Offered::Choices(mut all) => all.pop().map(|it| it.1),
@@ -424,7 +431,10 @@ fn every_choice_of_every_action_adds_a_step() {
             unused.retain(|it| *it != action);
             if let Some(msg) = msg {
                 update(&mut model, msg);
-                assert!(rows(&model).len() == 6 || model.put_choice().is_some(), "{action:?}");
+                assert!(
+                    rows(&model).len() == 6 || model.run().forms().put_choice().is_some(),
+                    "{action:?}"
+                );
             }
         }
     }

@@ -27,8 +27,8 @@ fn without_quorum(link: &str) -> Model {
 }
 
 fn is_suspected(model: &Model) -> bool {
-    let mut nodes = model.history.world().hosts().iter().map(|host| &host.node);
-    nodes.any(|node| node.failure_detector().suspected(model.time).next().is_some())
+    let mut nodes = model.history().world().hosts().iter().map(|host| &host.node);
+    nodes.any(|node| node.failure_detector().suspected(model.time()).next().is_some())
 }
 
 #[test]
@@ -43,12 +43,12 @@ fn a_put_works_after_restart_all_however_playback_runs() {
             let mut model = without_quorum(link);
             click(&mut model, TimeMsg::LetPass(RECOVERY_MAX));
             request(&mut model, ALICE, ClientMsg::Put);
-            let before = model.time;
+            let before = model.time();
             update(&mut model, ClusterMsg::RestartAll);
             play(&mut model);
             assert!(!model.is_moving() && !is_suspected(&model), "{link}");
             assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
-            assert!(model.time == before || last_notice(&model).is_some(), "{link}");
+            assert!(model.time() == before || last_notice(&model).is_some(), "{link}");
             assert_eq!(request(&mut model, ALICE, ClientMsg::Put), Outcome::Ok, "{link}");
         }
     }
@@ -61,7 +61,7 @@ fn a_link_and_a_reload_keep_the_time_that_passed() {
     let mut reloaded = workbench(&model.snapshot().text());
     update(&mut reloaded, crate::app::FileMsg::ReturnTo(model.place()));
     for opened in [workbench(&model.link()), reloaded] {
-        assert_eq!(opened.time, model.time);
+        assert_eq!(opened.time(), model.time());
         assert!(!is_suspected(&opened));
     }
 }
@@ -86,9 +86,9 @@ fn a_recovery_that_cannot_end_stops_after_two_minutes() {
         let (to, change) = (End::Node(victim), LinkChange::Drop);
         click(&mut model, ClusterMsg::ChangeLink { from, to, change, text: String::new() });
     }
-    let before = model.time;
+    let before = model.time();
     click(&mut model, ClusterMsg::restart(victim));
-    assert_eq!(model.time, before + RECOVERY_MAX);
+    assert_eq!(model.time(), before + RECOVERY_MAX);
     assert_eq!(last_notice(&model), Some(&*log::not_recovered_after(RECOVERY_MAX)));
 }
 
@@ -98,7 +98,7 @@ fn traffic_and_held_messages_keep_their_own_pace() {
         let mut model = without_quorum("sloppy=off");
         update(&mut model, msg);
         update(&mut model, ClusterMsg::RestartAll);
-        assert!(model.playback.hurry.is_none());
+        assert!(model.run.playback.hurry.is_none());
     }
 }
 
@@ -122,7 +122,7 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
     click(&mut model, TimeMsg::Play);
     let headline = model.scene().headline.clone().expect("a headline");
     assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
-    let name = |node: &u16| model.history.world().names().node(NodeId(*node)).to_string();
+    let name = |node: &u16| model.history().world().names().node(NodeId(*node)).to_string();
     let from = |source| log::mended_by(&name(&victim), &name(source), &model.drafts()[0].key);
     assert!(replicas(&model)[..2].iter().any(|source| *headline.text == from(source)));
     // The exchange is still under way, but the next action plays.
@@ -153,10 +153,10 @@ fn play_says_when_only_a_read_would_repair() {
     let (mut model, victim) = with_stale_replica("preset=riak&sloppy=off");
     click(&mut model, ClusterMsg::SetKnob(Knob::AntiEntropy, KnobValue::Duration(None)));
     click(&mut model, ClusterMsg::restart(victim));
-    let before = model.time;
+    let before = model.time();
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::OnlyByRead)));
-    assert_eq!(model.time, before);
+    assert_eq!(model.time(), before);
     request(&mut model, BOB, ClientMsg::Get);
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*log::no_repair(Forecast::Agreed)));

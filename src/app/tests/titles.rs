@@ -22,23 +22,23 @@ fn titled(title: &str) -> String {
 #[test]
 fn a_run_keeps_a_title_that_reads_like_a_placeholder() {
     let untitled = opened(r#"{"version": 1}"#);
-    assert!(!untitled.has_own_title());
-    for title in [Model::new().title(), untitled.title()] {
+    assert!(!untitled.document().has_own_title());
+    for title in [Model::new().document().title(), untitled.document().title()] {
         let model = opened(&titled(title));
-        assert!(model.has_own_title(), "{title}");
-        assert!(opened(&model.saved_run()).has_own_title(), "{title}, saved");
+        assert!(model.document().has_own_title(), "{title}");
+        assert!(opened(&model.saved_run()).document().has_own_title(), "{title}, saved");
     }
 }
 
 #[test]
 fn the_default_cluster_gains_no_title_by_being_changed_or_saved() {
     let mut model = Model::new();
-    assert!(!model.has_own_title());
+    assert!(!model.document().has_own_title());
     for preset in &PRESETS {
         update(&mut model, FileMsg::ChoosePreset(preset.name));
         update(&mut model, Msg::Client(0, ClientMsg::Put));
-        assert!(!model.has_own_title(), "{}", preset.name);
-        assert!(!opened(&model.saved_run()).has_own_title(), "{}, saved", preset.name);
+        assert!(!model.document().has_own_title(), "{}", preset.name);
+        assert!(!opened(&model.saved_run()).document().has_own_title(), "{}, saved", preset.name);
     }
 }
 
@@ -48,9 +48,9 @@ fn a_title_goes_with_the_racks() {
         let mut model = Model::new();
         update(&mut model, FileMsg::ChoosePlaces(Places::ThreeRacks));
         update(&mut model, FileMsg::StartOver);
-        assert!(model.has_own_title());
+        assert!(model.document().has_own_title());
         update(&mut model, change);
-        assert!(!model.has_own_title());
+        assert!(!model.document().has_own_title());
     }
 }
 
@@ -66,6 +66,6 @@ fn undo_skips_an_untouched_example_but_not_a_run_with_its_title() {
             update(&mut model, FileMsg::OpenText(text));
         }
         update(&mut model, BranchMsg::Undo);
-        assert_eq!(model.title(), restored);
+        assert_eq!(model.document().title(), restored);
     }
 }

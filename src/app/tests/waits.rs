@@ -45,10 +45,10 @@ fn expired_copies(model: &Model) -> usize {
 #[test]
 fn a_wait_ends_at_once_and_shows_what_expired() {
     let mut model = after_missed_delete();
-    let before = model.time;
+    let before = model.time();
     assert_eq!(expired_copies(&model), 0);
     wait(&mut model, TEN_DAYS);
-    assert_eq!(model.time, before + TEN_DAYS);
+    assert_eq!(model.time(), before + TEN_DAYS);
     assert!(!model.is_moving());
     let lapsed = log::lapsed(Lapses { tombstones: 2, hints: 1, ..Lapses::default() });
     assert!(headline(&model).text.ends_with(&lapsed.expect("words")), "{}", headline(&model).text);
@@ -57,7 +57,7 @@ fn a_wait_ends_at_once_and_shows_what_expired() {
     act(&mut model, ClusterMsg::restart(2));
     act(&mut model, Msg::Client(1, ClientMsg::AskOnce(2, Box::new(ClientMsg::Get))));
     let (Headline { text, tone, .. }, c) =
-        (headline(&model), model.history.world().names().node(NodeId(2)));
+        (headline(&model), model.history().world().names().node(NodeId(2)));
     assert!(text.starts_with(&log::deleted_but_back("Bob", "“1”", 2, &[c])), "{text}");
     assert_eq!(tone, CardTone::Warning);
 }
@@ -65,39 +65,39 @@ fn a_wait_ends_at_once_and_shows_what_expired() {
 #[test]
 fn undo_takes_a_wait_back() {
     let mut model = after_missed_delete();
-    let before = model.time;
+    let before = model.time();
     wait(&mut model, TEN_DAYS);
     update(&mut model, BranchMsg::Undo);
-    assert_eq!((model.time, expired_copies(&model)), (before, 0));
+    assert_eq!((model.time(), expired_copies(&model)), (before, 0));
     update(&mut model, BranchMsg::Redo);
-    assert_eq!((model.time, expired_copies(&model)), (before + TEN_DAYS, 2));
+    assert_eq!((model.time(), expired_copies(&model)), (before + TEN_DAYS, 2));
 }
 
 #[test]
 fn a_wait_in_the_past_starts_there() {
     let mut model = after_missed_delete();
-    let commands = model.history.commands().len();
-    let last = model.history.world().trace_length() - 1;
+    let commands = model.history().commands().len();
+    let last = model.history().world().trace_length() - 1;
     act(&mut model, ClusterMsg::restart(2));
     update(&mut model, TimeMsg::SeekToEvent(last));
-    let past = model.time;
+    let past = model.time();
     wait(&mut model, MINUTE);
-    assert_eq!(model.time, past + MINUTE);
-    assert_eq!(model.history.commands().len(), commands + 2, "the restart stays as a later step");
+    assert_eq!(model.time(), past + MINUTE);
+    assert_eq!(model.history().commands().len(), commands + 2, "the restart stays as a later step");
     assert!(headline(&model).text.ends_with(log::NOTHING_LAPSED), "{}", headline(&model).text);
 }
 
 #[test]
 fn playback_crosses_a_recorded_wait_in_moments() {
     let mut model = after_missed_delete();
-    let before = model.time;
+    let before = model.time();
     wait(&mut model, TEN_DAYS);
     update(&mut model, TimeMsg::SeekTo(before));
     update(&mut model, TimeMsg::Play);
     for _ in 0..600 {
         update(&mut model, TimeMsg::Frame(16_667));
     }
-    assert!(model.time >= before + TEN_DAYS, "{}", model.time);
+    assert!(model.time() >= before + TEN_DAYS, "{}", model.time());
 }
 
 #[test]
@@ -137,9 +137,9 @@ fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
     let (mut model, wiped) = after_wipe_and_wait("");
     let question = headline(&model).question.expect("a question");
     assert!(matches!(question, Question::Missing { node, .. } if node == wiped));
-    let mut inquiry = Inquiry::new(&model.history, model.time, question).expect("an inquiry");
+    let mut inquiry = Inquiry::new(model.history(), model.time(), question).expect("an inquiry");
     while !inquiry.is_done() {
-        inquiry.advance(&model.history, u32::MAX);
+        inquiry.advance(model.history(), u32::MAX);
     }
     let mut steps = inquiry.steps().expect("steps").iter();
     assert!(steps.any(|it| matches!(it.fact, Fact::Without(Rule::AntiEntropy(_)))));
@@ -187,7 +187,7 @@ fn a_replica_says_that_it_got_no_hint_until_it_has_the_write() {
 fn setup_offers_riak_the_partitions_that_its_ring_gets() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("preset=riak".to_owned()));
-    let tokens_on_ring = |model: &Model| model.history.world().cluster().view.ring.tokens().len();
+    let tokens_on_ring = |model: &Model| model.history().world().cluster().view.ring.tokens().len();
     for size in [64, 128, 16, 64] {
         let choices = model.system().partitions.clone().expect("sizes").choices;
         let (_, tokens) = choices.iter().find(|it| it.0 == size).expect("a choice");

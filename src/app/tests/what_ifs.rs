@@ -29,9 +29,9 @@ fn ending(mut model: Model) -> Contrast {
     while model.demo_panel().expect("a demo").state != DemoState::Over {
         update(&mut model, TimeMsg::Cue);
     }
-    let original = played(model.open_demo.as_ref().expect("a demo").written.scenario());
+    let original = played(model.run.mode.demo().expect("a demo").written.scenario());
     let original = Ending::of(&original);
-    let contrast = original.contrast(&Ending::of(&model.history));
+    let contrast = original.contrast(&Ending::of(model.history()));
     assert_eq!(
         model.demo_panel().expect("a demo").remarks.last(),
         Some(&line(&contrast, &original))
@@ -62,7 +62,7 @@ fn a_change_without_effect_says_so() {
 fn killing_the_stand_in_says_that_the_replica_never_gets_the_write() {
     let number = demo_named("handoff");
     let mut model = after_cues(number, LECTURE[number].labels.len() - 1);
-    let hosts = model.history.world().hosts();
+    let hosts = model.history().world().hosts();
     let stand_in = hosts.iter().find(|it| it.node.store().hinted().next().is_some());
     let stand_in = stand_in.expect("a stand-in").node.id();
     update(&mut model, ClusterMsg::Crash(stand_in.0));
@@ -84,7 +84,7 @@ fn a_smaller_w_or_a_restart_saves_the_refused_put() {
 fn a_corrected_clock_replays_the_write_that_it_stamped() {
     let mut model = changed("fast-clock", ClusterMsg::set_clock(End::Node(0), 0));
     update(&mut model, TimeMsg::Cue);
-    assert_eq!(model.history.world().next_op(), OpId(0), "Alice hasn't put yet");
+    assert_eq!(model.history().world().next_op(), OpId(0), "Alice hasn't put yet");
     click(&mut model, TimeMsg::Frame(0));
     assert_eq!(ending(model), Contrast::Loss { op: OpId(1), is_lost: false });
 }
@@ -113,7 +113,10 @@ fn the_headline_says_what_ending_the_drift_changed() {
 fn setup_calls_the_clocks_correct_only_if_they_are() {
     let scenes = [("drift", "A's drifts"), ("fast-clock", "A's is off"), ("quorum", "all correct")];
     for (name, clocks) in scenes {
-        assert_eq!(after_cues(demo_named(name), 0).setup_panel().no_fast_clock, clocks);
+        assert_eq!(
+            after_cues(demo_named(name), 0).run().outline().setup_panel().no_fast_clock,
+            clocks
+        );
     }
 }
 
@@ -128,7 +131,7 @@ fn a_scene_never_offers_an_action_that_has_happened() {
     let state = |at: u64| {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(format!("example=handoff&at={at}")));
-        let is_up = model.history.world().hosts()[2].health == crate::sim::world::Health::Up;
+        let is_up = model.history().world().hosts()[2].health == crate::sim::world::Health::Up;
         (is_up, model.demo_panel().expect("a demo").state)
     };
     let [(was_up, before), (is_up, after)] = [299_000, 400_000].map(state);

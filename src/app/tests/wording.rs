@@ -1,5 +1,6 @@
 //! Spot-checks that labels match the state of the run.
 
+use crate::app::lessons::lesson_mode;
 use crate::app::tests::run_forks;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg,
@@ -54,10 +55,10 @@ fn a_preset_describes_only_a_cluster_with_its_rules() {
 #[test]
 fn a_lesson_shows_the_quorum_mode_once_it_has_named_it() {
     let cap =
-        |step| in_lesson("cap", include_str!("../../../lessons/cap.json"), step).lesson_mode();
+        |step| lesson_mode(in_lesson("cap", include_str!("../../../lessons/cap.json"), step).run());
     assert_eq!([2, 3, 5].map(cap), [Some(Strict), Some(Sloppy), Some(Strict)]);
     let early = in_lesson("quorum", include_str!("../../../lessons/quorum.json"), 4);
-    assert_eq!(early.lesson_mode(), None);
+    assert_eq!(lesson_mode(early.run()), None);
 }
 
 #[test]
@@ -102,7 +103,7 @@ fn a_lesson_explains_only_its_own_result() {
     answer(&mut model);
     update(&mut model, LessonMsg::Onward);
     update(&mut model, LessonMsg::Again);
-    assert!(model.history.world().hosts().iter().all(|host| host.health == Health::Up));
+    assert!(model.history().world().hosts().iter().all(|host| host.health == Health::Up));
 }
 
 #[test]
@@ -110,8 +111,8 @@ fn every_view_knows_of_a_partition() {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::CutOff(vec![0]));
     for view in [StageView::Ring, StageView::Quorum, StageView::Keys, StageView::Load] {
-        model.show_view(view);
-        model.changed();
+        model.run.show_view(view);
+        model.run.refresh();
         assert!(model.scene().stage.is_partitioned, "{view:?}");
     }
 }
@@ -119,7 +120,7 @@ fn every_view_knows_of_a_partition() {
 #[test]
 fn no_node_is_called_a_stand_in_for_work_from_before_a_join() {
     let model = in_lesson("hot-cart", include_str!("../../../lessons/hot-cart.json"), 3);
-    let load = crate::projection::load::load(&model.history);
+    let load = crate::projection::load::load(model.history());
     assert!(load.nodes.iter().any(|node| node.is_full));
     assert!(load.nodes.iter().all(|node| !node.is_hot));
 }
@@ -136,7 +137,7 @@ fn an_explanation_draws_only_messages_that_were_tried() {
     }
     update(&mut model, TimeMsg::JumpToEnd);
     explain_stage(&mut model);
-    let panel = model.why().expect("an explanation");
+    let panel = model.run().overlays().why().expect("an explanation");
     let senders = panel.light.story.iter().filter(|it| it.to == End::Node(2)).map(|it| it.from);
     assert_eq!(Vec::from_iter(senders), [End::Node(3)]);
 }
@@ -161,7 +162,7 @@ fn a_fork_merges_only_after_the_read_of_the_siblings() {
         update(&mut model, TimeMsg::JumpToEnd);
     }
     explain_stage(&mut model);
-    let panel = model.why().expect("an explanation");
+    let panel = model.run().overlays().why().expect("an explanation");
     let lead = panel.lead.as_deref().expect("a lead");
     assert!(!lead.contains("partition"), "{lead}");
 }

@@ -2,7 +2,7 @@
 //! hint, would otherwise take seconds on screen.
 
 use super::play::WAITING;
-use crate::app::Model;
+use crate::app::time_travel::motion::Motion;
 use crate::dynamo::note::Note;
 use crate::projection::CROSS;
 use crate::sim::flight::Loss;
@@ -34,14 +34,14 @@ impl Search {
     }
 }
 
-impl Model {
+impl Motion<'_> {
     /// Returns how the newest request is searching for live nodes. Returns `None` if there's something else to watch,
     /// and in lessons, which set their own pace.
     pub(super) fn search(&self) -> Option<Search> {
-        if self.is_in_lesson() || self.is_in_first_minute() {
+        if self.mode.is_lesson() || self.mode.is_first_minute() {
             return None;
         }
-        let world = self.history.world();
+        let world = self.document.world();
         let op = *world.clients().iter().flat_map(|client| client.pending.keys()).max()?;
         let mut is_asking = false;
         for flight in world.flights().filter(|flight| self.shows(flight)) {
@@ -50,8 +50,9 @@ impl Model {
             }
             is_asking |= flight.envelope.message.op().is_some();
         }
-        let trace = self.history.trace();
-        for event in trace.iter().rev().take_while(|event| event.at + CROSS > self.time) {
+        let trace = self.document.history().trace();
+        for event in trace.iter().rev().take_while(|event| event.at + CROSS > self.document.time())
+        {
             match &event.kind {
                 TraceKind::Lost(flight, Loss::Down) => {
                     is_asking |= flight.envelope.message.op().is_some()
@@ -61,7 +62,7 @@ impl Model {
             }
         }
         let mut cache = self.cache.borrow_mut();
-        let events = &cache.index(&self.history).operations.get(&op)?.events;
+        let events = &cache.index(self.document.history()).operations.get(&op)?.events;
         let mut attempts = 0;
         let mut search = None;
         for event in events.iter().filter_map(|event| find(trace, *event)) {

@@ -1,7 +1,8 @@
 //! Paces the Gossip view by rounds. A round is a hundred times as long as a message's trip, so at the usual
 //! speed its picture would hardly change.
 
-use crate::app::{Model, Speed};
+use crate::app::Speed;
+use crate::app::time_travel::motion::Motion;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::Detector;
 use crate::projection::news::{self, Topic};
@@ -16,7 +17,7 @@ const WAITING_MS: u64 = 500;
 /// `net-tick` failure detector.
 const NET_TICK_ROUND: SimDuration = SimDuration::from_ms(2_500);
 
-impl Model {
+impl Motion<'_> {
     /// Returns the Gossip view's playback speed multiplier. It applies while news spreads, or while nodes have yet to
     /// notice that a peer is up or down. Returns `None`, for the usual speed, at other times and during any request or
     /// broadcast.
@@ -24,7 +25,7 @@ impl Model {
         if self.selection.view != StageView::Gossip {
             return None;
         }
-        let world = self.history.world();
+        let world = self.document.world();
         let is_asked = world.clients().iter().any(|client| !client.pending.is_empty())
             || world
                 .all_nodes()
@@ -44,7 +45,7 @@ impl Model {
     /// Returns true while the Gossip view waits for nodes to change their minds about whether a peer is up.
     pub(super) fn is_deciding(&self) -> bool {
         self.selection.view == StageView::Gossip
-            && matches!(Topic::of(&self.history), Topic::Failure(node)
-                if news::awaits_verdict(&self.history, node, self.time))
+            && matches!(Topic::of(self.document.history()), Topic::Failure(node)
+                if news::awaits_verdict(self.document.history(), node, self.document.time()))
     }
 }

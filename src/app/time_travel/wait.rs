@@ -1,6 +1,7 @@
 //! Fast-forwards time so that hints and grace periods expire and anti-entropy runs.
 
-use crate::app::model::Model;
+use crate::app::actions::commands::Commander;
+use crate::app::time_travel::play::RunPlayer;
 use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 
@@ -8,47 +9,53 @@ use crate::time::{SimDuration, SimTime};
 /// then continues in later frames.
 const AT_ONCE: u64 = 50_000;
 
-impl Model {
+impl Commander<'_> {
     /// Lets `length` of simulated time pass, starting at the playhead. Returns true if the run changed.
     pub(in crate::app) fn wait(&mut self, length: SimDuration) -> bool {
         if !self.act(Command::Wait(length)) {
             return false;
         }
-        if self.finish_step() {
+        if self.run.finish_step() {
             return true;
         }
-        let until = self.history.world().now() + length;
-        self.playback.fast_forward(until);
-        self.wait_on(until, AT_ONCE);
+        let until = self.run.document.world().now() + length;
+        self.run.playback.fast_forward(until);
+        self.player().wait_on(until, AT_ONCE);
         true
     }
+}
 
+impl RunPlayer<'_> {
     /// Skips the animation for the idle part of a wait or of an inserted step. Runs at most `steps_max` simulation steps,
     /// and returns true if it ran any.
     pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
-        let before = self.history.cursor();
+        let before = self.run.document.history().cursor();
         for _ in 0..steps_max {
-            let is_in_gap = self.steps.until.is_some() && !self.shows_loss();
-            let is_idle = (is_in_gap || self.history.world().wait_end().is_some())
-                && !self.has_something_to_watch();
-            if !is_idle || self.playback.is_paused() || self.has_finished_cue() || !self.step_on() {
+            let is_in_gap = self.run.steps.until.is_some() && !self.run.motion().shows_loss();
+            let is_idle = (is_in_gap || self.run.document.world().wait_end().is_some())
+                && !self.run.motion().has_something_to_watch();
+            if !is_idle
+                || self.run.playback.is_paused()
+                || self.run.has_finished_cue()
+                || !self.step_on()
+            {
                 break;
             }
         }
-        self.history.cursor() != before
+        self.run.document.history().cursor() != before
     }
 
     /// Starts fast-forwarding by `length` over the next frames.
     pub(in crate::app) fn let_pass(&mut self, length: SimDuration) {
-        self.playback.fast_forward(self.time + length);
+        self.run.playback.fast_forward(self.run.document.time() + length);
     }
 
     /// Advances toward `until` by at most `steps_max` steps.
     pub(in crate::app) fn wait_on(&mut self, until: SimTime, steps_max: u64) {
         for _ in 0..steps_max {
-            if self.next_at().is_none_or(|next| next > until) {
-                self.time = self.time.max(until);
-                self.pause();
+            if self.run.motion().next_at().is_none_or(|next| next > until) {
+                self.run.document.rest_until(until);
+                self.run.pause();
                 break;
             }
             if !self.step_on() {
@@ -56,6 +63,6 @@ impl Model {
                 break;
             }
         }
-        self.apply_completed_reads();
+        self.run.apply_completed_reads();
     }
 }

@@ -1,8 +1,9 @@
 //! Pans and zooms the timeline, and keeps the playhead in view.
 
 use crate::app::WindowMove;
-use crate::app::model::Model;
-use crate::projection::{Stretch, TimeWindow, View};
+use crate::app::document::Document;
+use crate::app::open_run::OpenRun;
+use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View};
 use crate::time::SimTime;
 
 /// The zoom ratio per button press, as a numerator and a denominator.
@@ -10,17 +11,33 @@ const STEP: (u32, u32) = (2, 3);
 /// The margin on each side when zooming to a request, as a percentage of its duration.
 const MARGIN: u64 = 12;
 
-impl Model {
-    pub(in crate::app) fn move_window(&mut self, change: WindowMove) {
+/// The timeline's window on a run.
+pub(in crate::app) struct Window<'a> {
+    pub document: &'a Document,
+    pub selection: &'a mut Selection,
+    pub cache: &'a mut SceneCache,
+}
+
+impl<'a> Window<'a> {
+    pub(in crate::app) fn of(run: &'a mut OpenRun) -> Self {
+        Self { document: &run.document, selection: &mut run.selection, cache: run.cache.get_mut() }
+    }
+
+    /// `request` is the selected request, which [`WindowMove::Fit`] zooms to.
+    pub(in crate::app) fn change(&mut self, change: WindowMove, request: Option<u32>) {
         let width = self.selection.timeline.width.max(1);
-        let edge = self.history.edge_world().now();
-        let fit = if change == WindowMove::Fit { self.selected_times() } else { None };
-        let view = View { history: &self.history, time: self.time, selection: &self.selection };
-        let time = self.cache.get_mut().folded_time(&view);
-        let time = time.after_events(self.history.world().trace_length());
-        let shown = self.selection.window.stretch(&time, width, self.time, edge);
-        let end = time.end_of(edge.max(self.time));
-        let playhead = time.place_of(self.time);
+        let edge = self.document.history().edge_world().now();
+        let fit = request.and_then(|op| self.cache.times_of(self.document.history(), op));
+        let view = View {
+            history: self.document.history(),
+            time: self.document.time(),
+            selection: self.selection,
+        };
+        let time = self.cache.folded_time(&view);
+        let time = time.after_events(self.document.world().trace_length());
+        let shown = self.selection.window.stretch(&time, width, self.document.time(), edge);
+        let end = time.end_of(edge.max(self.document.time()));
+        let playhead = time.place_of(self.document.time());
         let next = match change {
             WindowMove::Zoom { x, before, after } => shown.zoomed((x, width), before, after),
             WindowMove::Closer(is_closer) => {
@@ -38,10 +55,10 @@ impl Model {
             }
             WindowMove::Fit => match fit {
                 Some((from, to)) => Stretch::around(time.start_of(from), time.end_of(to), MARGIN),
-                None => Stretch::whole(&time, edge.max(self.time)),
+                None => Stretch::whole(&time, edge.max(self.document.time())),
             },
         };
-        let whole = Stretch::whole(&time, edge.max(self.time)).length;
+        let whole = Stretch::whole(&time, edge.max(self.document.time())).length;
         let window = TimeWindow::of(next, &time, width);
         self.selection.window = match change {
             WindowMove::Pan(_) | WindowMove::Begin(_) => window,
@@ -56,26 +73,24 @@ impl Model {
         };
     }
 
-    /// Returns the times of the selected request's first and last events.
-    fn selected_times(&mut self) -> Option<(SimTime, SimTime)> {
-        let request = self.scene().request.as_ref()?.op;
-        self.cache.get_mut().times_of(&self.history, request)
-    }
-
     /// Makes the timeline follow the playhead, a page at a time, once the playhead leaves the zoomed range. During
     /// playback, `moved_from` is the playhead's previous time. The timeline then follows only if that time was in view.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
         if matches!(self.selection.window, TimeWindow::Whole | TimeWindow::Page(_)) {
             return;
         }
-        let edge = self.history.edge_world().now();
-        let view = View { history: &self.history, time: self.time, selection: &self.selection };
-        let time = self.cache.get_mut().folded_time(&view);
-        let time = time.after_events(self.history.world().trace_length());
+        let edge = self.document.history().edge_world().now();
+        let view = View {
+            history: self.document.history(),
+            time: self.document.time(),
+            selection: self.selection,
+        };
+        let time = self.cache.folded_time(&view);
+        let time = time.after_events(self.document.world().trace_length());
         let width = self.selection.timeline.width;
-        let shown = self.selection.window.stretch(&time, width, self.time, edge);
+        let shown = self.selection.window.stretch(&time, width, self.document.time(), edge);
         let was_seen = moved_from.is_none_or(|before| shown.shows(time.place_of(before)));
-        if was_seen && !shown.shows(time.place_of(self.time)) {
+        if was_seen && !shown.shows(time.place_of(self.document.time())) {
             let window = match self.selection.window {
                 TimeWindow::Around(..) => TimeWindow::of(shown, &time, width),
                 window => window,

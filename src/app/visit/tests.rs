@@ -1,6 +1,7 @@
 //! Watches visits of every fate on every preset, and asks why.
 
 use crate::app::tests::run_forks;
+use crate::app::visit::WatchedVisit;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, PageView, Playback, Speed, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, update,
@@ -34,10 +35,10 @@ fn open(preset: &str, rules: &str, script: &str) -> Model {
     );
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(text));
-    while model.is_opening() {
+    while model.run().is_opening() {
         update(&mut model, TimeMsg::Tick);
     }
-    assert!(model.history.edge_world().shop().is_some(), "{:?}", model.notices());
+    assert!(model.history().edge_world().shop().is_some(), "{:?}", model.notices());
     update(&mut model, TimeMsg::JumpToEnd);
     model
 }
@@ -45,7 +46,7 @@ fn open(preset: &str, rules: &str, script: &str) -> Model {
 /// Returns each second of the run whose worst outcome is `fate`. Each comes with a sample visit (one shopper's get, put and
 /// reload).
 fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
-    let all = model.history.edge_world().shop().unwrap().seconds().iter();
+    let all = model.history().edge_world().shop().unwrap().seconds().iter();
     let fitting = all.filter(|second| second.worst() == Some(fate));
     fitting.map(|second| (second.number, second.sample(fate).unwrap())).collect()
 }
@@ -54,7 +55,7 @@ fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
 /// and after each tick.
 fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
     update(model, VisitMsg::Watch(second));
-    while !model.playback.is_paused() {
+    while !model.run.playback.is_paused() {
         look(model);
         update(model, TimeMsg::Tick);
     }
@@ -64,17 +65,17 @@ fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
 fn ask(model: &mut Model) -> &Inquiry {
     update(model, WhyMsg::AskAboutStage);
     run_forks(model);
-    &model.why.as_ref().expect("the headline has a question").inquiry
+    &model.run.overlays.why.as_ref().expect("the headline has a question").inquiry
 }
 
 fn check_views(model: &mut Model) {
-    let key = model.history.watched().unwrap().key;
-    let ledger = Ledger::of(model.history.whole_trace());
+    let key = model.history().watched().unwrap().key;
+    let ledger = Ledger::of(model.history().whole_trace());
     for view in [PageView::Quorum, PageView::Versions, PageView::Keys, PageView::Ring] {
         update(model, ViewMsg::ShowView(view));
         let scene = model.scene();
         for flight in scene.stage.flights.iter() {
-            let mut flights = model.history.whole_trace().iter().filter_map(|it| it.flight());
+            let mut flights = model.history().whole_trace().iter().filter_map(|it| it.flight());
             let message = &flights.find(|it| it.id.0 == flight.id).unwrap().envelope.message;
             assert!(message.op().is_none_or(|op| ledger.get(op).unwrap().key == key));
         }
@@ -93,22 +94,22 @@ fn every_fate_plays_to_a_headline_that_can_be_explained() {
         let down = if preset == "mysql" { LEADER_DOWN } else { TWO_DOWN };
         for (rules, script) in [(loose, CALM), ("", HOT), (STRICT, down), ("", WIPED)] {
             let mut model = open(preset, rules, script);
-            let fingerprint = model.history.fingerprint();
+            let fingerprint = model.history().fingerprint();
             for fate in [Fate::Saved, Fate::Stale, Fate::NotSaved, Fate::Lost] {
                 let Some((second, sample)) = seconds(&model, fate).pop() else { continue };
                 watch(&mut model, second, check_views);
                 let (scene, case) = (model.scene(), format!("{preset} {fate:?} {script}"));
                 let headline = scene.headline.as_ref().unwrap();
-                assert_eq!(model.time, sample.ended, "{case}");
+                assert_eq!(model.time(), sample.ended, "{case}");
                 assert_eq!(scene.request.as_ref().unwrap().op, sample.op.0, "{case}");
                 assert_eq!(headline.tone == CardTone::Idle, fate == Fate::Saved, "{case}");
                 assert!(!ask(&mut model).steps().unwrap().is_empty(), "{case}");
                 for format in crate::export::FORMATS {
-                    let (history, selection) = (&model.history, &model.selection);
-                    let view = crate::projection::View { history, time: model.time, selection };
+                    let (history, selection) = (model.history(), &model.run.selection);
+                    let view = crate::projection::View { history, time: model.time(), selection };
                     (format.render)(&view, crate::export::Look::White);
                 }
-                assert_eq!(model.history.fingerprint(), fingerprint);
+                assert_eq!(model.history().fingerprint(), fingerprint);
                 seen.push(fate);
             }
         }
@@ -135,7 +136,7 @@ fn a_failed_visit_names_the_dead_replicas_and_the_quorum() {
         let quorum = steps_about(inquiry, |fact| matches!(fact, Fact::TooFew { needed: 2, .. }));
         assert!(matches!(quorum[0].proof, Some(Change::Quorum(_, 1))));
     }
-    assert!(model.watched_visit().is_some());
+    assert!(WatchedVisit::of(model.run()).is_some());
 }
 
 #[test]
@@ -158,14 +159,14 @@ fn a_stale_reload_names_the_replica_that_was_behind_and_no_lucky_change() {
         assert!(inquiry.trial(&Change::Quorum(sample.op, 2)).is_none());
 
         let no_change = Change::Quorum(sample.op, 1);
-        let inquiry = &mut model.why.as_mut().unwrap().inquiry;
+        let inquiry = &mut model.run.overlays.why.as_mut().unwrap().inquiry;
         inquiry.suggest(no_change.clone());
         while !inquiry.is_done() {
-            inquiry.advance(&model.history, u32::MAX);
+            inquiry.advance(model.run.document.history(), u32::MAX);
         }
         assert!(inquiry.trial(&no_change).is_some_and(|trial| trial.is_stale && !trial.differs));
     }
-    assert!(model.watched_visit().is_some());
+    assert!(WatchedVisit::of(model.run()).is_some());
 }
 
 #[test]
@@ -181,7 +182,7 @@ fn a_lost_update_names_the_other_shoppers_put() {
         assert!(write.value.as_ref().unwrap().items().contains(&items[0]));
         assert!(!put.value.as_ref().unwrap().items().contains(&items[0]));
     }
-    assert!(model.watched_visit().is_some());
+    assert!(WatchedVisit::of(model.run()).is_some());
 }
 
 #[test]
@@ -192,7 +193,7 @@ fn a_forks_script_played_from_the_start_gives_its_answer() {
     let trials: Vec<_> = ask(&mut model).alternatives().filter_map(|it| it.1.cloned()).collect();
     assert!(!trials.is_empty());
     for trial in trials {
-        let mut run = model.history.restarted();
+        let mut run = model.history().restarted();
         for (at, command) in &trial.commands {
             run.act(*at, Command::clone(command));
         }
@@ -207,15 +208,16 @@ fn a_forks_script_played_from_the_start_gives_its_answer() {
 fn a_named_clients_request_is_explained_next_to_traffic() {
     let mut model = open("dynamo", STRICT, CALM);
     update(&mut model, TimeMsg::SeekTo(SimTime(1_000_000)));
-    let key = model.history.world().names().key_or_unused("cart:42");
+    let key = model.history().world().names().key_or_unused("cart:42");
     update(&mut model, Msg::Client(0, ClientMsg::TypeKey("cart:42".into())));
-    for node in &model.history.world().cluster().view.ring.primaries(key, 3)[1..] {
+    for node in &model.history().world().cluster().view.ring.primaries(key, 3)[1..] {
         update(&mut model, ClusterMsg::Crash(node.0));
     }
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     update(&mut model, crate::app::ShopMsg::Close);
     update(&mut model, TimeMsg::JumpToEnd);
-    let inquiry = Inquiry::explain(&model.history, model.time, Question::Reply(OpId(0))).unwrap();
+    let inquiry =
+        Inquiry::explain(model.history(), model.time(), Question::Reply(OpId(0))).unwrap();
     let down = |fact: &Fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Down, .. });
     assert!(matches!(steps_about(&inquiry, down)[0].proof, Some(Change::KeepUp(_))));
 }
@@ -226,13 +228,13 @@ fn leaving_returns_to_where_the_user_was() {
     for msg in [TimeMsg::SeekTo(SimTime(2_500_000)), TimeMsg::SetSpeed(Speed(5)), TimeMsg::Play] {
         update(&mut model, msg);
     }
-    let before = (model.position(), model.selection.clone(), model.scene());
+    let before = (model.position(), model.run.selection.clone(), model.scene());
     watch(&mut model, 0, |_| ());
-    watch(&mut model, 1, |model| assert_eq!(model.playback.speed(), Speed::COMMON));
+    watch(&mut model, 1, |model| assert_eq!(model.run.playback.speed(), Speed::COMMON));
     ask(&mut model);
     update(&mut model, VisitMsg::Leave);
-    assert!(before == (model.position(), model.selection.clone(), model.scene()));
-    assert!(model.why().is_none());
+    assert!(before == (model.position(), model.run.selection.clone(), model.scene()));
+    assert!(model.run().overlays().why().is_none());
 }
 
 #[test]
@@ -243,7 +245,7 @@ fn frames_skip_the_wait_for_a_loss() {
     for _ in 0..200 {
         update(&mut model, TimeMsg::Frame(100_000));
     }
-    assert_eq!((model.time, model.playback.mode), (sample.ended, Playback::Paused));
+    assert_eq!((model.time(), model.run.playback.mode), (sample.ended, Playback::Paused));
 }
 
 #[test]
@@ -258,10 +260,13 @@ fn acting_or_moving_on_ends_the_visit() {
     for msg in ways {
         let mut model = open("dynamo", "", r#"{"traffic": {"visits_per_second": 2}}"#);
         watch(&mut model, 0, |_| ());
-        let cart = Rc::clone(&model.selection.key);
+        let cart = Rc::clone(&model.run.selection.key);
         update(&mut model, msg.clone());
-        assert!(model.watched_visit().is_none() && model.history.watched().is_none(), "{msg:?}");
-        assert_ne!(model.selection.key, cart, "{msg:?}");
+        assert!(
+            WatchedVisit::of(model.run()).is_none() && model.history().watched().is_none(),
+            "{msg:?}"
+        );
+        assert_ne!(model.run.selection.key, cart, "{msg:?}");
     }
 }
 

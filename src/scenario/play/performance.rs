@@ -28,6 +28,17 @@ impl Performance {
         ops: &[OpId],
     ) -> Self {
         history.leave_future();
+        Self::at_edge(script, scenario, history, at, ops)
+    }
+
+    /// Starts `script` like [`Self::new`], in a `history` that isn't rewound.
+    pub(crate) fn at_edge(
+        script: &Script,
+        scenario: &Scenario,
+        history: &History,
+        at: SimTime,
+        ops: &[OpId],
+    ) -> Self {
         let mut ops = ops.to_vec();
         // Keep the indexes aligned: skipping steps leaves too few operations, and "show me" adds extra ones.
         ops.resize(script.begun, OpId(u32::MAX));

@@ -5,9 +5,9 @@ use super::step::action_under;
 use crate::checked::narrow;
 use crate::dynamo::policy::{Coordinator, Policy};
 use crate::limits::SCENARIO_BYTES_MAX;
-use crate::scenario::Scenario;
 use crate::scenario::format::{self, Cluster, story as saved};
 use crate::scenario::story::{StoryToSave, usual_policy};
+use crate::scenario::{Scenario, json};
 use crate::sim::command::{Command, Seed};
 use crate::sim::flight::Handling;
 use crate::sim::names::Names;
@@ -15,8 +15,8 @@ use crate::sim::story::{Basis, NamedEnds, Origin, PlayedStep, Start, Step, StepI
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The longest typed text that a file keeps. Escaping can make it six times as long, and the file must still open.
-const TEXT_BYTES_MAX: usize = SCENARIO_BYTES_MAX as usize / 8;
+/// The longest typed text that a file keeps, as a JSON string. The steps need the rest, because the file must still open.
+const TEXT_BYTES_MAX: usize = SCENARIO_BYTES_MAX as usize / 4 * 3;
 
 fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
@@ -26,7 +26,7 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
 /// scenario's script implies the story.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
     let StoryToSave { played, first_system, more_nodes, node_rules, part, text } = given;
-    let text = text.filter(|it| it.len() <= TEXT_BYTES_MAX);
+    let text = text.filter(|it| json::or_panic(json::compact(it)).len() <= TEXT_BYTES_MAX);
     let has_earlier_setup = first_system.is_some() || more_nodes.is_some() || node_rules.is_some();
     let is_implied = played.is_guessable() && (played.steps.is_empty() || !has_earlier_setup);
     if is_implied && part.is_none() && text.is_none() {

@@ -2,6 +2,7 @@
 //! discarded on the next undo, so ten undos in a row add only one branch.
 
 use super::{BranchId, Cursor, History, Logged};
+use std::rc::Rc;
 
 /// The position before an undo, which redo returns to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +43,12 @@ impl History {
         let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
         let end = parent.map(|_| self.edge());
         TakenBack { branch: parent.unwrap_or(self.current()), cursor: self.cursor, end }
+    }
+
+    /// Lists the branches that the user has named, each with the position of its end.
+    pub(crate) fn named_branches(&self) -> impl Iterator<Item = (&Rc<str>, TakenBack)> {
+        let named = self.branches.iter().filter(|it| it.is_named);
+        named.map(|it| (&it.name, TakenBack { branch: it.id, cursor: Cursor(it.steps), end: None }))
     }
 
     /// Undoes the last command by moving to a branch that forks just before it. Returns `None` if there is no

@@ -40,8 +40,8 @@ impl App {
         html! {
             <section class="bar" aria-label={words::BAR} data-form={<&str>::from(form)} data-testid="bar">
                 <div class="bar-clients">{ for self.bar_clients(scene, form) }</div>
-                <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} idle_sloppy={self.model.why_sloppy_is_idle()}
-                    has_other_rule={self.model.has_other_rule()} preset={self.model.system().preset} {form} on_panel={&self.callbacks.on_panel} />
+                <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.document().has_levels()} idle_sloppy={self.model.document().why_sloppy_is_idle()}
+                    has_other_rule={self.model.document().has_other_rule()} preset={self.model.system().preset} {form} on_panel={&self.callbacks.on_panel} />
                 <div class="bar-time" role="group" aria-label={page::labels::TIME}>
                     <>{ for faults }</>
                     { step_buttons(position, form) }
@@ -69,8 +69,8 @@ impl App {
             let key = if only.is_some() { 0 } else { at };
             html! {
                 <BarClient {key} panel={panel.clone()} draft={draft.clone()} coordinators={scene.coordinators.clone()}
-                    proposal={self.model.proposed_item(narrow(at))} {form} {room} has_conflict={scene.versions.live > 1}
-                    is_open={self.model.panel() == Panel::Client(panel.id)} on_panel={&self.callbacks.on_panel}>
+                    proposal={self.model.run().forms().proposed_item(narrow(at))} {form} {room} has_conflict={scene.versions.live > 1}
+                    is_open={self.model.run().panel() == Panel::Client(panel.id)} on_panel={&self.callbacks.on_panel}>
                     { for next.map(|next| self.turn_button(next)) }
                 </BarClient>
             }
@@ -89,7 +89,8 @@ impl App {
 
     pub(super) fn client_panel(&self, scene: &Scene) -> Html {
         let mut clients = scene.clients.iter().zip(self.model.drafts());
-        let Some((client, draft)) = clients.find(|it| self.model.panel() == Panel::Client(it.0.id))
+        let Some((client, draft)) =
+            clients.find(|it| self.model.run().panel() == Panel::Client(it.0.id))
         else {
             return Html::default();
         };

@@ -39,7 +39,7 @@ enum Action {
 impl App {
     pub(super) fn figure_page(&self, full_page: &str) -> Html {
         let (scene, system) = (&*self.model.scene(), self.model.system());
-        let card = self.model.lecture();
+        let card = self.model.run().cues().lecture();
         let action = self.figure_action(scene, card.as_ref());
         let has_bar = self.screen.fits_bar && card.is_none();
         let watch = card.and_then(|card| card.watch);
@@ -50,7 +50,7 @@ impl App {
             (None, None) if action == Some(Action::Put) => {
                 (self.model.values().about_value(words::INVITE).into(), "is-prompt")
             }
-            (None, None) => (self.model.title().into(), "is-prompt"),
+            (None, None) => (self.model.document().title().into(), "is-prompt"),
         };
         let stage = html! {
             <PlainStage stage={scene.stage.clone()} light={Spotlight::default()} on_node={None::<Callback<u16>>} />

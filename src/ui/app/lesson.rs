@@ -2,6 +2,8 @@
 //! step needs it.
 
 use super::App;
+use crate::app::lesson_mode;
+use crate::app::rules_switched_off;
 use crate::app::{ClusterMsg, LessonMsg, MoveWord};
 use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Pad, Scene};
 use crate::text::page::{labels, lesson as words, switched_off, with_mode};
@@ -20,15 +22,16 @@ impl App {
     pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
         let scene = &*self.model.scene();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
-        let (offer, task) = (self.model.offer(), self.model.task_status());
+        let (offer, task) = (self.model.run().offer(), self.model.task_status());
         let counts = words::counts(self.model.system().quorum, offer.counts);
-        let counts = with_mode(counts, self.model.lesson_mode());
-        let rules_off = switched_off::list(&self.model.rules_switched_off(), !counts.is_empty());
-        let overflow = match self.model.lesson_table() {
+        let counts = with_mode(counts, lesson_mode(self.model.run()));
+        let rules_off =
+            switched_off::list(&rules_switched_off(self.model.run()), !counts.is_empty());
+        let overflow = match self.model.run().lesson_table() {
             None => overflow_style(&scene.stage),
             Some(_) => String::new(),
         };
-        let has_table = self.model.lesson_table().is_some();
+        let has_table = self.model.run().lesson_table().is_some();
         let lead = self
             .model
             .lesson_slot()
@@ -46,7 +49,7 @@ impl App {
                     <LessonCard card={lesson.card.clone()} task={task.clone()} {earlier} {lead} note={self.note_on_page(&lesson.card)}>
                         if lesson.pad.is_none() { { for self.anti_entropy(scene, lesson) } }
                     </LessonCard>
-                    <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
+                    <div class="lesson-why-slot">{ for self.model.run().overlays().why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
                 <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
@@ -62,7 +65,7 @@ impl App {
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
-                    { self.model.lesson_table().map_or_else(|| self.page_view(scene, Some(lesson)), |rows| table(&rows)) }
+                    { self.model.run().lesson_table().map_or_else(|| self.page_view(scene, Some(lesson)), |rows| table(&rows)) }
                     <Notices notices={self.model.notices().to_vec()} />
                 </main>
                 <section class="lesson-time" aria-label={labels::TIME}>
@@ -77,7 +80,7 @@ impl App {
     /// Renders a button that compares the two trees on the stage, if the puzzle allows that move.
     fn anti_entropy(&self, scene: &Scene, lesson: &LessonScene) -> Option<Html> {
         let is_allowed = matches!(lesson.card.part, LessonPart::Puzzles(_))
-            && self.model.offer().has(MoveWord::AntiEntropy);
+            && self.model.run().offer().has(MoveWord::AntiEntropy);
         let [node, peer] = scene.stage.drawing.trees.as_ref().filter(|_| is_allowed)?.pair;
         let glyph = |id: u16| scene.stage.nodes.get(usize::from(id));
         let (one, other) = (glyph(node)?, glyph(peer)?);
@@ -111,7 +114,7 @@ impl App {
             }
             false => lesson
                 .panel
-                .filter(|_| self.model.why().is_none())
+                .filter(|_| self.model.run().overlays().why().is_none())
                 .map(|panel| self.panel_card(panel, scene)),
         };
         html! {
@@ -157,7 +160,7 @@ impl App {
             }
             LessonPanel::Quorum => {
                 html! {
-                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()}>
+                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.document().quorum_caveat()}>
                         <PuzzleRules panel={self.model.system()} />
                     </QuorumCard>
                 }

@@ -169,7 +169,7 @@ impl App {
     pub(super) fn notes_window(&self) -> Option<Html> {
         let body = self.notes.window.as_ref()?.body.clone();
         let none = || SpeakerNotes { title: words::TITLE.into(), note: None, next: None };
-        let SpeakerNotes { title, note, next } = self.model.speaker_notes().unwrap_or_else(none);
+        let SpeakerNotes { title, note, next } = SpeakerNotes::of(&self.model).unwrap_or_else(none);
         let content = html! {
             <main class="speaker-notes">
                 <h1 data-testid="notes-title" dir="auto">{ title }</h1>

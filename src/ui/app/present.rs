@@ -26,7 +26,7 @@ impl App {
         browser::keep_focus();
         browser::set_fullscreen(is_on);
         if is_on {
-            if self.model.panel() != Panel::OwnHistory {
+            if self.model.run().panel() != Panel::OwnHistory {
                 app::update(&mut self.model, ViewMsg::OpenPanel(Panel::Home));
             }
             self.unfolded.close_panel();
@@ -49,7 +49,7 @@ impl App {
         for notice in notices.iter().filter(|notice| notice.tone == Tone::Information) {
             self.apply(ViewMsg::DismissNotice(notice.id), context);
         }
-        if matches!(self.model.panel(), Panel::Client(_)) {
+        if matches!(self.model.run().panel(), Panel::Client(_)) {
             self.open_panel(Panel::Home, context);
         }
     }

@@ -179,7 +179,7 @@ impl App {
 
     /// Stores what is on the screen, because the page is about to close or hide.
     pub(super) fn leave(&mut self, context: &Context<Self>) {
-        let shows_text = self.model.shows_text();
+        let shows_text = self.model.run().outline().shows_text();
         if shows_text {
             self.apply(TextMsg::Pause, context);
         }

@@ -1,6 +1,7 @@
 //! Maps shortcuts to the same messages that the buttons send.
 
 use super::App;
+use crate::app::WatchedVisit;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, DemoState, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel,
     Tab, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
@@ -93,7 +94,7 @@ impl App {
     fn onward(&self) -> Option<Msg> {
         Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
-            Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
+            Some(_) if self.model.run().overlays().shares_clock() => WhyMsg::Close.into(),
             Some(demo) => match demo.state {
                 DemoState::Waiting(_) | DemoState::Playing | DemoState::Changed => {
                     TimeMsg::Cue.into()
@@ -110,8 +111,8 @@ impl App {
     fn backward(&self) -> Option<Msg> {
         Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Back.into(),
-            Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
-            Some(demo) => match demo.way_back.or(self.model.earlier_stop()) {
+            Some(_) if self.model.run().overlays().shares_clock() => WhyMsg::Close.into(),
+            Some(demo) => match demo.way_back.or(self.model.run().cues().earlier_stop()) {
                 Some(bookmark) => resume_demo(&bookmark),
                 None => previous_demo(&demo.slot)?,
             },
@@ -179,15 +180,16 @@ impl App {
     /// Closes the selected message, or else the selected node, or else the open panel.
     fn close_topmost(&mut self, context: &Context<Self>) {
         let scene = self.model.scene();
-        if self.model.why().is_some() || self.model.shares_clock() {
+        if self.model.run().overlays().why().is_some() || self.model.run().overlays().shares_clock()
+        {
             self.apply(WhyMsg::Close, context);
         } else if scene.message.is_some() {
             self.apply(ViewMsg::SelectMessage(None), context);
         } else if scene.node.is_some() {
             self.show_actions(None, context);
             self.apply(ViewMsg::SelectNode(None), context);
-        } else if self.model.watched_visit().is_some()
-            && matches!(self.model.panel(), Panel::Home | Panel::Cards)
+        } else if WatchedVisit::of(self.model.run()).is_some()
+            && matches!(self.model.run().panel(), Panel::Home | Panel::Cards)
         {
             self.apply(VisitMsg::Leave, context);
         } else {

@@ -21,11 +21,17 @@ impl App {
     /// explained. A comparison of two systems, or of two edits of a run, has no question. Returns `None` if nothing is
     /// open.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
-        if self.model.shows_other_system() || self.model.compared_editions().is_some() {
+        if self.model.run().overlays().shows_other_system()
+            || self.model.run().overlays().compared_editions(self.model.document()).is_some()
+        {
             return Some((COMPARISON_TITLE, None));
         }
-        let title = if self.model.comparison().is_some() { COMPARISON_TITLE } else { WHY_TITLE };
-        Some((title, Some(self.model.why()?.asked.question)))
+        let title = if self.model.run().overlays().comparison().is_some() {
+            COMPARISON_TITLE
+        } else {
+            WHY_TITLE
+        };
+        Some((title, Some(self.model.run().overlays().why()?.asked.question)))
     }
 
     /// Moves the focus into an explanation or comparison that has just opened. When one closes, moves the focus back to a
@@ -89,7 +95,7 @@ impl App {
     /// Shows a panel in the side column, and moves the focus into it. When a panel closes, the focus returns to the
     /// control that opened it.
     pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
-        let title = match (panel, self.model.panel()) {
+        let title = match (panel, self.model.run().panel()) {
             (Panel::Rules, _) => SETUP_TITLE.to_owned(),
             (Panel::Risks, _) => RISKS_TITLE.to_owned(),
             // A finger's keyboard would cover the list.
@@ -128,7 +134,7 @@ impl App {
     /// Closes whatever would hide the panel that is about to open.
     fn clear_column(&mut self, context: &Context<Self>) {
         self.unfolded.close_panel();
-        if self.model.why().is_some() {
+        if self.model.run().overlays().why().is_some() {
             self.apply(WhyMsg::Close, context);
         }
         self.apply(ViewMsg::SelectNode(None), context);
@@ -161,7 +167,7 @@ impl App {
     /// Switches the phone layout's bar to this client. An open client panel switches too.
     pub(super) fn turn_to(&mut self, client: u16, context: &Context<Self>) {
         self.phone_client = client;
-        if matches!(self.model.panel(), Panel::Client(_)) {
+        if matches!(self.model.run().panel(), Panel::Client(_)) {
             self.apply(ViewMsg::OpenPanel(Panel::Client(client)), context);
         }
     }
@@ -197,7 +203,7 @@ impl App {
 
     /// Shows or hides all of a node's actions. Lessons use a menu, and the workbench uses a panel.
     pub(super) fn show_actions(&mut self, node: Option<u16>, context: &Context<Self>) {
-        if node.is_some() && self.model.withheld().is_some() {
+        if node.is_some() && self.model.run().withheld().is_some() {
             return self.apply(LessonMsg::Practice(PracticeMsg::Peek), context);
         }
         let is_in_lesson = self.model.is_in_lesson();

@@ -18,7 +18,7 @@ impl App {
     pub(super) fn timeline_tools(&self, picture: Option<Rc<scene::Timeline>>) -> Html {
         html! {
             <TimelineTools position={self.model.position()} branches={Rc::new(self.model.branches())} {picture}
-                hidden={self.model.hidden_messages()} has_log={self.model.system().has_log} />
+                hidden={self.model.run().hidden_messages()} has_log={self.model.system().has_log} />
         }
     }
 

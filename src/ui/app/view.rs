@@ -1,6 +1,7 @@
 //! Selects the current page and renders the shared layout.
 
 use super::App;
+use crate::app::change::ChangePanel;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
 use crate::scene::{LessonScene, Onward, Scene};
 use crate::text::page::{labels, link_code};
@@ -26,16 +27,19 @@ impl App {
             self.list_page(homework(&view, &self.callbacks.link))
         } else if let Some(list) = self.model.lesson_list() {
             self.list_page(html! { <Lessons {list} needs_reload={self.model.needs_reload()} /> })
-        } else if self.model.shares_clock() {
-            let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
-            html! { <ComparisonView key="comparison" {comparison} {replay} editions={self.model.compared_editions()} presents={self.presents} /> }
+        } else if self.model.run().overlays().shares_clock() {
+            let (comparison, replay) = (
+                self.model.run().overlays().comparison(),
+                self.model.run().overlays().system_replay(),
+            );
+            html! { <ComparisonView key="comparison" {comparison} {replay} editions={self.model.run().overlays().compared_editions(self.model.document())} presents={self.presents} /> }
         } else if let Some(lesson) = self.model.lesson() {
             self.lesson_page(&lesson)
         } else {
             self.workbench()
         };
         html! {
-            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer(), self.model.data_types()).with_values(self.model.values())}>
+            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.run().offer(), self.model.run().forms().data_types()).with_values(self.model.values())}>
                 <div class="pages">{ page }</div>
                 <LiveRegion text={self.announcement.clone()} />
                 { self.help() }
@@ -44,9 +48,9 @@ impl App {
                     { for self.code.iter().map(|link| self.code(link)) }
                     { for self.shared.clone().map(|shared| html! { <ShareDialog {shared} on_close={&self.callbacks.on_code_close} /> }) }
                 </div>
-                <div class="covers">{ for self.model.put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
+                <div class="covers">{ for self.model.run().forms().put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
                 <div hidden=true>{ for self.notes_window() }</div>
-                <Motion has_forks={self.model.has_forks_to_run()} is_comparing={self.model.is_comparing() || self.model.is_measuring() || self.model.risk_panel().is_some_and(|it| it.is_searching)}
+                <Motion has_forks={self.model.run().overlays().has_forks_to_run()} is_comparing={self.model.run().is_comparing() || self.model.run().is_measuring() || self.model.risk_panel().is_some_and(|it| it.is_searching)}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
         }
@@ -64,8 +68,8 @@ impl App {
 
     pub(super) fn top_bar(&self) -> Html {
         html! {
-            <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings} screen={self.screen}
-                has_own_title={self.model.has_own_title() && !self.model.is_in_demo()} editable={self.editable()}
+            <TopBar has_run={!self.model.shows_list()} title={self.model.document().title().to_owned()} settings={self.settings} screen={self.screen}
+                has_own_title={self.model.document().has_own_title() && !self.model.is_in_demo()} editable={self.editable()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
                 on_help={&self.callbacks.on_help}
@@ -102,14 +106,14 @@ impl App {
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
         let view = html! {
             <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
-                is_workbench={lesson.is_none()} change={self.model.change_panel()} pointed={self.pointed.clone()} presents={self.presents}
-                light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
+                is_workbench={lesson.is_none()} change={ChangePanel::of(self.model.run())} pointed={self.pointed.clone()} presents={self.presents}
+                light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.run().overlays().why()?.light.clone())).unwrap_or_default()}
                 chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
                 invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}
                 passing={lesson.and_then(|lesson| lesson.passing.clone())}
                 on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
         };
-        with_strip(view, scene, lesson.is_none(), self.model.watched_visit())
+        with_strip(view, scene, lesson.is_none(), WatchedVisit::of(self.model.run()))
     }
 
     /// Renders the button that heals all partitions.

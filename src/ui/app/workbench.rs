@@ -7,6 +7,8 @@ mod sheet;
 pub(super) use column::Column;
 
 use super::App;
+use crate::app::ShopPanel;
+use crate::app::change::ChangeLine;
 use crate::app::repair_offer::RepairOffer;
 use crate::app::story::StoryMsg;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
@@ -41,7 +43,7 @@ impl App {
             <div key={name} class={classes!("page", name)} ~style={overflow_style(&scene.stage)} data-panel={<&str>::from(panel)} data-presents={self.presents.then_some("")}
                 data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
                 data-folded={self.is_folded(scene).then_some("")}
-                data-blank={self.model.is_blank().then_some("")}>
+                data-blank={self.model.document().is_blank().then_some("")}>
                 <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>{ content }</ContextProvider<VersionColors>>
             </div>
         }
@@ -85,18 +87,19 @@ impl App {
 
     fn caption(&self, scene: &Scene, panel: Column, demo: Option<&DemoPanel>) -> Html {
         let has_run = panel != Column::OwnHistory;
-        let is_new_system = panel == Column::Setup && self.model.is_blank() && !self.presents;
+        let is_new_system =
+            panel == Column::Setup && self.model.document().is_blank() && !self.presents;
         let watch = demo.and_then(|card| card.question.clone()).or_else(|| {
             is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
         });
         let in_past = self.model.position().in_past
             && has_run
-            && self.model.why().is_none()
+            && self.model.run().overlays().why().is_none()
             && demo.is_none_or(|card| {
                 !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
             });
         let has_offers = self.bar_form() != BarForm::Phone;
-        let line = self.model.change_line().filter(|_| has_run);
+        let line = ChangeLine::of(self.model.run()).filter(|_| has_run);
         let offer = self.model.repair_offer();
         let on_switch = offer.as_ref().filter(|_| has_offers && watch.is_none() && line.is_none());
         let on_switch = on_switch.map(|it| self.accept(it));
@@ -126,7 +129,7 @@ impl App {
 
     fn gossip_switch(&self, scene: &Scene) -> Option<Html> {
         let is_shown = scene.stage.view == StageView::Gossip;
-        let switch = is_shown.then(|| self.model.switch_on(Knob::Gossip)).flatten()?;
+        let switch = is_shown.then(|| self.model.document().switch_on(Knob::Gossip)).flatten()?;
         Some(html! {
             <button key="gossip" class="button restart-all" data-testid="switch-gossip-on"
                 onclick={self.callbacks.link.sends(switch)}>{ page::switched_off::SWITCH_GOSSIP_ON }</button>
@@ -146,9 +149,7 @@ impl App {
     /// Renders a button for the first follow-up action that the page suggests after a setting changes. It's only for
     /// phones: other screens show this button in the headline.
     fn offer_of_setting(&self) -> Option<Html> {
-        let line = self
-            .model
-            .change_line()
+        let line = ChangeLine::of(self.model.run())
             .filter(|it| it.is_headline && self.bar_form() == BarForm::Phone)?;
         let (label, msg) = line.offers.first()?;
         Some(html! {
@@ -173,7 +174,8 @@ impl App {
 
     fn why_button(&self, scene: &Scene) -> Html {
         // A demo's question takes the place of the headline that Why? would explain.
-        let headline = scene.headline.as_ref().filter(|_| self.model.demo_question().is_none());
+        let headline =
+            scene.headline.as_ref().filter(|_| self.model.run().cues().demo_question().is_none());
         let has_question = headline.is_some_and(|line| line.question.is_some());
         html! {
             <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
@@ -217,9 +219,9 @@ impl App {
             is_partitioned: scene.stage.is_partitioned,
             views: self.views(),
             branches: Rc::new(self.model.branches()),
-            demo: self.model.lecture().map(|card| card.number),
-            is_blank: self.model.is_blank(),
-            can_replay: self.model.can_replay(),
+            demo: self.model.run().cues().lecture().map(|card| card.number),
+            is_blank: self.model.document().is_blank(),
+            can_replay: self.model.run().can_replay(),
             earlier_runs: self.earlier_runs.others(),
             on_reopen: self.callbacks.on_reopen.clone(),
         }
@@ -234,8 +236,8 @@ impl App {
         ViewSwitchProps {
             shown: self.model.page_view(),
             picture,
-            has_load: self.model.offers_load(),
-            shop: self.model.shop_panel(),
+            has_load: self.model.document().offers_load(),
+            shop: ShopPanel::of(self.model.run()),
             place: if self.presents { ViewsPlace::Menu } else { self.screen.views },
         }
     }

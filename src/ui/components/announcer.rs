@@ -2,6 +2,7 @@
 //! interrupt each other.
 
 use crate::app::Model;
+use crate::app::announcement;
 use crate::scene::Importance;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -68,7 +69,7 @@ impl Announcer {
                 .take(WAITING_MAX)
                 .filter(|line| heard.is_none_or(|heard| line.event > heard));
             let before = self.waiting.len();
-            self.waiting.extend(fresh.map(|line| model.announcement(line)));
+            self.waiting.extend(fresh.map(|line| announcement(model.run(), line)));
             self.waiting[before..].reverse();
             let late = self.waiting.len().saturating_sub(WAITING_MAX);
             self.waiting.drain(..late);

@@ -21,7 +21,7 @@ fn assert_plays(model: &Model, part: &Value) {
     let plays = &part["plays"];
     assert_eq!(model.is_in_lesson(), plays["scene"].is_null() && plays["run"].is_null(), "{plays}");
     if let Some(name) = plays["scene"].as_str() {
-        let scene = model.lecture().expect("a scene");
+        let scene = model.run().cues().lecture().expect("a scene");
         assert_eq!(LECTURE[scene.number].example.name, name);
         assert_eq!(scene.watch.as_deref(), part["question"].as_str());
     } else if let Some(run) = plays.get("run") {

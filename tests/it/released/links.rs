@@ -42,7 +42,7 @@ pub fn shown(model: &Model) -> Value {
         "errors": model.notices().iter().filter(|notice| notice.tone == Tone::Error).count(),
         "notices": model.notices().len(),
         "view": model.page_view(),
-        "scene": model.lecture().map(|card| card.number + 1),
+        "scene": model.run().cues().lecture().map(|card| card.number + 1),
         "file": serde_json::from_str::<Value>(&file).expect("JSON"),
         "run": scenario::report(&played),
     })

@@ -18,7 +18,7 @@ fn compared(model: &mut Model, text: &str) -> Result<Rc<Comparison>, String> {
     assert_eq!(model.own_clocks().result, Some(Ok(Rc::clone(&found))), "{link}");
     assert_eq!(model.saved_run(), run, "{link}");
     assert!(model.notices().is_empty(), "{link}");
-    assert_eq!(model.panel(), Panel::OwnClocks);
+    assert_eq!(model.run().panel(), Panel::OwnClocks);
     Ok(found)
 }
 

@@ -35,8 +35,8 @@ fn a_part_keeps_its_texts_and_its_place_through_an_edit_and_a_reload() {
     let mut teacher = with_a_lecture();
     let before = plan(&mut teacher);
     teacher.send(TeachMsg::EditSteps(2));
-    assert_eq!(teacher.model.edited_part().as_deref(), Some("mine"));
-    let first = teacher.model.step_list().rows[0].id;
+    assert_eq!(teacher.model.document().edited_part().as_deref(), Some("mine"));
+    let first = teacher.model.run().outline().step_list().rows[0].id;
     teacher.send(StoryMsg::Edit(first, RowEdit::TypeValue("figs".to_owned())));
     teacher.send(StoryMsg::AddAfter(first));
     teacher.send(ClusterMsg::Crash(4));
@@ -51,11 +51,11 @@ fn a_part_keeps_its_texts_and_its_place_through_an_edit_and_a_reload() {
     assert_eq!([&part.title, &part.question, &part.note], ["mine"; 3]);
     assert_eq!(part.cue_labels()[part.question_after.unwrap()], before.parts[2].cue_labels()[2]);
     assert_eq!((after.parts.len(), file(&after, 0)), (3, file(&before, 0)));
-    assert!(file(&after, 2).contains("figs") && teacher.model.edited_part().is_none());
+    assert!(file(&after, 2).contains("figs") && teacher.model.document().edited_part().is_none());
 
     teacher.send(TeachMsg::EditSteps(2));
     assert!(
-        teacher.model.story().story.steps()[0].cart_change().is_none(),
+        teacher.model.document().story().story.steps()[0].cart_change().is_none(),
         "the value is still typed"
     );
 }
@@ -72,13 +72,13 @@ fn a_part_keeps_the_lines_below_a_typo() {
     assert!(teacher.model.notices().iter().any(|it| it.text.contains("Alice putts 2")));
     teacher.send(TeachMsg::EditSteps(2));
     teacher.send(TextMsg::Open);
-    assert_eq!(*teacher.model.text_panel().unwrap().text, *text);
+    assert_eq!(*teacher.model.run().outline().text_panel().unwrap().text, *text);
 }
 
 #[test]
 fn an_unchanged_part_plays_the_same() {
     let mut teacher = with_a_lecture();
-    let played = |teacher: &mut Browser| teacher.hall().model.history.fingerprint();
+    let played = |teacher: &mut Browser| teacher.hall().model.history().fingerprint();
     let before = played(&mut teacher);
     teacher.send(TeachMsg::EditSteps(0));
     teacher.send(TeachMsg::SaveToPart);
@@ -102,7 +102,7 @@ fn a_change_in_class_says_that_it_is_not_saved() {
     let says_so = |hall: &Browser| !hall.model.demo_panel().unwrap().remarks.is_empty();
     hall.send(TimeMsg::JumpToEnd);
     assert!(!says_so(&hall));
-    let first = hall.model.step_list().rows[0].id;
+    let first = hall.model.run().outline().step_list().rows[0].id;
     hall.send(StoryMsg::Edit(first, RowEdit::Remove));
     assert!(says_so(&hall));
     hall.send(FileMsg::StartOver);
@@ -129,7 +129,7 @@ fn a_question_stays_before_its_step_when_a_like_one_is_added() {
     let mut teacher = with_requests(&[(Put, true), (Put, true), (Get, true)]);
     teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(2)));
     teacher.send(TeachMsg::EditSteps(0));
-    let first = teacher.model.step_list().rows[0].id;
+    let first = teacher.model.run().outline().step_list().rows[0].id;
     teacher.send(StoryMsg::AddAfter(first));
     teacher.send(Msg::Client(0, Get));
     teacher.send(TeachMsg::SaveToPart);
@@ -143,7 +143,7 @@ fn overlapping_requests_are_pointed_out_until_they_are_apart() {
     let mut teacher = with_requests(&[(ClientMsg::Put, true), (ClientMsg::Get, false)]);
     assert!(plan(&mut teacher).parts[0].has_overlapping_requests());
     teacher.send(TeachMsg::EditSteps(0));
-    let second = teacher.model.step_list().rows[1].id;
+    let second = teacher.model.run().outline().step_list().rows[1].id;
     teacher.send(StoryMsg::Edit(second, RowEdit::Retime(Timing::WhenQuiet)));
     teacher.send(TeachMsg::SaveToPart);
     let part = plan(&mut teacher).parts.remove(0);
@@ -157,7 +157,7 @@ fn runs_with_the_same_ends_get_different_titles() {
     teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
     teacher.send(TeachMsg::AddShown);
     teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
-    let first = teacher.model.step_list().rows[0].id;
+    let first = teacher.model.run().outline().step_list().rows[0].id;
     teacher.send(StoryMsg::Edit(first, RowEdit::TypeValue("figs".to_owned())));
     teacher.send(TeachMsg::AddShown);
     let titles = Vec::from_iter(plan(&mut teacher).parts.into_iter().map(|it| it.title));

@@ -110,7 +110,7 @@ fn a_hand_ins_file_opens_whatever_address_it_has() {
             let file = hand_in_file(title, "Ann", &format!("{address}#{link}"));
             let mut other = Browser::at("workbench");
             other.send(FileMsg::OpenFile(file.as_bytes()[..file.len() - 40].into()));
-            assert!(other.model.notices.has_error());
+            assert!(other.model.outbox.notices.has_error());
             other.send(FileMsg::OpenFile(file.into()));
             other.send(HomeworkMsg::ContinueReceived);
             assert_eq!(other.hand_in(), link);

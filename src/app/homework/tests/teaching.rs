@@ -98,7 +98,7 @@ fn a_question_with_five_options_survives_a_reload_and_reaches_paper() {
 #[test]
 fn an_own_run_plays_cue_by_cue_as_it_was_recorded() {
     let mut teacher = Browser::with_a_run();
-    let recorded = teacher.model.history.fingerprint_when_over();
+    let recorded = teacher.model.history().fingerprint_when_over();
     teacher.send(TeachMsg::AddShown);
     teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(0)));
     teacher.send(TeachMsg::AddLesson { name: "ring".into(), title: String::new() });
@@ -112,18 +112,18 @@ fn an_own_run_plays_cue_by_cue_as_it_was_recorded() {
         [TimeMsg::Frame(100_000), TimeMsg::Tick, TimeMsg::Cue].into_iter().enumerate()
     {
         assert_eq!(
-            (hall.model.history.done().len(), hall.model.demo_question().is_some()),
+            (hall.model.history().done().len(), hall.model.run().cues().demo_question().is_some()),
             (done, done == 0)
         );
         hall.send(TimeMsg::Cue);
         while hall.model.is_moving() {
             hall.send(onward);
         }
-        let back = Browser::at(&hall.model.earlier_stop().unwrap().link());
-        assert_eq!(back.model.history.done().len(), done);
+        let back = Browser::at(&hall.model.run().cues().earlier_stop().unwrap().link());
+        assert_eq!(back.model.history().done().len(), done);
     }
     assert_eq!(
-        (hall.model.demo_panel().unwrap().state, hall.model.history.fingerprint()),
+        (hall.model.demo_panel().unwrap().state, hall.model.history().fingerprint()),
         (DemoState::Over, recorded)
     );
 }
@@ -184,21 +184,21 @@ fn a_run_that_is_added_during_a_request_ends_with_its_reply() {
     teacher.send(TeachMsg::AddShown);
     assert_eq!(teacher.model.saved_run(), before);
     let hall = Browser::at(&teacher.model.desk.lecture().unwrap().link().unwrap());
-    assert_eq!(hall.model.history.commands().len(), 4);
-    assert!(hall.model.history.edge_world().clients().iter().all(|it| it.pending.is_empty()));
+    assert_eq!(hall.model.history().commands().len(), 4);
+    assert!(hall.model.history().edge_world().clients().iter().all(|it| it.pending.is_empty()));
 }
 
 #[test]
 fn an_own_run_opens_where_the_teacher_placed_its_question() {
     let mut teacher = Browser::with_a_run();
     teacher.send(TeachMsg::AddShown);
-    assert_eq!(teacher.hall().model.history.done().len(), 1, "the first put is over");
+    assert_eq!(teacher.hall().model.history().done().len(), 1, "the first put is over");
     for (place, done) in [(0, 0), (2, 2), (99, 2)] {
         teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(place)));
         teacher.reload();
         let hall = teacher.hall();
-        assert_eq!(hall.model.history.done().len(), done);
-        assert!(hall.model.demo_question().is_some());
+        assert_eq!(hall.model.history().done().len(), done);
+        assert!(hall.model.run().cues().demo_question().is_some());
     }
     assert_eq!(teacher.model.desk.lecture().unwrap().parts[0].cue_labels().len(), 3);
 }

@@ -12,8 +12,7 @@ use std::rc::Rc;
 impl Lessons {
     /// Returns the course's lesson after the open one. Returns `None` in homework and lectures, which have their own
     /// order.
-    pub fn next(&self) -> Option<&Listed> {
-        let open = self.current.open.as_ref()?;
+    pub fn next(&self, open: &OpenLesson) -> Option<&Listed> {
         let is_in_course = open.task.is_none() && self.current.slot.is_none();
         self.catalog.after(&open.name).filter(|_| is_in_course)
     }
@@ -47,9 +46,9 @@ impl Lessons {
 
     /// Prepares to revisit part `at` of the lesson by restoring the learner's stored answers, which a fresh start would
     /// replace. Returns false if the learner hasn't seen that part.
-    pub fn prepare_revisit(&mut self, at: usize) -> bool {
-        let is_seen = self.current.open.as_ref().is_some_and(|open| at < self.seen(open).len());
-        if is_seen && let Some(open) = &mut self.current.open {
+    pub fn prepare_revisit(&self, open: &mut OpenLesson, at: usize) -> bool {
+        let is_seen = at < self.seen(open).len();
+        if is_seen {
             self.kept.restore(open);
         }
         is_seen

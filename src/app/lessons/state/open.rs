@@ -5,8 +5,9 @@ use super::hold::Hold;
 use super::offer::Offer;
 use super::phase::{Phase, Quiz};
 use super::puzzle_test::PuzzleTest;
+use crate::app::document::Document;
 use crate::app::homework::task::Task;
-use crate::app::state::run::InactiveRun;
+use crate::app::state::header::Header;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
@@ -55,6 +56,10 @@ pub(in crate::app) struct OpenLesson {
     pub switches_rules_off: bool,
     /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
+    /// Whether an answer has been added since the answers were last handed to the browser's storage.
+    pub has_new_answer: bool,
+    /// Whether this part is homework that has no first attempt yet. That attempt is the one that is marked.
+    pub is_unattempted: bool,
     /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
     /// The receipt (a learner's submitted answers) that is being reviewed, if any.
@@ -122,11 +127,11 @@ pub(in crate::app) enum Part<'a> {
 }
 
 impl OpenLesson {
-    /// Parses a lesson and creates its initial run.
-    pub fn read(name: &str, text: &str) -> Result<(Self, InactiveRun), Problem> {
+    /// Parses a lesson and creates its initial document.
+    pub fn read(name: &str, text: &str) -> Result<(Self, Document), Problem> {
         let lesson = Rc::new(lesson::parse(text)?);
         let LessonRun { history, at, operations } = lesson.begin(0);
-        let run = InactiveRun::new(scenario::parse(text)?, history, at);
+        let document = Document::new(Rc::new(Header::of(scenario::parse(text)?)), history, at);
         let open = Self {
             name: name.into(),
             text: scenario::as_json(text)?.into(),
@@ -147,6 +152,8 @@ impl OpenLesson {
             script_state: ScriptState::Ready,
             detour: None,
             answers: BTreeMap::new(),
+            has_new_answer: false,
+            is_unattempted: false,
             solution: None,
             receipt: None,
             is_speaking: false,
@@ -158,12 +165,12 @@ impl OpenLesson {
             prompts: Prompts::default(),
             judged: None,
         };
-        Ok((open, run))
+        Ok((open, document))
     }
 
-    /// Wraps a history of this lesson as a standalone run.
-    pub fn run(&self, history: History, at: SimTime) -> Option<InactiveRun> {
-        scenario::parse(&self.text).ok().map(|scenario| InactiveRun::new(scenario, history, at))
+    /// Wraps a history of this lesson as a document of the user's own.
+    pub fn document(&self, history: History, at: SimTime) -> Option<Document> {
+        Some(Document::new(Rc::new(Header::of(scenario::parse(&self.text).ok()?)), history, at))
     }
 
     pub fn part(&self) -> Part<'_> {

@@ -32,7 +32,7 @@ impl Tab {
     }
 
     fn finish_loading(&mut self) {
-        while self.model.is_opening() {
+        while self.model.run().is_opening() {
             assert!(self.model.notice_button().is_some(), "a notice with a button stays");
             update(&mut self.model, TimeMsg::Tick);
         }
@@ -135,7 +135,7 @@ fn no_press_replaces_a_run_that_is_loading_or_failed_to() {
         for press in &presses {
             let storage = &mut holding(text);
             let mut tab = Tab::reloaded(storage);
-            assert_eq!(tab.model.is_opening(), text == LONG);
+            assert_eq!(tab.model.run().is_opening(), text == LONG);
             assert!(tab.act(press.clone(), storage).1, "{press:?}");
             assert_eq!(offered_after_reload(storage), [text], "{press:?}");
             assert_eq!(tab.model.notice_button(), None);
@@ -151,7 +151,7 @@ fn a_run_that_has_loaded_goes_on_where_it_was() {
     update(&mut tab.model, FileMsg::ReturnTo(place.to_owned()));
     assert_eq!(tab.model.place(), place, "a second reload finds the same place");
     tab.finish_loading();
-    assert_eq!((tab.model.time.as_us(), tab.model.page_view()), (5_000, StageView::Sequence));
+    assert_eq!((tab.model.time().as_us(), tab.model.page_view()), (5_000, StageView::Sequence));
     assert!(!tab.act(PUT, storage).1);
     assert_eq!(offered_after_reload(storage), [""; 0]);
 }
@@ -166,7 +166,7 @@ fn reopening_a_long_run_and_giving_up_keeps_both_runs() {
     assert_eq!(offered_after_reload(storage), [own]);
     let stop = tab.model.notice_button().expect("a button").messages.pop().expect("a message");
     tab.act(stop, storage);
-    assert!(!tab.model.is_opening());
+    assert!(!tab.model.run().is_opening());
     assert!(offered_after_reload(storage).contains(&LONG.to_owned()));
 }
 

@@ -62,18 +62,23 @@ fn an_embedded_demo_keeps_its_cues_and_a_changed_one_keeps_the_change() {
     let mut model = opened("example=failover");
     for _ in 0..3 {
         let figure = opened(&shared(&mut model, FileMsg::Embed));
-        assert_eq!((figure.lecture(), figure.time), (model.lecture(), model.time));
+        assert_eq!(
+            (figure.run().cues().lecture(), figure.time()),
+            (model.run().cues().lecture(), model.time())
+        );
         update(&mut model, TimeMsg::Cue);
         update(&mut model, TimeMsg::Cue);
     }
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     let figure = opened(&shared(&mut model, FileMsg::Embed));
-    assert_eq!(figure.history.commands().len(), model.history.commands().len());
+    assert_eq!(figure.history().commands().len(), model.history().commands().len());
 }
 
 #[test]
 fn the_full_page_shows_what_the_figure_shows() {
-    let shown = |model: Model| (model.saved_run(), model.time, model.page_view(), model.lecture());
+    let shown = |model: Model| {
+        (model.saved_run(), model.time(), model.page_view(), model.run().cues().lecture())
+    };
     let own_run = shared(&mut opened("at=120000&example=two-carts"), FileMsg::Embed);
     for link in ["embed=1", "scene=2&view=versions&EMBED=1", "preset=riak, r=1, embed=1", &own_run]
     {
@@ -89,7 +94,7 @@ fn the_full_page_shows_what_the_figure_shows() {
 #[test]
 fn a_figure_draws_no_controls_for_settings() {
     for target in ["example=quorum", "view=quorum"] {
-        assert!(opened(target).selection.offers_settings);
-        assert!(!opened(&format!("embed=1&{target}")).selection.offers_settings);
+        assert!(opened(target).run.selection.offers_settings);
+        assert!(!opened(&format!("embed=1&{target}")).run.selection.offers_settings);
     }
 }

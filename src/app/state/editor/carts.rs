@@ -6,12 +6,21 @@ use crate::dynamo::ids::ClientId;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::scene::ValueKind;
 use crate::scene::conditions::seat_number;
+use crate::sim::history::{History, TakenBack};
 use crate::sim::ledger::Ledger;
 use crate::sim::story::cart_of;
 use crate::sim::world::World;
 use std::rc::Rc;
 
 type Items = Vec<Rc<str>>;
+
+/// The clients' forms at a position that an edit, Undo or Redo has left.
+#[derive(Debug)]
+pub(super) struct LeftForms {
+    position: TakenBack,
+    /// Each client's form at `position`, and its form right after leaving there.
+    drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
+}
 
 fn has_room(cart: &[Rc<str>], item: &str) -> bool {
     let bytes: usize = cart.iter().map(|item| item.len()).sum();
@@ -135,8 +144,27 @@ impl Editor {
         }
     }
 
+    /// Notes that the run has just left `position`, where the clients' forms were `drafts`.
+    pub fn note_left(&mut self, position: TakenBack, drafts: Vec<Rc<Draft>>, run: &History) {
+        self.left
+            .retain(|it| it.position != position && run.name_of(it.position.branch()).is_some());
+        let drafts = drafts.into_iter().zip(self.drafts.iter().cloned()).collect();
+        self.left.push(LeftForms { position, drafts });
+    }
+
+    /// Gives the clients the carts that they had at `position`. `latest` has their forms just before the run returned there.
+    pub fn return_carts(&mut self, position: TakenBack, latest: &[Rc<Draft>]) {
+        let Some(left) = self.left.iter().find(|it| it.position == position) else { return };
+        for (((there, left), here), client) in left.drafts.clone().iter().zip(latest).zip(0..) {
+            // A cart that the user has edited since stays.
+            if here.key == left.key && here.items == left.items {
+                self.return_cart(client, there);
+            }
+        }
+    }
+
     /// Gives the client the cart of an earlier draft. A change stays unsent only if it was unsent then too.
-    pub fn return_cart(&mut self, client: u16, earlier: &Draft) {
+    fn return_cart(&mut self, client: u16, earlier: &Draft) {
         if let Some(draft) = self.draft_mut(client) {
             draft.items.clone_from(&earlier.items);
             draft.first_cart.clone_from(&earlier.first_cart);

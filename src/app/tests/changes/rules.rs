@@ -1,7 +1,7 @@
 //! Another rule for conflicts, another client or another system, with the same run.
 
 use super::{GET, delay_bobs_copy, deliveries, opened, with_quorum};
-use crate::app::change::ChangeMsg;
+use crate::app::change::{ChangeLine, ChangeMsg};
 use crate::app::story::StoryMsg;
 use crate::app::tests::live::{ALICE, BOB, click, replicas, request};
 use crate::app::tests::run_forks;
@@ -18,7 +18,8 @@ use crate::scenario;
 use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::page::carts::in_whole_ms;
-use crate::text::page::{clock_offset, pieces, ring::Errand};
+use crate::text::page::ring::Errand;
+use crate::text::page::{clock_offset, pieces};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Rule {
@@ -38,7 +39,7 @@ fn choose(model: &mut Model, rule: Rule) {
 }
 
 fn has_clocks(model: &Model) -> bool {
-    model.history.world().cluster().policy.has_clocks()
+    model.history().world().cluster().policy.has_clocks()
 }
 
 fn conflict(is_split: bool) -> Model {
@@ -87,8 +88,8 @@ fn question(model: &Model) -> Option<Question> {
 fn assert_reopens(model: &Model) {
     let saved = model.saved_run();
     let again = scenario::play(&scenario::parse(&saved).expect(&saved)).history;
-    assert_eq!(again.fingerprint_when_over(), model.history.fingerprint_when_over(), "{saved}");
-    assert_eq!(again.world().clients(), model.history.edge_world().clients());
+    assert_eq!(again.fingerprint_when_over(), model.history().fingerprint_when_over(), "{saved}");
+    assert_eq!(again.world().clients(), model.history().edge_world().clients());
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
             choose(&mut model, change);
             assert_eq!(question(&model), Some(loss), "{before}");
             assert_eq!(model.scene().stage.clients[usize::from(loser)].tone, CardTone::Bad);
-            assert!(model.change_line().is_some());
+            assert!(ChangeLine::of(model.run()).is_some());
             assert!(!has_clocks(&model));
             assert_reopens(&model);
             for _ in 0..=usize::from(change == Rule::FastAlice) {
@@ -121,7 +122,7 @@ fn conflicting_copies_show_their_timestamps() {
     for view in [StageView::Ring, StageView::Quorum, StageView::Sequence] {
         update(&mut model, ViewMsg::ShowView(view));
         let picture = svg(&model.scene());
-        for write in Ledger::of(model.history.trace()).iter() {
+        for write in Ledger::of(model.history().trace()).iter() {
             let stamp = crate::text::page::time_stamp(in_whole_ms(
                 write.written.as_ref().unwrap().timestamp_us,
             ));
@@ -135,13 +136,13 @@ fn switching_back_brings_back_a_skipped_merge() {
     let mut model = conflict(false);
     request(&mut model, ALICE, ClientMsg::Get);
     request(&mut model, ALICE, ClientMsg::Merge(MergeChoice::Union));
-    let before = model.history.fingerprint();
+    let before = model.history().fingerprint();
     choose(&mut model, Rule::Clocks);
-    assert_eq!(model.history.branches().count(), 1, "the rule is chosen already");
+    assert_eq!(model.history().branches().count(), 1, "the rule is chosen already");
     choose(&mut model, Rule::LastWrite);
-    assert_eq!(model.history.world().next_op(), OpId(3));
+    assert_eq!(model.history().world().next_op(), OpId(3));
     choose(&mut model, Rule::Clocks);
-    assert_eq!(model.history.fingerprint(), before);
+    assert_eq!(model.history().fingerprint(), before);
 }
 
 #[test]
@@ -152,7 +153,7 @@ fn replays_of_seeds_settings_and_deliveries_by_hand_can_be_saved() {
         for change in [Rule::FastAlice, Rule::Clocks] {
             choose(&mut model, change);
             assert_eq!(has_clocks(&model), change == Rule::Clocks);
-            let ledger = Ledger::of(model.history.trace());
+            let ledger = Ledger::of(model.history().trace());
             assert!(ledger.iter().all(|it| it.is_acknowledged()), "{}", model.saved_run());
             assert_reopens(&model);
         }
@@ -171,19 +172,24 @@ fn a_get_after_a_switch_in_mid_run_reports_the_lost_update() {
         assert!(model.verdicts().iter().any(|it| it.has_cure()));
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
-        assert!(!model.why().unwrap().light.causes.is_empty());
+        assert!(!model.run().overlays().why().unwrap().light.causes.is_empty());
         choose(&mut model, Rule::LastWrite);
-        assert_eq!(model.history.branches().count(), 2, "the rule didn't hold from the start");
+        assert_eq!(model.history().branches().count(), 2, "the rule didn't hold from the start");
     }
 }
 
 #[test]
 fn a_new_client_keeps_the_events_the_drafts_and_undo() {
     for mut model in [conflict(true), scripted("", "")] {
-        let original = model.history.fingerprint();
-        assert!((0..9).any(|message| model.update_change(ChangeMsg::Drop(message))));
+        let original = model.history().fingerprint();
+        assert!((0..9).any(|message| model.reviser().update_change(ChangeMsg::Drop(message))));
         let state = |it: &Model| {
-            (it.history.fingerprint(), it.drafts()[..2].to_vec(), it.branches(), it.change_line())
+            (
+                it.history().fingerprint(),
+                it.drafts()[..2].to_vec(),
+                it.branches(),
+                ChangeLine::of(it.run()),
+            )
         };
         let before = state(&model);
         update(&mut model, ChangeMsg::AddClient);
@@ -192,7 +198,7 @@ fn a_new_client_keeps_the_events_the_drafts_and_undo() {
         assert_eq!(new, old);
         assert_reopens(&model);
         update(&mut model, BranchMsg::Undo);
-        assert_eq!(model.history.fingerprint(), original);
+        assert_eq!(model.history().fingerprint(), original);
         assert_eq!(request(&mut model, 2, ClientMsg::Get), Outcome::Ok);
         assert_reopens(&model);
         update(&mut model, TimeMsg::JumpToStart);
@@ -203,7 +209,7 @@ fn a_new_client_keeps_the_events_the_drafts_and_undo() {
 #[test]
 fn the_most_clients_still_make_a_valid_file() {
     let mut model = Model::new();
-    while model.can_add_client() {
+    while model.run().can_add_client() {
         update(&mut model, ChangeMsg::AddClient);
     }
     update(&mut model, ChangeMsg::AddClient);
@@ -216,9 +222,10 @@ fn the_first_difference_shows_its_request_during_the_partition() {
     request(&mut model, ALICE, ClientMsg::Get);
     update(&mut model, ReplayMsg::On("cassandra"));
     run_forks(&mut model);
-    let at = model.comparison().unwrap().difference.as_ref().unwrap().at;
+    let at = model.run().overlays().comparison().unwrap().difference.as_ref().unwrap().at;
     update(&mut model, WhyMsg::Seek(at));
-    let (shown, replay) = (model.comparison().unwrap(), model.system_replay());
+    let (shown, replay) =
+        (model.run().overlays().comparison().unwrap(), model.run().overlays().system_replay());
     assert_eq!(shown.deciding_row(replay.as_ref()), shown.outcomes.first());
     for (stage, _) in &shown.stages {
         assert!(stage.is_partitioned);

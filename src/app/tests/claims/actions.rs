@@ -69,7 +69,7 @@ fn start(dice: &mut Stream) -> Vec<Msg> {
 pub(super) fn wait(model: &mut Model, dice: &mut Stream) {
     let ms = *pick(dice, &[20, 2_200, 3_100, 5_100]).expect("a length");
     update(model, TimeMsg::LetPass(SimDuration::from_ms(ms)));
-    while model.playback.fast_forward_end().is_some() && !model.playback.is_paused() {
+    while model.run.playback.fast_forward_end().is_some() && !model.run.playback.is_paused() {
         update(model, TimeMsg::Frame(16_000));
     }
 }

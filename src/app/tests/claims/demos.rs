@@ -46,7 +46,7 @@ fn varied(
 }
 
 fn changes_of(model: &Model) -> Vec<Vec<ClusterMsg>> {
-    let world = model.history.world();
+    let world = model.history().world();
     let mut levels = Vec::from_iter((1..=world.cluster().policy.quorum.n).map(Level::Count));
     if world.several_centers().is_some() {
         levels = vec![
@@ -91,7 +91,7 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
                 }
                 claims.words(model);
             });
-            let (place, played) = (&claims.place, model.open_demo.as_ref().expect("a demo"));
+            let (place, played) = (&claims.place, model.run.mode.demo().expect("a demo"));
             // The demo's own quorum makes no what-if.
             let varied = played.varied.as_ref();
             let deviations = varied.map_or(&[][..], |it| &it.deviations);
@@ -100,8 +100,9 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
                 .filter(|it| !matches!(it.blocker, Blocker::Rerouted { .. }))
                 .count();
             assert_eq!(
-                model.history.done().len() + skipped,
-                original.history.commands().len() + varied.map_or(0, |it| it.story.what_if_count()),
+                model.history().done().len() + skipped,
+                original.history().commands().len()
+                    + varied.map_or(0, |it| it.story.what_if_count()),
                 "{place}"
             );
             assert_eq!(
@@ -111,7 +112,7 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
                 "{place}"
             );
             // A demo about an unfinished put ends before its reply.
-            let (varied, written) = (model.history.world(), original.history.edge_world());
+            let (varied, written) = (model.history().world(), original.history().edge_world());
             let mut clients = varied.clients().iter().zip(written.clients());
             assert!(clients.all(|(it, own)| it.pending.len() <= own.pending.len()), "{place}");
             assert!(scenario::parse(&model.saved_run()).is_ok(), "{place}");
@@ -125,7 +126,7 @@ fn overlapping_quorums_cure_the_stale_read_and_back_restores_it() {
     let number = demo_named("stale-read");
     for (cues, r, w) in [(0, 3, 1), (1, 3, 1), (0, 1, 3), (1, 2, 2)] {
         let mut model = varied(number, cues, &[ClusterMsg::SetQuorum { n: 3, r, w }], |_| ());
-        let read = Ledger::of(model.history.trace())
+        let read = Ledger::of(model.history().trace())
             .iter()
             .last()
             .and_then(|it| it.record.clone())
@@ -166,8 +167,10 @@ fn a_dead_node_is_not_promoted() {
     let model = varied(demo_named("failover"), 0, &[ClusterMsg::Crash(1)], |_| ());
     assert!(
         model
-            .open_demo
-            .and_then(|it| it.varied)
+            .run
+            .mode
+            .demo()
+            .and_then(|it| it.varied.as_ref())
             .expect("a what-if")
             .deviations
             .iter()

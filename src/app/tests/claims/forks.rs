@@ -24,7 +24,7 @@ pub(super) struct Fork(World);
 
 impl Fork {
     pub fn of(model: &Model) -> Self {
-        let mut fork = Self(World::clone(model.history.world()));
+        let mut fork = Self(World::clone(model.history().world()));
         if fork.0.shop().is_some() {
             fork.apply(&Command::Traffic(None));
         }

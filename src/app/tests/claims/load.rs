@@ -88,7 +88,7 @@ impl Claims {
     }
 
     fn load(&mut self, model: &Model) {
-        let (scene, run, seconds) = (model.scene(), &model.history, load(&model.history).seconds);
+        let (scene, run, seconds) = (model.scene(), model.history(), load(model.history()).seconds);
         let (real, world) = (busy(run, &seconds, Some), run.world());
         let described = &*scene.stage.drawing.description;
         let shown = described.split(". ").map(|sentence| numbers(sentence)[0]);

@@ -35,7 +35,7 @@ impl Claims {
         let result = copies.clone().find(|it| it.0.contains("merge")).or_else(|| copies.next());
         let Some((_, shown)) = result else { return };
         let shown = shown.trim_end_matches('.');
-        match Fork::of(model).repaired(&model.selection.key) {
+        match Fork::of(model).repaired(&model.run.selection.key) {
             Some(Value::Text(total)) => {
                 let total = number(total.parse().expect("a total"));
                 self.check(Claim::MergedTotal, shown.ends_with(&format!("total {total}")), said);
@@ -70,7 +70,7 @@ impl Claims {
             }
             actions::wait(&mut model, &mut dice);
             // A request that is still on its way would change the result.
-            if model.history.world().clients().iter().all(|client| client.pending.is_empty()) {
+            if model.history().world().clients().iter().all(|client| client.pending.is_empty()) {
                 self.merged(&model);
             }
             self.words(&model);

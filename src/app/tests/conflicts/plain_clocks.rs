@@ -63,7 +63,7 @@ fn the_headline_and_why_name_a_write_that_a_higher_number_replaced() {
         assert!(has_data(&headline.text), "{}", headline.text);
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
-        let why = format!("{:?}", model.why().expect("an explanation"));
+        let why = format!("{:?}", model.run().overlays().why().expect("an explanation"));
         assert!(has_data(&why), "{file}\n{why}");
     }
 }

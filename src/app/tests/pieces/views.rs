@@ -149,7 +149,7 @@ fn a_circle_of_requests_has_all_four_arrows_on_a_phone() {
     let mut model = Model::new();
     model.resize_stage(Size { width: 3_900, height: 2_800 });
     update(&mut model, FileMsg::OpenText("practice=consistency&seed=1142".to_owned()));
-    while model.withheld().is_some() {
+    while model.run().withheld().is_some() {
         update(&mut model, LessonMsg::Onward);
     }
     let drawing = &model.scene().stage.drawing;
@@ -182,7 +182,7 @@ fn two_clocks_keep_their_rows_after_the_answer() {
     model.resize_stage(Size { width: 3_900, height: 2_800 });
     update(&mut model, FileMsg::OpenText("practice=clocks&seed=6673".to_owned()));
     assert!(is_alice_above(&model));
-    while model.withheld().is_some() {
+    while model.run().withheld().is_some() {
         update(&mut model, LessonMsg::Onward);
     }
     assert!(is_alice_above(&model));

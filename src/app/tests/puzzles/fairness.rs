@@ -19,7 +19,7 @@ impl Learner {
     /// Returns true if the solution that the page has stored is marked as correct, as a teacher's program would mark
     /// it.
     fn gets_the_mark(&self) -> bool {
-        let solution = self.model.lessons.open().and_then(|open| open.solution.clone());
+        let solution = self.model.run.mode.lesson().and_then(|open| open.solution.clone());
         let key = AnswerKey::of(Rc::new(lesson::parse(&read(&self.place)).expect("a lesson")));
         key.is_solved(&Receipt { solution, ..Receipt::default() }) == Some(true)
     }
@@ -80,7 +80,7 @@ fn adjusting_a_control_again_costs_no_move() {
     let model = &mut Learner::at_puzzle("strong-consistency").model;
     for (r, w, kept) in [(1, 2, (1, 2)), (1, 3, (1, 2)), (2, 2, (2, 2)), (3, 2, (3, 2))] {
         update(model, ClusterMsg::SetQuorum { n: 3, r, w });
-        let quorum = model.history.world().cluster().policy.quorum;
+        let quorum = model.history().world().cluster().policy.quorum;
         assert_eq!((quorum.reads(), quorum.writes()), kept);
     }
     assert!(puzzle(model).is_solved);
@@ -89,16 +89,16 @@ fn adjusting_a_control_again_costs_no_move() {
 #[test]
 fn the_future_stays_off_the_stage_until_the_learner_asks() {
     let mut learner = Learner::at_puzzle("deleted-item");
-    let later = learner.model.time + SimDuration::from_s(3_600);
+    let later = learner.model.time() + SimDuration::from_s(3_600);
     learner.take(&json!({"restart": ["C"]}));
     learner.play(|_| true);
-    assert!(learner.model.time < later && puzzle(&learner.model).still.is_empty());
+    assert!(learner.model.time() < later && puzzle(&learner.model).still.is_empty());
     update(&mut learner.model, LessonMsg::Onward);
     learner.play(|_| true);
-    assert!(learner.model.time > later && !puzzle(&learner.model).still.is_empty());
+    assert!(learner.model.time() > later && !puzzle(&learner.model).still.is_empty());
     learner.take(&json!({"get": {"client": "Bob"}}));
     learner.play(|_| true);
-    assert!(learner.model.time < later && learner.gets_the_mark());
+    assert!(learner.model.time() < later && learner.gets_the_mark());
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn time_does_not_stop_before_a_read_repair_lands() {
     while learner.model.is_moving() {
         update(&mut learner.model, TimeMsg::Tick);
     }
-    assert!(learner.model.history.world().is_quiet());
+    assert!(learner.model.history().world().is_quiet());
     assert_ne!(card(&learner.model).onward, Onward::PlayOn);
 }
 

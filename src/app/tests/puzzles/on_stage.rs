@@ -6,7 +6,8 @@ use crate::dynamo::policy::Knob;
 use crate::lesson::{self, Rule};
 use crate::scenario;
 use crate::scene::{NodeState, Onward};
-use crate::text::page::{self, paper::TERMS};
+use crate::text::page::paper::TERMS;
+use crate::text::page::{self};
 use serde_json::{Value, json};
 
 fn list(value: &Value) -> &[Value] {
@@ -32,7 +33,7 @@ pub(super) fn assert_judged_run(model: &Model, name: &str, file: &Value) {
     let Some(title) = &card.test else {
         let lesson = lesson::parse(&read(name)).expect("a lesson");
         let own = lesson.puzzle().expect("a puzzle");
-        let moment = lesson.moment(&model.history, model.time, &lesson.board(own).operations);
+        let moment = lesson.moment(model.history(), model.time(), &lesson.board(own).operations);
         return assert!(
             tests.is_empty() && own.judge(&moment).is_solved == card.is_solved,
             "{name}"
@@ -46,7 +47,7 @@ pub(super) fn assert_judged_run(model: &Model, name: &str, file: &Value) {
     run["script"].as_array_mut().expect("a script").push(json!({"expect": {"all": expect}}));
     let holds = scenario::play(&scenario::parse(&run.to_string()).expect("a run")).held();
     // Only the quorum puzzle also has goals that no test checks.
-    let quorum = model.history.world().cluster().policy.quorum;
+    let quorum = model.history().world().cluster().policy.quorum;
     let misses_other_goal = name == "quorum" && (quorum.overlap() == 0 || quorum.n > 4);
     assert_eq!(holds && !misses_other_goal, card.is_solved, "{name}: {title}");
     assert!(!holds || shown == Some(tests.len() - 1), "{name}: every test played");
@@ -109,7 +110,7 @@ fn lessons_introduce_their_rules_and_their_terms() {
         if file["lesson"]["puzzle"].is_null() {
             continue;
         }
-        let offer = Learner::at(&name, steps.len() + 1).model.offer();
+        let offer = Learner::at(&name, steps.len() + 1).model.run().offer();
         let rules = Vec::from_iter(Rule::all().filter(|rule| offer.has_rule(*rule)));
         assert!(rules.len() <= 3 && !terms.is_empty(), "{name}");
         for rule in rules {

@@ -24,16 +24,16 @@ impl Learner {
     /// Plays the solution `steps`, making each move only after playback has stopped by itself, and never pressing
     /// **Pause**. Returns true if that solves the puzzle.
     fn solves_slowly(&mut self, steps: &[Value], tick: TimeMsg) -> bool {
-        let mut moved_at = self.model.time;
+        let mut moved_at = self.model.time();
         for step in steps {
             if let Some(wait) = step["advance"].as_str() {
                 let ms: u64 = wait.trim_end_matches("ms").parse().expect("milliseconds");
                 let until = moved_at + crate::time::SimDuration::from_ms(ms);
-                self.play_on(tick, |it| it.model.history.next_at() > Some(until));
+                self.play_on(tick, |it| it.model.history().next_at() > Some(until));
             } else if step["run_until"] == "idle" {
                 self.play_on(tick, |_| false);
             } else if step["run_until"].is_null() {
-                moved_at = self.model.time;
+                moved_at = self.model.time();
                 self.take(step);
                 self.watch(tick);
             }

@@ -83,7 +83,7 @@ impl Dice {
 
 /// Returns true if a request can name its coordinator. With a single leader, clients pick their nodes themselves.
 pub(super) fn has_via(model: &Model) -> bool {
-    model.header.preset != "mysql"
+    model.header().preset != "mysql"
 }
 
 fn ask(model: &mut Model, client: u16, via: u16, request: Request) {
@@ -109,7 +109,7 @@ fn ask(model: &mut Model, client: u16, via: u16, request: Request) {
 }
 
 fn split(model: &Model, far: u8) -> ClusterMsg {
-    let nodes = 0..model.history.world().hosts().len() as u16;
+    let nodes = 0..model.history().world().hosts().len() as u16;
     let side = |client: u16| {
         let own = nodes.clone().filter(|it| u16::from(far) >> it & 1 == client);
         own.map(End::Node).chain([End::Client(client)]).collect()
@@ -119,11 +119,11 @@ fn split(model: &Model, far: u8) -> ClusterMsg {
 
 /// Performs the act through the page's controls. Returns true if it was possible.
 fn press(model: &mut Model, act: Act) -> bool {
-    let before = model.history.commands().len();
+    let before = model.history().commands().len();
     let msg: Msg = match act {
         Act::Ask { client, via, request } => {
             ask(model, client, via, request);
-            return model.history.commands().len() > before;
+            return model.history().commands().len() > before;
         }
         Act::Kill(node) => ClusterMsg::Crash(node).into(),
         Act::Restart(node) => ClusterMsg::restart(node).into(),
@@ -138,7 +138,7 @@ fn press(model: &mut Model, act: Act) -> bool {
         }
     };
     update(model, msg);
-    model.history.commands().len() > before
+    model.history().commands().len() > before
 }
 
 /// Performs `act` through the page's controls, and plays to the end. Returns true if the act was possible.
@@ -179,7 +179,7 @@ pub(super) fn replies(model: &Model) -> Vec<Reply> {
 /// Plays until a step with this timing is due. `previous` is when the step before it began.
 fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
     let is_busy = |model: &Model| {
-        let world = model.history.world();
+        let world = model.history().world();
         world.wait_end().is_some() || world.clients().iter().any(|it| !it.pending.is_empty())
     };
     let due = match timing {
@@ -189,29 +189,30 @@ fn await_turn(model: &mut Model, timing: Timing, previous: SimTime) {
         }
         Timing::RightAfter => {
             while is_busy(model) {
-                assert!(model.history.step());
+                assert!(model.run.document.step());
             }
-            model.history.world().now()
+            model.history().world().now()
         }
         Timing::During(delay) => previous + delay,
     };
-    model.time = due.max(model.time);
-    while model.history.next_at().is_some_and(|next| next <= model.time) {
-        model.history.step();
+    let due = due.max(model.time());
+    while model.history().next_at().is_some_and(|next| next <= due) {
+        model.run.document.step();
     }
-    model.follow_story();
-    model.changed();
+    model.run.document.rest_until(due);
+    model.player().follow_story();
+    model.run.refresh();
 }
 
 /// Performs the acts one by one in a new workbench that has the setup of `edited`, and returns the clients' replies.
 pub(super) fn by_hand(edited: &Model, acts: &[(Act, Timing)]) -> Vec<Reply> {
-    let blank = scenario::save(edited.header.scenario(), &History::new(&edited.header.setup));
+    let blank = scenario::save(edited.header().scenario(), &History::new(&edited.header().setup));
     let mut model = empty(&blank);
-    model.begin_with_values(edited.values());
+    model.run.begin_with_values(edited.values());
     let mut previous = SimTime::ZERO;
     for (act, timing) in acts {
         await_turn(&mut model, *timing, previous);
-        previous = model.time;
+        previous = model.time();
         press(&mut model, *act);
     }
     update(&mut model, TimeMsg::JumpToEnd);

@@ -58,15 +58,16 @@ fn insert(model: &mut Model, acts: &mut Acts, at: usize, act: Act) {
     // Before its first request, a client shows the cart that it will put.
     if let Act::Ask { client, request: Request::Put(_), .. } = act {
         let draft = model.drafts()[usize::from(client)].clone();
-        let is_written =
-            |item| written_in(model.history.done(), &draft.key).any(|it| it.items().contains(item));
+        let is_written = |item| {
+            written_in(model.history().done(), &draft.key).any(|it| it.items().contains(item))
+        };
         for item in Vec::from_iter(draft.items.iter().filter(|it| !is_written(it))) {
             update(model, Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
         }
     }
-    let branch = model.history.current();
+    let branch = model.history().current();
     enter(model, act);
-    if model.history.current() != branch {
+    if model.history().current() != branch {
         acts.insert(at + 1, (act, Timing::WhenQuiet));
     }
 }
@@ -169,8 +170,9 @@ fn check(preset: &str, seed: u64) -> Vec<Kind> {
         if round == saved_at {
             copies = reopened(&model).into();
         }
-        let state = |it: &Model| (it.history.fingerprint_when_over(), carts(it), it.header.preset);
-        let (branch, before) = (model.history.current(), state(&model));
+        let state =
+            |it: &Model| (it.history().fingerprint_when_over(), carts(it), it.header().preset);
+        let (branch, before) = (model.history().current(), state(&model));
         let kind = Kind::VARIANTS[dice.below(Kind::VARIANTS.len())];
         for copy in &mut copies {
             update(copy, TimeMsg::JumpToEnd);
@@ -180,19 +182,19 @@ fn check(preset: &str, seed: u64) -> Vec<Kind> {
         let mut edited = acts.clone();
         edit_both(&mut model, &mut edited, kind, &mut dice);
         let place = format!("{place}, {kind:?} to {edited:?}");
-        if model.history.current() == branch {
+        if model.history().current() == branch {
             continue;
         }
         reached.push(kind);
         acts = edited;
-        model.seek_to_edge();
-        model.follow_story();
+        model.run.document.seek_to_edge();
+        model.player().follow_story();
         assert_eq!(replies(&model), by_hand(&model, &acts), "{place}\n{}", model.saved_run());
         let after = state(&model);
         for copy in &copies {
             assert_eq!(replies(copy), replies(&model), "{place}");
         }
-        assert_eq!(workbench(&model.link()).history.fingerprint(), after.0, "{place}");
+        assert_eq!(workbench(&model.link()).history().fingerprint(), after.0, "{place}");
         update(&mut model, BranchMsg::Undo);
         update(&mut model, TimeMsg::JumpToEnd);
         assert_eq!(state(&model), before, "{place}");
@@ -221,9 +223,13 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
 fn printed(model: &mut Model) -> String {
     update(model, TimeMsg::JumpToEnd);
     update(model, TimeMsg::JumpToEnd);
-    let run = model.original().expect("a run").run;
-    let own =
-        notation::print(model.header.scenario(), &run, &model.story_of(&run), Ending::AsPlayed);
+    let run = model.run().original().expect("a run").run;
+    let own = notation::print(
+        model.header().scenario(),
+        &run,
+        &model.document().story_of(&run),
+        Ending::AsPlayed,
+    );
     let mut reading = notation::read(&own.text);
     assert_eq!(reading.remarks.first_error(), None, "{}", own.text);
     let (again, played) = reading.play();

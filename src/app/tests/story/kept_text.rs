@@ -2,9 +2,10 @@
 
 use super::{BOB, edit, request, rows, set_up, workbench};
 use crate::app::story::{RowEdit, TextMsg};
-use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Request, update};
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Request, ShopMsg, update};
 use crate::notation::{self, Ending};
 use crate::sim::story::Direction;
+use crate::sim::traffic::Traffic;
 
 const DEMO: &str = "Title: Week 3 demo
 3 nodes, W = 2, R = 1, strict
@@ -39,14 +40,14 @@ fn typed(text: &str) -> Model {
 
 fn text_of(model: &mut Model) -> String {
     update(model, TextMsg::Open);
-    let text = model.text_panel().expect("an open text").text.to_string();
+    let text = model.run().outline().text_panel().expect("an open text").text.to_string();
     update(model, TextMsg::Close);
     text
 }
 
 /// Returns each waiting line, and whether it's marked with an error.
 fn waiting(model: &Model) -> Vec<(String, bool)> {
-    let lines = model.step_list().waiting.unwrap_or_default();
+    let lines = model.run().outline().step_list().waiting.unwrap_or_default();
     lines.iter().map(|it| (it.text.clone(), it.error.is_some())).collect()
 }
 
@@ -80,6 +81,31 @@ fn a_valid_text_keeps_its_words_and_comments() {
     type_into(&mut model, &mended());
     assert_eq!((rows(&model).len(), waiting(&model)), (5, vec![]));
     assert_text_everywhere(&mut model, &mended());
+}
+
+#[test]
+fn sharing_points_out_a_bad_line() {
+    for (text, is_bad) in [(DEMO.to_owned(), true), (mended(), false)] {
+        let mut model = typed(&text);
+        update(&mut model, FileMsg::Share);
+        assert_eq!(model.notices().iter().any(|it| it.text.contains("Alice putts 2")), is_bad);
+    }
+}
+
+#[test]
+fn a_very_long_text_is_kept() {
+    let text = format!("{}Alice puts 1", format!("# {}\n", "word ".repeat(100)).repeat(600));
+    assert!(text.len() > 300_000);
+    assert_text_everywhere(&mut typed(&text), &text);
+}
+
+#[test]
+fn a_link_with_traffic_lacks_a_line_that_was_removed() {
+    let mut model = typed("Alice puts milk  # stays\nBob puts figs");
+    edit(&mut model, 1, RowEdit::Remove);
+    update(&mut model, ShopMsg::Open(Traffic::default()));
+    let file = model.saved_run();
+    assert!(file.contains("# stays") && !file.contains("figs"), "{file}");
 }
 
 #[test]
@@ -184,8 +210,8 @@ fn a_text_that_was_stored_beside_its_run_joins_it() {
     let fixture: serde_json::Value = serde_json::from_str(fixture).unwrap();
     let stored = |key: &str| fixture["session"][key].as_str().unwrap();
     let mut model = workbench(stored("quorumscope.run"));
-    let before = model.history.fingerprint();
+    let before = model.history().fingerprint();
     update(&mut model, TextMsg::Recall(stored("quorumscope.text").into()));
     assert_text_everywhere(&mut model, stored("quorumscope.text"));
-    assert_eq!(model.history.fingerprint(), before);
+    assert_eq!(model.history().fingerprint(), before);
 }

@@ -1,6 +1,7 @@
 //! What the page says about an edit.
 
 use super::{ALICE, BOB, click, edit, merged_siblings, request, set_up, stale_read, workbench};
+use crate::app::change::ChangeLine;
 use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{ClientMsg, ClusterMsg, Model, update};
 use crate::check::why::{Answer, Change, Question};
@@ -10,7 +11,7 @@ use crate::sim::command::ClientOp;
 use crate::text::page::change::SAME_RESULTS;
 
 fn line(model: &Model) -> String {
-    model.change_line().expect("a line").text.to_string()
+    ChangeLine::of(model.run()).expect("a line").text.to_string()
 }
 
 #[test]
@@ -70,22 +71,24 @@ fn the_line_names_a_step_that_overrides_the_setup() {
 fn side_by_side_names_each_runs_rule() {
     let mut model = merged_siblings();
     click(&mut model, ClusterMsg::SetSloppy(false));
-    let from_start = model.change_line().unwrap().offers.remove(0).1;
+    let from_start = ChangeLine::of(model.run()).unwrap().offers.remove(0).1;
     update(&mut model, from_start);
     update(&mut model, StoryMsg::SideBySide);
-    let [before, now] = model.compared_editions().expect("two runs");
+    let [before, now] =
+        model.run().overlays().compared_editions(model.document()).expect("two runs");
     assert!(before.contains("sloppy") && now.contains("strict"), "{before}, {now}");
-    let old = &model.steps.sides.as_ref().unwrap().runs[0].history;
+    let old = &model.run.overlays.editions.as_ref().unwrap().runs[0].history;
     assert!(old.edge_world().cluster().policy.uses_stand_ins());
 }
 
 /// Replays the run with R = 2 for Bob's stale get, and returns the value that he then puts.
 fn put_after_fresh_get(model: &mut Model) -> Option<Value> {
-    model.ask_why(Some(Question::Reply(OpId(4))));
-    let (change, inquiry) = (Change::Quorum(OpId(2), 2), &mut model.why.as_mut()?.inquiry);
+    update(model, crate::app::WhyMsg::Ask(Question::Reply(OpId(4))));
+    let (change, inquiry) =
+        (Change::Quorum(OpId(2), 2), &mut model.run.overlays.why.as_mut()?.inquiry);
     inquiry.suggest(change.clone());
     while !inquiry.is_done() {
-        inquiry.advance(&model.history, u32::MAX);
+        inquiry.advance(model.run.document.history(), u32::MAX);
     }
     inquiry.trial(&change)?.commands.iter().rev().find_map(|it| match &it.1.request()?.operation {
         ClientOp::Put { value, .. } => Some(value.clone()),
@@ -110,9 +113,12 @@ fn a_put_that_carries_its_context_keeps_its_value() {
     update(&mut model, crate::app::Msg::Client(ALICE, ClientMsg::ForgetContext));
     super::add_and_put(&mut model, ALICE, "eggs");
     request(&mut model, ALICE, ClientMsg::Get);
-    let inquiry =
-        crate::check::why::Inquiry::explain(&model.history, model.time, Question::Reply(OpId(2)))
-            .unwrap();
+    let inquiry = crate::check::why::Inquiry::explain(
+        model.history(),
+        model.time(),
+        Question::Reply(OpId(2)),
+    )
+    .unwrap();
     let (_, trial) = inquiry
         .alternatives()
         .find(|it| matches!(it.0, Change::ReadFirst { .. }))

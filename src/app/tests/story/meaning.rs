@@ -53,7 +53,7 @@ fn the_watched_cart_has_items_until_its_step_is_removed() {
     assert_eq!(last_reply(&model), [log::value(&crate::sim::fill::value(42))]);
     assert_eq!(rows(&model).len(), 2);
     edit(&mut model, 0, RowEdit::Remove);
-    assert_eq!((last_reply(&model), model.history.commands().len()), (vec![], 1));
+    assert_eq!((last_reply(&model), model.history().commands().len()), (vec![], 1));
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_change_of_the_network_holds_only_its_own_field() {
     request(&mut model, ALICE, ClientMsg::Put);
     click(&mut model, ClusterMsg::TypeShare(Chance::Duplicate, "1".to_owned()));
     request(&mut model, BOB, ClientMsg::Get);
-    let network = |model: &Model| model.history.edge_world().network().cloned().unwrap();
+    let network = |model: &Model| model.history().edge_world().network().cloned().unwrap();
     let (duplicate, rain) = (network(&model).duplicate, NetworkPreset::Rain);
     set_up(&mut model, ClusterMsg::ChooseWeather(rain));
     assert_eq!(network(&model), crate::sim::setup::Network { duplicate, ..rain.network() });
@@ -137,7 +137,7 @@ fn a_delete_empties_its_clients_cart() {
 
 /// Returns how many nodes Alice reaches.
 fn reached(model: &Model) -> usize {
-    let world = model.history.edge_world();
+    let world = model.history().edge_world();
     let alice = crate::dynamo::ids::Endpoint::Client(world.clients()[0].id);
     world
         .cluster()

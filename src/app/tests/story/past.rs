@@ -26,19 +26,23 @@ fn an_action_in_the_past_plays_alone_and_keeps_the_later_steps() {
     ];
     for action in actions {
         let mut model = merged_siblings();
-        let before = model.history.fingerprint();
+        let before = model.history().fingerprint();
         press(&mut model, 0);
-        assert_eq!(model.step_list().begun, 1);
+        assert_eq!(model.run().outline().step_list().begun, 1);
         click(&mut model, action.clone());
-        let world = model.history.world();
+        let world = model.history().world();
         assert!(world.is_quiet() && world.wait_end().is_none(), "{action:?}");
-        assert_eq!((model.step_list().begun, rows(&model).len()), (2, 5), "{action:?}");
+        assert_eq!(
+            (model.run().outline().step_list().begun, rows(&model).len()),
+            (2, 5),
+            "{action:?}"
+        );
         update(&mut model, StoryMsg::RemoveLater);
-        assert_eq!(model.history.commands().len(), 2);
+        assert_eq!(model.history().commands().len(), 2);
         for _ in 0..2 {
             update(&mut model, BranchMsg::Undo);
         }
-        assert_eq!(model.history.fingerprint(), before);
+        assert_eq!(model.history().fingerprint(), before);
     }
 }
 
@@ -76,8 +80,12 @@ fn settings_in_the_past_make_one_row() {
     press(&mut model, 1);
     for (r, count) in [(1, 5), (3, 5), (2, 4), (1, 5)] {
         click(&mut model, ClusterMsg::SetQuorum { n: 3, r, w: 2 });
-        assert_eq!((rows(&model).len(), model.step_list().begun), (count, count - 2), "R = {r}");
-        assert_eq!(model.history.world().cluster().policy.quorum.reads(), r);
+        assert_eq!(
+            (rows(&model).len(), model.run().outline().step_list().begun),
+            (count, count - 2),
+            "R = {r}"
+        );
+        assert_eq!(model.history().world().cluster().policy.quorum.reads(), r);
     }
 }
 
@@ -96,7 +104,7 @@ fn a_scene_shows_no_result_early_and_can_be_edited_at_its_end() {
     for (number, scene) in LECTURE.iter().enumerate() {
         for cues in 0..scene.labels.len() {
             let mut model = after_cues(number, cues);
-            let (list, before) = (model.step_list(), model.position());
+            let (list, before) = (model.run().outline().step_list(), model.position());
             assert!(
                 list.lock.is_some() && list.begun < list.rows.len()
                     || list.lock == Some(Lock::Traffic)
@@ -112,11 +120,11 @@ fn a_scene_shows_no_result_early_and_can_be_edited_at_its_end() {
     let number = demo_named("quorum");
     let mut model = after_cues(number, LECTURE[number].labels.len());
     press(&mut model, 0);
-    assert_eq!(model.step_list().lock, None);
+    assert_eq!(model.run().outline().step_list().lock, None);
     set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
-    assert!(model.history.commands().iter().all(|it| !matches!(*it.command, Command::Set(_))));
+    assert!(model.history().commands().iter().all(|it| !matches!(*it.command, Command::Set(_))));
     assert!(
         model.way_back().is_some()
-            && model.history.beginning().cluster().policy.quorum.writes() == 3
+            && model.history().beginning().cluster().policy.quorum.writes() == 3
     );
 }

@@ -42,11 +42,11 @@ fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
 fn a_file_lists_its_steps_as_exports_number_them() {
     for (path, mut model) in opened() {
         let before = model.saved_run();
-        model.seek_to_edge();
+        model.run.document.seek_to_edge();
         let numbers = Vec::from_iter(rows(&model).iter().filter_map(|it| it.number));
         assert_eq!(
             numbers.last().copied().unwrap_or(0),
-            Step::all(&model.history, model.time).len(),
+            Step::all(model.history(), model.time()).len(),
             "{path:?}"
         );
         assert_eq!(model.saved_run(), before, "{path:?}");
@@ -56,12 +56,12 @@ fn a_file_lists_its_steps_as_exports_number_them() {
 #[test]
 fn an_unchanged_story_plays_the_same_events() {
     let mut compared = 0;
-    for (path, model) in opened().filter(|it| it.1.history.edge_world().shop().is_none()) {
-        let run = &model.history;
-        let mut recorded = PlayedStory::empty(model.header.preset, &model.header.setup);
+    for (path, model) in opened().filter(|it| it.1.history().edge_world().shop().is_none()) {
+        let run = model.history();
+        let mut recorded = PlayedStory::empty(model.header().preset, &model.header().setup);
         recorded.record(run, run.commands().len(), Author::File);
         let steps = recorded.steps.len();
-        let recorded = recorded.until_end_of(run, &model.header.setup);
+        let recorded = recorded.until_end_of(run, &model.header().setup);
         if recorded.steps.len() > steps {
             continue;
         }
@@ -79,7 +79,7 @@ fn an_unchanged_story_plays_the_same_events() {
 fn an_edited_file_is_saved_exactly() {
     let (mut edits, mut faults) = (0, Vec::new());
     for (path, mut model) in
-        opened().filter(|it| it.1.lock().is_none() && it.1.history.commands().len() > 2)
+        opened().filter(|it| it.1.run().lock().is_none() && it.1.history().commands().len() > 2)
     {
         let changes: [&dyn Fn(&mut Model); 5] = [
             &|model| edit(model, 1, RowEdit::Move(Direction::Later)),
@@ -89,22 +89,22 @@ fn an_edited_file_is_saved_exactly() {
                 set_up(
                     model,
                     FileMsg::ChoosePreset(
-                        PRESETS[model.history.commands().len() % PRESETS.len()].name,
+                        PRESETS[model.history().commands().len() % PRESETS.len()].name,
                     ),
                 )
             },
             &|model| set_up(model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 }),
         ];
         for (at, change) in changes.into_iter().enumerate() {
-            if model.history.commands().len() < 3 {
+            if model.history().commands().len() < 3 {
                 break;
             }
-            let branch = model.history.current();
+            let branch = model.history().current();
             change(&mut model);
-            edits += usize::from(model.history.current() != branch);
+            edits += usize::from(model.history().current() != branch);
             let saved = model.saved_run();
             let reopened = scenario::parse(&saved).map(|it| played(&it).fingerprint());
-            if reopened.as_ref().ok() != Some(&model.history.fingerprint_when_over()) {
+            if reopened.as_ref().ok() != Some(&model.history().fingerprint_when_over()) {
                 faults.push(format!(
                     "{path:?}, edit {at}: {:?}\n{saved}",
                     reopened.map_err(|it| it.to_string())
@@ -133,7 +133,7 @@ fn the_first_edit_turns_a_long_gap_into_a_wait() {
     assert_eq!(rows(&model).len(), 2);
     edit(&mut model, 0, RowEdit::TypeValue("2".to_owned()));
     assert!(
-        matches!(*model.history.commands()[1].command, Command::Wait(it) if it.as_us() == 3_600_000_000)
+        matches!(*model.history().commands()[1].command, Command::Wait(it) if it.as_us() == 3_600_000_000)
     );
     assert_eq!((rows(&model).len(), super::last_reply(&model)), (3, vec!["2".to_owned()]));
 }
@@ -152,7 +152,8 @@ fn a_released_link_lists_its_steps() {
         let Some(link) = entry["link"].as_str() else { continue };
         let mut page = Model::new();
         update(&mut page, FileMsg::OpenText(link.to_owned()));
-        let commands = page.history.commands().iter().filter(|it| it.command.is_numbered()).count();
+        let commands =
+            page.history().commands().iter().filter(|it| it.command.is_numbered()).count();
         assert_eq!(rows(&page).iter().filter_map(|it| it.number).count(), commands, "{link}");
         steps += commands;
     }

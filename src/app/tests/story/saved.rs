@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// Returns one line for each row of Steps, with everything that the row shows and its timing.
 pub(super) fn listed(model: &Model) -> Vec<String> {
-    let story = model.story();
+    let story = model.document().story();
     let row = |row: &Rc<StepRow>| {
         let timing = story.story.index_of(row.id).and_then(|at| story.story.steps()[at].timing());
         let verdict = row.verdict.as_ref().map(|it| it.kind);
@@ -36,7 +36,11 @@ pub(super) fn reopened(model: &Model) -> [Model; 3] {
         let mut copy = Model::new();
         update(&mut copy, msg);
         assert_eq!(copy.notices(), [], "{}", model.saved_run());
-        copy.editor.use_values(model.values(), model.drafts()[0].key.clone(), &mut copy.selection);
+        copy.run.editor.use_values(
+            model.values(),
+            model.drafts()[0].key.clone(),
+            &mut copy.run.selection,
+        );
         update(&mut copy, TimeMsg::JumpToEnd);
         copy
     })
@@ -98,7 +102,9 @@ fn the_bar_can_replace_every_item_and_a_row_can_keep_one() {
     update(&mut model, Msg::Client(ALICE, ClientMsg::RemoveItem("milk".to_owned())));
     super::add_and_put(&mut model, ALICE, "tea");
     let changes = |it: &Model| {
-        Vec::from_iter(it.story().story.steps().iter().map(|it| it.cart_change().is_some()))
+        Vec::from_iter(
+            it.document().story().story.steps().iter().map(|it| it.cart_change().is_some()),
+        )
     };
     assert!(reopened(&model).iter().all(|it| changes(it) == [true, true]));
     edit(&mut model, 1, RowEdit::TypeValue("milk, tea".to_owned()));
@@ -112,7 +118,7 @@ fn the_bar_can_replace_every_item_and_a_row_can_keep_one() {
 #[test]
 fn fewer_nodes_and_back_restores_the_names_and_the_quorum() {
     let resize = |model: &mut Model, is_up: bool| {
-        let draft = model.setup_panel().nodes[usize::from(is_up)].clone().unwrap();
+        let draft = model.run().outline().setup_panel().nodes[usize::from(is_up)].clone().unwrap();
         set_up(model, FileMsg::BuildCluster(draft));
     };
     for preset in ["dynamo", "cassandra", "mysql"] {
@@ -120,10 +126,10 @@ fn fewer_nodes_and_back_restores_the_names_and_the_quorum() {
         set_up(&mut model, with_nodes("Oslo, Rome, Lima"));
         request(&mut model, ALICE, ClientMsg::Put);
         let setup =
-            |it: &Model| (it.header.setup.names.nodes.clone(), it.header.setup.policy.quorum);
+            |it: &Model| (it.header().setup.names.nodes.clone(), it.header().setup.policy.quorum);
         let before = setup(&model);
         (0..2).for_each(|_| resize(&mut model, false));
-        assert_eq!(model.header.setup.policy.quorum.n, 1);
+        assert_eq!(model.header().setup.policy.quorum.n, 1);
         for mut model in reopened(&model).into_iter().chain([model]) {
             (0..2).for_each(|_| resize(&mut model, true));
             assert_eq!(setup(&model), before, "{preset}");
@@ -162,7 +168,7 @@ fn the_library_plays_and_saves_a_story_unchanged() {
     assert_eq!(scenario::check(&text), []);
     let read = scenario::parse(&text).unwrap();
     let run = scenario::play(&read).history;
-    assert_eq!(run.fingerprint(), model.history.fingerprint_when_over());
+    assert_eq!(run.fingerprint(), model.history().fingerprint_when_over());
     assert_eq!(scenario::save(&read, &run), text);
 }
 

@@ -11,14 +11,14 @@ fn a_slow_wait_shows_its_progress_and_then_its_real_length() {
     let mut model = workbench("preset=cassandra&nodes=3");
     set_up(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));
     request(&mut model, ALICE, ClientMsg::Put);
-    let start = model.time;
+    let start = model.time();
     update(&mut model, Msg::Wait(WaitMsg(DAY)));
     for msg in [TimeMsg::Frame(16_000), TimeMsg::Frame(16_000), TimeMsg::Pause] {
         update(&mut model, msg);
         let headline = model.scene().headline.clone().expect("a headline");
-        assert_eq!(*headline.text, log::waiting(model.time.since(start), DAY));
+        assert_eq!(*headline.text, log::waiting(model.time().since(start), DAY));
     }
-    let passed = model.time.since(start);
+    let passed = model.time().since(start);
     request(&mut model, ALICE, ClientMsg::Get);
     assert_eq!(rows(&model)[1].phrase.subject, log::length(passed));
     assert!(passed < DAY);

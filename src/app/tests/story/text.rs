@@ -21,7 +21,7 @@ fn type_text(model: &mut Model, text: &str) -> TextPanel {
 }
 
 fn panel(model: &Model) -> TextPanel {
-    model.text_panel().expect("an open text")
+    model.run().outline().text_panel().expect("an open text")
 }
 
 fn add(model: &mut Model, lines: &str) {
@@ -56,7 +56,7 @@ fn the_text_has_the_rows_and_opening_it_changes_nothing() {
 #[test]
 fn a_visit_is_one_undo_and_a_bad_line_ends_the_picture() {
     let mut model = merged_siblings();
-    let before = (model.history.fingerprint(), model.selection.key.clone(), model.values());
+    let before = (model.history().fingerprint(), model.run.selection.key.clone(), model.values());
     for end in (0..=STALE.len()).step_by(7) {
         assert_eq!(*type_text(&mut model, &STALE[..end]).text, STALE[..end]);
     }
@@ -70,15 +70,18 @@ fn a_visit_is_one_undo_and_a_bad_line_ends_the_picture() {
         (vec![3, 4, 6], vec![7])
     );
     assert_eq!(
-        (last_reply(&model), model.values(), &*model.selection.key),
+        (last_reply(&model), model.values(), &*model.run.selection.key),
         (vec!["1".to_owned()], ValueKind::Numbers, "x")
     );
-    assert_eq!(model.history.branches().count(), 2);
+    assert_eq!(model.history().branches().count(), 2);
     update(&mut model, TextMsg::Close);
     update(&mut model, TextMsg::Open);
     assert_eq!(*panel(&model).text, text);
     update(&mut model, BranchMsg::Undo);
-    assert_eq!((model.history.fingerprint(), model.selection.key.clone(), model.values()), before);
+    assert_eq!(
+        (model.history().fingerprint(), model.run.selection.key.clone(), model.values()),
+        before
+    );
     assert_eq!(panel(&model).error, None);
     update(&mut model, BranchMsg::Redo);
     assert_eq!(*panel(&model).text, text);
@@ -110,7 +113,7 @@ fn a_message_that_was_dropped_by_hand_reads_back() {
         let mut model = workbench("values=numbers&nodes=3&sloppy=off&r=3");
         update(&mut model, Msg::Client(ALICE, via(0, ClientMsg::Put)));
         let write = |model: &Model| {
-            let world = model.history.world();
+            let world = model.history().world();
             world
                 .flights()
                 .find(|it| it.name().kind == MessageKind::Put && it.takes_time())
@@ -130,7 +133,7 @@ fn a_message_that_was_dropped_by_hand_reads_back() {
         let times = |run: &crate::sim::history::History| {
             Vec::from_iter(run.commands().iter().map(|it| (it.at, it.command.clone())))
         };
-        assert_eq!(times(&crate::notation::read(&text).play().0), times(&model.history), "{text}");
+        assert_eq!(times(&crate::notation::read(&text).play().0), times(model.history()), "{text}");
     }
 }
 
@@ -151,7 +154,7 @@ fn the_text_is_read_only_wherever_the_steps_are() {
 fn typed_lines_go_in_at_the_playhead() {
     let mut model = workbench("workbench");
     add(&mut model, "alice puts 1");
-    assert_eq!((model.values(), &*model.selection.key), (ValueKind::Numbers, "x"));
+    assert_eq!((model.values(), &*model.run.selection.key), (ValueKind::Numbers, "x"));
     add(&mut model, "1. Bob gets\n2. Bob puts 5 via c\n3. drop the write to d\n4. Carol gets");
     add(&mut model, "w = 3");
     let first = rows(&model)[0].id;
@@ -168,7 +171,10 @@ fn typed_lines_go_in_at_the_playhead() {
     ];
     assert_eq!((words(&model), skipped(&model)), (all.map(str::to_owned).into(), vec![]));
     add(&mut model, "Kill A\nKill Z");
-    assert!(model.typed_steps().is_refused && model.typed_steps().error.is_some());
+    assert!(
+        model.run().outline().typed_steps().is_refused
+            && model.run().outline().typed_steps().error.is_some()
+    );
     update(&mut model, BranchMsg::Undo);
     assert_eq!(rows(&model).len(), all.len() - 1);
 }
@@ -178,7 +184,7 @@ fn a_whole_story_can_be_pasted_into_an_empty_workbench() {
     let mut model = workbench("workbench");
     add(&mut model, STALE);
     assert_eq!(
-        (last_reply(&model), model.history.world().hosts().len()),
+        (last_reply(&model), model.history().world().hosts().len()),
         (vec!["1".to_owned()], 3)
     );
 }
@@ -186,9 +192,12 @@ fn a_whole_story_can_be_pasted_into_an_empty_workbench() {
 #[test]
 fn a_typed_line_is_a_what_if_in_a_scene() {
     let mut model = workbench("example=stale-read");
-    let before = model.history.done().len();
+    let before = model.history().done().len();
     add(&mut model, "Pause A");
-    assert_eq!((model.history.done().len(), model.typed_steps().added.len()), (before + 1, 1));
+    assert_eq!(
+        (model.history().done().len(), model.run().outline().typed_steps().added.len()),
+        (before + 1, 1)
+    );
 }
 
 #[test]
@@ -202,7 +211,7 @@ fn a_link_or_a_file_opens_a_story_at_its_end() {
         let mut model = Model::new();
         update(&mut model, msg);
         assert_eq!((model.notices(), last_reply(&model)), (&[][..], vec!["1".to_owned()]));
-        assert!(model.history.is_at_edge() && model.text_panel().is_none());
+        assert!(model.history().is_at_edge() && model.run().outline().text_panel().is_none());
     }
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("story=Alice puts “a&b;c”; Kill Z".to_owned()));

@@ -11,7 +11,7 @@ fn opened(file: &Value) -> Model {
 }
 
 fn names(model: &Model) -> Value {
-    let names = model.history.world().names();
+    let names = model.history().world().names();
     json!([names.nodes, names.clients])
 }
 
@@ -27,12 +27,12 @@ fn a_new_seed_changes_no_name() {
         let mut model = opened(
             &json!({"version": 1, "cluster": cluster, "clients": clients, "script": script}),
         );
-        let before = (names(&model), model.header.setup.preference.clone());
+        let before = (names(&model), model.header().setup.preference.clone());
         let (nodes, clients, seed) = (nodes.join(", "), clients.join(", "), "7".to_owned());
         let draft = ClusterDraft { nodes, clients, seed, ..ClusterDraft::default() };
         set_up(&mut model, FileMsg::BuildCluster(draft));
-        assert_eq!(model.header.setup.seed, 7, "{:?}", model.notices());
-        assert_eq!((names(&model), model.header.setup.preference.clone()), before);
+        assert_eq!(model.header().setup.seed, 7, "{:?}", model.notices());
+        assert_eq!((names(&model), model.header().setup.preference.clone()), before);
     }
 }
 

@@ -21,7 +21,7 @@ fn play_to_end(model: &mut Model) {
 }
 
 fn answers(model: &Model) -> Vec<Answer> {
-    let (ledger, world) = (Ledger::of(model.history.whole_trace()), model.history.edge_world());
+    let (ledger, world) = (Ledger::of(model.history().whole_trace()), model.history().edge_world());
     ledger.iter().map(|it| Question::Reply(it.op).answer(&ledger, world, world.now())).collect()
 }
 
@@ -42,7 +42,7 @@ fn scenes_without_traffic() -> impl Iterator<Item = (usize, Model)> {
 fn a_what_if_of_r_or_w_gives_the_results_of_setup() {
     let mut changed = 0;
     for (number, ended) in scenes_without_traffic() {
-        let quorum = ended.header.setup.policy.quorum;
+        let quorum = ended.header().setup.policy.quorum;
         let levels = [QuorumCount::R, QuorumCount::W]
             .into_iter()
             .flat_map(|count| (1..=quorum.n).map(Level::Count).map(move |level| (count, level)));
@@ -54,7 +54,7 @@ fn a_what_if_of_r_or_w_gives_the_results_of_setup() {
             let mut model = after_cues(number, turn % 2 * LECTURE[number].labels.len());
             update(&mut model, change.clone());
             let place = format!("{}: {change:?}", LECTURE[number].example.name);
-            assert_eq!(count.level(model.header.setup.policy.quorum), Some(level), "{place}");
+            assert_eq!(count.level(model.header().setup.policy.quorum), Some(level), "{place}");
             play_to_end(&mut model);
             assert_eq!(answers(&model), through_setup(number, &change), "{place}");
             changed += usize::from(answers(&model) != answers(&ended));
@@ -67,16 +67,16 @@ fn a_what_if_of_r_or_w_gives_the_results_of_setup() {
 fn a_what_if_in_why_gives_the_result_of_setup() {
     let mut compared = 0;
     for (number, model) in scenes_without_traffic() {
-        let network = model.header.setup.network.as_ref().expect("a network");
+        let network = model.header().setup.network.as_ref().expect("a network");
         if ![&network.latency, &network.client_latency]
             .iter()
             .all(|it| matches!(it, Latency::Fixed(_)))
         {
             continue;
         }
-        for request in Ledger::of(model.history.trace()).iter() {
+        for request in Ledger::of(model.history().trace()).iter() {
             let Some(inquiry) =
-                Inquiry::explain(&model.history, model.time, Question::Reply(request.op))
+                Inquiry::explain(model.history(), model.time(), Question::Reply(request.op))
             else {
                 continue;
             };
@@ -121,6 +121,8 @@ fn lecture_about_a_stale_read(between: Option<ClusterMsg>) -> Model {
 
 fn is_stale(model: &Model) -> bool {
     model
+        .run()
+        .outline()
         .step_list()
         .rows
         .iter()
@@ -130,12 +132,14 @@ fn is_stale(model: &Model) -> bool {
 #[test]
 fn a_higher_w_holds_for_the_puts_before_the_question() {
     let mut model = lecture_about_a_stale_read(None);
-    let question = model.demo_question();
+    let question = model.run().cues().demo_question();
     play_to_end(&mut model);
     assert!(is_stale(&model));
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
-    assert!(model.demo_question().is_some_and(|it| it.contains('3')) && !model.is_moving());
-    let rule = model.open_demo.as_ref().unwrap().new_rule.as_ref().unwrap();
+    assert!(
+        model.run().cues().demo_question().is_some_and(|it| it.contains('3')) && !model.is_moving()
+    );
+    let rule = model.run.mode.demo().unwrap().new_rule.as_ref().unwrap();
     assert!(rule.earlier_change.is_some() && rule.overridden.is_none());
     assert_eq!(
         model.demo_panel().unwrap().remarks.len(),
@@ -146,26 +150,26 @@ fn a_higher_w_holds_for_the_puts_before_the_question() {
     assert_eq!(answers(&model)[1], Answer::Outcome(Some(Outcome::Unknown)));
     assert!(!is_stale(&model));
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
-    assert_eq!((model.demo_question(), model.way_back()), (question, None));
+    assert_eq!((model.run().cues().demo_question(), model.way_back()), (question, None));
 }
 
 #[test]
 fn a_step_that_sets_the_rule_again_is_named() {
     let mut model = lecture_about_a_stale_read(Some(ClusterMsg::SetQuorum { n: 3, r: 1, w: 1 }));
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
-    let rule = model.open_demo.as_ref().unwrap().new_rule.as_ref().unwrap();
+    let rule = model.run.mode.demo().unwrap().new_rule.as_ref().unwrap();
     assert!(rule.overridden.as_ref().is_some_and(|it| it.contains("step 2")), "{rule:?}");
 }
 
 #[test]
 fn a_fault_stays_at_its_cue_when_a_rule_changes() {
     let mut model = after_cues(demo_named("vector-clocks"), 1);
-    let before = model.history.done().len();
+    let before = model.history().done().len();
     update(&mut model, ClusterMsg::Crash(2));
     update(&mut model, ClusterMsg::SetCount(QuorumCount::W, Some(Level::Count(1))));
-    let kill = model.history.commands().iter().position(|it| it.command.request().is_none());
+    let kill = model.history().commands().iter().position(|it| it.command.request().is_none());
     assert_eq!(kill, Some(before));
-    assert!(model.history.done().len() < before);
+    assert!(model.history().done().len() < before);
 }
 
 #[test]
@@ -174,7 +178,7 @@ fn blocking_repair_cures_new_then_old_while_the_put_still_runs() {
     let written = answers(&model);
     update(&mut model, ClusterMsg::SetKnob(Knob::ReadRepair, KnobValue::Word("blocking")));
     play_to_end(&mut model);
-    let all = Vec::from_iter(Ledger::of(model.history.trace()).iter().cloned());
+    let all = Vec::from_iter(Ledger::of(model.history().trace()).iter().cloned());
     assert!(all[3].completed_event < all[1].completed_event, "the race is over too early");
     assert_ne!(written[3], written[2]);
     assert_eq!(answers(&model)[2..], [written[2].clone(), written[2].clone()]);

@@ -1,6 +1,16 @@
 //! The side column. It shows one panel, and every other one leads back to the steps.
 
+use crate::app::ComparePanel;
+use crate::app::KeysPanel;
+use crate::app::LoadPanel;
 use crate::app::Panel;
+use crate::app::ShopPanel;
+use crate::app::WatchedVisit;
+use crate::app::change::ChangeLine;
+use crate::app::change::ChangePanel;
+use crate::app::other_systems;
+use crate::app::story::ClockChoice;
+use crate::app::story::Offered;
 use crate::scene::{Action, Knob, NodeState, Scene, StageView};
 use crate::text::page;
 use crate::ui::app::App;
@@ -38,8 +48,8 @@ pub(in crate::ui::app) enum Column {
 
 impl App {
     pub(in crate::ui::app) fn column(&self, scene: &Scene) -> Column {
-        match self.model.panel() {
-            _ if self.model.why().is_some() => Column::Why,
+        match self.model.run().panel() {
+            _ if self.model.run().overlays().why().is_some() => Column::Why,
             _ if scene.message.is_some() => Column::Message,
             _ if scene.node.is_some() => Column::Node,
             Panel::Client(_) => Column::Client,
@@ -52,13 +62,14 @@ impl App {
             Panel::OwnHistory => Column::OwnHistory,
             // The request's panel would give a scene's answer away.
             Panel::Home | Panel::Cards
-                if self.unfolded.has(Fold::Request) && self.model.demo_question().is_none() =>
+                if self.unfolded.has(Fold::Request)
+                    && self.model.run().cues().demo_question().is_none() =>
             {
                 Column::Request
             }
             Panel::Home | Panel::Cards if self.unfolded.has(Fold::Replicas) => Column::Key,
             Panel::Home | Panel::Cards if self.unfolded.has(Fold::Log) => Column::Log,
-            Panel::Home | Panel::Cards if self.model.shows_text() => Column::Text,
+            Panel::Home | Panel::Cards if self.model.run().outline().shows_text() => Column::Text,
             Panel::Home | Panel::Cards => Column::Steps,
         }
     }
@@ -68,21 +79,27 @@ impl App {
             Column::Steps => self.steps(scene),
             Column::Text => self
                 .model
+                .run()
+                .outline()
                 .text_panel()
                 .map(|panel| html! { <StoryText {panel} /> })
                 .unwrap_or_default(),
-            Column::Why => {
-                self.model.why().map(|panel| html! { <WhyCard {panel} /> }).unwrap_or_default()
-            }
+            Column::Why => self
+                .model
+                .run()
+                .overlays()
+                .why()
+                .map(|panel| html! { <WhyCard {panel} /> })
+                .unwrap_or_default(),
             Column::Message => html! { <MessageInspector panel={scene.message.clone()} /> },
             Column::Node => html! {
-                <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
+                <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.run().prompts(node.id)).unwrap_or_default()}
                     is_partitioned={scene.stage.is_partitioned} presents={self.presents} on_close={&self.callbacks.on_node_close} />
             },
             Column::Client => self.client_panel(scene),
             Column::Setup => self.setup(),
             Column::Actions => self.actions(scene),
-            Column::Compare => html! { <CompareCard panel={self.model.compare_panel()} /> },
+            Column::Compare => html! { <CompareCard panel={ComparePanel::of(self.model.run())} /> },
             Column::Risks => html! {
                 <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}
                     way_back={self.way_back_from_example().filter(|_| self.bar_form() == BarForm::Phone)}>
@@ -109,7 +126,7 @@ impl App {
             Column::Steps => self.presents.then_some(Exit::Close),
             _ => Some(if has_steps { Exit::ToSteps } else { Exit::Close }),
         };
-        let offers = self.model.change_line().filter(|line| {
+        let offers = ChangeLine::of(self.model.run()).filter(|line| {
             self.bar_form() == BarForm::Phone
                 && !line.is_headline
                 && matches!(column, Column::Steps | Column::Setup)
@@ -134,28 +151,29 @@ impl App {
                 <div class="cards">{ for (!places.is_empty()).then(|| html! { <PlacesCard buttons={places.clone()} /> }) }</div>
                 <div class="cards">{ for self.shop_card(scene) }</div>
                 // A shopper's request has no row.
-                <div class="cards">{ for self.model.watched_visit().map(|_| html! { <RequestCard panel={scene.request.clone()} /> }) }</div>
+                <div class="cards">{ for WatchedVisit::of(self.model.run()).map(|_| html! { <RequestCard panel={scene.request.clone()} /> }) }</div>
                 <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> }) }</div>
-                <div class="cards">{ for self.model.edited_part().map(|title| html! { <EditedPart {title} /> }) }</div>
-                <Steps list={self.model.step_list()} setup={self.model.setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
+                <div class="cards">{ for self.model.document().edited_part().map(|title| html! { <EditedPart {title} /> }) }</div>
+                <Steps list={self.model.run().outline().step_list()} setup={self.model.run().outline().setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
                 <div class="cards">{ for self.invitation_to_change(scene) }</div>
             </>
         }
     }
 
     fn setup(&self) -> Html {
-        let panel = self.model.setup_panel();
+        let panel = self.model.run().outline().setup_panel();
         // Such a run can't be edited, but it can be compared.
         let replay =
-            panel.lock.map(|_| html! { <ReplayOn presets={self.model.other_systems()} /> });
+            panel.lock.map(|_| html! { <ReplayOn presets={other_systems(self.model.run())} /> });
         html! { <Setup {panel}>{ replay.unwrap_or_default() }</Setup> }
     }
 
     fn actions(&self, scene: &Scene) -> Html {
-        let offers =
-            Vec::from_iter(Action::VARIANTS.iter().map(|it| (*it, self.model.offered(*it))));
+        let offers = Vec::from_iter(
+            Action::VARIANTS.iter().map(|it| (*it, Offered::of(self.model.run(), *it))),
+        );
         html! {
-            <Actions {offers} typed={self.model.typed_steps().clone()} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
+            <Actions {offers} typed={self.model.run().outline().typed_steps().clone()} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
                 { self.action.map(|it| self.action_form(it, scene)).unwrap_or_default() }
             </Actions>
         }
@@ -168,7 +186,7 @@ impl App {
                 let down = scene.stage.nodes.iter().filter(|it| it.state == NodeState::Down);
                 down.map(|node| html! { <div key={node.id}><b translate="no">{ node.name.clone() }</b><DiskRestore node={node.id} /></div> }).collect()
             }
-            Action::Clock => html! { <ClockForm clocks={self.model.clocks()} /> },
+            Action::Clock => html! { <ClockForm clocks={ClockChoice::all(self.model.run())} /> },
             Action::Partition => {
                 html! { <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()} on_draft={&callbacks.on_partition_draft} /> }
             }
@@ -192,12 +210,12 @@ impl App {
 
     fn invitation_to_change(&self, scene: &Scene) -> Option<Html> {
         scene.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
-        self.model.change_panel()?;
+        ChangePanel::of(self.model.run())?;
         Some(html! { <p class="change-invitation">{ page::change::INVITATION }</p> })
     }
 
     fn view_card(&self, scene: &Scene) -> Html {
-        let panel = self.model.keys_panel();
+        let panel = KeysPanel::of(self.model.run());
         let Some(trees) = scene.stage.drawing.trees.clone() else {
             return html! { <KeysCard {panel} /> };
         };
@@ -213,17 +231,17 @@ impl App {
     fn shop_card(&self, scene: &Scene) -> Option<Html> {
         if Self::shows_load(scene) {
             return Some(html! {
-                <LoadCard panel={self.model.load_panel()}>
-                    <ReplayOn presets={self.model.other_systems()} in_shop=true />
+                <LoadCard panel={LoadPanel::of(self.model.run())}>
+                    <ReplayOn presets={other_systems(self.model.run())} in_shop=true />
                     { for scene.strip.as_ref().map(|strip| html! { <WatchButton worst={strip.worst} /> }) }
                 </LoadCard>
             });
         }
         let worst = scene.strip.as_ref()?.worst;
         Some(html! {
-            <ShopCard panel={self.model.shop_panel()}>
+            <ShopCard panel={ShopPanel::of(self.model.run())}>
                 <CompareButton />
-                <ReplayOn presets={self.model.other_systems()} in_shop=true />
+                <ReplayOn presets={other_systems(self.model.run())} in_shop=true />
                 <WatchButton {worst} />
             </ShopCard>
         })

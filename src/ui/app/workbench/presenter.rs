@@ -76,7 +76,7 @@ impl App {
             .stage
             .clients
             .iter()
-            .find(|client| self.model.panel() == Panel::Client(client.id));
+            .find(|client| self.model.run().panel() == Panel::Client(client.id));
         let is_high =
             client.is_some_and(|client| 2 * client.area.middle().y < scene.stage.size.height);
         let style = client.map(|client| format!("--client-left:{}px", px(client.area.left)));
@@ -93,7 +93,7 @@ impl App {
             <div id={MORE_MENU} popover="auto" class="menu menu-presenter" data-testid={MORE_MENU}
                 onclick={|event| menu::close_after_choice(MORE_MENU, &event)}>
                 <div class="menu-columns" onkeydown={|event| menu::on_key(&event)}>
-                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.lecture().map(|card| card.number)} on_panel={&callbacks.on_panel} />
+                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.run().cues().lecture().map(|card| card.number)} on_panel={&callbacks.on_panel} />
                     <ScreenItems on_notes={self.model.is_in_demo().then(|| self.notes_switch(false).1)}
                         on_blank={&callbacks.on_blank} on_present={&callbacks.on_present} />
                 </div>

@@ -29,7 +29,7 @@ impl App {
         let needs_room = self.unfolded.has(Fold::Sheet)
             || self.unfolded.has(Fold::Timeline)
             || self.column(scene) != super::Column::Steps;
-        self.can_fold(scene) && self.model.panel() == Panel::Home && !needs_room
+        self.can_fold(scene) && self.model.run().panel() == Panel::Home && !needs_room
     }
 
     pub(super) fn unfold_button(&self) -> Html {

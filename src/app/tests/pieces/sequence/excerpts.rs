@@ -63,7 +63,7 @@ fn each_counted_message_is_an_arrow() {
 #[test]
 fn a_repair_is_named_only_once_it_is_taught() {
     let is_named = |model: &Model| {
-        let note = words::incident(Incident::ReadRepair, model.history.world().names());
+        let note = words::incident(Incident::ReadRepair, model.history().world().names());
         let story = model.scene().stage.sequence.as_ref().unwrap().story.clone();
         [written(model, End::Node(1)).contains(&note), story.iter().any(|it| it.1.contains(&note))]
     };

@@ -1,8 +1,7 @@
 //! The versions of a run's story, called editions. Each edit plays a new edition as a branch, and that branch's forks
 //! belong to it too.
 
-use super::header::Header;
-use crate::app::Draft;
+use crate::app::state::header::Header;
 use crate::dynamo::ids::OpId;
 use crate::notation::TypedText;
 use crate::projection::headline::Highlight;
@@ -16,14 +15,11 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// What Undo or Redo restores: the position in the run, the time, and the text in the clients' forms.
-#[derive(Clone, Debug)]
+/// What Undo or Redo restores: the position in the run, and the time.
+#[derive(Clone, Copy, Debug)]
 pub(in crate::app) struct Return {
     pub position: TakenBack,
     pub time: SimTime,
-    /// Two snapshots of each client's form: as it was at `position`, and as it was right after Undo or Redo moved away from
-    /// `position`.
-    pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
 /// A story (a setup and its steps), with the commands that playing it produced. If a run has only the first few of these
@@ -49,7 +45,7 @@ impl KeptStory {
 
 /// An edit of a run, with the resulting story (the run's setup and steps).
 #[derive(Debug)]
-pub(in crate::app) struct Edit {
+pub(in crate::app) struct PastEdit {
     pub story: KeptStory,
     pub before: Return,
     pub summary: Summary,
@@ -108,7 +104,9 @@ impl Summary {
 struct Edition {
     root: BranchId,
     header: Rc<Header>,
-    edit: Option<Rc<Edit>>,
+    edit: Option<Rc<PastEdit>>,
+    /// The story of an edition that came from the browser's storage, and not from an edit.
+    restored: Option<KeptStory>,
 }
 
 #[derive(Debug, Default)]
@@ -132,28 +130,28 @@ impl Editions {
     }
 
     /// Gives the edition at `root` this typed text, without making a new edition. `header` is that edition's header.
-    pub fn set_text(&mut self, root: BranchId, header: &mut Rc<Header>, text: TypedText) {
+    pub(super) fn set_text(&mut self, root: BranchId, header: &mut Rc<Header>, text: TypedText) {
         Rc::make_mut(header).text = Some(text);
         if let Some(edition) = self.all.iter_mut().find(|it| it.root == root) {
             edition.header = Rc::clone(header);
         }
     }
 
-    pub fn headers_mut(&mut self) -> impl Iterator<Item = &mut Rc<Header>> {
+    pub(super) fn headers_mut(&mut self) -> impl Iterator<Item = &mut Rc<Header>> {
         self.all.iter_mut().map(|it| &mut it.header)
     }
 
     /// Records an edition (a version of the run's setup and steps) by its first branch `root` and its `header`. Does
     /// nothing if it's already recorded.
-    pub fn add(&mut self, root: BranchId, header: &Rc<Header>) {
+    pub(super) fn add(&mut self, root: BranchId, header: &Rc<Header>) {
         if self.of(root).is_none() {
-            self.all.push(Edition { root, header: Rc::clone(header), edit: None });
+            self.all.push(Edition { root, header: Rc::clone(header), edit: None, restored: None });
         }
     }
 
     /// Records the edit that made the current branch. Also forgets each edition (a version of the run's setup and steps)
     /// whose branch is gone.
-    pub fn describe(&mut self, run: &History, edit: Edit) {
+    pub(super) fn describe(&mut self, run: &History, edit: PastEdit) {
         self.all.retain(|it| run.has_root(it.root));
         if let Some(edition) = self.all.iter_mut().find(|it| it.root == run.root()) {
             edition.edit = Some(Rc::new(edit));
@@ -163,15 +161,23 @@ impl Editions {
     /// Returns the run's story (its setup and steps) as it was right after the current branch's last edit. Without an edit,
     /// returns the story as it was opened.
     pub fn first_story(&self, run: &History) -> Option<&KeptStory> {
-        match self.of(run.root()).and_then(|it| it.edit.as_ref()) {
-            Some(edit) => Some(&edit.story),
-            None => self.opened.as_ref(),
-        }
+        self.first_story_of(run.root())
+    }
+
+    pub(super) fn first_story_of(&self, root: BranchId) -> Option<&KeptStory> {
+        let Some(edition) = self.of(root) else { return self.opened.as_ref() };
+        let edited = edition.edit.as_ref().map(|edit| &edit.story);
+        edited.or(edition.restored.as_ref()).or(self.opened.as_ref())
+    }
+
+    /// Records an edition that came from the browser's storage.
+    pub(super) fn restore(&mut self, root: BranchId, header: Rc<Header>, story: KeptStory) {
+        self.all.push(Edition { root, header, edit: None, restored: Some(story) });
     }
 
     /// Returns the latest edit of the run's setup or steps. Returns `None` if the current branch no longer begins with the
     /// commands that this edit produced.
-    pub fn latest(&self, run: &History) -> Option<&Rc<Edit>> {
+    pub fn latest(&self, run: &History) -> Option<&Rc<PastEdit>> {
         let edit = self.of(run.root())?.edit.as_ref()?;
         let Some(last) = edit.story.commands.last() else { return Some(edit) };
         let own = run.commands().get(edit.story.commands.len() - 1)?;
@@ -187,7 +193,7 @@ impl Editions {
     }
 
     /// Returns the latest edit. Returns `None` if a command was added after that edit and the playhead has passed it.
-    pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
+    pub fn last_action(&self, run: &History) -> Option<&Rc<PastEdit>> {
         self.latest(run).filter(|it| run.done().len() <= it.story.played.commands)
     }
 }

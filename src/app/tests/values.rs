@@ -28,7 +28,7 @@ fn typed(text: &str) -> Msg {
 }
 
 fn written(model: &Model) -> Vec<String> {
-    written_in(model.history.done(), &model.selection.key).map(ToString::to_string).collect()
+    written_in(model.history().done(), &model.run.selection.key).map(ToString::to_string).collect()
 }
 
 #[test]
@@ -61,8 +61,8 @@ fn links_choose_values_unless_the_run_has_its_own() {
         assert_eq!((model.values(), !model.notices().is_empty()), (kind, has_notice), "{link}");
         let shared = opened(&model.link());
         assert_eq!(
-            (shared.values(), &shared.selection.key),
-            (kind, &model.selection.key),
+            (shared.values(), &shared.run.selection.key),
+            (kind, &model.run.selection.key),
             "{link}"
         );
     }
@@ -172,7 +172,12 @@ fn read_every_view(model: &mut Model) {
         let scene = model.scene();
         assert_no_carts(&(&scene.stage, &scene.headline));
     }
-    assert_no_carts(&(model.scene(), model.verdicts(), model.system(), model.quorum_caveat()));
+    assert_no_carts(&(
+        model.scene(),
+        model.verdicts(),
+        model.system(),
+        model.document().quorum_caveat(),
+    ));
 }
 
 fn random_move(dice: &mut Pcg32) -> Msg {
@@ -204,15 +209,15 @@ fn sweep(link: &str, stream: u64) {
             update(&mut model, random_move(&mut dice));
             update(&mut model, ViewMsg::SelectNode(Some(step % 4)));
             update(&mut model, TimeMsg::StepForward);
-            let newest = model.history.world().next_flight().0.checked_sub(1);
+            let newest = model.history().world().next_flight().0.checked_sub(1);
             update(&mut model, ViewMsg::SelectMessage(newest));
-            assert_no_carts(&(model.scene(), model.notices(), model.put_choice()));
+            assert_no_carts(&(model.scene(), model.notices(), model.run().forms().put_choice()));
             update(&mut model, TimeMsg::JumpToEnd);
             read_every_view(&mut model);
             update(&mut model, ViewMsg::ShowView(StageView::Ring));
             update(&mut model, WhyMsg::AskAboutStage);
             run_forks(&mut model);
-            assert_no_carts(&(model.why(), model.prompts(step % 4)));
+            assert_no_carts(&(model.run().overlays().why(), model.run().prompts(step % 4)));
             update(&mut model, WhyMsg::Close);
         }
     }

@@ -1,15 +1,14 @@
-//! Maintains the current run's story. It begins as a file or an edit left it, and gains a step with each action.
+//! Maintains the document's story. It begins as a file or an edit left it, and gains a step with each action.
 
-use super::{EVENTS_MAX, STEPS_MAX};
-use crate::app::state::editions::KeptStory;
-use crate::app::state::header::Header;
-use crate::app::{Model, Tone};
+use super::Document;
+use crate::app::document::editions::KeptStory;
+use crate::app::state::header::{Header, Reader};
 use crate::notation::TypedText;
+use crate::scenario::CommandLog;
 use crate::scene::Lock;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::story::{Author, PlayedStory};
-use crate::text::page::steps as words;
+use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, STEPS_MAX, StepId};
 use std::rc::Rc;
 
 /// Counts the commands before the shop first opened. Returns 0 if they're too many to replay.
@@ -19,7 +18,7 @@ fn commands_before_traffic(run: &History) -> usize {
     commands.position(|it| matches!(*it.command, Command::Traffic(_))).unwrap_or(0)
 }
 
-impl Model {
+impl Document {
     pub(in crate::app) fn story(&self) -> Rc<PlayedStory> {
         self.story_of(&self.history)
     }
@@ -30,7 +29,7 @@ impl Model {
         let (root, first) = (self.history.root(), self.editions.first_story(&self.history));
         let given = first.map_or(0, |it| it.shared_with(run));
         let covered = first.map_or(0, |it| it.played.commands.min(given));
-        let mut known = self.steps.story.borrow_mut();
+        let mut known = self.story.borrow_mut();
         let latest = known.take().filter(|(of, it)| *of == root && it.shared_with(run) >= covered);
         let (mut played, shared) = match latest.map(|it| it.1).or_else(|| first.cloned()) {
             Some(kept) => {
@@ -59,45 +58,59 @@ impl Model {
         played
     }
 
-    pub(super) fn empty_story(&self) -> Rc<PlayedStory> {
+    pub(in crate::app) fn empty_story(&self) -> Rc<PlayedStory> {
         Rc::new(PlayedStory::empty(self.header.preset, &self.header.setup))
     }
 
-    /// Returns the story (the setup and the user's steps) to save with `run`, or `None` if the run needs none. A run with
+    /// Returns the reason why the run can't be replayed with edited steps: it has traffic, is too long, or has messages
+    /// delivered by hand. Returns `None` if it can be.
+    pub(in crate::app) fn lock_of_run(&self) -> Option<Lock> {
+        let (run, world) = (&self.history, self.history.edge_world());
+        let holds_all = || run.commands().iter().any(|it| *it.command == Command::HoldAll);
+        match () {
+            () if world.shop().is_some() => Some(Lock::Traffic),
+            () if run.commands().len() > STEPS_MAX || run.edge().0 > EVENTS_MAX => {
+                Some(Lock::TooLong)
+            }
+            () if world.is_manual() || holds_all() => Some(Lock::ManualDelivery),
+            () => None,
+        }
+    }
+
+    pub(in crate::app) fn has_steps(&self) -> bool {
+        let kept = self.editions.first_story(&self.history);
+        !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
+    }
+
+    /// Returns the step that created the current network partition. Returns `None` if another partition is also in force,
+    /// or if a command has run since.
+    pub(in crate::app) fn unused_split(&self) -> Option<StepId> {
+        let last =
+            self.history.last_done().filter(|it| matches!(*it.command, Command::Partition(_)))?;
+        self.history.world_at(last.after).faults().cuts.is_empty().then_some(())?;
+        Some(self.story().step_of_command(self.history.done().len() - 1)?.id)
+    }
+
+    /// Returns the story (the setup and the user's steps) to save with the run, or `None` if the run needs none. A run with
     /// manual delivery needs none, because its script already lists the steps.
-    pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
+    pub(in crate::app) fn story_to_save(&self) -> Option<Rc<PlayedStory>> {
+        let run = &self.history;
         let first = self.editions.first_story(&self.history);
         let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
             || !run.commands().is_empty()
             || self.header.part.is_some()
             || self.header.text.is_some();
-        let is_scripted =
-            self.is_in_lesson() || self.is_in_first_minute() || run.beginning().is_manual();
-        (has_steps && !is_scripted).then(|| self.story_of(run))
+        if has_steps && !run.beginning().is_manual() { Some(self.story()) } else { None }
     }
 
-    /// Returns a scenario file's whole story: its setup and all its steps. `header` is the file's header, and `run` is the
-    /// result of playing the file.
-    pub(in crate::app) fn story_of_file(header: &Header, run: &History) -> PlayedStory {
-        header.scenario().story_of(run).until_end_of(run, &header.setup)
+    /// Returns the current branch as a scenario file, with `story` as its steps.
+    pub(in crate::app) fn file(&self, story: Option<&PlayedStory>, reader: Reader) -> String {
+        let header = self.header.with_current_text(&self.history, story);
+        header.file_text(&CommandLog::of(&self.history), story, reader)
     }
 
-    /// Records that the run's commands so far come from a script, not from the user.
-    pub(in crate::app) fn note_script(&mut self) {
-        let commands = self.history.commands();
-        self.editions.opened =
-            (!commands.is_empty()).then(|| KeptStory::new(self.empty_story(), commands));
-    }
-
-    /// Restores the story (the setup and the user's steps) that is saved in the opened file. Warns if it no longer matches
-    /// the rest of the file.
-    pub(in crate::app) fn read_saved_story(&mut self) {
-        if self.header.scenario().has_story() && self.restore_story().is_none() {
-            self.notify(Tone::Warning, words::STORY_IS_OUTDATED);
-        }
-    }
-
-    fn restore_story(&mut self) -> Option<()> {
+    /// Takes the story that is saved in the opened file. Returns `None` if it no longer matches the rest of the file.
+    pub(super) fn restore_story(&mut self) -> Option<()> {
         let read = self.header.scenario().read_story()?;
         let played =
             PlayedStory::of_saved(read.story, &read.commands, &self.history, 2 * EVENTS_MAX)?;
@@ -109,7 +122,7 @@ impl Model {
         header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));
         self.header = Rc::new(header);
         self.editions.opened = Some(KeptStory::new(Rc::new(played), self.history.commands()));
-        self.steps = Default::default();
+        self.story.take();
         Some(())
     }
 }

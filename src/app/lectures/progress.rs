@@ -1,0 +1,207 @@
+//! How far a demo has played, and what its card shows.
+
+use crate::app::document::Document;
+use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo};
+use crate::app::visit::Visit;
+use crate::scene::{Focus, LectureCard, Omit};
+use crate::sim::command::Command;
+use crate::sim::story::{Stop, WhatIf};
+use crate::text::log;
+use crate::text::page::lecture as words;
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// The cues of the demo on the stage, if there is one. A cue is the part that one key press plays.
+pub(crate) struct Cues<'a> {
+    pub(in crate::app) demo: Option<&'a OpenDemo>,
+    pub(in crate::app) document: &'a Document,
+}
+
+impl Cues<'_> {
+    fn scripted_demo(&self) -> Option<&OpenDemo> {
+        self.demo.filter(|demo| demo.is_on_script(self.document.history()))
+    }
+
+    pub(in crate::app) fn written_demo(&self) -> Option<&OpenDemo> {
+        self.demo.filter(|demo| demo.is_as_written(self.document.history()))
+    }
+
+    pub(in crate::app) fn is_demo_as_written(&self) -> bool {
+        self.written_demo().is_some_and(|demo| demo.slot.built_in().is_some())
+    }
+
+    /// Returns the demo's opening question, or `None` once the demo's first part has played.
+    pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
+        let demo = self.asking_demo()?;
+        Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
+    }
+
+    fn asking_demo(&self) -> Option<&OpenDemo> {
+        let has_question = |demo: &&OpenDemo| demo.varied.is_none() || demo.new_rule.is_some();
+        self.scripted_demo()
+            .filter(|demo| demo.stops[0] == self.document.here())
+            .filter(has_question)
+    }
+
+    /// Returns what the cluster's picture shows and omits in a lecture demo. While the opening question is up, the picture
+    /// shows the requests that it asks about, and hides the setup's requests.
+    pub(in crate::app) fn demo_focus(&self) -> Focus {
+        let mut focus = Focus::default();
+        focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
+        let stops = self.asking_demo().map(|demo| &demo.stops[..]);
+        let Some([from, to, ..]) = stops else { return focus };
+        let cue = self
+            .document
+            .history()
+            .commands()
+            .iter()
+            .filter(|it| (*from..*to).contains(&Stop::before(it)));
+        let requests = cue.map(|it| &*it.command).filter(|it| matches!(it, Command::Invoke(_)));
+        Focus {
+            upcoming: requests.cloned().collect(),
+            earlier_requests: self.document.world().next_op().0,
+            ..focus
+        }
+    }
+
+    /// Returns true until the lecture demo has played its last cue.
+    pub(in crate::app) fn has_cue_ahead(&self) -> bool {
+        self.scripted_demo().is_some_and(|demo| demo.cue_at(self.document.here()).is_some())
+    }
+
+    /// Returns true if a lecture demo is open, and its steps haven't been edited.
+    pub(in crate::app) fn is_scene_as_opened(&self) -> bool {
+        self.demo.is_some() && self.document.history().root().0 == 0
+    }
+
+    /// Returns true if the open lecture demo is unchanged and has never been played to its end.
+    pub(in crate::app) fn has_unplayed_cue(&self) -> bool {
+        self.is_scene_as_opened() && self.demo.is_some_and(|demo| !demo.has_ended)
+    }
+
+    /// Returns the card of a built-in demo.
+    pub(crate) fn lecture(&self) -> Option<LectureCard> {
+        let demo = self.demo?;
+        let labels = demo.slot.built_in()?.labels;
+        let cue = self.written_demo().map(|it| it.cue_at(self.document.here()));
+        Some(LectureCard {
+            number: demo.slot.demo?,
+            watch: self.demo_question(),
+            cue: cue.flatten().map(|cue| labels[cue]),
+            is_over: cue == Some(None),
+            is_playing: demo.until.is_some(),
+        })
+    }
+
+    /// Returns the open demo's panel. If the user's experiment has replaced the demo's run, the panel offers a way back to
+    /// that run.
+    pub(in crate::app) fn demo_panel(
+        &self,
+        bookmark: Option<&Bookmark>,
+        visit: Option<&Visit>,
+    ) -> Option<DemoPanel> {
+        let way_back = self.way_back(bookmark);
+        let question = self.demo_question();
+        let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
+        let unsaved = is_unsaved.then(|| words::NOT_SAVED.to_owned());
+        let Some(demo) = self.demo else {
+            let slot = Rc::clone(&way_back.as_ref()?.slot);
+            return Some(DemoPanel {
+                title: slot.untitled.clone(),
+                slot,
+                state: DemoState::Left,
+                question,
+                remarks: Vec::from_iter(unsaved),
+                way_back,
+            });
+        };
+        let mut remarks = Vec::new();
+        let here = visit.map_or_else(|| self.document.here(), Visit::place_before);
+        let slot = Rc::clone(&demo.slot);
+        let cue = demo.cue_at(here);
+        let state = match cue {
+            // The replayed script would pass for the lecturer's own commands.
+            _ if !self.is_scene_as_opened() => DemoState::Left,
+            _ if self.has_what_if() => DemoState::Changed,
+            _ if !demo.is_on_script(self.document.history()) => DemoState::Left,
+            Some(_) if demo.until.is_some() && visit.is_none() => DemoState::Playing,
+            // The cue's label names an action that has already happened.
+            Some(cue) if self.document.has_acted_between(demo.stops[cue], here) => {
+                DemoState::Waiting(words::RESUME.into())
+            }
+            Some(cue) => DemoState::Waiting(Rc::clone(&demo.labels[cue])),
+            None => DemoState::Over,
+        };
+        let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
+        if let Some(varied) =
+            demo.varied.as_ref().filter(|_| demo.is_on_script(self.document.history()))
+        {
+            if let Some(rule) = &demo.new_rule {
+                remarks.extend(rule.overridden.clone());
+                remarks.extend(rule.earlier_change.clone().filter(|_| state != DemoState::Over));
+            }
+            for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
+                let remark =
+                    words::deviation(self.document.history().edge_world().names(), deviation);
+                if !remarks.contains(&remark) {
+                    remarks.push(remark);
+                }
+            }
+            remarks.extend(
+                (varied.recovery > SimDuration::ZERO)
+                    .then(|| log::recovered_after(varied.recovery)),
+            );
+        }
+        if state == DemoState::Over {
+            remarks.extend(demo.contrast.clone());
+        }
+        remarks.extend(unsaved);
+        let title = match state {
+            _ if demo.varied.is_some() => words::varied(&slot.untitled),
+            DemoState::Over => slot.title.clone(),
+            _ => slot.untitled.clone(),
+        };
+        Some(DemoPanel { slot, title, state, question, remarks, way_back })
+    }
+
+    /// Returns true if the lecturer has made a change that the demo is yet to be replayed with.
+    pub(super) fn has_what_if(&self) -> bool {
+        let Some(demo) = self.demo.filter(|_| self.is_scene_as_opened()) else { return false };
+        let own = demo.own_commands(self.document.history());
+        !demo.is_on_script(self.document.history())
+            && own.iter().any(|it| WhatIf::can_be(&it.command))
+    }
+
+    /// Returns a bookmark that leads back to the original demo. Returns `None` unless an experiment has changed or replaced
+    /// the demo's run.
+    pub(in crate::app) fn way_back(&self, bookmark: Option<&Bookmark>) -> Option<Bookmark> {
+        let Some(demo) = self.demo else { return bookmark.cloned() };
+        if demo.is_as_written(self.document.history()) {
+            return None;
+        }
+        // Undo can bring back a what-if of an earlier demo.
+        let own = bookmark.cloned().filter(|it| it.slot == demo.slot);
+        let start = || Bookmark { slot: Rc::clone(&demo.slot), at: demo.written_stops[0].at };
+        Some(own.unwrap_or_else(start))
+    }
+
+    /// Returns the demo's last pause point before the playhead. Returns `None` if the user has changed the demo's run.
+    pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
+        let demo = self.written_demo()?;
+        let stop = match demo.stop_at(self.document.here()) {
+            Some(stop) => &demo.stops[stop.checked_sub(1)?],
+            None => demo.stops.iter().rfind(|stop| **stop < self.document.here())?,
+        };
+        Some(Bookmark { slot: Rc::clone(&demo.slot), at: stop.at })
+    }
+
+    /// Returns true if a lecture demo is playing one of its parts, or is waiting for the key press that starts one.
+    pub(in crate::app) fn is_on_cue(&self) -> bool {
+        self.is_at_demo_stop() || self.demo.is_some_and(|it| it.until.is_some())
+    }
+
+    /// Returns true if playback is at the demo's end, or right before a cue.
+    pub(in crate::app) fn is_at_demo_stop(&self) -> bool {
+        self.scripted_demo().is_some_and(|demo| demo.stop_at(self.document.here()).is_some())
+    }
+}

@@ -1,0 +1,268 @@
+//! What the stage shows of the open run: the moment, the view and the panel beside it.
+
+use super::OpenRun;
+use crate::app::actions::keys::previewable_nodes;
+use crate::app::outbox::Outbox;
+use crate::app::runs::hand_written::with_values;
+use crate::app::state::panel::Panel;
+use crate::app::{Offer, Playback, Speed, Tone};
+use crate::check::why::Question;
+use crate::dynamo::ids::NodeId;
+use crate::limits::VIRTUAL_NODES_MAX;
+use crate::link;
+use crate::projection::{View, why};
+use crate::scene::{FlightRole, Focus, KeysChoice, Prompt, RepairChoice, StageView, Withheld};
+use crate::sim::history::Cursor;
+use crate::sim::preview::Members;
+use crate::sim::story::Stop;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// The playhead's position and playback state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Playhead {
+    pub now: SimTime,
+    pub playback: Playback,
+    pub speed: Speed,
+    pub at_start: bool,
+    /// True at the live edge, the latest point simulated so far.
+    pub at_edge: bool,
+    /// True if the run is idle.
+    pub quiet: bool,
+    /// True if the playhead is in the run's past, where a new command creates a branch.
+    pub in_past: bool,
+}
+
+impl OpenRun {
+    pub(in crate::app) fn view(&self) -> View<'_> {
+        View {
+            history: self.document.history(),
+            time: self.document.time(),
+            selection: &self.selection,
+        }
+    }
+
+    pub(in crate::app) fn position(&self) -> Playhead {
+        let at_edge = self.document.history().is_at_edge();
+        Playhead {
+            now: self.document.time(),
+            playback: self.playback.mode,
+            speed: self.playback.speed(),
+            at_start: self.document.history().cursor() == Cursor(0)
+                && self.document.time() == SimTime::ZERO,
+            at_edge,
+            quiet: self.motion().is_quiet(),
+            in_past: !at_edge,
+        }
+    }
+
+    /// Returns true while the model needs animation frames, for playback or loading.
+    pub(in crate::app) fn is_moving(&self) -> bool {
+        !self.playback.is_paused()
+            || self.is_opening()
+            || self.mode.is_between_cases()
+            || self.overlays.comparison().is_some_and(|it| it.is_playing)
+    }
+
+    pub(in crate::app) fn pause(&mut self) {
+        self.playback.pause();
+    }
+
+    pub(in crate::app) fn seek_to_stop(&mut self, stop: Stop) {
+        self.pause();
+        self.document.seek(stop);
+    }
+
+    pub(in crate::app) fn seek_to(&mut self, time: SimTime) {
+        self.pause();
+        self.document.seek_to(time);
+    }
+
+    pub(in crate::app) fn seek_to_event(&mut self, event: u32) {
+        self.pause();
+        self.document.seek_to_event(event);
+    }
+
+    /// Plays until just before the command at `index`, or to the run's end if `index` is `None`.
+    pub(in crate::app) fn play_until_command(&mut self, index: Option<usize>) {
+        let next = index.map(|it| Stop::before(&self.document.history().commands()[it]));
+        self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(self.document.history())));
+        self.playback.continue_in(Playback::Playing, false);
+    }
+
+    pub(in crate::app) fn has_finished_step(&self) -> bool {
+        self.steps.until.is_some_and(|until| self.document.history().cursor() >= until.cursor)
+    }
+
+    /// Goes to the end of the inserted step that is playing. Returns false if none is.
+    pub(in crate::app) fn finish_step(&mut self) -> bool {
+        self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
+    }
+
+    /// Returns true if playback has reached the end of a demo's cue (the part that one key press plays), or of a newly
+    /// inserted step. Playback must stop there explicitly, because a run with traffic never goes idle.
+    pub(in crate::app) fn has_finished_cue(&self) -> bool {
+        let until = self.mode.demo().and_then(|demo| demo.until);
+        until.is_some_and(|until| self.document.here() >= until) || self.has_finished_step()
+    }
+
+    pub(in crate::app) fn show_view(&mut self, view: StageView) {
+        self.selection.view = view;
+        self.history_choice = None;
+        // These views have their controls among the cards.
+        let has_card = matches!(view, StageView::Keys | StageView::Repair | StageView::Load);
+        let is_card_covered =
+            has_card && matches!(self.panel, Panel::Client(_) | Panel::Rules | Panel::Network);
+        if is_card_covered || self.panel == Panel::OwnHistory {
+            self.panel = Panel::Home;
+        }
+    }
+
+    /// Returns the view in which the run opens. On a large screen, a built-in demo may choose a different view from the
+    /// run's own.
+    pub(in crate::app) fn opening_view(&self) -> StageView {
+        let demo = self.mode.demo().filter(|_| self.selection.is_large);
+        demo.and_then(|it| it.slot.built_in()?.projected_view)
+            .unwrap_or_else(|| self.document.own_view())
+    }
+
+    pub(in crate::app) fn is_in_own_view(&self) -> bool {
+        [self.document.own_view(), self.opening_view()].contains(&self.selection.view)
+    }
+
+    /// Switches projector mode on or off. A demo also switches to its opening view for that mode, unless the lecturer
+    /// has chosen another view.
+    pub(in crate::app) fn enlarge(&mut self, is_large: bool) {
+        // Finding a run's own view parses its file, which the first minute must not do (docs/contributing/performance.md).
+        let follows = self.mode.is_demo() && self.selection.view == self.opening_view();
+        self.selection.is_large = is_large;
+        if follows && self.selection.view != self.opening_view() {
+            self.show_view(self.opening_view());
+        }
+    }
+
+    /// Adds the current view to a link to this run, unless the run opens in it anyway.
+    pub(in crate::app) fn in_current_view(&self, link: &str) -> String {
+        let view = self.selection.view;
+        let is_implied = view == self.document.own_view() && view == self.opening_view();
+        let link = link::with_view(link, (!is_implied).then_some(view));
+        let choice =
+            if view == StageView::Keys { self.selection.keys } else { KeysChoice::default() };
+        with_values(link::with_preview(link, &choice.written()), self.unwritten_values())
+    }
+
+    /// Returns the open panel.
+    pub(crate) fn panel(&self) -> Panel {
+        match self.panel {
+            // Another run may have fewer clients.
+            Panel::Client(client) if usize::from(client) >= self.editor.drafts().len() => {
+                Panel::Home
+            }
+            panel => panel,
+        }
+    }
+
+    /// Closes the open panel and the inspectors.
+    pub(in crate::app) fn close_panels(&mut self) {
+        self.panel = Panel::Home;
+        self.selection.node = None;
+        self.selection.message = None;
+    }
+
+    /// Returns true while the card for typing a history is open.
+    pub(in crate::app) fn shows_own_history(&self) -> bool {
+        self.panel == Panel::OwnHistory && !self.mode.is_lesson()
+    }
+
+    /// Lists the **Why?** questions that the page offers about this node and the selected key.
+    pub(crate) fn prompts(&self, node: u16) -> Vec<Prompt> {
+        let world = self.document.world();
+        let mut cache = self.cache.borrow_mut();
+        let key = world.names().key_or_unused(&self.selection.key);
+        why::prompts(
+            NodeId(node),
+            key,
+            cache.ledger(self.document.history()),
+            world,
+            self.document.time(),
+        )
+    }
+
+    /// Returns true while the scaling plot is being measured, which takes animation frames.
+    pub(crate) fn is_measuring(&self) -> bool {
+        self.load.measurement.as_ref().is_some_and(|it| !it.scaling.is_done())
+    }
+
+    /// Returns true while `CompareMsg::Work` has something to do.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn is_comparing(&self) -> bool {
+        self.compare.as_ref().is_some_and(|it| it.is_running())
+    }
+
+    /// Returns the controls and terms that the current part of a lesson may show. Outside a lesson, that's all of them.
+    pub(crate) fn offer(&self) -> Offer {
+        self.mode.offer()
+    }
+
+    /// Returns what the stage must hide while a practice question is open.
+    pub(crate) fn withheld(&self) -> Option<Withheld> {
+        self.mode.withheld()
+    }
+
+    /// Returns the table that the open lesson ends with, if it's at its end.
+    pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
+        self.mode.table()
+    }
+
+    /// Returns the message role that is hidden on the stage and the timeline.
+    pub(crate) fn hidden_messages(&self) -> Option<FlightRole> {
+        self.selection.hidden
+    }
+
+    pub(in crate::app) fn choose_pair(&mut self, pair: [u16; 2]) {
+        let picked_after = self.document.history().done().len();
+        self.selection.repair =
+            RepairChoice { pair: Some(pair), picked_after, ..self.selection.repair };
+    }
+
+    /// Ends the preview, so that the Keys view shows the run again. Does nothing in a lesson, whose steps control the
+    /// preview.
+    pub(in crate::app) fn end_preview(&mut self) {
+        if !self.mode.is_lesson() {
+            self.selection.keys = self.selection.keys.without_preview();
+        }
+    }
+
+    pub(in crate::app) fn choose_keys(&mut self, choice: KeysChoice) {
+        let now = Members::of(self.document.world());
+        let range = previewable_nodes(self.document.world(), &now);
+        let nodes = choice.nodes.map(|nodes| nodes.clamp(*range.start(), *range.end()));
+        self.selection.keys = KeysChoice {
+            nodes: nodes.filter(|nodes| usize::from(*nodes) != now.nodes.len()),
+            tokens: choice.tokens.map(|tokens| tokens.clamp(1, VIRTUAL_NODES_MAX)),
+            ..choice
+        };
+    }
+
+    pub(in crate::app) fn focus(&self) -> Focus {
+        let open = self.mode.lesson().filter(|open| open.exercise.is_none());
+        match open {
+            Some(open) => open.focus(self.document.history()),
+            None => {
+                Focus { compares_clocks: self.mode.practices_order(), ..self.cues().demo_focus() }
+            }
+        }
+    }
+
+    /// Pauses, and opens the explanation that answers `question`.
+    pub(in crate::app) fn ask_why(&mut self, question: Option<Question>, outbox: &mut Outbox) {
+        self.pause();
+        let story = self.story_to_save();
+        if question.is_some_and(|it| self.overlays.explain(it, &self.document, story.as_deref())) {
+            self.selection.node = None;
+            self.selection.message = None;
+        } else {
+            outbox.notify(Tone::Information, crate::text::why::NOT_NOW);
+        }
+    }
+}
