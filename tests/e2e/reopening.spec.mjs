@@ -1,6 +1,7 @@
-// A run comes back as the user left it: in a new tab, from a link, and after an example.
+// A run comes back as the user left it: in a new tab, from a link, after an example, and during a what-if.
 
-import { clientIs } from './checks.mjs';
+import { deflateRawSync } from 'node:zlib';
+import { captionText, clientIs, quorumIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -162,4 +163,65 @@ test('Back to my run passes an example that the user continued', async ({ page }
   await reveal(page, 'steps');
   await shows(page, own);
   await putKeepsItems(page);
+});
+
+test.describe('a reload during a what-if', () => {
+  test("keeps the scene's bar, and its way back", async ({ page }) => {
+    await open(page, { calm, fragment: 'example=textbook' });
+    const scene = page.getByTestId('scene');
+    const original = await screen(page);
+    await press(page, 'power-2');
+    await expect(scene).toHaveAttribute('data-state', 'changed');
+    await finish(page);
+    const changed = await screen(page);
+    await reload(page);
+    await expect(scene).toHaveAttribute('data-scene', 'textbook');
+    await expect(scene).toHaveAttribute('data-state', 'changed');
+    await shows(page, changed);
+    await press(page, 'scene-back');
+    await expect(scene).toHaveAttribute('data-state', 'waiting');
+    await shows(page, original);
+  });
+
+  test("keeps the scene's bar after the change has played", async ({ page }) => {
+    await open(page, { calm, fragment: 'example=textbook' });
+    const scene = page.getByTestId('scene');
+    const original = await screen(page);
+    await press(page, 'power-2');
+    await expect(async () => {
+      if ((await scene.getAttribute('data-state')) !== 'over') await press(page, 'cue');
+      expect(await scene.getAttribute('data-state')).toBe('over');
+    }).toPass({ intervals: [0] });
+    const played = await screen(page);
+    await reload(page);
+    await expect(scene).toHaveAttribute('data-state', 'over');
+    await shows(page, played);
+    await press(page, 'cue');
+    await shows(page, original);
+  });
+
+  test("keeps a lecture's change and its question, and waits before the answer", async ({ page }) => {
+    const lecture = { version: 1, title: 'Week 3', lecture: [{ plays: { scene: 'quorum' } }, { plays: { scene: 'stale-read' } }] };
+    await open(page, { calm, viewport: 'hall', fragment: `lecture=${deflateRawSync(JSON.stringify(lecture)).toString('base64url')}` });
+    const scene = page.getByTestId('scene');
+    // One press starts a cue, and a second skips to its end.
+    const playCue = async () => {
+      for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('PageDown');
+      await expect(scene).toHaveAttribute('data-state', 'over');
+    };
+    await playCue();
+    await page.getByTestId('stepper-W').getByRole('button').last().click();
+    await expect(captionText(page)).toHaveText(/W\s=\s3\?$/);
+    const asked = await screen(page);
+    await reload(page);
+    await quorumIs(page, 3, 2, 3);
+    await expect(captionText(page)).toHaveText(/W\s=\s3\?$/);
+    await expect(scene).toHaveAttribute('data-state', 'waiting');
+    await shows(page, asked);
+    await playCue();
+    await clientIs(page, 0, 'ok');
+    await expect(page.locator('.nodes .node:has(.chip)')).toHaveCount(3);
+    await page.keyboard.press('PageUp');
+    await quorumIs(page, 3, 2, 2);
+  });
 });
