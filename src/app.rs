@@ -93,7 +93,7 @@ pub(crate) use runs::earlier::{EarlierRun, EarlierRuns};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use runs::hand_written::{ReadLink, read_link};
+pub(crate) use runs::hand_written::{ReadLink, decode_fragment, read_link};
 pub use runs::open::opens_lessons;
 pub use shortcuts::KeyChoice;
 pub use state::export::{ExportChoice, ExportedFile};

@@ -4,6 +4,7 @@
 //! the compiler of scenario files check them. `print` goes the other way.
 
 mod known;
+mod lines;
 mod parse;
 mod print;
 mod results;
@@ -32,7 +33,7 @@ use crate::text::notation as words;
 use crate::time::SimTime;
 use known::Known;
 use parse::Parsed;
-use setup::Preamble;
+use setup::{Places, Preamble};
 use std::rc::Rc;
 use steps::Composer;
 use tokens::Statement;
@@ -113,11 +114,14 @@ pub(crate) fn read(text: &str) -> Reading {
     let (preamble, rest) = Preamble::take(all, &mut remarks);
     let cluster = preamble.cluster(&mut remarks);
     let mut known = Known::of(&cluster.setup().names.nodes, &preamble.clients());
-    let parsed = parse::steps(&rest, &mut known, false, &mut remarks);
+    let parsed = lines::read_steps(&rest, &mut known, false, &mut remarks);
     let values = preamble.values().or_else(|| values_of(&parsed)).unwrap_or(ValueKind::Numbers);
-    let (first_key, key) = keys_of(&parsed, preamble.first_placed(), values);
-    let scenario = preamble.finish(&cluster, known.clients(), &first_key, &mut remarks);
-    let composer = Composer::new(scenario, None, &key, values);
+    let places = Places::of(&preamble, &known, &parsed, &mut remarks);
+    let (first_key, key) = keys_of(&parsed, places.first_key(), values);
+    let scenario = preamble.finish(&cluster, known.clients(), &mut remarks);
+    let scenario = places.apply(scenario, &first_key, &mut remarks);
+    let mut composer = Composer::new(scenario, None, &key, values);
+    composer.declares_carts = preamble.values() == Some(ValueKind::Carts);
     composer.compose(&parsed, remarks)
 }
 
@@ -128,7 +132,7 @@ pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
     let (names, mut scenario) = (sequel.world.names(), sequel.scenario.clone());
     let mut known = Known::of(&names.nodes, &names.clients);
     names.keys().for_each(|(key, _)| known.add_key(key));
-    let parsed = parse::steps(&all, &mut known, true, &mut remarks);
+    let parsed = lines::read_steps(&all, &mut known, true, &mut remarks);
     for client in &known.clients()[names.clients.len()..] {
         scenario.add_client(&Rc::from(client.as_str()));
     }
@@ -159,15 +163,19 @@ pub(crate) fn reads_like_story(text: &str) -> bool {
             && (name.eq_ignore_ascii_case("version") || rest.trim().is_empty())
     };
     let start = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
-    if start.starts_with(['{', '[', '<'])
-        || text.contains("\"version\"")
-        || text.lines().any(is_of_file)
-    {
+    // A story can begin with a whole line of JSON.
+    let is_file = start.starts_with('{')
+        && !start.lines().next().is_some_and(|it| it.trim_end().ends_with('}'));
+    if is_file || start.starts_with(['[', '<']) {
         return false;
     }
     let all = tokens::statements(text, STEPS_MAX, &mut Remarks::default());
+    if start.starts_with('{') || text.lines().any(is_of_file) {
+        return all.iter().any(parse::has_request);
+    }
     let is_setting = |it: &Statement| settings::read(&it.tokens).is_some_and(|it| it.is_ok());
     all.iter().any(|it| it.title.is_some() || is_setting(it) || parse::is_worded(it))
+        || all.iter().any(parse::has_request)
 }
 
 /// Returns true if some line of the text is worded like a step. The names in it needn't be valid.

@@ -38,7 +38,7 @@ const isNewEnough = () =>
   'popover' in HTMLElement.prototype && CSS.supports('selector(:has(a))') && CSS.supports('selector(&)');
 
 // People who write a link by hand often put `?` where `#` belongs.
-if (/^\?(preset|nodes|[nrw]|example|scene|lesson|view|embed)=/i.test(location.search)) {
+if (/^\?(preset|nodes|[nrw]|example|scene|lesson|story|view|embed)=/i.test(location.search)) {
   try {
     const parts = [location.search, location.hash].filter(Boolean).map((part) => part.slice(1));
     history.replaceState(null, '', `${location.pathname}#${parts.join('&')}`);

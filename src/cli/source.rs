@@ -3,7 +3,7 @@
 use super::needs;
 use crate::app::examples::meant_example;
 use crate::app::lectures::plan::LecturePlan;
-use crate::app::{FileKind, ReadLink, read_link};
+use crate::app::{FileKind, ReadLink, decode_fragment, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
@@ -11,7 +11,6 @@ use crate::notation;
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
 use crate::sim::names::contained;
 use crate::text::program;
-use percent_encoding::percent_decode_str;
 use std::fmt;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read, Write, stdin};
@@ -171,10 +170,7 @@ impl Source {
         // A story's comments begin with # too.
         let address = argument.split_once('#').filter(|_| !argument.starts_with("story="));
         let fragment = address.map_or(argument, |(_, fragment)| fragment);
-        // Treat invalid percent-encoding as plain text, as the page does.
-        let plain = percent_decode_str(fragment).decode_utf8();
-        let plain = plain.unwrap_or(fragment.into());
-        let read = read_link(&plain).map_err(refuse)?;
+        let read = read_link(&decode_fragment(fragment)).map_err(refuse)?;
         let remarks = read.story.as_ref().map(|it| &it.1);
         if let Some(remarks) = remarks.filter(|it| it.first_error().is_some()) {
             return Err(LoadError {

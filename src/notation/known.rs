@@ -80,6 +80,15 @@ impl Known {
             || self.nodes.iter().any(|it| start(it) == start(name))
     }
 
+    /// Returns true if an unknown name continues the nodes' names, as D does after A, B and C, or N4 after N3.
+    pub fn is_next_node(&self, name: &str) -> bool {
+        let stem = |name: &str| name.trim_end_matches(char::is_numeric).to_owned();
+        let is_numbered_alike = |node: &String| {
+            stem(node) != *node && stem(node) == stem(name) && !stem(name).is_empty()
+        };
+        name == self.next_letter() && name != "A" || self.nodes.iter().any(is_numbered_alike)
+    }
+
     /// Adapts a new node's name to the existing ones. If they're all in capitals, a name with a single letter is
     /// capitalized too.
     pub fn like_nodes(&self, name: &str) -> String {

@@ -5,22 +5,18 @@ mod names;
 mod values;
 
 pub(super) use message::{Message, Noun};
-pub(super) use names::Who;
+pub(super) use names::{Who, are_alike};
 pub(super) use values::length_in;
 
-use super::known::{Known, Role, elements};
+use super::known::{Known, OPENERS, Role, elements};
 use super::settings::{self, Given};
+use super::suggest::Suggestion;
 use super::tokens::{Kind, Statement, Token, joined};
-use super::{Remarks, suggest};
-use crate::limits::CLIENTS_MAX;
 use crate::scenario::{self, format::Action};
 use crate::scene::ValueKind;
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::notation as words;
 use crate::time::SimDuration;
-
-/// How many bad lines get a suggested correction. Finding one takes many tries, so later lines get none.
-const SUGGESTIONS_MAX: usize = 20;
 
 /// A parsed step: the sentence patterns (forms) that it matched, and the values in their slots.
 #[derive(Clone, Debug, Default)]
@@ -50,6 +46,9 @@ pub(super) struct Parsed {
     pub counts: Vec<(Option<String>, String)>,
     pub settings: Vec<Given>,
     pub message: Option<Message>,
+    pub timestamp_us: Option<i64>,
+    /// Set if this isn't the line as typed, but a near one. It's only checked, and never played.
+    pub suggestion: Option<Suggestion>,
 }
 
 impl Parsed {
@@ -58,7 +57,10 @@ impl Parsed {
     }
 
     pub fn is_seed(&self) -> bool {
-        matches!(self.form, Some(Form::Seed | Form::ShortSeed))
+        matches!(
+            self.form,
+            Some(Form::Seed | Form::ShortSeed | Form::NewerSeed | Form::NewerSeedKey)
+        )
     }
 
     pub fn has_key(&self) -> bool {
@@ -78,9 +80,9 @@ impl Parsed {
         }
     }
 
-    fn new_nodes(&self) -> Vec<String> {
+    pub fn new_nodes(&self) -> Vec<String> {
         match (self.form, self.json.as_deref().map(|it| &it.action)) {
-            (Some(Form::Join | Form::JoinNext | Form::ReplaceWith), _) => {
+            (Some(Form::Join | Form::JoinAt | Form::JoinNext | Form::ReplaceWith), _) => {
                 self.names.last().into_iter().flatten().filter_map(Who::name).collect()
             }
             (_, Some(Action::Join(names))) => names.clone(),
@@ -148,7 +150,7 @@ impl<'a> Parser<'a> {
             Slot::End | Slot::OtherEnd | Slot::Ends | Slot::OtherEnds => self.names(slot, None),
             Slot::NewNodes => self.new_nodes(),
             Slot::Sides => self.sides(),
-            Slot::Number => self.number(),
+            Slot::Number | Slot::Timestamp => self.number(slot),
             Slot::Length | Slot::Behind | Slot::Offset | Slot::Later => self.length(slot),
             Slot::Gain | Slot::Loss => self.rate(slot),
             Slot::Counts => self.counts(),
@@ -241,11 +243,32 @@ impl<'a> Parser<'a> {
         });
         started.or_else(|| self.step())
     }
+
+    /// Reads a line that may begin with its number, as in "1 Alice puts 1". The number counts only if the line needs it.
+    fn numbered_line(self) -> Option<Self> {
+        let is_numbered = match self.rest {
+            [number, next, ..]
+                if number.kind == Kind::Word && number.text.parse::<u16>().is_ok() =>
+            {
+                next.text.starts_with(char::is_uppercase)
+                    || OPENERS.contains(&next.text)
+                    || self.known.find(&next.text).is_some()
+            }
+            _ => false,
+        };
+        let mut shorter = self.clone();
+        let whole = self.line();
+        if !is_numbered || whole.as_ref().is_some_and(|it| it.problem.is_none()) {
+            return whole;
+        }
+        shorter.skip(1);
+        shorter.line().filter(|it| it.problem.is_none() || whole.is_none()).or(whole)
+    }
 }
 
 /// Parses one step. Returns `None` if no form fits, and an error if one fits with a bad name or value.
 pub(super) fn step(tokens: &[Token], known: &Known) -> Option<Result<Parsed, String>> {
-    let done = start(tokens, known).line()?;
+    let done = start(tokens, known).numbered_line()?;
     Some(done.problem.map_or(Ok(done.parsed), Err))
 }
 
@@ -257,7 +280,21 @@ fn start<'a>(tokens: &'a [Token], known: &'a Known) -> Parser<'a> {
 pub(super) fn is_worded(statement: &Statement) -> bool {
     let (tokens, known) = (&statement.tokens, Known::default());
     let is_step = |it: Parser<'_>| it.parsed.form.is_some_and(|it| it != Form::ShortSeed);
-    start(tokens, &known).line().is_some_and(is_step)
+    start(tokens, &known).numbered_line().is_some_and(is_step)
+}
+
+/// Returns true if the statement begins like a request, whatever follows it.
+pub(super) fn has_request(statement: &Statement) -> bool {
+    let known = Known::default();
+    let parser = start(&statement.tokens, &known);
+    parser.best(Part::Request, &|parser, _| Some(parser)).is_some()
+        && !statement.tokens.iter().take(2).any(|it| it.is(":"))
+}
+
+/// Returns the client who makes a statement's request, even if the statement has a bad name or value.
+pub(super) fn client_of(tokens: &[Token], known: &Known) -> Option<String> {
+    let shorter = || start(without_aside(tokens)?.0, known).numbered_line();
+    start(tokens, known).numbered_line().or_else(shorter)?.parsed.client
 }
 
 /// Splits off a remark in parentheses at the end of a statement. Returns the tokens before the remark and a message about
@@ -268,82 +305,4 @@ pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
         .position(|it| it.is("("))
         .filter(|_| tokens.last().is_some_and(|it| it.is(")")))?;
     Some((&tokens[..at], words::aside(&joined(&tokens[at..]))))
-}
-
-/// Adds the clients of all statements to `known` in advance, because a partition may name a client before its first
-/// request.
-fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remarks) {
-    for Statement { line, tokens, .. } in
-        statements.iter().filter(|it| settings::read(&it.tokens).is_none())
-    {
-        let shorter = || start(without_aside(tokens)?.0, known).line();
-        let found = start(tokens, known).line().or_else(shorter).and_then(|it| it.parsed.client);
-        let Some(client) = found.filter(|it| known.find(it).is_none()) else { continue };
-        if known.clients().len() >= CLIENTS_MAX.into() {
-            return remarks.error(*line, words::too_many_clients(CLIENTS_MAX));
-        }
-        if let Some(other) = known.clients().iter().find(|it| names::are_alike(it, &client)) {
-            remarks.warn(*line, words::alike_clients(&client, other));
-        }
-        known.add(Role::Client, &client);
-    }
-}
-
-/// Parses the statements that follow the setup. If `takes_settings`, a setting counts as a step even without "From now
-/// on".
-pub(super) fn steps(
-    statements: &[Statement],
-    known: &mut Known,
-    takes_settings: bool,
-    remarks: &mut Remarks,
-) -> Vec<Parsed> {
-    find_clients(statements, known, remarks);
-    let mut all: Vec<Parsed> = Vec::new();
-    for Statement { line, tokens, title } in statements {
-        let goes_on = all.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
-        let setting =
-            settings::read(tokens).filter(|_| !tokens.first().is_some_and(|it| it.is("network")));
-        let result = match setting {
-            _ if title.is_some() => Err(words::LATE_TITLE.to_owned()),
-            Some(Ok(none)) if none.is_empty() => continue,
-            Some(Ok(settings)) if takes_settings || goes_on => {
-                Ok(Parsed { form: Some(Form::Set), settings, ..Parsed::default() })
-            }
-            Some(Ok(given)) if given.iter().all(Given::can_change) => {
-                Err(words::late_setting(&joined(tokens)))
-            }
-            Some(Ok(_)) => Err(words::ONLY_AT_START.to_owned()),
-            Some(Err(sentence)) => step(tokens, known).unwrap_or(Err(sentence)),
-            None => match (step(tokens, known), without_aside(tokens)) {
-                (Some(result), _) => result,
-                (None, Some(([], warning))) => {
-                    remarks.warn(*line, warning);
-                    continue;
-                }
-                (None, aside) => {
-                    let shorter =
-                        aside.and_then(|(own, warning)| Some((step(own, known)?, warning)));
-                    remarks.0.extend(shorter.as_ref().map(|it| Remarks::warning(*line, &it.1)));
-                    let has_time = remarks.errors().count() < SUGGESTIONS_MAX;
-                    shorter.map_or_else(|| Err(suggest::unread(tokens, known, has_time)), |it| it.0)
-                }
-            },
-        };
-        match result {
-            Ok(parsed) => {
-                for name in parsed
-                    .new_nodes()
-                    .iter()
-                    .filter(|it| known.find(it).is_none())
-                    .collect::<Vec<_>>()
-                {
-                    known.add(Role::Node, name);
-                }
-                parsed.key.iter().for_each(|it| known.add_key(it));
-                all.push(Parsed { line: *line, ..parsed });
-            }
-            Err(sentence) => remarks.error(*line, sentence),
-        }
-    }
-    all
 }

@@ -316,6 +316,10 @@ impl<'a> Printer<'a> {
     fn mend_head(&mut self, reading: &Reading, lines: &Lines) -> bool {
         let (own, read) = (self.scenario.setup(), reading.scenario.setup());
         let has_error = reading.remarks.errors().any(|it| lines[it.line() - 1].1.is_none());
+        // "Adds 2" could be a sum, unless the setup says that the values are carts.
+        let bad_steps = reading.remarks.errors().filter_map(|it| lines[it.line() - 1].1);
+        let mut bad_changes = bad_steps.filter_map(|at| self.entries[at].step.cart_change());
+        let has_bad_add = bad_changes.any(|it| !it.added.is_empty());
         let other_key =
             |it: &Entry<'_>| it.step.command.request().is_some_and(|it| it.key != reading.key);
         if !self.lists_clients
@@ -323,12 +327,15 @@ impl<'a> Printer<'a> {
             && own.names.clients != read.names.clients
         {
             self.lists_clients = true;
-        } else if !self.names_values && self.values().is_some_and(|it| it != reading.values) {
+        } else if !self.names_values
+            && self.values().is_some_and(|it| it != reading.values || has_bad_add)
+        {
             self.names_values = true;
         } else if self.detail < Detail::Json && (has_error || !head::is_same(own, read)) {
             self.detail = match self.detail {
                 Detail::Words => Detail::WithPlaces,
-                Detail::WithPlaces => Detail::WithRing,
+                Detail::WithPlaces => Detail::WithTokens,
+                Detail::WithTokens => Detail::WithRing,
                 Detail::WithRing | Detail::Json => Detail::Json,
             };
         } else if !self.names_keys && self.entries.iter().any(other_key) {

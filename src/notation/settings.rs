@@ -1,10 +1,12 @@
 //! Reads a list of settings, such as "Cassandra, 5 nodes, W = quorum". They have the names of a hand-written link's.
 
-use super::known::KEYWORDS;
+mod lists;
+
 use super::parse::length_in;
 use super::tokens::{Kind, Token, joined};
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
+use crate::scenario::format::RingRange;
 use crate::scenario::{Setting, action_under, other_names, read_share, spelled_number, write_us};
 use crate::scene::ValueKind;
 use crate::sim::command::Command;
@@ -12,7 +14,10 @@ use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
 use crate::text::notation as words;
 use crate::text::page::setup;
+use lists::listed;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Given {
@@ -21,11 +26,20 @@ pub(super) enum Given {
     Nodes(Vec<String>),
     Clients(Vec<String>),
     ClientCount(usize),
-    Position(String, i64),
+    Place(Place),
+    Ring(RingRange),
     Values(ValueKind),
     Leader(String),
     /// Fields of a file's `network`.
     Network(Value),
+}
+
+/// A name with its positions on the ring. The steps decide whether it's a node's or a key's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Place {
+    pub name: String,
+    pub is_quoted: bool,
+    pub positions: Vec<i64>,
 }
 
 impl Given {
@@ -40,9 +54,12 @@ impl Given {
 /// Filler words and signs that are skipped in a list of settings, separated by slashes.
 const GLUE: &str = ",/:/(/)/-/and/with/on/using/cluster/setup/settings/steps/story";
 /// Phrases that set a rule without a value, each with the setting's name and the value that it implies.
-const PHRASES: [(&str, &str, &str); 15] = [
+const PHRASES: [(&str, &str, &str); 19] = [
     ("last write/writer wins", "versioning", "last-write-wins"),
     ("last-write-wins/lww", "versioning", "last-write-wins"),
+    ("a/one clock per version", "versioning", "clock-per-version"),
+    ("one clock for all siblings", "versioning", "vector-clock"),
+    ("dotted version vector/vectors", "versioning", "dotted-version-vector"),
     ("vector clocks", "versioning", "dotted-version-vector"),
     ("strict quorum/quorums", "quorum_mode", "strict"),
     ("strict", "quorum_mode", "strict"),
@@ -52,6 +69,7 @@ const PHRASES: [(&str, &str, &str); 15] = [
     ("async read repair", "read_repair", "async"),
     ("clients ask/contact the replicas directly/themselves", "topology", "client-coordinated"),
     ("clients ask/contact the replicas", "topology", "client-coordinated"),
+    ("clients ask/contact replicas", "topology", "client-coordinated"),
     ("clients coordinate", "topology", "client-coordinated"),
     ("carts", "values", "carts"),
     ("numbers", "values", "numbers"),
@@ -91,6 +109,10 @@ pub(super) fn setting<'a>(name: &str, value: &'a str, policy: &Policy) -> Option
 
 /// Reads a list of settings. Returns `None` unless the tokens begin with a setting.
 pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
+    // Alone, this is a step.
+    if matches!(tokens, [only] if only.is("repair")) {
+        return None;
+    }
     let (mut all, mut rest) = (Vec::new(), tokens);
     while let Some((first, others)) = rest.split_first() {
         match one(rest) {
@@ -103,6 +125,9 @@ pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
             None => {
                 let own =
                     joined(&rest[..rest.iter().position(|it| it.is(",")).unwrap_or(rest.len())]);
+                if let Some(meant) = respelled(rest) {
+                    return Some(Err(words::misspelled_setting(&own, &joined(&meant))));
+                }
                 let name = own.split('=').next().unwrap_or_default().trim().replace(' ', "_");
                 return Some(Err(words::unknown_setting(
                     &own,
@@ -112,6 +137,32 @@ pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
         }
     }
     (!all.is_empty() || tokens.first()?.is("setup/settings/steps/story")).then_some(Ok(all))
+}
+
+/// The words of the settings that are long enough for a typo to be told from another word.
+static VOCABULARY: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
+    let others = ["dynamo cassandra dynamodb riak mysql hints nodes"];
+    let names =
+        PHRASES.iter().map(|it| it.0).chain(Knob::ALL.iter().map(|it| it.name())).chain(others);
+    names.flat_map(|it| it.split([' ', '/', '_'])).filter(|it| it.len() > 3).collect()
+});
+
+/// Returns the setting that the tokens would begin with, if one typo were corrected.
+pub(super) fn respelled(tokens: &[Token]) -> Option<Vec<Token>> {
+    let own = Vec::from_iter(tokens.iter().take(6).take_while(|it| !it.is(",")).cloned());
+    let words = own.iter().enumerate().filter(|it| it.1.kind == Kind::Word && it.1.text.len() < 20);
+    for (at, token) in words {
+        let typed = token.text.to_lowercase();
+        for word in VOCABULARY.iter().filter(|it| strsim::osa_distance(it, &typed) == 1) {
+            let mut meant = own.clone();
+            meant[at] = Token::word(word);
+            if let Some((_, count)) = unlisted(&meant).filter(|it| it.1 > at) {
+                meant.truncate(count);
+                return Some(meant);
+            }
+        }
+    }
+    None
 }
 
 /// Returns the number of words in `phrase`, if the tokens begin with it.
@@ -147,13 +198,19 @@ fn begins_setting(tokens: &[Token]) -> bool {
 
 /// Parses the setting that `tokens` begin with. Returns what it sets, and how many tokens it used.
 fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
-    let phrase = || {
-        PHRASES.iter().find_map(|(phrase, name, value)| {
-            let count = begins_with(tokens, phrase)?;
-            let has_value = tokens.get(count).is_some_and(|it| it.is("=/on/off"));
-            (!has_value).then(|| (rule(name, value), count))
-        })
-    };
+    phrase(tokens).or_else(|| listed(tokens)).or_else(|| unlisted(tokens))
+}
+
+fn phrase(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    PHRASES.iter().find_map(|(phrase, name, value)| {
+        let count = begins_with(tokens, phrase)?;
+        let has_value = tokens.get(count).is_some_and(|it| it.is("=/on/off"));
+        (!has_value).then(|| (rule(name, value), count))
+    })
+}
+
+/// Parses any setting but a list of names.
+fn unlisted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let system = || {
         (1..=tokens.len().min(2)).find_map(|count| {
             let name = joined(&tokens[..count]);
@@ -171,8 +228,18 @@ fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
         })
     };
     let other = || match tokens {
-        [key, at, position, ..] if key.is_name() && at.is("at") => {
-            Some((vec![Given::Position(key.text.clone(), position.text.parse().ok()?)], 3))
+        [verb, at, level, ..] if verb.is("write/writes/read/reads") && at.is("at") => {
+            let level = level.text.to_lowercase();
+            Level::named(&level).map(|_| (rule(&verb.text[..1].to_lowercase(), &level), 3))
+        }
+        [word, sign, value, ..] if word.is("allow_mult") && sign.is("=/:") && value.is("true") => {
+            Some((rule("versioning", "dotted-version-vector"), 3))
+        }
+        [ring, word, from, other, to, ..]
+            if ring.is("ring") && word.is("from") && other.is("to") =>
+        {
+            let range = RingRange { from: from.text.parse().ok()?, to: to.text.parse().ok()? };
+            Some((vec![Given::Ring(range)], 5))
         }
         [word, sign, name, ..] if word.is("leader") && sign.is("=/:/is") => {
             Some((vec![Given::Leader(name.text.clone())], 3))
@@ -181,12 +248,30 @@ fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     };
     chained(tokens)
         .or_else(|| counted(tokens))
-        .or_else(|| listed(tokens))
-        .or_else(phrase)
+        .or_else(|| phrase(tokens))
         .or_else(system)
         .or_else(|| named(tokens))
         .or_else(of_network)
         .or_else(other)
+        .or_else(|| placed(tokens))
+}
+
+/// Reads "pen at 50" or "A at 10 and 200". Returns the settings, and how many tokens it used.
+fn placed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    let [name, at, first, ..] = tokens else { return None };
+    (name.is_name() && at.is("at")).then_some(())?;
+    let (mut positions, mut end) = (vec![first.text.parse().ok()?], 3);
+    // In "x at 10, 5 nodes", the number begins another setting.
+    while let [sign, number, ..] = &tokens[end..]
+        && sign.is(",/and")
+        && let Ok(position) = number.text.parse()
+        && tokens.get(end + 2).is_none_or(|it| it.is(",/and"))
+    {
+        positions.push(position);
+        end += 2;
+    }
+    let place = Place { name: name.text.clone(), is_quoted: name.kind == Kind::Quoted, positions };
+    Some((vec![Given::Place(place)], end))
 }
 
 /// Reads "R = W = 1" or "N = R = W = 3". Returns the settings, and how many tokens it used.
@@ -220,61 +305,6 @@ fn counted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
         None if name == "clients" => (vec![Given::ClientCount(number)], 2),
         None => (rule(name, &number.to_string()), 1 + words),
     })
-}
-
-/// Reads "nodes Sx, Sy, Sz" or "Clients: Alice, Bob". Returns the settings, and how many tokens it used.
-fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
-    let is_of_nodes = tokens[0].is("nodes/servers");
-    let has_sign = tokens.get(1)?.is(":/=/(");
-    (is_of_nodes || tokens[0].is("clients") || tokens[0].is("client") && has_sign).then_some(())?;
-    let (mut all, mut at, mut end) = (Vec::<String>::new(), 1 + usize::from(has_sign), 0);
-    let has_commas = tokens.iter().any(|it| it.is(","));
-    let mut follows_name = false;
-    while let Some(token) = tokens.get(at) {
-        let is_list = token.is("nodes/servers/clients/client")
-            && tokens.get(at + 1).is_some_and(|it| it.is(":/="));
-        let is_other = is_list
-            || token.is("nodes/servers/clients")
-            || !token.is("client") && begins_setting(&tokens[at..]);
-        let has_value = tokens.get(at + 1).is_some_and(|it| it.is("="));
-        if token.is(",/and/&") {
-            follows_name = false;
-        } else if !token.is_name() || is_other || has_value || token.is("with") {
-            break;
-        } else if follows_name
-            && token.kind == Kind::Word
-            && KEYWORDS.contains(&token.text.to_ascii_lowercase())
-            && !token.is("node")
-        {
-            // "Nodes B and C go down" is a step.
-            return None;
-        } else {
-            let has_title = tokens[at - 1].is("node/server/replica/client/user");
-            match all
-                .last_mut()
-                .filter(|_| follows_name && (has_title || has_commas && !is_of_nodes))
-            {
-                Some(name) => *name = format!("{name} {}", token.text),
-                None => all.push(token.text.clone()),
-            }
-            (follows_name, end) = (true, at + 1);
-        }
-        at += 1;
-    }
-    let given = match (&all[..], is_of_nodes) {
-        ([], _) => return None,
-        ([only], _) if count(&Token::word(only)).is_some() => {
-            let number = count(&Token::word(only))?;
-            if is_of_nodes {
-                rule("nodes", &number.to_string())
-            } else {
-                vec![Given::ClientCount(number)]
-            }
-        }
-        (_, true) => vec![Given::Nodes(all)],
-        (_, false) => vec![Given::Clients(all)],
-    };
-    Some((given, end))
 }
 
 /// Finds the setting whose name the tokens begin with. Returns its standard name, the name as typed, and how many

@@ -1,22 +1,24 @@
 //! Makes a blank scenario from the lines before the first step.
 
+mod places;
+
+pub(super) use places::Places;
+
 use super::Remarks;
 use super::known::Known;
 use super::parse::{self, without_aside};
 use super::settings::{self, Given};
 use super::tokens::{Kind, Statement, Token};
-use crate::dynamo::policy::{Placement, Topology};
+use crate::dynamo::policy::Topology;
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::scenario::{self, Changes, Scenario, Setting, WORKBENCH, format::Nodes};
 use crate::scene::ValueKind;
-use crate::sort::{Gather, Sorted};
+use crate::sort::Sorted;
 use crate::text::notation as words;
+use serde_json::Value;
 use serde_json::value::{RawValue, to_raw_value};
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The number of positions on the workbench's ring: one for each degree.
-const DEGREES: usize = 360;
 const NODES: u8 = 3;
 const FIELDS: [&str; 7] = ["cluster", "network", "clients", "seed", "title", "about", "view"];
 
@@ -106,7 +108,8 @@ impl Preamble {
             Given::Nodes(_) => "nodes".to_owned(),
             Given::Values(_) => "values".to_owned(),
             Given::Leader(_) => "leader".to_owned(),
-            Given::Position(key, _) => format!("the position of {key}"),
+            Given::Place(place) => format!("the position of {}", place.name),
+            Given::Ring(_) => "ring".to_owned(),
             Given::Clients(_) | Given::ClientCount(_) | Given::Network(_) => String::new(),
         };
         let earlier =
@@ -154,17 +157,6 @@ impl Preamble {
 
     pub fn values(&self) -> Option<ValueKind> {
         self.all().find_map(|it| if let Given::Values(kind) = it { Some(*kind) } else { None })
-    }
-
-    fn positions(&self) -> impl Iterator<Item = (usize, &str, i64)> {
-        self.given.iter().filter_map(|(line, given)| match given {
-            Given::Position(key, position) => Some((*line, key.as_str(), *position)),
-            _ => None,
-        })
-    }
-
-    pub fn first_placed(&self) -> Option<&str> {
-        self.positions().next().map(|it| it.1)
     }
 
     fn has_rule(&self, wanted: &str) -> bool {
@@ -255,18 +247,19 @@ impl Preamble {
                 network.extend(fields(&new.to_string()));
                 file.insert("network".to_owned(), raw(&network));
             }),
-            Given::Clients(_) | Given::ClientCount(_) | Given::Position(..) | Given::Values(_) => {
-                Ok(scenario.clone())
-            }
+            Given::Clients(_)
+            | Given::ClientCount(_)
+            | Given::Place(_)
+            | Given::Ring(_)
+            | Given::Values(_) => Ok(scenario.clone()),
         }
     }
 
-    /// Completes the scenario with its title, its clients and the placement of its keys.
+    /// Completes the scenario with its title and its clients.
     pub fn finish(
         &self,
         cluster: &Scenario,
         clients: &[String],
-        first_key: &str,
         remarks: &mut Remarks,
     ) -> Scenario {
         for (line, given) in &self.given {
@@ -286,52 +279,10 @@ impl Preamble {
                 None => file.retain(|name, _| name != "title" || has_own("title")),
             }
         });
-        let named = named.unwrap_or_else(|sentence| {
+        named.unwrap_or_else(|sentence| {
             let listed = self.given.iter().find(|it| matches!(it.1, Given::Clients(_)));
             remarks.error(listed.map_or(1, |it| it.0), sentence);
             cluster.clone()
-        });
-        self.with_places(&named, first_key).unwrap_or_else(|sentence| {
-            remarks.error(self.positions().next().map_or(1, |it| it.0), sentence);
-            named
-        })
-    }
-
-    fn with_places(&self, scenario: &Scenario, first_key: &str) -> Result<Scenario, String> {
-        let (policy, nodes) = (&scenario.setup().policy, scenario.setup().names.nodes.len());
-        let mut places: BTreeMap<&str, Value> =
-            self.positions().map(|it| (it.1, json!(it.2))).gather();
-        let has_own_ring = self.has_field(&[
-            "preset",
-            "ring",
-            "tokens",
-            "positions",
-            "preference",
-            "data_centers",
-        ]);
-        let has_one_token =
-            policy.virtual_nodes == 1 && !matches!(policy.placement, Placement::Claim { .. });
-        let is_chosen =
-            self.has_rule("placement") || self.has_rule("virtual_nodes") && !has_one_token;
-        if places.is_empty() {
-            if has_own_ring || is_chosen || !has_one_token || nodes > DEGREES / 2 {
-                return Ok(scenario.clone());
-            }
-            // Halfway between the last node and the first.
-            places.insert(first_key, json!(DEGREES - DEGREES / 2 / nodes));
-        }
-        edited(scenario, &|_, cluster| {
-            cluster.insert("positions".to_owned(), raw(&places));
-            if has_own_ring {
-                return;
-            }
-            cluster.insert("ring".to_owned(), raw(&json!({"from": 0, "to": DEGREES - 1})));
-            match is_chosen {
-                true => _ = cluster.insert("tokens".to_owned(), raw(&json!({}))),
-                false => cluster.retain(|name, _| {
-                    !["placement", "partitions", "virtual_nodes"].contains(&name.as_str())
-                }),
-            }
         })
     }
 }

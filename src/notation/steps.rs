@@ -1,6 +1,7 @@
 //! Turns parsed lines into a story's steps.
 
 mod action;
+mod keys;
 mod message;
 mod request;
 
@@ -8,9 +9,10 @@ use super::parse::{Parsed, Who};
 use super::{Reading, Remarks, Sequel};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
+use crate::limits::RUN_US_MAX;
 use crate::scenario::{Problem, Scenario, StepCompiler, as_read, format};
 use crate::scene::ValueKind;
-use crate::sim::command::{Area, ClientOp, Command};
+use crate::sim::command::{Area, Command};
 use crate::sim::fill;
 use crate::sim::story::{
     Basis, CartChange, EVENTS_MAX, LONG_GAP, Origin, STEPS_MAX, Start, Step, StepId, Story,
@@ -19,7 +21,7 @@ use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::forms::Form;
 use crate::text::notation as words;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use action::Writer;
 use std::rc::Rc;
 
@@ -33,6 +35,8 @@ pub(super) struct Composer<'a> {
     compiler: StepCompiler,
     key: Rc<str>,
     values: ValueKind,
+    /// Whether the setup says that the values are carts, even if their items are numbers.
+    pub declares_carts: bool,
     steps: Vec<Step>,
     lines: Vec<usize>,
     /// The steps that the compiler counts as operations.
@@ -70,6 +74,8 @@ impl<'a> Composer<'a> {
             compiler,
             key: key.into(),
             values,
+            declares_carts: sequel
+                .is_some_and(|it| it.values == ValueKind::Carts && !it.is_unwritten),
             steps,
             lines,
             operations,
@@ -80,13 +86,27 @@ impl<'a> Composer<'a> {
 
     /// Checks every line, and keeps the steps before the first bad one.
     pub fn compose(mut self, all: &[Parsed], mut remarks: Remarks) -> Reading {
+        let mut found = Remarks::default();
         for parsed in all {
             match self.add(parsed) {
-                Ok(warnings) => warnings.iter().for_each(|it| remarks.warn(parsed.line, it)),
-                Err(sentence) => remarks.error(parsed.line, sentence),
+                Ok(warnings) => warnings.iter().for_each(|it| found.warn(parsed.line, it)),
+                // Its request may be the bad line.
+                Err(_)
+                    if parsed.message.is_some()
+                        && parsed.suggestion.is_none()
+                        && found.first_error().is_some() => {}
+                Err(sentence) => found.error(parsed.line, sentence),
             }
         }
-        self.check_keys(all, &mut remarks);
+        self.check_keys(all, &mut found);
+        for parsed in all {
+            let Some(suggestion) = &parsed.suggestion else { continue };
+            let fails = found.errors().any(|it| it.line() == parsed.line);
+            remarks.error(parsed.line, if fails { &suggestion.refusal } else { &suggestion.offer });
+        }
+        // From the first unread line on, the steps aren't checked against the run that was meant.
+        let first_unread = remarks.first_error().map_or(usize::MAX, Problem::line);
+        remarks.0.extend(found.0.into_iter().filter(|it| it.line() < first_unread));
         remarks.0.order_by_key(Problem::line);
         remarks.0.dedup();
         if let Some(error) = remarks.first_error() {
@@ -146,17 +166,24 @@ impl<'a> Composer<'a> {
         if self.all_steps().count() >= STEPS_MAX {
             return Err(words::too_many_steps(STEPS_MAX));
         }
+        let wait = |it: &Command| if let Command::Wait(length) = it { length.as_us() } else { 0 };
+        if wait(&command) > 0
+            && self.all_steps().map(|it| wait(&it.command)).sum::<u64>() + wait(&command)
+                > RUN_US_MAX
+        {
+            return Err(words::WAITS_TOO_LONG.to_owned());
+        }
         self.steps.push(Step { id: self.next_id(), command: Rc::new(command), origin, start });
         self.lines.push(line);
         Ok(())
     }
 
-    fn leader(&self) -> Result<Option<NodeId>, String> {
+    fn leader(&self, key: &str) -> Result<Option<NodeId>, String> {
         if self.leaders.replace(self.leaders.get() + 1) >= LEADERS_MAX {
             return Err(words::NAME_THE_LEADER.to_owned());
         }
         let of_key = |world: &World| {
-            let (cluster, key) = (world.cluster(), world.names().key_or_unused(&self.key));
+            let (cluster, key) = (world.cluster(), world.names().key_or_unused(key));
             let replicas = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
             let term = |node: NodeId| Some((world.node(node)?.leads_in(key.id)?, node));
             match cluster.policy.topology {
@@ -177,10 +204,11 @@ impl<'a> Composer<'a> {
         })
     }
 
-    fn name_of(&self, who: &Who) -> Result<String, String> {
+    /// Returns the name that `who` stands for in a step about `key`, or about the default key.
+    fn name_of(&self, who: &Who, key: Option<&str>) -> Result<String, String> {
         let node = match who {
             Who::Named(name) => return Ok(as_read(name)),
-            Who::Leader => self.leader()?.ok_or(words::NAME_THE_LEADER)?,
+            Who::Leader => self.leader(key.unwrap_or(&self.key))?.ok_or(words::NAME_THE_LEADER)?,
             Who::Coordinator => {
                 let request = self.all_steps().rev().find_map(|it| it.command.request());
                 request.and_then(|it| it.via).ok_or(words::NAME_THE_COORDINATOR)?
@@ -190,16 +218,65 @@ impl<'a> Composer<'a> {
     }
 
     fn written(&self, parsed: &Parsed, form: Form) -> Result<format::Step, String> {
-        let names = |all: &Vec<Who>| all.iter().map(|it| self.name_of(it)).collect();
+        let names =
+            |all: &Vec<Who>| all.iter().map(|it| self.name_of(it, parsed.key.as_deref())).collect();
         let writer = Writer {
             parsed,
             slots: parsed.names.iter().map(names).collect::<Result<_, String>>()?,
-            via: parsed.via.as_ref().map(|it| self.name_of(it)).transpose()?,
+            via: parsed
+                .via
+                .as_ref()
+                .map(|it| self.name_of(it, parsed.key.as_deref()))
+                .transpose()?,
             names: self.compiler.names(),
             policy: self.compiler.policy(),
             values: self.values,
+            seeds: self.all_steps().filter(|it| matches!(*it.command, Command::Seed(_))).count(),
         };
         Ok(format::Step { comment: None, at: None, after: None, action: writer.action(form)? })
+    }
+
+    /// Returns how far ahead the steps so far have set the clock that a line names, in microseconds.
+    fn clock_offset(&self, parsed: &Parsed) -> Result<i64, String> {
+        let name = self.name_of(&parsed.names[0][0], None)?;
+        let mut offset = 0;
+        for step in self.all_steps() {
+            let is_own = |end| **step.origin.names.endpoint(end) == *name;
+            match *step.command {
+                Command::Skew(end, us) if is_own(end) => offset = us,
+                Command::Drift(end, _) if is_own(end) => {
+                    return Err(words::moves_drifting_clock(&name));
+                }
+                _ => {}
+            }
+        }
+        Ok(offset)
+    }
+
+    /// Lists the nodes that haven't left and haven't been replaced.
+    fn members(&self) -> impl Iterator<Item = (&Rc<str>, NodeId)> {
+        let names = &self.compiler.names().nodes;
+        names.iter().zip((0..).map(NodeId)).filter(|(name, node)| {
+            !self.all_steps().any(|it| match &*it.command {
+                Command::Leave(all) => all.contains(node),
+                Command::Replace(old, new) => old == node && new != *name,
+                _ => false,
+            })
+        })
+    }
+
+    /// Adds an exchange between each pair of nodes, so that every node that is up gets every version.
+    fn add_repairs(&mut self, parsed: &Parsed) -> Result<Vec<String>, String> {
+        let nodes = Vec::from_iter(self.members().map(|it| Who::Named(it.0.to_string())));
+        let mut exchange = Parsed { form: Some(Form::AntiEntropy), ..parsed.clone() };
+        for (at, node) in nodes.iter().enumerate() {
+            for peer in &nodes[at + 1..] {
+                exchange.names = vec![vec![node.clone()], vec![peer.clone()]];
+                self.add(&exchange)?;
+                (exchange.start, exchange.later) = (None, SimDuration::ZERO);
+            }
+        }
+        Ok(Vec::new())
     }
 
     /// Returns the intent that a line's command doesn't capture, such as which items the user added to a cart.
@@ -226,6 +303,24 @@ impl<'a> Composer<'a> {
         }
         if let Some(message) = &parsed.message {
             return self.add_messages(parsed, message).map(|()| Vec::new());
+        }
+        match parsed.form {
+            Some(Form::RepairAll) => return self.add_repairs(parsed),
+            Some(Form::MoveClock) => {
+                let offset = self.clock_offset(parsed)?.saturating_add(parsed.number.unwrap_or(0));
+                return self.add(&Parsed {
+                    form: Some(Form::SetClock),
+                    number: Some(offset),
+                    ..parsed.clone()
+                });
+            }
+            Some(Form::JoinAt) if self.sequel.is_some() => {
+                return Err(words::PLACE_AT_START.to_owned());
+            }
+            Some(Form::JoinAt) if parsed.new_nodes().len() > 1 => {
+                return Err(words::ONE_NODE_AT.to_owned());
+            }
+            _ => {}
         }
         let mut start = start_of(parsed);
         // A wait skips the background rounds.
@@ -268,66 +363,10 @@ impl<'a> Composer<'a> {
     /// Returns a warning if a partition command puts some nodes on neither side.
     fn bridges(&self, command: &Command) -> Option<String> {
         let Command::Partition(sides) = command else { return None };
-        let nodes = self.compiler.names().nodes.iter().zip((0..).map(NodeId));
-        let has_left = |node| {
-            self.all_steps()
-                .any(|it| matches!(&*it.command, Command::Leave(all) if all.contains(&node)))
-        };
-        let unlisted = nodes
-            .filter(|it| !sides.iter().flatten().any(|end| *end == it.1.into()) && !has_left(it.1));
+        let unlisted =
+            self.members().filter(|it| !sides.iter().flatten().any(|end| *end == it.1.into()));
         let unlisted = Vec::from_iter(unlisted.map(|it| it.0));
         (!unlisted.is_empty()).then(|| words::on_no_side(&unlisted))
-    }
-
-    /// Warns about each line whose key is probably not the one that the author meant.
-    fn check_keys(&self, all: &[Parsed], remarks: &mut Remarks) {
-        let key = |it: &Parsed| it.key.clone().unwrap_or_else(|| self.key.to_string());
-        let requests = || self.all_steps().filter_map(|it| it.command.request());
-        let is_written = |key: &str| {
-            self.all_steps().any(|it| match &*it.command {
-                Command::Invoke(it) => *it.key == *key && !it.operation.is_read(),
-                Command::Seed(it) => *it.key == *key,
-                Command::Fill(_) => fill::number(key).is_some(),
-                _ => false,
-            })
-        };
-        let has_item = |item: &str| {
-            let written = requests().filter_map(|it| ClientOp::written(&it.operation));
-            written.flat_map(|it| it.items()).any(|it| **it == *item)
-        };
-        let is_requested =
-            |key: &str| all.iter().any(|it| it.is_request() && it.key.as_deref() == Some(key));
-        let first_request = all.iter().find(|it| it.is_request()).map(|it| it.line);
-        for parsed in all {
-            let (line, key) = (parsed.line, key(parsed));
-            match parsed.form {
-                Some(Form::ShortSeed)
-                    if first_request.is_some_and(|it| it < line) || self.sequel.is_some() =>
-                {
-                    remarks.error(line, words::whose_put(&key, &parsed.items));
-                }
-                Some(Form::ShortSeed)
-                    if first_request.is_some() && key != "x" && !is_requested(&key) =>
-                {
-                    remarks.error(line, words::unused_first_value(&key));
-                }
-                Some(Form::Get) if !is_written(&key) && has_item(&key) => {
-                    remarks.error(line, words::number_as_key(&key))
-                }
-                Some(Form::Get) if !is_written(&key) && requests().any(|it| *it.key != key) => {
-                    remarks.warn(line, words::unwritten_key(&key));
-                }
-                Some(Form::Remove)
-                    if parsed
-                        .removed
-                        .iter()
-                        .any(|it| (it == "x" || is_written(it)) && !has_item(it)) =>
-                {
-                    remarks.error(line, words::REMOVES_KEY);
-                }
-                _ => {}
-            }
-        }
     }
 }
 

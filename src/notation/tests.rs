@@ -1,12 +1,12 @@
 //! Reading and printing, and what they refuse.
 
 mod limits;
+mod slips;
 mod wordings;
 
 use super::{Ending, Reading, print, read, reads_like_story, results};
 use crate::scenario::{self, ProblemKind};
 use crate::text::forms::{Form, Part, Slot};
-use crate::text::notation::EXAMPLES;
 use crate::text::page::story_text::HELP;
 
 fn good(text: &str) -> Reading {
@@ -90,12 +90,16 @@ fn every_pattern_has_known_slots_and_every_line_is_plain() {
 #[test]
 fn every_example_reads_and_the_manual_has_the_help() {
     let manual = include_str!("../../docs/using/stories.md");
-    let examples = EXAMPLES.iter().map(|it| it.0.replace("{node}", "C").replace("{client}", "Bob"));
-    let help = HELP[1..].iter().flat_map(|it| it.1).map(|it| (*it).to_owned());
-    for line in examples.chain(help) {
-        good(&format!("4 nodes\nAlice puts 1\nBob puts 2 via A\n{line}"));
+    let (setup, steps) = HELP.split_at(2);
+    for line in steps.iter().flat_map(|it| it.1) {
+        good(&format!(
+            "4 nodes
+Alice puts 1
+Bob puts 2 via A
+{line}"
+        ));
     }
-    HELP[0].1.iter().for_each(|line| _ = good(line));
+    setup.iter().flat_map(|it| it.1).for_each(|line| _ = good(line));
     for (topic, lines) in HELP {
         let cells = Vec::from_iter(lines.iter().map(|it| format!("`{}`", it.replace('|', "\\|"))));
         assert!(manual.contains(&format!("| {topic} | {} |", cells.join("<br>"))), "{topic}");

@@ -46,6 +46,7 @@ pub(crate) enum Slot {
     Loss,
     /// A delay, which is added to the step's usual start time.
     Later,
+    Timestamp,
     Counts,
     Level,
     Settings,
@@ -136,7 +137,10 @@ forms! {
             "{client} merge/merges/reconciles/resolves [the/both] siblings/versions/carts/conflict/them",
             "{client} merge/reconciles {any_key}",
         ];
-        Keep: "{client} keeps only {items}", name "{client}'s merge", also ["{client} keep/keeps {items}"];
+        Keep: "{client} keeps only {items}", name "{client}'s merge", also [
+            "{client} keep/keeps {items}",
+            "{client} merge/merges/reconciles/resolves [the/both] [siblings/versions/them] as {items}",
+        ];
         Count: "{client} counts {number}", name "{client}'s {remark}",
             also ["{client} increments {any_key} by {number}", "{client} increments {any_key}"];
     }
@@ -147,10 +151,13 @@ forms! {
         OnCondition: "on condition", name "{client}'s conditional put", also ["conditionally"];
         IfAbsent: "if absent", name "{client}'s conditional put", also ["if not exists"];
         IfEquals: "if it is {expected}", name "{client}'s conditional put";
+        Ttl: "for {length}", also ["with [a] ttl [of/=] {length}"];
+        Timestamp: "with timestamp {timestamp}", also ["[with/at/using] timestamp [=] {timestamp}"];
+        Consistently: "consistently", also ["with [a] [strongly] consistent read"];
         With: "with {counts}", also ["[at/using] {counts}"];
         AtLevel: "at {level}", also ["with/using {level}", "[at/with/using] cl/consistency [level] [=] {level}"];
         OnlyVia: "only via {via}", also ["via {via} only", "only to/from/through {via}"];
-        Via: "via {via}", also ["to/from/through/at/on {via}"];
+        Via: "via {via}", also ["to/from/through/at/on {via}", "handled/coordinated by {via}"];
         ToKey: "to {key_not_node}";
         FromKey: "from {key_not_node}";
         Again: "again";
@@ -212,6 +219,12 @@ forms! {
             also ["stop {end} 's [clock] drift/drifting"];
         CorrectClock: "Correct {end}'s clock", name "{end}'s clock change", past "{end}'s clock was corrected",
             also ["fix/reset/sync {end} 's clock", "NTP corrects/fixes/resets/syncs/steps {end} 's clock"];
+        MoveClock: "Move {end}'s clock by {offset}", also [
+            "set/move/turn {end} 's clock ahead/forward by {length}",
+            "set/move/turn {end} 's clock behind/back by {behind}",
+            "{end} 's clock jumps ahead/forward [by] {length}",
+            "{end} 's clock jumps back [by] {behind}",
+        ];
         SetClock: "Set {end}'s clock to {offset}", name "{end}'s clock change", past "{end}'s clock was set {remark}", also [
             "[set] {end} 's clock [is/runs] {length} ahead/fast/forward",
             "[set] {end} 's clock [is/runs] {behind} behind/slow/back",
@@ -224,6 +237,7 @@ forms! {
             "add {new_nodes} to [the] ring/cluster", "join {new_nodes}", "let {new_nodes} join",
             "{new_nodes} join/joins [the] [ring/cluster]",
         ];
+        JoinAt: "Add {new_nodes} at {number}", also ["{new_nodes} join/joins [the] [ring] at {number}"];
         Leave: "Let {nodes} leave", name "{nodes} leaving", past "{nodes} began leaving the cluster",
             also ["remove/decommission {nodes} [from] [the] [ring/cluster]", "{nodes} leave/leaves [the] [ring/cluster]"];
         Replace: "Replace {node}", name "the replacement of {node}", past "{node} was replaced by an empty node";
@@ -244,7 +258,8 @@ forms! {
         PromoteUnfenced: "Promote {node} without fencing", name "{node}'s promotion", past "{node} was promoted";
         Follow: "Rebuild {node} from {peer}", name "the rebuild of {node} from {peer}", past "{node} was rebuilt from {peer}";
         AntiEntropy: "Anti-entropy: {node} and {peer}", name "anti-entropy between {node} and {peer}",
-            past "{node} ran anti-entropy with {peer}", also ["[run] anti-entropy [between] {node} [and] {peer}"];
+            past "{node} ran anti-entropy with {peer}", also ["[run] anti-entropy/repair [between] {node} [and/with] {peer}"];
+        RepairAll: "Repair", also ["run [a] repair", "repair the cluster"];
         Compact: "Compact {nodes}", name "the compaction of {nodes}", past "{nodes} ran compaction";
         Cleanup: "Clean up {nodes}", name "the cleanup of {nodes}", past "{nodes} ran cleanup", also ["cleanup {nodes}"];
         Wait: "Wait {length}", name "the wait of {length}", past "{length} passed",
@@ -252,6 +267,10 @@ forms! {
         Fill: "Store {number} carts", name "storing the carts", past "The carts were stored";
         Seed: "{key} starts as {items}", name "the initial value of {key}", past "{key} started out as {remark}",
             also ["{key} starts [out] as/at {items}", "initially {key} =/is {items}", "{key} is initially {items}"];
+        NewerSeed: "{nodes} already have {items}", name "the newer value of {key}", past "{nodes} already had {remark}",
+            also ["{nodes} already has {items}"];
+        NewerSeedKey: "{nodes} already have {key} = {items}", name "the newer value of {key}",
+            past "{nodes} already had {remark}", also ["{nodes} already has {key} = {items}"];
         ShortSeed: "{key} = {items}", also ["{key} = {items} initially"];
         End: "The end";
     }

@@ -2,6 +2,7 @@
 
 use super::forms::quoted;
 use super::log;
+use super::page::story_text::HELP_TITLE;
 use crate::check::findings::Finding;
 use crate::scene::ValueKind;
 use std::rc::Rc;
@@ -34,30 +35,13 @@ pub(crate) const NO_WRITE_ABOVE: &str =
 pub(crate) const TOO_LONG: &str =
     "this would take too long to play; shorten the waits, or write a scenario file";
 
-/// Valid lines to suggest in an error, each with the word stems in the user's input that select it. The first is the
-/// default.
-pub(crate) const EXAMPLES: [(&str, &str); 20] = [
-    ("{client} puts 1 via {node}", "put writ set stor sav updat"),
-    ("{client} gets via {node}", "get read ask"),
-    ("{client} deletes", "delet"),
-    ("{client} merges", "merg resolv reconcil sibling"),
-    ("{client} adds eggs", "cart item"),
-    ("Kill {node}", "kill crash down die dead fail"),
-    ("Restart {node}", "restart back recover reboot"),
-    ("Cut off {node}", "partition split isolat cut disconnect"),
-    ("Heal", "heal reconnect"),
-    ("Network: rain", "network slow flaky lossy latency"),
-    ("Drop the write to {node}", "drop lost lose miss message"),
-    ("Delay the write to {node} by 50 ms", "delay late slow message"),
-    ("Meanwhile, 15 ms later: Kill {node}", "halfway midway middle during kill crash die"),
-    ("Meanwhile: {client} puts 2", "same simultan concurrent put writ"),
-    ("Wait 1 min", "wait later time pass while"),
-    ("Set {node}'s clock to +5 s", "clock skew ahead behind"),
-    ("{node}'s clock gains 4 s a day", "drift gain ppm ntp"),
-    ("Add a node", "join new"),
-    ("Let {node} leave", "leave decommission"),
-    ("From now on: W = 1", "quorum rule chang from"),
-];
+pub(crate) const PLACE_AT_START: &str =
+    "a node's position belongs to the setup; write this line under Text, or leave out “at”";
+pub(crate) const ONE_NODE_AT: &str = "each node needs a position of its own; write a line for each";
+pub(crate) const TOKENS_TWICE: &str =
+    "the setup both places the nodes and chooses their tokens; keep one of the two";
+pub(crate) const WAITS_TOO_LONG: &str =
+    "the waits add up to more than a thousand years; shorten this one";
 
 /// Shortens the user's text for quoting in an error message.
 fn brief(text: &str) -> String {
@@ -78,6 +62,74 @@ fn some(names: &[impl AsRef<str>]) -> String {
 
 pub(crate) fn unread(line: &str, nearest: &str) -> String {
     format!("can't read “{}”; the nearest line that works is “{nearest}”", brief(line))
+}
+
+/// Reports a line that has no near one. `word` is where reading stopped, or `None` if the line ended too soon.
+pub(crate) fn unknown_word(line: &str, word: Option<&str>, may_be_heading: bool) -> String {
+    let line = brief(line);
+    let cause = word.map(|it| format!(" at the word “{}”", brief(it))).unwrap_or_default();
+    let title = if may_be_heading { ", or begin a heading with “Title:”" } else { "" };
+    format!("can't read “{line}”{cause}; see “{HELP_TITLE}” for the lines that work{title}")
+}
+
+pub(crate) fn like_heading(line: &str, client: &str) -> String {
+    let (line, client) = (brief(line), brief(client));
+    format!(
+        "this could be a heading, or a request by {client}; write “Title: {line}”, or list {client} under “Clients:”"
+    )
+}
+
+pub(crate) fn misspelled_setting(text: &str, meant: &str) -> String {
+    format!("“{}” is no setting; write “{meant}”, or put quotes around a name", brief(text))
+}
+
+pub(crate) fn deletes_item(client: &str, item: &str) -> String {
+    let (client, item) = (brief(client), quoted(&brief(item)));
+    format!("{item} is an item, and “deletes” takes a key; write “{client} removes {item}”")
+}
+
+pub(crate) fn adds_number(client: &str, number: &str) -> String {
+    let (client, number) = (brief(client), brief(number));
+    format!(
+        "“adds” puts an item in a cart, but this key holds a number; put the sum, or keep a counter in Riak or Cassandra with “{client} counts {number}”"
+    )
+}
+
+pub(crate) fn node_as_key(node: &str) -> String {
+    format!(
+        "{node} is a node; write “{node} already has 1” for its value, or name the key {node} in a request"
+    )
+}
+
+pub(crate) fn key_as_client(key: &str) -> String {
+    format!("{key} is a key, and here it's read as a client too; name who makes the request")
+}
+
+pub(crate) fn unplaced_nodes(nodes: &[&Rc<str>]) -> String {
+    format!("the ring lacks {}; give every node a position, as in “A at 10”", some(nodes))
+}
+
+pub(crate) fn placed_stranger(name: &str) -> String {
+    let name = brief(name);
+    format!(
+        "{name} is no node, and no step uses it as a key; add it to the nodes, or put the key in quotes"
+    )
+}
+
+pub(crate) fn key_in_two_places(key: &str) -> String {
+    format!("{} is no node, and a key has one position; keep one", brief(key))
+}
+
+pub(crate) fn off_the_ring(position: i64, from: i64, to: i64) -> String {
+    format!(
+        "{position} isn't on the ring, which runs from {from} to {to}; change it, or write “ring from 0 to 999”"
+    )
+}
+
+pub(crate) fn moves_drifting_clock(name: &str) -> String {
+    format!(
+        "{name}'s clock has drifted, so say where it ends up; write “Set {name}'s clock to +2 s”"
+    )
 }
 
 /// Reports an unknown name, and lists the nodes. `clients` is `Some` if a client's name would be valid there too.
@@ -168,7 +220,8 @@ pub(crate) fn which_message(noun: &str, nodes: &[Rc<str>]) -> String {
 }
 
 pub(crate) fn no_such_detail(detail: &str, request: &str) -> String {
-    format!("“{}” doesn't go with this {request}; remove it", detail.replace("{expected}", "…"))
+    let detail = detail.split_once('{').map_or(detail.to_owned(), |it| format!("{}…", it.0));
+    format!("“{detail}” doesn't go with this {request}; remove it")
 }
 
 pub(crate) fn wrong_count(letter: &str, request: &str, own: &[&str]) -> String {
@@ -271,8 +324,12 @@ pub(crate) fn leader(name: &str) -> String {
     format!("leader = {}", quoted(name))
 }
 
-pub(crate) fn position(key: &str, position: i64) -> String {
-    format!("{key} at {position}")
+pub(crate) fn positions(name: &str, positions: &[i64]) -> String {
+    format!("{name} at {}", log::list(&Vec::from_iter(positions.iter().map(i64::to_string))))
+}
+
+pub(crate) fn ring(from: i64, to: i64) -> String {
+    format!("ring from {from} to {to}")
 }
 
 pub(crate) fn seed(seed: u64) -> String {

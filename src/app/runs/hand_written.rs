@@ -9,6 +9,10 @@ use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
+use percent_encoding::percent_decode_str;
+
+/// The parts of a link that say how to show a run, and so may follow a story.
+const LATE_OPTIONS: [&str; 5] = ["at", "theme", "present", "view", "embed"];
 
 /// A parsed link, with advice for the user about any parts of the link that were ignored.
 pub(crate) struct ReadLink {
@@ -34,6 +38,31 @@ fn split_story(text: &str) -> Option<(&str, &str)> {
     is_named(part, "story=").then(|| (options, &part["story=".len()..]))
 }
 
+/// Decodes an address's fragment. A `%` that begins no escape stays. In a story without spaces, `+` stands for a space
+/// and `%2B` for a plus sign.
+pub(crate) fn decode_fragment(fragment: &str) -> String {
+    let spaced = match split_story(fragment) {
+        Some((options, story)) if !story.contains(' ') && !story.contains("%20") => {
+            format!("{options}story={}", story.replace('+', " "))
+        }
+        _ => fragment.to_owned(),
+    };
+    percent_decode_str(&spaced).decode_utf8().map_or_else(|_| spaced.clone(), String::from)
+}
+
+/// Moves the options that follow a story, such as `&present=1`, to those before it.
+fn gather_options<'a>(before: &str, mut story: &'a str) -> (String, &'a str) {
+    let mut options = before.to_owned();
+    while let Some((rest, last)) = story.rsplit_once('&')
+        && last.split_once('=').is_some_and(|it| LATE_OPTIONS.contains(&it.0))
+        && !last.contains([' ', ';', '\n', '"', '”'])
+    {
+        options = format!("{options}{last}&");
+        story = rest;
+    }
+    (options, story)
+}
+
 /// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
@@ -51,7 +80,8 @@ pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
     if let Some((options, story)) = split_story(text) {
-        return read_story(options, notation::from_link(story));
+        let (options, story) = gather_options(options, story);
+        return read_story(&options, notation::from_link(story));
     }
     let text = &without_overrides_around_run(text);
     match link::read(text) {

@@ -12,7 +12,7 @@ const WORDS_MAX: usize = 4;
 const NODE: &str = "node/nodes/server/servers/replica/replicas";
 /// Words that can come before a verb but are never a client's name, separated by slashes.
 const NO_CLIENTS: &str = "he/she/they/it/we/i/you/who/nobody/everyone/everybody/someone/both/each/no/not/never/\
-    also/node/nodes/server/replica/cluster/leader/coordinator";
+    also/node/nodes/server/replica/clients/cluster/leader/coordinator";
 
 /// A reference to a node or a client, by name or by role. A role such as "the leader" is only resolved when the steps run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,13 +31,20 @@ impl Who {
 
 /// Returns true if two names are one typo apart. Digits and single-letter words are ignored, so "Node A" and "Node B"
 /// aren't alike.
-pub(super) fn are_alike(one: &str, other: &str) -> bool {
+pub(in crate::notation) fn are_alike(one: &str, other: &str) -> bool {
     let stem = |name: &str| {
         let words = name.split(' ').filter(|it| it.chars().count() > 1);
         words.flat_map(str::chars).filter(|it| !it.is_numeric()).collect::<String>().to_lowercase()
     };
     let (one, other) = (stem(one), stem(other));
     one.len().max(other.len()) <= NAME_BYTES_MAX as usize && strsim::osa_distance(&one, &other) == 1
+}
+
+/// Returns true for a word such as "Meanwhlie". Shorter words are too often names: "Bill" is one letter from "kill".
+fn is_misspelled_opener(word: &str) -> bool {
+    let word = word.to_lowercase();
+    (6..20).contains(&word.len())
+        && OPENERS.iter().any(|it| it.len() > 6 && strsim::osa_distance(it, &word) == 1)
 }
 
 fn is_keyword(token: &Token) -> bool {
@@ -79,6 +86,7 @@ impl Parser<'_> {
             let is_opener =
                 own[0].kind == Kind::Word && OPENERS.contains(&own[0].text.to_ascii_lowercase());
             let name_alone = own[0].kind == Kind::Quoted && count == 1;
+            let is_opener = is_opener || count > 1 && is_misspelled_opener(&own[0].text);
             name_alone || is_bare_client(&name) && !is_opener && !own[0].is(NO_CLIENTS)
         };
         let found = self.known.find(&name);

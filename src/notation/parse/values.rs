@@ -3,6 +3,7 @@
 use super::Parser;
 use crate::dynamo::quorum::level::Level;
 use crate::limits::RUN_US_MAX;
+use crate::notation::known::Role;
 use crate::notation::tokens::{Kind, Token, joined};
 use crate::scenario::{DriftRate, read_signed_us, spelled_number};
 use crate::text::forms::{Form, Slot, is_reserved};
@@ -82,6 +83,11 @@ impl Parser<'_> {
         if self.parsed.key.is_some() || slot == Slot::KeyNotNode && !is_sure && !is_likely {
             return None;
         }
+        // In "stores 1 in A", the node is meant.
+        let is_node = self.known.find(&token.text) == Some((Role::Node, &token.text));
+        if slot == Slot::Key && self.parsed.form.is_some() && is_node && !is_sure {
+            self.complain(words::name_as_key(&token.text));
+        }
         if slot == Slot::AnyKey && !is_sure {
             match self.known.find(&token.text) {
                 Some((_, name)) => self.complain(words::name_as_key(name)),
@@ -108,9 +114,9 @@ impl Parser<'_> {
             self.skip(1);
             let before = self.rest;
             let goes_on = self.take(",") | self.take("and/&");
-            // In "puts 1, W = 3", the comma ends the value.
+            // In "puts 1, W = 3" and "puts 1, handled by A", the comma ends the value.
             let is_item = self.rest.first().is_some_and(is_value)
-                && !self.rest.get(1).is_some_and(|it| it.is("="));
+                && !self.rest.get(1).is_some_and(|it| it.is("=/by"));
             if !(goes_on && is_item) {
                 self.rest = before;
                 break;
@@ -126,9 +132,12 @@ impl Parser<'_> {
         Some(())
     }
 
-    pub(super) fn number(&mut self) -> Option<()> {
-        self.parsed.number =
-            Some(self.rest.first().filter(|it| it.kind == Kind::Word)?.text.parse().ok()?);
+    pub(super) fn number(&mut self, slot: Slot) -> Option<()> {
+        let number = self.rest.first().filter(|it| it.kind == Kind::Word)?.text.parse().ok()?;
+        match slot {
+            Slot::Timestamp => self.parsed.timestamp_us = Some(number),
+            _ => self.parsed.number = Some(number),
+        }
         self.skip(1);
         Some(())
     }

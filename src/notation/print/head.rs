@@ -13,6 +13,7 @@ use crate::text::page::{self, setup};
 pub(super) enum Detail {
     Words,
     WithPlaces,
+    WithTokens,
     WithRing,
     Json,
 }
@@ -73,7 +74,18 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         first.extend(settings(&policy, &own.policy));
         others.extend(cluster.leader.as_deref().map(words::leader));
         let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
-        others.extend(places.map(|(key, position)| words::position(&quoted(key), *position)));
+        others.extend(places.map(|(key, position)| {
+            let is_like_node = nodes.iter().any(|it| it.eq_ignore_ascii_case(key)) && key != "x";
+            words::positions(
+                &if is_like_node { format!("“{key}”") } else { quoted(key) },
+                &[*position],
+            )
+        }));
+        if detail == Detail::WithTokens {
+            others.extend(cluster.ring.map(|it| words::ring(it.from, it.to)));
+            let tokens = cluster.tokens.iter().flatten();
+            others.extend(tokens.map(|(node, tokens)| words::positions(node, tokens.numbers())));
+        }
         let format::Cluster { ring, tokens, preference, .. } = cluster;
         let ring = format::Cluster { ring, tokens, preference, ..format::Cluster::default() };
         others.extend((detail == Detail::WithRing).then(|| field("cluster", &ring)));

@@ -7,6 +7,7 @@ use crate::notation::settings::{self, Given};
 use crate::scenario::format::{self, Action};
 use crate::scenario::{self, DriftRate, SignedDuration, as_read};
 use crate::scene::ValueKind;
+use crate::sim::command;
 use crate::sim::names::Names;
 use crate::text::forms::Form;
 use crate::text::notation as words;
@@ -23,6 +24,8 @@ pub(super) struct Writer<'a> {
     pub names: &'a Names,
     pub policy: &'a Policy,
     pub values: ValueKind,
+    /// How many first values the story has above this line.
+    pub seeds: usize,
 }
 
 fn checked(step: &Value) -> Result<format::Step, String> {
@@ -85,6 +88,18 @@ impl Writer<'_> {
             value: Some(self.value(&self.parsed.items)),
             clock: Some(format::Clock::new()),
             ..format::Seed::default()
+        }))
+    }
+
+    /// Returns a value that only some nodes start with. It's newer than those above it, and older than any write.
+    fn newer_seed(&self) -> Action {
+        let rank: u16 = saturate(self.seeds + 1);
+        Action::Seed(Box::new(format::Seed {
+            key: self.key(),
+            value: Some(self.value(&self.parsed.items)),
+            on: Some(self.all(0)),
+            clock: Some(format::Clock::from([(command::Seed::WRITER.to_owned(), rank.into())])),
+            timestamp: Some(command::Seed::OLDEST_US + i64::from(rank)),
         }))
     }
 
@@ -152,7 +167,7 @@ impl Writer<'_> {
             Trust => Action::Trust(format::Belief { node: one, peer: other }),
             SetClock | CorrectClock => Action::Skew(format::Skew { node, client, offset: SignedDuration { us: number } }),
             Gain | Lose | StopDrift => Action::Drift(format::Drift { node, client, rate: DriftRate { us_per_day: number } }),
-            Join | JoinNext => Action::Join(all),
+            Join | JoinAt | JoinNext => Action::Join(all),
             Leave => Action::Leave(all),
             Replace => Action::Replace(format::Replace { by: Some(one.clone()), node: one }),
             ReplaceWith => Action::Replace(format::Replace { node: one, by: Some(other) }),
@@ -166,12 +181,13 @@ impl Writer<'_> {
             Wait => Action::Wait(length),
             Fill => Action::Fill(saturate(number)),
             Seed | ShortSeed => self.seed(),
-            // The composer itself reads a step on a message, and the end.
-            Drop | Delay | Hold | Release | Deliver | Duplicate | End
+            NewerSeed | NewerSeedKey => self.newer_seed(),
+            // The composer itself reads these, because they depend on the steps above.
+            Drop | Delay | Hold | Release | Deliver | Duplicate | End | MoveClock | RepairAll
             // These are only pieces of a line.
             | RightAfterBy | RightAfter | MeanwhileBy | Meanwhile | Later | Then | InKey | Paxos
             | Blind | OnCondition | IfAbsent | IfEquals | With | AtLevel | OnlyVia | Via | ToKey
-            | FromKey | Again
+            | FromKey | Again | Ttl | Timestamp | Consistently
             // These have words only in the list of steps.
             | Restore | Link | HoldAll | ReleaseAll | TimeOut | Finish | OpenShop | CloseShop
             | Capacity => return Err(words::NEEDS_FILE.to_owned()),

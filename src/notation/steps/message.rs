@@ -20,7 +20,7 @@ impl Composer<'_> {
     fn ends(&self, all: &[Who]) -> Result<Vec<Option<Endpoint>>, String> {
         let names = self.compiler.names();
         let end = |who| {
-            let name = self.name_of(who)?;
+            let name = self.name_of(who, None)?;
             let node =
                 names.nodes.iter().position(|it| **it == name).map(|it| NodeId(narrow(it)).into());
             let client = names.clients.iter().position(|it| **it == name);

@@ -8,11 +8,20 @@ use crate::scenario::format::{
 use crate::scenario::{as_read, read_field};
 use crate::text::forms::Form;
 use crate::text::notation as words;
+use crate::time::SimDuration;
 use serde::de::DeserializeOwned;
 
 /// The details that only some requests take.
-const SPECIAL: [Form; 5] =
-    [Form::Blind, Form::Paxos, Form::IfAbsent, Form::OnCondition, Form::IfEquals];
+const SPECIAL: [Form; 8] = [
+    Form::Blind,
+    Form::Paxos,
+    Form::IfAbsent,
+    Form::OnCondition,
+    Form::IfEquals,
+    Form::Ttl,
+    Form::Timestamp,
+    Form::Consistently,
+];
 
 /// A write's own W, PW and DW.
 type WriteCounts = (Option<WriteCount>, Option<AmongCount>, Option<AmongCount>);
@@ -72,13 +81,27 @@ impl Writer<'_> {
             w,
             pw,
             dw,
+            timestamp: self.parsed.timestamp_us,
+            ttl: self
+                .flag(Form::Ttl)
+                .and(self.parsed.number)
+                .map(|us| SimDuration::from_us(us.unsigned_abs())),
             ..Put::default()
         })
     }
 
     pub(super) fn put(&self) -> Result<Action, String> {
-        let put =
-            self.write("put", &[Form::Blind, Form::IfAbsent, Form::OnCondition, Form::IfEquals])?;
+        let put = self.write(
+            "put",
+            &[
+                Form::Blind,
+                Form::IfAbsent,
+                Form::OnCondition,
+                Form::IfEquals,
+                Form::Ttl,
+                Form::Timestamp,
+            ],
+        )?;
         let condition = self.parsed.details.iter().rev().find_map(|detail| match detail {
             // Playing fills in what the client last saw.
             Form::IfAbsent | Form::OnCondition => {
@@ -94,17 +117,24 @@ impl Writer<'_> {
     }
 
     pub(super) fn delete(&self) -> Result<Action, String> {
-        Ok(Action::Delete(Box::new(self.write("delete", &[Form::Blind])?)))
+        Ok(Action::Delete(Box::new(self.write("delete", &[Form::Blind, Form::Timestamp])?)))
     }
 
     pub(super) fn get(&self) -> Result<Action, String> {
-        self.check("get", &[Form::Paxos], &["r", "pr"])?;
+        self.check("get", &[Form::Paxos, Form::Consistently], &["r", "pr"])?;
+        let r = match (self.count::<ReadCount>("get", "r")?, self.flag(Form::Consistently)) {
+            (Some(_), Some(_)) => return Err(words::wrong_count("r", "get", &["r", "pr"])),
+            (None, Some(_)) => {
+                Some(read_field("get", "r", "leader").map_err(|it| it.sentence().to_owned())?)
+            }
+            (r, None) => r,
+        };
         Ok(Action::Get(Box::new(Get {
             client: self.parsed.client.clone(),
             key: self.key(),
             via: self.via.clone(),
             fail_over: self.flag(Form::Via),
-            r: self.count::<ReadCount>("get", "r")?,
+            r,
             pr: self.count("get", "pr")?,
             serial: self.flag(Form::Paxos),
             ..Get::default()

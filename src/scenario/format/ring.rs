@@ -32,7 +32,7 @@ pub enum Tokens {
 }
 
 impl Tokens {
-    pub(in crate::scenario) fn numbers(&self) -> &[i64] {
+    pub(crate) fn numbers(&self) -> &[i64] {
         match self {
             Self::One(number) => std::slice::from_ref(number),
             Self::List(numbers) => numbers,

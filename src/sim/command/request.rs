@@ -145,6 +145,11 @@ impl Seed {
     /// The name of the actor in an initial value's default vector clock.
     pub(crate) const WRITER: &str = "seed";
 
+    /// Returns true if this is a story's "A and B already have 1": just newer than a first value, and older than any write.
+    pub(crate) fn is_newer_first_value(&self) -> bool {
+        (Self::OLDEST_US + 1..Self::OLDEST_US + i64::from(u16::MAX)).contains(&self.timestamp_us)
+    }
+
     /// Returns true if this initial value wins over `other`: its timestamp is later, or the timestamps are equal and its
     /// clock dominates.
     pub fn is_newer_than(&self, other: &Self) -> bool {

@@ -3,6 +3,7 @@
 use super::Ledger;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
+use crate::dynamo::value::Value;
 use crate::sim::command::Command;
 use crate::sim::fill::{self, Filled};
 use crate::sim::traffic;
@@ -12,6 +13,8 @@ use std::rc::Rc;
 pub(super) struct InitialData {
     /// The key and dot of each seeded version.
     seeds: Vec<(Rc<str>, Dot)>,
+    /// The key and items of each first cart that any put replaces.
+    first_carts: Vec<(Rc<str>, Vec<Rc<str>>)>,
     filled: Filled,
     /// The numbers of the carts that the last fill command stored, in order.
     last_filled: Vec<u16>,
@@ -45,6 +48,11 @@ impl Ledger {
         seeds.map(|(_, dot)| *dot).chain(self.initial.filled.has(key).then_some(fill::DOT))
     }
 
+    /// Returns the items that a key starts with, if a put replaces them as though its client had read them.
+    pub(crate) fn first_cart(&self, key: &str) -> Option<&[Rc<str>]> {
+        self.initial.first_carts.iter().rfind(|it| *it.0 == *key).map(|it| &it.1[..])
+    }
+
     pub(crate) fn last_filled(&self) -> &[u16] {
         &self.initial.last_filled
     }
@@ -55,6 +63,9 @@ impl Ledger {
         match command {
             Command::Seed(seed) => {
                 initial.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)));
+                if let (Value::Cart(items), None, None) = (&seed.value, seed.dot, &seed.on) {
+                    initial.first_carts.push((Rc::clone(&seed.key), items.to_vec()));
+                }
             }
             Command::Invoke(asked) => {
                 initial.asked =

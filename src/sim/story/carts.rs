@@ -1,7 +1,7 @@
 //! Records a cart put from the control bar as the items that it added and removed. Otherwise, a put after a read that
 //! now finds more would drop those items, and a higher R would seem to lose data.
 
-use crate::dynamo::ids::{ClientId, KeyId};
+use crate::dynamo::ids::ClientId;
 use crate::dynamo::value::{Value, seat_number};
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::sim::client::OpKind;
@@ -11,25 +11,34 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 /// Returns the cart that a client last wrote or read, as of `world`. A read of siblings leaves the cart as it was, and
-/// a delete empties it.
+/// a delete empties it. Until the client reads or writes, it has the key's first cart.
 pub(crate) fn cart_of(
     ledger: &Ledger,
     world: &World,
     client: ClientId,
-    key: KeyId,
+    key_name: &str,
 ) -> Option<Vec<Rc<str>>> {
+    let key = world.names().find_key(key_name)?.id;
+    let has_ended =
+        |it: &OpRecord| it.completed_event.is_some_and(|end| end < world.trace_length());
     let cart = |request: &OpRecord| {
-        let has_ended = request.completed_event.is_some_and(|end| end < world.trace_length());
         let value = match (request.kind, request.record.as_ref().map(|it| &it.siblings[..])) {
             (OpKind::Delete, _) => return Some(Vec::new()),
             (OpKind::Put, _) => request.value.as_ref()?,
-            (OpKind::Get, Some([only])) if has_ended && request.is_acknowledged() => &only.value,
+            (OpKind::Get, Some([only])) if has_ended(request) && request.is_acknowledged() => {
+                &only.value
+            }
             _ => return None,
         };
         if let Value::Cart(items) = value { Some(items.to_vec()) } else { None }
     };
-    let earlier = ledger.before(world.next_op()).rev();
-    earlier.filter(|it| (it.client, it.key) == (client, key)).find_map(cart)
+    let earlier =
+        || ledger.before(world.next_op()).filter(|it| (it.client, it.key) == (client, key));
+    earlier().rev().find_map(cart).or_else(|| {
+        let first = ledger.first_cart(key_name)?;
+        let has_answer = earlier().any(|it| has_ended(it) && it.is_acknowledged());
+        (!has_answer).then(|| first.to_vec())
+    })
 }
 
 /// Returns the items that a put starts from: those in its client's cart, and in the siblings that it replaces. Returns
@@ -41,7 +50,7 @@ fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str
         _ => return None,
     };
     let Some(key) = world.names().find_key(&put.key) else { return Some(Vec::new()) };
-    let mut items = cart_of(ledger, world, put.client, key.id).unwrap_or_default();
+    let mut items = cart_of(ledger, world, put.client, &put.key).unwrap_or_default();
     let siblings = Vec::from_iter(world.clients().get(usize::from(put.client.0))?.covered(key.id));
     if siblings.len() > 1 && !is_blind {
         for item in siblings.iter().flat_map(|it| it.value.items()) {

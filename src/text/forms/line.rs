@@ -7,7 +7,7 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::intent::Condition;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::value::Value;
-use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, WriteContext};
+use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::{Handling, MessageName};
 use crate::sim::names::Names;
@@ -281,6 +281,14 @@ impl<'a> Context<'a> {
             }
             _ => line,
         };
+        if let ClientOp::Put { ttl, timestamp_us, .. } = &request.operation {
+            if let Some(ttl) = ttl {
+                line = line.and(Form::Ttl).with(Slot::Length, self.style.length(*ttl));
+            }
+            if let Some(timestamp) = timestamp_us {
+                line = line.and(Form::Timestamp).with(Slot::Timestamp, timestamp.to_string());
+            }
+        }
         if let Some(via) = request.via {
             let form = if request.fails_over { Form::Via } else { Form::OnlyVia };
             line = line.and(form).with(Slot::Via, self.node(via));
@@ -297,6 +305,20 @@ impl<'a> Context<'a> {
         } else {
             line.and(Form::With).with(Slot::Counts, counts.join(", "))
         }
+    }
+
+    fn seed(&self, seed: &Seed) -> Line {
+        let line = match seed.on.as_ref().filter(|_| seed.is_newer_first_value()) {
+            Some(nodes) => {
+                let form = if self.names_keys { Form::NewerSeedKey } else { Form::NewerSeed };
+                let names = nodes.iter().map(|it| self.node(*it)).collect();
+                Line::new(form).with(Slot::Nodes, self.style.list(names))
+            }
+            None => Line::new(Form::Seed),
+        };
+        line.with(Slot::Key, self.style.word(&seed.key))
+            .with(Slot::Items, self.value(&seed.value))
+            .with(Slot::Remark, log::quoted(&seed.value))
     }
 
     fn partition(&self, sides: &[Vec<Endpoint>]) -> Line {
@@ -366,10 +388,7 @@ impl<'a> Context<'a> {
         };
         match command {
             C::Invoke(request) => self.request(request),
-            C::Seed(seed) => Line::new(Form::Seed)
-                .with(Slot::Key, self.style.word(&seed.key))
-                .with(Slot::Items, self.value(&seed.value))
-                .with(Slot::Remark, log::quoted(&seed.value)),
+            C::Seed(seed) => self.seed(seed),
             C::Fill(count) => Line::new(Form::Fill).with(Slot::Number, count.to_string()),
             C::Kill(all) => nodes(Form::Kill, all),
             C::Crash(all) => nodes(Form::Crash, all),

@@ -9,7 +9,7 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// The words that end a name or a value in a line. A name or value that is spelled like one needs quotes.
-const RESERVED: [&str; 24] = [
+const RESERVED: [&str; 25] = [
     "via",
     "only",
     "to",
@@ -33,6 +33,7 @@ const RESERVED: [&str; 24] = [
     "is",
     "blindly",
     "conditionally",
+    "consistently",
     "vs",
 ];
 
@@ -87,7 +88,9 @@ pub(crate) fn is_bare_client(name: &str) -> bool {
     let goes_on = |word: &str| {
         is_bare(word) && (!word.starts_with(char::is_lowercase) || is_numbered && word == rest)
     };
-    is_bare(first) && (name == first || rest.split(' ').all(goes_on))
+    // In "1 Alice" and "t2 Alice", the first word is a line's number or a time.
+    let is_label = first.contains(char::is_numeric) && !rest.contains(char::is_numeric);
+    is_bare(first) && (name == first || !is_label && rest.split(' ').all(goes_on))
 }
 
 /// Puts a name or a value in quotes if it needs them.

@@ -22,7 +22,7 @@ pub(crate) const ADD: &str = "Add";
 
 /// The help for typing a run's steps as text. Each entry has a topic and valid example lines. `docs/using/stories.md` has
 /// the same table.
-pub(crate) const HELP: [(&str, &[&str]); 9] = [
+pub(crate) const HELP: [(&str, &[&str]); 11] = [
     (
         "Setup, before the first step",
         &[
@@ -36,6 +36,11 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
         ],
     ),
     (
+        "A ring exercise, before the first step",
+        &["ring from 0 to 63", "A at 10, B at 20 and 50, C at 40", "x at 25"],
+    ),
+    ("Replicas that differ", &["A and B already have 1", "Repair A and C", "Repair"]),
+    (
         "Values",
         &["Alice puts 1 via A", "Alice puts y = 2", "Bob gets via C", "Bob gets y", "Bob deletes"],
     ),
@@ -43,7 +48,16 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
         "Without waiting for hints and repairs",
         &["Right after: Bob gets", "Meanwhile: Bob puts 2", "Meanwhile, 15 ms later: Kill A"],
     ),
-    ("Carts", &["Alice puts milk, eggs", "Alice adds jam", "Bob removes milk", "Bob merges"]),
+    (
+        "Carts",
+        &[
+            "Alice puts milk, eggs",
+            "Alice adds jam",
+            "Bob removes milk",
+            "Bob merges",
+            "Bob merges as tea",
+        ],
+    ),
     (
         "A request's details",
         &["Bob gets with R = 3", "Bob gets only via B", "Bob puts 2 without a context"],
@@ -76,6 +90,7 @@ pub(crate) const HELP: [(&str, &[&str]); 9] = [
         &[
             "Wait 11 days",
             "Set Alice's clock to +5 s",
+            "Move A's clock by -2 s",
             "A's clock gains 4 s a day",
             "From now on: W = 3",
         ],

@@ -1,6 +1,7 @@
 //! The address bar and the browser's history.
 
 use super::{is_framed, window};
+use crate::app::decode_fragment;
 use wasm_bindgen::JsValue;
 use web_sys::History;
 
@@ -11,11 +12,10 @@ pub(crate) fn fragment() -> Option<String> {
     fragment_of(&window()?.location().href().ok()?)
 }
 
-/// Returns a URL's decoded fragment without the `#`, or `None` if it is empty. Malformed encodings are passed
-/// through so that the parser can report them.
+/// Returns a URL's decoded fragment without the `#`, or `None` if it is empty.
 pub(crate) fn fragment_of(address: &str) -> Option<String> {
     let (_, text) = address.split_once('#')?;
-    let plain = js_sys::decode_uri_component(text).map_or_else(|_| text.into(), String::from);
+    let plain = decode_fragment(text);
     (!plain.is_empty()).then_some(plain)
 }
 

@@ -48,7 +48,7 @@ impl Draft {
 
     /// Returns the cart that the client last read or wrote under this draft's key.
     fn given_cart(&self, client: u16, ledger: &Ledger, world: &World) -> Option<Items> {
-        cart_of(ledger, world, ClientId(client), world.names().find_key(&self.key)?.id)
+        cart_of(ledger, world, ClientId(client), &self.key)
     }
 
     fn cart(&self, client: u16, given: Option<&Items>) -> Items {

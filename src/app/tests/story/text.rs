@@ -220,3 +220,23 @@ fn a_link_or_a_file_opens_a_story_at_its_end() {
         (vec!["Alice puts “a&b;c”".to_owned()], true)
     );
 }
+
+#[test]
+fn a_shared_link_gives_its_story() {
+    for (fragment, story) in [
+        (
+            "story=Network:%20loss%20=%2010%;%20Alice%20puts%201",
+            "Network: loss = 10%\nAlice puts 1",
+        ),
+        (
+            "story=Split:+A+%7C+B,+C;Set+A's+clock+to+%2B5+s",
+            "Split: A | B, C\nSet A's clock to +5 s",
+        ),
+        ("story=Alice%20puts%20a+b", "Alice puts a+b"),
+        ("story=Kill+B&present=1&theme=dark", "Kill B"),
+    ] {
+        let read = crate::app::read_link(&crate::app::decode_fragment(fragment)).expect("a link");
+        let (text, remarks) = read.story.expect("a story");
+        assert_eq!((text.as_str(), remarks.first_error()), (story, None));
+    }
+}

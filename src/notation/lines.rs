@@ -1,0 +1,187 @@
+//! Reads the lines after the setup in order, because each may introduce names for the next.
+
+use super::Remarks;
+use super::known::{Known, Role};
+use super::parse::{self, Parsed, are_alike, without_aside};
+use super::settings::{self, Given};
+use super::suggest;
+use super::tokens::{Statement, Token, joined};
+use crate::limits::CLIENTS_MAX;
+use crate::text::forms::Form;
+use crate::text::notation as words;
+
+/// How many bad lines get a suggested correction. Finding one takes many tries, so later lines get none.
+const SUGGESTIONS_MAX: usize = 20;
+/// Words that begin a heading such as "Stale reads", which also reads as a request.
+const HEADING_STARTS: &str = "lost/stale/dirty/concurrent/conflicting/failed/quorum/monotonic/consistent/\
+    inconsistent/blind/partial/late/delayed/dropped/simple/basic/two/three/lww/repeated/parallel";
+/// Words that end such a heading.
+const HEADING_ENDS: &str = "demo/example/scenario/exercise/anomaly/problem/conflict";
+
+/// Parses the statements that follow the setup. If `continues_run`, a setting counts as a step even without "From now
+/// on".
+pub(super) fn read_steps(
+    statements: &[Statement],
+    known: &mut Known,
+    continues_run: bool,
+    remarks: &mut Remarks,
+) -> Vec<Parsed> {
+    let heading = heading_client(statements, known).filter(|_| !continues_run);
+    find_clients(&statements[usize::from(heading.is_some())..], known, remarks);
+    let is_setup_bad = remarks.first_error().is_some() || heading.is_some();
+    let mut reader = LineReader {
+        known,
+        remarks,
+        continues_run,
+        is_setup_bad,
+        bad_words: Vec::new(),
+        steps: Vec::new(),
+    };
+    for (at, statement) in statements.iter().enumerate() {
+        let result = match &heading {
+            Some(client) if at == 0 => Err(words::like_heading(&joined(&statement.tokens), client)),
+            _ => reader.read(statement),
+        };
+        reader.keep(statement, result);
+    }
+    reader.steps
+}
+
+/// Returns the client of the first statement, if that is worded like a heading and nothing else names the client.
+fn heading_client(statements: &[Statement], known: &Known) -> Option<String> {
+    let (first, others) = statements.split_first()?;
+    let (start, end) = (first.tokens.first()?, first.tokens.last()?);
+    let has_number = first.tokens.iter().any(|it| it.text.contains(char::is_numeric));
+    let is_named_again = || others.iter().flat_map(|it| &it.tokens).any(|it| it.text == start.text);
+    if !start.is(HEADING_STARTS) && !end.is(HEADING_ENDS)
+        || has_number
+        || others.is_empty()
+        || is_named_again()
+    {
+        return None;
+    }
+    parse::client_of(&first.tokens, known).filter(|it| known.find(it).is_none())
+}
+
+/// Adds the clients of all statements to `known` in advance, because a partition may name a client before its first
+/// request.
+fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remarks) {
+    for Statement { line, tokens, .. } in
+        statements.iter().filter(|it| settings::read(&it.tokens).is_none())
+    {
+        let Some(client) = parse::client_of(tokens, known).filter(|it| known.find(it).is_none())
+        else {
+            continue;
+        };
+        if known.clients().len() >= CLIENTS_MAX.into() {
+            return remarks.error(*line, words::too_many_clients(CLIENTS_MAX));
+        }
+        if let Some(other) = known.clients().iter().find(|it| are_alike(it, &client)) {
+            remarks.warn(*line, words::alike_clients(&client, other));
+        }
+        known.add(Role::Client, &client);
+    }
+}
+
+struct LineReader<'a> {
+    known: &'a mut Known,
+    remarks: &'a mut Remarks,
+    continues_run: bool,
+    /// Whether a line before the first step is bad. Later lines may be right for the setup that was meant.
+    is_setup_bad: bool,
+    /// The words of bad lines that might have added a node.
+    bad_words: Vec<String>,
+    steps: Vec<Parsed>,
+}
+
+impl LineReader<'_> {
+    fn is_in_setup(&self) -> bool {
+        !self.continues_run && self.steps.iter().all(|it| it.is_seed() || it.suggestion.is_some())
+    }
+
+    /// Returns a statement's step, or its error. Returns `None` if it has no step, or if an earlier error may be why it
+    /// can't be read.
+    fn read(&mut self, statement: &Statement) -> Result<Option<Parsed>, String> {
+        let Statement { line, tokens, title } = statement;
+        let goes_on =
+            self.steps.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
+        let setting =
+            settings::read(tokens).filter(|_| !tokens.first().is_some_and(|it| it.is("network")));
+        let is_above_steps = self.is_setup_bad && self.is_in_setup();
+        match setting {
+            _ if title.is_some() && is_above_steps => Ok(None),
+            _ if title.is_some() => Err(words::LATE_TITLE.to_owned()),
+            Some(Ok(settings)) if settings.is_empty() || is_above_steps => Ok(None),
+            Some(Ok(settings)) if self.continues_run || goes_on => {
+                Ok(Some(Parsed { form: Some(Form::Set), settings, ..Parsed::default() }))
+            }
+            Some(Ok(given)) if given.iter().all(Given::can_change) => {
+                Err(words::late_setting(&joined(tokens)))
+            }
+            Some(Ok(_)) => Err(words::ONLY_AT_START.to_owned()),
+            Some(Err(sentence)) => {
+                parse::step(tokens, self.known).unwrap_or(Err(sentence)).map(Some)
+            }
+            None => self.read_step(*line, tokens),
+        }
+    }
+
+    fn read_step(&mut self, line: usize, tokens: &[Token]) -> Result<Option<Parsed>, String> {
+        let mut result = parse::step(tokens, self.known);
+        if result.is_none()
+            && let Some((own, warning)) = without_aside(tokens)
+        {
+            result = parse::step(own, self.known);
+            if own.is_empty() || result.is_some() {
+                self.remarks.warn(line, warning);
+            }
+            if own.is_empty() {
+                return Ok(None);
+            }
+        }
+        let follows_error =
+            || self.is_setup_bad || tokens.iter().skip(1).any(|it| self.is_bad_word(it));
+        match result {
+            Some(Err(_)) if follows_error() => Ok(None),
+            Some(result) => result.map(Some),
+            None => {
+                let suggested = self.steps.iter().filter(|it| it.suggestion.is_some()).count();
+                let has_time = self.remarks.errors().count() + suggested < SUGGESTIONS_MAX;
+                let is_first = !self.continues_run && self.steps.is_empty() && !self.is_setup_bad;
+                suggest::nearest(tokens, self.known, is_first, has_time).map(Some)
+            }
+        }
+    }
+
+    fn is_bad_word(&self, token: &Token) -> bool {
+        self.known.find(&token.text).is_none() && self.bad_words.contains(&token.text)
+    }
+
+    fn keep(&mut self, statement: &Statement, result: Result<Option<Parsed>, String>) {
+        match result {
+            Ok(None) => {}
+            Ok(Some(parsed)) => {
+                let nodes = parsed.new_nodes().into_iter().map(|it| (Role::Node, it));
+                let client = parsed.client.clone().filter(|_| parsed.suggestion.is_some());
+                for (role, name) in nodes.chain(client.map(|it| (Role::Client, it))) {
+                    if self.known.find(&name).is_none() {
+                        self.known.add(role, &name);
+                    }
+                }
+                parsed.key.iter().for_each(|it| self.known.add_key(it));
+                self.is_setup_bad |= parsed.suggestion.is_some()
+                    && parsed.form == Some(Form::Network)
+                    && self.is_in_setup();
+                self.steps.push(Parsed { line: statement.line, ..parsed });
+            }
+            Err(sentence) => {
+                let is_step = parse::is_worded(statement) || parse::has_request(statement);
+                self.is_setup_bad |= !is_step && self.is_in_setup();
+                if statement.tokens.iter().any(|it| it.is("add/join/joins/replace")) {
+                    self.bad_words.extend(statement.tokens.iter().map(|it| it.text.clone()));
+                }
+                self.remarks.error(statement.line, sentence);
+            }
+        }
+    }
+}

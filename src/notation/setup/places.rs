@@ -1,0 +1,173 @@
+//! Puts a story's nodes and keys on its ring.
+
+use super::{Preamble, edited, raw};
+use crate::dynamo::policy::Placement;
+use crate::notation::Remarks;
+use crate::notation::known::{Known, Role};
+use crate::notation::parse::{Parsed, Who};
+use crate::notation::settings::{Given, Place};
+use crate::scenario::Scenario;
+use crate::scenario::format::RingRange;
+use crate::sort::Gather;
+use crate::text::forms::Form;
+use crate::text::notation as words;
+use std::collections::BTreeMap;
+
+/// The workbench's ring, which has one position for each degree.
+const DEGREES: RingRange = RingRange { from: 0, to: 359 };
+/// The fields of a cluster in JSON that decide its ring.
+const RING_FIELDS: [&str; 6] =
+    ["preset", "ring", "tokens", "positions", "preference", "data_centers"];
+
+/// The positions that a story gives.
+pub(in crate::notation) struct Places<'a> {
+    preamble: &'a Preamble,
+    /// The line of the first position or range.
+    line: Option<usize>,
+    ring: Option<RingRange>,
+    /// In the order of the text.
+    keys: Vec<(&'a str, i64)>,
+    /// Includes the nodes that join later.
+    tokens: BTreeMap<String, Vec<i64>>,
+}
+
+impl<'a> Places<'a> {
+    /// Decides for each placed name whether it's a node or a key. `known` has the names of the whole story.
+    pub fn of(
+        preamble: &'a Preamble,
+        known: &Known,
+        steps: &[Parsed],
+        remarks: &mut Remarks,
+    ) -> Self {
+        let mut places =
+            Self { preamble, line: None, ring: None, keys: Vec::new(), tokens: BTreeMap::new() };
+        for (line, given) in &preamble.given {
+            if let Given::Ring(ring) = given {
+                (places.line, places.ring) = (Some(*line), Some(*ring));
+            }
+        }
+        for (line, given) in &preamble.given {
+            if let Given::Place(place) = given
+                && let Err(sentence) = places.add(*line, place, known)
+            {
+                remarks.error(*line, sentence);
+            }
+        }
+        for step in steps.iter().filter(|it| it.form == Some(Form::JoinAt)) {
+            let (Some(Who::Named(node)), Some(position)) = (step.names.concat().pop(), step.number)
+            else {
+                continue;
+            };
+            match places.check(step.line, &[position]) {
+                Ok(()) => _ = places.tokens.insert(node, vec![position]),
+                Err(sentence) => remarks.error(step.line, sentence),
+            }
+        }
+        places
+    }
+
+    fn check(&mut self, line: usize, positions: &[i64]) -> Result<(), String> {
+        self.line.get_or_insert(line);
+        let RingRange { from, to } = self.ring.unwrap_or(DEGREES);
+        match positions.iter().find(|it| !(from..=to).contains(it)) {
+            Some(outside) if !self.preamble.has_field(&RING_FIELDS) => {
+                Err(words::off_the_ring(*outside, from, to))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn add(&mut self, line: usize, place: &'a Place, known: &Known) -> Result<(), String> {
+        self.check(line, &place.positions)?;
+        let name = place.name.as_str();
+        let is_key = place.is_quoted || name == "x" || known.key(name) == Some(name);
+        match (known.find(name), &place.positions[..]) {
+            (Some((Role::Node, node)), positions) if !is_key => {
+                self.tokens.insert(node.to_owned(), positions.to_vec());
+            }
+            _ if !is_key && !self.tokens.is_empty() && known.is_next_node(name) => {
+                return Err(words::placed_stranger(name));
+            }
+            (_, [position]) => self.keys.push((name, *position)),
+            _ => return Err(words::key_in_two_places(name)),
+        }
+        Ok(())
+    }
+
+    pub fn first_key(&self) -> Option<&'a str> {
+        self.keys.first().map(|it| it.0)
+    }
+
+    /// Returns `scenario` with these positions. If there are none, it places `first_key` just before the first node.
+    pub fn apply(&self, scenario: Scenario, first_key: &str, remarks: &mut Remarks) -> Scenario {
+        self.placed(&scenario, first_key).unwrap_or_else(|sentence| {
+            remarks.error(self.line.unwrap_or(1), sentence);
+            scenario
+        })
+    }
+
+    /// Returns every node's tokens. If only joining nodes have any, the first nodes stay evenly spaced.
+    fn all_tokens(&self, scenario: &Scenario) -> Result<BTreeMap<String, Vec<i64>>, String> {
+        let (nodes, mut tokens) = (&scenario.setup().names.nodes, self.tokens.clone());
+        let unplaced = Vec::from_iter(nodes.iter().filter(|it| !self.tokens.contains_key(&***it)));
+        if !unplaced.is_empty() && unplaced.len() < nodes.len() {
+            return Err(words::unplaced_nodes(&unplaced));
+        }
+        for (at, node) in unplaced.iter().enumerate() {
+            tokens.insert(node.to_string(), vec![self.fraction(at, nodes.len())]);
+        }
+        Ok(tokens)
+    }
+
+    /// Returns the position that is `part` of `whole` around the ring.
+    fn fraction(&self, part: usize, whole: usize) -> i64 {
+        let RingRange { from, to } = self.ring.unwrap_or(DEGREES);
+        let size = i128::from(to) - i128::from(from) + 1;
+        i64::try_from(i128::from(from) + size * part as i128 / whole as i128).unwrap_or(to)
+    }
+
+    fn placed(&self, scenario: &Scenario, first_key: &str) -> Result<Scenario, String> {
+        let (policy, nodes) = (&scenario.setup().policy, scenario.setup().names.nodes.len());
+        let has_own_ring = self.preamble.has_field(&RING_FIELDS);
+        let has_one_token =
+            policy.virtual_nodes == 1 && !matches!(policy.placement, Placement::Claim { .. });
+        let is_chosen = self.preamble.has_rule("placement")
+            || self.preamble.has_rule("virtual_nodes") && !has_one_token;
+        let mut keys: BTreeMap<&str, i64> = self.keys.iter().copied().gather();
+        if self.line.is_none() {
+            let size = DEGREES.to + 1;
+            let half_arc = size / 2 / i64::try_from(nodes).unwrap_or(size);
+            if has_own_ring || is_chosen || !has_one_token || half_arc == 0 {
+                return Ok(scenario.clone());
+            }
+            keys.insert(first_key, size - half_arc);
+        }
+        let tokens = match (self.tokens.is_empty(), is_chosen) {
+            (true, _) => None,
+            (false, true) => return Err(words::TOKENS_TWICE.to_owned()),
+            (false, false) => Some(self.all_tokens(scenario)?),
+        };
+        edited(scenario, &|_, cluster| {
+            cluster.extend((!keys.is_empty()).then(|| ("positions".to_owned(), raw(&keys))));
+            cluster.extend(self.ring.map(|it| ("ring".to_owned(), raw(&it))));
+            if let Some(tokens) = &tokens {
+                cluster.insert("tokens".to_owned(), raw(tokens));
+                // Exercises give a key at exactly a node's position to that node.
+                if !self.preamble.has_rule("boundary") {
+                    cluster.insert("boundary".to_owned(), raw(&"own"));
+                }
+            }
+            if has_own_ring {
+                return;
+            }
+            cluster.insert("ring".to_owned(), raw(&self.ring.unwrap_or(DEGREES)));
+            if is_chosen {
+                cluster.insert("tokens".to_owned(), raw(&self.tokens));
+            } else {
+                cluster.retain(|name, _| {
+                    !["placement", "partitions", "virtual_nodes"].contains(&name.as_str())
+                });
+            }
+        })
+    }
+}

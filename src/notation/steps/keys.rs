@@ -1,0 +1,102 @@
+//! Finds the lines whose key or item is probably not the one that their author meant.
+
+use super::Composer;
+use crate::dynamo::value::Value;
+use crate::notation::Remarks;
+use crate::notation::parse::Parsed;
+use crate::sim::command::Command;
+use crate::sim::fill;
+use crate::text::forms::Form;
+use crate::text::notation as words;
+
+fn is_number(text: &str) -> bool {
+    text.parse::<i64>().is_ok()
+}
+
+impl Composer<'_> {
+    fn key_of<'a>(&'a self, parsed: &'a Parsed) -> &'a str {
+        parsed.key.as_deref().unwrap_or(&self.key)
+    }
+
+    fn is_written(&self, key: &str) -> bool {
+        self.all_steps().any(|it| match &*it.command {
+            Command::Invoke(it) => {
+                *it.key == *key
+                    && !it.operation.is_read()
+                    && !it.operation.written().is_some_and(Value::is_tombstone)
+            }
+            Command::Seed(it) => *it.key == *key,
+            Command::Fill(_) => fill::number(key).is_some(),
+            _ => false,
+        })
+    }
+
+    fn is_item(&self, item: &str) -> bool {
+        let written = self.all_steps().filter_map(|it| match &*it.command {
+            Command::Seed(seed) => Some(&seed.value),
+            other => other.request()?.operation.written(),
+        });
+        written.flat_map(|it| it.items()).any(|it| **it == *item)
+    }
+
+    /// Returns true if `add` adds one number to a key that was last given one number.
+    fn adds_to_number(&self, add: &Parsed, all: &[Parsed]) -> bool {
+        let is_one_number =
+            |it: &Parsed| !it.is_list && matches!(&it.items[..], [only] if is_number(only));
+        if self.declares_carts || !is_one_number(add) {
+            return false;
+        }
+        let mut earlier = all.iter().take_while(|it| !std::ptr::eq(*it, add));
+        let gives_number = |it: &Parsed| {
+            (it.is_seed() || matches!(it.form, Some(Form::Put | Form::PutKey)))
+                && is_one_number(it)
+                && self.key_of(it) == self.key_of(add)
+        };
+        earlier.any(gives_number) || self.sequel.is_some_and(|it| !it.is_unwritten)
+    }
+
+    /// Returns the error of a line that has another likely reading.
+    fn misreading(&self, parsed: &Parsed, all: &[Parsed]) -> Option<String> {
+        let (key, client) = (self.key_of(parsed), parsed.client.as_deref().unwrap_or_default());
+        let is_requested =
+            || all.iter().any(|it| it.is_request() && it.key.as_deref() == Some(key));
+        let first_request = || all.iter().find(|it| it.is_request()).map(|it| it.line);
+        let is_node = || self.compiler.names().nodes.iter().any(|it| **it == *key);
+        let is_only_item = || !self.is_written(key) && self.is_item(key);
+        let is_only_key = |it: &String| (it == "x" || self.is_written(it)) && !self.is_item(it);
+        Some(match parsed.form? {
+            Form::ShortSeed
+                if first_request().is_some_and(|it| it < parsed.line) || self.sequel.is_some() =>
+            {
+                words::whose_put(key, &parsed.items)
+            }
+            Form::Seed | Form::ShortSeed if is_node() && !is_requested() => words::node_as_key(key),
+            Form::ShortSeed if first_request().is_some() && key != "x" && !is_requested() => {
+                words::unused_first_value(key)
+            }
+            Form::Get if is_only_item() => words::number_as_key(key),
+            Form::Delete if is_only_item() => words::deletes_item(client, key),
+            Form::Remove if parsed.removed.iter().any(is_only_key) => words::REMOVES_KEY.to_owned(),
+            Form::Add if self.adds_to_number(parsed, all) => {
+                words::adds_number(client, &parsed.items[0])
+            }
+            _ => return None,
+        })
+    }
+
+    pub(super) fn check_keys(&self, all: &[Parsed], remarks: &mut Remarks) {
+        for parsed in all {
+            let key = self.key_of(parsed);
+            let has_other_key =
+                || self.all_steps().filter_map(|it| it.command.request()).any(|it| *it.key != *key);
+            let needs_value = matches!(parsed.form, Some(Form::Get | Form::Delete | Form::Merge));
+            if let Some(sentence) = self.misreading(parsed, all) {
+                remarks.error(parsed.line, sentence);
+            } else if needs_value && !self.is_written(key) && has_other_key() {
+                remarks.warn(parsed.line, words::unwritten_key(key));
+            } else if parsed.key.is_none() && parsed.client.as_deref() == Some(key) {
+                remarks.warn(parsed.line, words::key_as_client(key));
+            }
+        }
+    }
+}
