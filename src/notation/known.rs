@@ -86,7 +86,8 @@ impl Known {
         let is_numbered_alike = |node: &String| {
             stem(node) != *node && stem(node) == stem(name) && !stem(name).is_empty()
         };
-        name == self.next_letter() && name != "A" || self.nodes.iter().any(is_numbered_alike)
+        name.to_uppercase() == self.next_letter() && self.find("A").is_some()
+            || self.nodes.iter().any(is_numbered_alike)
     }
 
     /// Adapts a new node's name to the existing ones. If they're all in capitals, a name with a single letter is

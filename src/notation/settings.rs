@@ -34,11 +34,20 @@ pub(super) enum Given {
     Network(Value),
 }
 
-/// A name with its positions on the ring. The steps decide whether it's a node's or a key's.
+/// What a line says that it places on the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    Node,
+    Key,
+    /// The line gives only a name, so the rest of the story decides.
+    Either,
+}
+
+/// A name with its positions on the ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Place {
     pub name: String,
-    pub is_quoted: bool,
+    pub subject: Subject,
     pub positions: Vec<i64>,
 }
 
@@ -258,9 +267,12 @@ fn unlisted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
 
 /// Reads "pen at 50" or "A at 10 and 200". Returns the settings, and how many tokens it used.
 fn placed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
-    let [name, at, first, ..] = tokens else { return None };
+    let has_title = tokens[0].is("node/server/key") && tokens.get(2)?.is("at");
+    let start = usize::from(has_title);
+    let [name, at, next, ..] = &tokens[start..] else { return None };
     (name.is_name() && at.is("at")).then_some(())?;
-    let (mut positions, mut end) = (vec![first.text.parse().ok()?], 3);
+    let mut end = start + 3 + usize::from(next.is("position"));
+    let mut positions = vec![tokens.get(end - 1)?.text.parse().ok()?];
     // In "x at 10, 5 nodes", the number begins another setting.
     while let [sign, number, ..] = &tokens[end..]
         && sign.is(",/and")
@@ -270,7 +282,14 @@ fn placed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
         positions.push(position);
         end += 2;
     }
-    let place = Place { name: name.text.clone(), is_quoted: name.kind == Kind::Quoted, positions };
+    let subject = if has_title && !tokens[0].is("key") {
+        Subject::Node
+    } else if has_title || name.kind == Kind::Quoted {
+        Subject::Key
+    } else {
+        Subject::Either
+    };
+    let place = Place { name: name.text.clone(), subject, positions };
     Some((vec![Given::Place(place)], end))
 }
 

@@ -59,6 +59,8 @@ fn unknown_word<'a>(tokens: &'a [Token], known: &Known) -> Option<&'a str> {
     let is_unknown = |it: &&Token| {
         it.kind == Kind::Word
             && it.text.starts_with(char::is_alphabetic)
+            // A single letter is a key or a unit.
+            && it.text.len() > 1
             && !is_keyword(it)
             && known.find(&it.text).is_none()
     };

@@ -162,6 +162,7 @@ fn what_may_be_a_slip_gets_a_warning_on_its_line() {
         ("Client A puts 1\nClient B gets", None),
         ("Alice puts 1  (fails?)", Some(1)),
         ("Alice puts price = 1\nBob gets prise", Some(2)),
+        ("Alice adds milk\nAlice removes mlik", Some(2)),
         ("Heal\nSplit: A | B", Some(2)),
     ] {
         let remarks = good(text).remarks.0;

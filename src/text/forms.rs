@@ -220,8 +220,9 @@ forms! {
         CorrectClock: "Correct {end}'s clock", name "{end}'s clock change", past "{end}'s clock was corrected",
             also ["fix/reset/sync {end} 's clock", "NTP corrects/fixes/resets/syncs/steps {end} 's clock"];
         MoveClock: "Move {end}'s clock by {offset}", also [
-            "set/move/turn {end} 's clock ahead/forward by {length}",
-            "set/move/turn {end} 's clock behind/back by {behind}",
+            "set/move/turn {end} 's clock ahead/forward [by] {length}",
+            "set/move/turn {end} 's clock behind/back [by] {behind}",
+            "advance {end} 's clock [by] {length}",
             "{end} 's clock jumps ahead/forward [by] {length}",
             "{end} 's clock jumps back [by] {behind}",
         ];

@@ -112,7 +112,7 @@ pub(crate) fn unplaced_nodes(nodes: &[&Rc<str>]) -> String {
 pub(crate) fn placed_stranger(name: &str) -> String {
     let name = brief(name);
     format!(
-        "{name} is no node, and no step uses it as a key; add it to the nodes, or put the key in quotes"
+        "{name} is no node, and no step uses it as a key; list it under “Nodes:”, or put the key in quotes"
     )
 }
 
@@ -172,6 +172,10 @@ pub(crate) fn number_as_key(value: &str) -> String {
 
 pub(crate) fn unwritten_key(key: &str) -> String {
     format!("no step writes the key “{key}”; check its spelling")
+}
+
+pub(crate) fn unwritten_item(item: &str) -> String {
+    format!("no step adds the item “{}”; check its spelling", brief(item))
 }
 
 pub(crate) fn whose_put(key: &str, items: &[String]) -> String {

@@ -1,5 +1,6 @@
 // Checks what only a browser shows of typing a story: the pause, the focus, room, a reload and accessibility.
 
+import { pageAddress } from './browser.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, reload, targets } from './helpers.mjs';
 
@@ -109,4 +110,11 @@ test('a hand-written link opens a story in an embed', async ({ page }) => {
   await open(page, { calm: true, fragment: 'embed=1&story=W=3, strict; Kill C; Alice puts 1 via A' });
   await expect(page.locator('.sequence-window')).toBeVisible();
   await expect(page.getByTestId('story-text')).toHaveCount(0);
+});
+
+test('a story link plays with a lone percent sign, and after a question mark', async ({ page }) => {
+  await open(page, { calm: true, fragment: 'story=Network: loss = 10%; Kill B; Alice puts 1' });
+  await expect(page.getByTestId('step-words')).toHaveCount(2);
+  await open(page, { calm: true, bare: true, address: `${pageAddress()}?story=Kill+B;Kill+C;Restart+B` });
+  await expect(page.getByTestId('step-words')).toHaveCount(3);
 });

@@ -5,7 +5,7 @@ use crate::dynamo::policy::Placement;
 use crate::notation::Remarks;
 use crate::notation::known::{Known, Role};
 use crate::notation::parse::{Parsed, Who};
-use crate::notation::settings::{Given, Place};
+use crate::notation::settings::{Given, Place, Subject};
 use crate::scenario::Scenario;
 use crate::scenario::format::RingRange;
 use crate::sort::Gather;
@@ -18,6 +18,12 @@ const DEGREES: RingRange = RingRange { from: 0, to: 359 };
 /// The fields of a cluster in JSON that decide its ring.
 const RING_FIELDS: [&str; 6] =
     ["preset", "ring", "tokens", "positions", "preference", "data_centers"];
+
+/// Returns true for a name such as "S1" or "node2".
+fn is_numbered_node(name: &str) -> bool {
+    let stem = name.trim_end_matches(char::is_numeric);
+    stem != name && ["n", "s", "node", "server"].iter().any(|it| it.eq_ignore_ascii_case(stem))
+}
 
 /// The positions that a story gives.
 pub(in crate::notation) struct Places<'a> {
@@ -80,12 +86,18 @@ impl<'a> Places<'a> {
     fn add(&mut self, line: usize, place: &'a Place, known: &Known) -> Result<(), String> {
         self.check(line, &place.positions)?;
         let name = place.name.as_str();
-        let is_key = place.is_quoted || name == "x" || known.key(name) == Some(name);
+        let is_key = match place.subject {
+            Subject::Either => name == "x" || known.key(name) == Some(name),
+            subject => subject == Subject::Key,
+        };
+        let is_like_node = place.subject == Subject::Node
+            || is_numbered_node(name)
+            || !self.tokens.is_empty() && known.is_next_node(name);
         match (known.find(name), &place.positions[..]) {
             (Some((Role::Node, node)), positions) if !is_key => {
                 self.tokens.insert(node.to_owned(), positions.to_vec());
             }
-            _ if !is_key && !self.tokens.is_empty() && known.is_next_node(name) => {
+            _ if !is_key && is_like_node => {
                 return Err(words::placed_stranger(name));
             }
             (_, [position]) => self.keys.push((name, *position)),

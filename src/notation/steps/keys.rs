@@ -39,6 +39,10 @@ impl Composer<'_> {
         written.flat_map(|it| it.items()).any(|it| **it == *item)
     }
 
+    fn is_never_added(&self, item: &str) -> bool {
+        !self.is_item(item) && !self.all_steps().any(|it| matches!(*it.command, Command::Fill(_)))
+    }
+
     /// Returns true if `add` adds one number to a key that was last given one number.
     fn adds_to_number(&self, add: &Parsed, all: &[Parsed]) -> bool {
         let is_one_number =
@@ -94,6 +98,8 @@ impl Composer<'_> {
                 remarks.error(parsed.line, sentence);
             } else if needs_value && !self.is_written(key) && has_other_key() {
                 remarks.warn(parsed.line, words::unwritten_key(key));
+            } else if let Some(item) = parsed.removed.iter().find(|it| self.is_never_added(it)) {
+                remarks.warn(parsed.line, words::unwritten_item(item));
             } else if parsed.key.is_none() && parsed.client.as_deref() == Some(key) {
                 remarks.warn(parsed.line, words::key_as_client(key));
             }

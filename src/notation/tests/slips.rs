@@ -21,6 +21,14 @@ const MEANT: &[(&str, &str)] = &[
         "Set A's clock to +5 s; Set A's clock back by 3 s",
         "Set A's clock to +5 s; Set A's clock to +2 s",
     ),
+    (
+        "Advance A's clock by 5 s; Set A's clock back 2 s",
+        "Set A's clock to +5 s; Set A's clock to +3 s",
+    ),
+    (
+        "Node A at position 9, B at 20, C at 30, key k at 9; Ann puts 1",
+        "A at 9, B at 20, C at 30, k at 9; Ann puts 1",
+    ),
     ("Client 1 writes D1, handled by B", "Client 1 puts D1 via B"),
     (
         "Cassandra, write at ONE, reads at ALL; Ann puts 1",
@@ -100,6 +108,8 @@ const REFUSED: &[(&str, usize, &str)] = &[
     ("A starts as 1; Ann gets", 1, "already has"),
     ("Ann puts figs, nuts; Ann deletes figs", 2, "“Ann removes figs”"),
     ("stock starts as 40; Ann gets; Ann adds 2", 3, "“Ann counts 2”"),
+    ("S1 at 10; K1 at 25; Ann puts 1", 1, "“Nodes:”"),
+    ("Node P at 10; Ann puts 1", 1, "no node"),
     ("A at 10; Ann puts 1", 1, "B and C"),
     ("A at 1, B at 2, C at 3; D at 4; Ann puts 1", 2, "no node"),
     ("ring from 0 to 63; Ann puts 1; Add D at 64", 3, "63"),

@@ -37,7 +37,11 @@ pub(crate) fn Actions(props: &ActionsProps) -> Html {
     let (link, typed) = (use_link(), &props.typed);
     // A line that can be read needs no search, and one that is refused needs its reason.
     let is_line = !typed.rows.is_empty() || typed.is_refused && typed.error.is_some();
-    let (found, rules) = if is_line { Default::default() } else { find(&typed.text) };
+    let (mut found, rules) =
+        if typed.rows.is_empty() { find(&typed.text) } else { Default::default() };
+    if is_line {
+        found.clear();
+    }
     let only = Some(&found).filter(|it| it.len() == 1 && rules.is_empty()).map(|it| it[0]);
     use_effect_with((typed.text.clone(), only, props.on_open.clone()), |(text, only, on_open)| {
         if !text.is_empty() {
