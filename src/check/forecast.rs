@@ -3,7 +3,6 @@
 use crate::checked::narrow;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::ReadRepair;
-use crate::dynamo::quorum::plan::Replica;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
@@ -26,24 +25,17 @@ pub(crate) enum Forecast {
 }
 
 pub(crate) fn forecast(world: &World) -> Forecast {
-    let cluster = world.cluster();
     let stores = || world.hosts().iter().map(|host| host.node.store());
-    let mut differs = stores().any(|store| store.has_hints());
-    if !differs && stores().all(|store| store.own_count() == 0) {
-        return Forecast::NoData;
+    let has_hints = stores().any(|store| store.has_hints());
+    if !has_hints && stores().all(|store| store.own_count() == 0) {
+        Forecast::NoData
+    } else if world.can_be_repaired() {
+        repair(world)
+    } else if has_hints || world.has_difference(|_, _| true) {
+        Forecast::OutOfReach
+    } else {
+        Forecast::Agreed
     }
-    for (_, key) in world.names().keys() {
-        let replicas = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
-        for (at, one) in replicas.iter().enumerate() {
-            for other in replicas[..at].iter().filter(|other| !agree(world, key, [*one, **other])) {
-                if world.can_reach(*one, *other) && world.can_reach(*other, *one) {
-                    return repair(world);
-                }
-                differs = true;
-            }
-        }
-    }
-    if differs { Forecast::OutOfReach } else { Forecast::Agreed }
 }
 
 /// Returns true if two replicas of the key need anti-entropy, but it's off. They differ, they can reach each other, and no
@@ -61,19 +53,11 @@ pub(crate) fn awaits_anti_entropy(world: &World, key: Key) -> bool {
     replicas.retain(|node| !has_hint(*node));
     replicas.iter().any(|&one| {
         replicas.iter().any(|&other| {
-            !agree(world, key, [one, other])
+            !world.agree(key, [one, other])
                 && world.can_reach(one, other)
                 && world.can_reach(other, one)
         })
     })
-}
-
-fn agree(world: &World, key: Key, nodes: [NodeId; 2]) -> bool {
-    match nodes.map(|node| world.node(node)?.store().get(key.id, Replica::own(node))) {
-        [Some(one), Some(other)] => one.same_as(other),
-        [None, None] => true,
-        _ => false,
-    }
 }
 
 /// Returns how two replicas that differ, but can reach each other, will be repaired: by anti-entropy, only by a read, or

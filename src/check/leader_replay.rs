@@ -33,6 +33,7 @@ impl LeaderReplay {
             policy: rules.start(own, nodes, &mut Vec::new()),
             positions: start.positions().clone(),
             data_centers: None,
+            skips_idle_rounds: false,
             leader: Some(NodeId(0)),
             preference: Vec::new(),
             network: start.network().cloned(),

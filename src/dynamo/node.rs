@@ -314,7 +314,7 @@ impl Node {
             Input::CleanUp => self.clean_up(env, effects),
             Input::Suspect(peer) => self.suspect(env, peer, effects),
             Input::Trust(peer) => {
-                let was_down = self.trust(peer, effects);
+                let was_down = self.trust(env, peer, effects);
                 self.restart_net_tick(peer, effects);
                 if !env.cluster.manual {
                     self.hand_off_to(env, peer, effects);
@@ -439,17 +439,18 @@ impl Node {
     }
 
     fn sign_of_life(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
-        self.trust(peer, effects);
+        self.trust(env, peer, effects);
         if self.store.has_hints() {
             self.hand_off_to(env, peer, effects);
         }
     }
 
     /// Marks the peer as up and returns true if it was suspected.
-    fn trust(&mut self, peer: NodeId, effects: &mut Effects) -> bool {
+    fn trust(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) -> bool {
+        let had_lapsed = self.volatile.failure_detector.trusts(peer, env.now);
         let was_down = self.volatile.failure_detector.trust(peer);
         if was_down {
-            effects.note(Note::Trusts(peer));
+            effects.note(Note::Trusts { peer, had_lapsed });
         }
         was_down
     }

@@ -373,7 +373,12 @@ pub enum Note {
         is_settled: bool,
     },
     Suspects(NodeId),
-    Trusts(NodeId),
+    /// The node forgets its suspicion of a peer.
+    Trusts {
+        peer: NodeId,
+        /// Whether the suspicion had already run out, so that the node was trying the peer again.
+        had_lapsed: bool,
+    },
     /// The coordinator applied an add, a remove or an increment to its copy.
     Applied(Rc<Applied>),
     /// The coordinator refused a remove without a context, because its copy lacks the item.

@@ -211,7 +211,7 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Resume(_) => MoveWord::Resume,
         Command::Partition(_) | Command::Cut(..) => MoveWord::Partition,
         Command::Heal | Command::HealEnds(_) => MoveWord::Heal,
-        Command::Link(_) | Command::ClearLink(..) => MoveWord::Link,
+        Command::Link(_) | Command::ClearLink(..) | Command::Lag(..) => MoveWord::Link,
         Command::Network(_) => MoveWord::Network,
         Command::Suspect(..) => MoveWord::Suspect,
         Command::Trust(..) => MoveWord::Trust,

@@ -44,7 +44,25 @@ pub(super) fn read_steps(
         };
         reader.keep(statement, result);
     }
-    reader.steps
+    let steps = reader.steps;
+    warn_of_misplaced_names(&steps, known, remarks);
+    steps
+}
+
+/// Warns of a client whose name is one of the story's keys or items. It may be meant, as when a user claims their own name,
+/// so it takes more evidence: the name is in lower case, and another client's isn't.
+fn warn_of_misplaced_names(steps: &[Parsed], known: &Known, remarks: &mut Remarks) {
+    if !known.clients().iter().any(|it| it.starts_with(char::is_uppercase)) {
+        return;
+    }
+    for client in known.clients().iter().filter(|it| it.starts_with(char::is_lowercase)) {
+        let is_data = |step: &Parsed| step.key.iter().chain(&step.items).any(|it| it == client);
+        if let Some(first) = steps.iter().find(|it| it.client.as_ref() == Some(client))
+            && steps.iter().any(is_data)
+        {
+            remarks.warn(first.line, words::client_like_data(client));
+        }
+    }
 }
 
 /// Returns the client of the first statement, if that is worded like a heading and nothing else names the client.

@@ -270,6 +270,7 @@ impl<'a> Printer<'a> {
 
     fn lines(&self) -> Lines {
         let mut head = head::lines(self.scenario, self.detail);
+        head.extend(head::idle_rounds(self.scenario, self.run));
         head.extend(self.values().filter(|_| self.names_values).map(words::values));
         head.extend(
             self.lists_clients.then(|| words::clients(&self.scenario.setup().names.clients)),

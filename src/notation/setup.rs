@@ -20,7 +20,8 @@ use serde_json::value::{RawValue, to_raw_value};
 use std::collections::BTreeMap;
 
 const NODES: u8 = 3;
-const FIELDS: [&str; 7] = ["cluster", "network", "clients", "seed", "title", "about", "view"];
+const FIELDS: [&str; 8] =
+    ["cluster", "network", "clients", "seed", "skip_idle_rounds", "title", "about", "view"];
 
 /// A JSON object whose values are kept as raw text, because the order of data centers matters.
 type Fields = BTreeMap<String, Box<RawValue>>;
@@ -220,11 +221,7 @@ impl Preamble {
         let setup = scenario.setup();
         match given {
             Given::Rule(name, value) => {
-                let is_so = match name.as_str() {
-                    "preset" => value.eq_ignore_ascii_case(scenario.preset()),
-                    "nodes" => value.parse() == Ok(setup.names.nodes.len()),
-                    _ => false,
-                };
+                let is_so = name == "nodes" && value.parse() == Ok(setup.names.nodes.len());
                 match settings::setting(name, value, &setup.policy).filter(|_| !is_so) {
                     Some(setting) => setting.apply(scenario, self.has_rule("n")),
                     None => Ok(scenario.clone()),

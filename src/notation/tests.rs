@@ -1,6 +1,7 @@
 //! Reading and printing, and what they refuse.
 
 mod limits;
+mod repair;
 mod slips;
 mod wordings;
 

@@ -50,6 +50,7 @@ impl Topic {
                     None
                 }
                 Command::Cut(from, _) => first_node(from),
+                Command::Lag(node, _) => Some(*node),
                 Command::Link(rule) => first_node(&[rule.from]),
                 command if command.changes_members() && world.last_change().is_some() => {
                     return cut_off.filter(is_member).map_or(Self::Change, Self::Failure);

@@ -152,6 +152,8 @@ pub struct TraceIndex {
     /// The keys whose repairs aren't logged one by one, because their last anti-entropy exchange found too many
     /// differences.
     mended_in_bulk: BTreeSet<KeyId>,
+    /// The nodes whose latest anti-entropy exchange was started by its timer.
+    routine_exchanges: BTreeSet<NodeId>,
 }
 
 /// The event being indexed and the trace around it.
@@ -214,6 +216,7 @@ impl TraceIndex {
             mergers: BTreeSet::new(),
             unwaiting: BTreeSet::new(),
             mended_in_bulk: BTreeSet::new(),
+            routine_exchanges: BTreeSet::new(),
         }
     }
 

@@ -185,6 +185,7 @@ pub(crate) fn blank_on_ring(
         version: 1,
         title: Some(title.to_owned()),
         seed: scenario.head.seed,
+        skip_idle_rounds: scenario.head.skip_idle_rounds,
         network: without_distance(scenario.head.network.clone()),
         clients: clients.collect(),
         cluster: Some(cluster),

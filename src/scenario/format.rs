@@ -36,7 +36,7 @@ pub use expect::{
     SomeOperations, Stored, Trial, Verdict, VisitCounts, Written,
 };
 pub use fault::{
-    Belief, Drift, Heal, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe,
+    Belief, Drift, Heal, Lag, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe,
 };
 pub(crate) use forms::field_names;
 pub use given::Nullable;
@@ -92,6 +92,8 @@ pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Le
     pub view: Option<StageView>,
     /// The random seed for latencies, losses and ring positions. Default: 0.
     pub seed: Option<u64>,
+    /// Whether a `wait` skips anti-entropy under random loss too, once the replicas agree. Default: false.
+    pub skip_idle_rounds: Option<bool>,
     /// The nodes and their replication settings. Default: five nodes with the `dynamo` preset.
     pub cluster: Option<C>,
     /// Latency, loss and duplication, or `manual` to let the script deliver each message.

@@ -74,6 +74,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         about: head.about,
         view: head.view,
         seed: head.seed,
+        skip_idle_rounds: head.skip_idle_rounds,
         cluster,
         network,
         clients,

@@ -69,6 +69,10 @@ impl<'a> Setting<'a> {
         match self.name.as_str() {
             "preset" => {
                 let preset = preset(self.value)?;
+                // The usual cluster is a Dynamo already, with its own rules and ring.
+                if preset == scenario.preset() {
+                    return Ok(scenario.clone());
+                }
                 let policy = Policy::of_new_cluster(preset);
                 changed(scenario, Changes { preset: Some(preset), policy: Some(&policy), ..same })
             }
@@ -125,6 +129,10 @@ impl<'a> Setting<'a> {
         let quorum = Quorum::of(scenario.setup().policy.quorum);
         let cluster = head.cluster.get_or_insert_default();
         cluster.quorum = Some(quorum);
+        if self.name == Knob::Topology.name() && self.value.eq_ignore_ascii_case("single-leader") {
+            // Followers copy the leader's log, so the usual cluster's anti-entropy has to go.
+            cluster.anti_entropy = None;
+        }
         // A given ring would override a placement, or another number of tokens.
         let each = scenario.setup().policy.virtual_nodes;
         let is_recount = self.name == "virtual_nodes" && self.value.parse() != Ok(each);

@@ -51,6 +51,8 @@ pub enum Command {
     Link(LinkRule),
     /// Removes all rules from a link.
     ClearLink(Endpoint, Endpoint),
+    /// Makes the copies that others send the node arrive this much later. With `None`, the node catches up at once.
+    Lag(NodeId, Option<SimDuration>),
     /// Starts holding every message between nodes.
     HoldAll,
     /// Ends `HoldAll` and releases the messages it held.
@@ -198,6 +200,8 @@ impl Command {
             Self::Heal | Self::HealEnds(_) => (Area::Partition, Recovery, Some(F::Partition)),
             Self::Link(_) => (Area::Link, Fault, None),
             Self::ClearLink(..) => (Area::Link, Recovery, Some(F::LinkRule)),
+            Self::Lag(_, Some(_)) => (Area::Link, Fault, None),
+            Self::Lag(_, None) => (Area::Link, Recovery, Some(F::LinkRule)),
             Self::Network(_) => (Area::Network, Fault, None),
             Self::Suspect(..) => (Area::Belief, Fault, None),
             Self::Trust(..) => (Area::Belief, Recovery, Some(F::Suspicion)),
@@ -225,9 +229,10 @@ impl Command {
         match self {
             Self::Invoke(request) => Named::Request(request),
             Self::Seed(seed) => Named::Seed(seed),
-            Self::Replace(node, _) | Self::Promote(node, _) | Self::Capacity(node, _) => {
-                Named::Node(node)
-            }
+            Self::Replace(node, _)
+            | Self::Promote(node, _)
+            | Self::Capacity(node, _)
+            | Self::Lag(node, _) => Named::Node(node),
             Self::Kill(nodes)
             | Self::Crash(nodes)
             | Self::Restart(nodes)
@@ -313,7 +318,7 @@ impl Command {
         match self.named_mut() {
             Named::Nodes(nodes) if nodes.len() == 1 => nodes.first_mut(),
             Named::End(Endpoint::Node(node)) => Some(node),
-            Named::Node(node) if area == Area::Leader => Some(node),
+            Named::Node(node) if matches!(area, Area::Leader | Area::Link) => Some(node),
             _ => None,
         }
     }

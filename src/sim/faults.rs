@@ -1,11 +1,11 @@
-//! Network faults: partitions and per-link rules.
+//! Network faults: partitions, per-link rules and lags.
 
-use crate::dynamo::ids::Endpoint;
-use crate::dynamo::message::MessageKind;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::{Envelope, MessageKind};
 use crate::sim::latency::Latency;
 use crate::sim::setup::{Network, Probability};
 use crate::time::SimDuration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A one-way partition that blocks all messages from `from` to `to`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,9 +107,22 @@ pub(crate) struct Faults {
     pub rules: Vec<LinkRule>,
     /// Whether hold-all is on: every message between nodes is held until it is delivered or released.
     pub holds_all: bool,
+    /// How much later each lagging node gets the copies that others send it.
+    pub lags: BTreeMap<NodeId, SimDuration>,
 }
 
 impl Faults {
+    /// Returns the lag that delays this message, if it brings a lagging node a copy.
+    pub fn lag_of(&self, envelope: &Envelope) -> Option<SimDuration> {
+        let Endpoint::Node(node) = envelope.to else { return None };
+        let lag = *self.lags.get(&node)?;
+        (envelope.from != envelope.to && envelope.message.kind().brings_copy()).then_some(lag)
+    }
+
+    pub fn has_link_faults(&self) -> bool {
+        !self.rules.is_empty() || !self.lags.is_empty()
+    }
+
     /// Returns true if a message of this kind on this link should be held.
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
         self.holds_with(from, to, kind, self.effect(from, to, kind))
@@ -252,7 +265,6 @@ pub(crate) fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dynamo::ids::NodeId;
     use crate::sim::network_preset::NetworkPreset;
     use LinkEffect::{Delay, Drop, Hold, Usual};
 

@@ -72,6 +72,9 @@ pub struct Setup {
     pub preference: Vec<(Option<Rc<str>>, Vec<NodeId>)>,
     /// The network conditions. `None` selects manual delivery.
     pub network: Option<Network>,
+    /// Whether a wait skips idle rounds of anti-entropy under random loss too. That changes which later messages are lost,
+    /// so a file has to ask for it.
+    pub(crate) skips_idle_rounds: bool,
 }
 
 impl Setup {

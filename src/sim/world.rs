@@ -1,6 +1,7 @@
 //! The world: all nodes, clients, messages and faults at one moment. Only the world executes the effects that
 //! nodes request. Nodes and clients are copy-on-write, so snapshots for time travel are cheap.
 
+mod agreement;
 mod ahead;
 mod apply;
 mod arrive;
@@ -16,6 +17,7 @@ mod handle;
 mod handovers;
 mod initial;
 mod jobs;
+mod lag;
 mod log_streams;
 mod manual;
 mod membership;
@@ -142,6 +144,8 @@ pub struct World {
     next_op: u32,
     next_event: u32,
     seed: u64,
+    /// See [`Setup::skips_idle_rounds`].
+    skips_idle_rounds: bool,
     cluster: Rc<Cluster>,
     names: Rc<Names>,
     network: Option<Rc<Network>>,
@@ -188,6 +192,7 @@ impl World {
             next_op: 0,
             next_event: 0,
             seed: setup.seed,
+            skips_idle_rounds: setup.skips_idle_rounds,
             cluster: Rc::new(cluster),
             names: Rc::new(names),
             network: setup.network.clone().map(Rc::new),

@@ -140,6 +140,7 @@ forms! {
         Keep: "{client} keeps only {items}", name "{client}'s merge", also [
             "{client} keep/keeps {items}",
             "{client} merge/merges/reconciles/resolves [the/both] [siblings/versions/them] as {items}",
+            "{client} merges/reconciles/resolves [the/both] [siblings/versions/them] and writes/puts {items}",
         ];
         Count: "{client} counts {number}", name "{client}'s {remark}",
             also ["{client} increments {any_key} by {number}", "{client} increments {any_key}"];
@@ -202,6 +203,9 @@ forms! {
             also ["break/cut [the] link [from] {end} →/to {other_end}"];
         ResetLink: "Reset the link {end} → {other_end}", name "the link reset from {end} to {other_end}",
             past "The link from {end} to {other_end} was reset", also ["reset [the] link [from] {end} →/to {other_end}"];
+        Lag: "{node} lags by {length}", name "{node}'s lag", past "{node} began to lag by {length}",
+            also ["{node} lags [behind] [by] {length} [behind]", "{node} falls/is behind by {length}", "{node} falls {length} behind"];
+        CatchUp: "{node} catches up", name "{node} catching up", past "{node} caught up", also ["let {node} catch up"];
         Network: "Network: {network}", name "the network change";
         Suspect: "{node} suspects {peer}", name "the change in {node}'s view of {peer}",
             past "{node} was told that {peer} is down";

@@ -345,6 +345,10 @@ pub fn trusts(node: &str, peer: &str) -> String {
     format!("{node} hears from {peer} and no longer suspects it.")
 }
 
+pub(crate) fn hears_again(node: &str, peer: &str) -> String {
+    format!("{node} hears from {peer} again.")
+}
+
 pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);

@@ -233,6 +233,12 @@ pub(crate) fn wrong_count(letter: &str, request: &str, own: &[&str]) -> String {
     format!("this {request} can't take that {letter}; give each of {own} at most once")
 }
 
+pub(crate) fn client_like_data(name: &str) -> String {
+    format!(
+        "this makes “{name}” a client, but it's also a key or an item; begin the line with a client's name"
+    )
+}
+
 pub(crate) fn aside(text: &str) -> String {
     format!("“{}” is read as a comment; begin it with # to say so", brief(text))
 }

@@ -87,7 +87,8 @@ fn a_link_keeps_the_even_ring_unless_it_asks_for_other_tokens() {
 fn a_link_sets_the_same_rules_as_a_file() {
     let link = "quorum-mode=Strict&hinted_handoff=off&gossip=2s&read_repair=off&tokens=2&seed=7";
     let file = r#"{"version": 1, "seed": 7, "cluster": {"quorum_mode": "strict", "hinted_handoff": false,
-        "gossip": {"every": "2s"}, "read_repair": "none", "virtual_nodes": 2, "merkle_tree": "binary-8"}}"#;
+        "gossip": {"every": "2s"}, "read_repair": "none", "virtual_nodes": 2, "merkle_tree": "binary-8",
+        "anti_entropy": {"every": "15s"}}}"#;
     let model = opened(link);
     assert!(model.notices().is_empty(), "{:?}", model.notices());
     let [link, file] = [&model.saved_run(), file].map(|text| scenario::parse(text).expect("opens"));

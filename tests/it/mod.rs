@@ -10,6 +10,7 @@ mod composed;
 mod crowds;
 mod data_centers;
 mod data_centers_seen;
+mod default_rules;
 mod digests;
 mod drawn_ring;
 mod exchanges;

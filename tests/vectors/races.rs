@@ -56,6 +56,7 @@ fn world(quorum: Quorum, fit: LatencyFit) -> World {
         policy: policy(quorum),
         positions: Positions::Automatic,
         data_centers: None,
+        skips_idle_rounds: false,
         leader: None,
         preference: vec![(None, (0..u16::from(quorum.n)).map(NodeId).collect())],
         network: Some(network),

@@ -109,6 +109,7 @@ fn links(n: u8) -> Vec<Link> {
         policy: Policy::default(),
         positions: Positions::Automatic,
         data_centers: None,
+        skips_idle_rounds: false,
         leader: None,
         preference: Vec::new(),
         network: None,

@@ -113,6 +113,7 @@ pub(super) fn setup(nodes: u16, latency_ms: u64) -> Setup {
         policy,
         positions: Default::default(),
         data_centers: None,
+        skips_idle_rounds: false,
         leader: None,
         preference: Vec::new(),
         network: Some(network),

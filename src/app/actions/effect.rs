@@ -60,6 +60,7 @@ pub(super) fn has_effect(command: &Command, world: &World, now: SimTime) -> bool
         Command::ClearLink(from, to) => {
             faults.rules.iter().any(|it| (it.from, it.to) == (*from, *to))
         }
+        Command::Lag(node, lag) => faults.lags.get(node) != lag.as_ref(),
         Command::HoldAll => !faults.holds_all && !world.is_manual(),
         Command::ReleaseAll => faults.holds_all && !world.is_manual(),
         other => other.clock_owner().and_then(|it| world.clock(it)).is_none_or(|before| {

@@ -15,7 +15,7 @@ pub(super) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
     let is_setting = |it: &Command| {
         it.is_setting()
             || matches!(it.area(), Area::InitialData | Area::Capacity)
-            || matches!(it, Command::Link(_))
+            || matches!(it, Command::Link(_) | Command::Lag(_, Some(_)))
     };
     let mut cues: Vec<(Stop, Vec<String>)> = Vec::new();
     let mut last = SimTime::ZERO;

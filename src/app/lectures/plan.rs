@@ -64,6 +64,11 @@ struct Cues {
     has_overlap: bool,
 }
 
+fn title_in(file: &str) -> Option<String> {
+    let scenario = scenario::parse(file).ok()?;
+    Some(scenario.title().to_owned()).filter(|it| !it.trim().is_empty())
+}
+
 impl Cues {
     fn of(source: &Source) -> Option<Self> {
         let Source::Run(file) = source else { return None };
@@ -147,8 +152,12 @@ impl PlanPart {
     }
 
     /// Replaces this lecture part's run, and keeps its question at the matching cue (what one key press plays). The match
-    /// is the cue with the same label whose neighbors changed least.
+    /// is the cue with the same label whose neighbors changed least. If the run got a new title, so does the part.
     pub fn replace_run(&mut self, file: Box<RawValue>) {
+        let old_title = self.run_file().and_then(title_in);
+        if let Some(title) = title_in(file.get()).filter(|it| Some(it) != old_title.as_ref()) {
+            self.title = title;
+        }
         let (old, asked) = (self.cue_labels().to_vec(), self.asked_cue());
         (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
         let Some(asked) = asked.filter(|_| self.question_after.is_some()) else { return };

@@ -2,7 +2,7 @@
 //! need the scenario parser or writer.
 
 use crate::app::examples::WORKBENCH;
-use crate::dynamo::policy::{NodeRules, Policy, System, TreeShape};
+use crate::dynamo::policy::{NodeRules, Policy, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
 use crate::scenario::format::File;
@@ -89,8 +89,8 @@ impl Header {
     pub(in crate::app) fn of_default_cluster() -> Self {
         let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
-        let policy =
-            Policy { virtual_nodes: 1, merkle_tree: TreeShape::Binary8, ..Policy::default() };
+        let dynamo = Policy::of_new_cluster(System::Dynamo.name());
+        let policy = Policy { virtual_nodes: 1, gossip: None, ..dynamo };
         let names = Names::new(nodes, vec!["Alice".into(), "Bob".into()]);
         // Positions are degrees. The cart is between A and B, and before a node that joins there.
         let positions = Positions::Ring(Rc::new(GivenRing {
@@ -102,6 +102,7 @@ impl Header {
         }));
         let setup = Setup {
             seed: 42,
+            skips_idle_rounds: true,
             names,
             policy,
             positions,

@@ -35,9 +35,8 @@ fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
             fields.push(StepField::Via(choice(request.via)));
         }
         Command::Wait(length) => fields.push(StepField::Wait(*length)),
-        Command::Link(LinkRule { effect: LinkEffect::Delay(delay), .. }) => {
-            fields.push(StepField::Delay(*delay))
-        }
+        Command::Link(LinkRule { effect: LinkEffect::Delay(delay), .. })
+        | Command::Lag(_, Some(delay)) => fields.push(StepField::Delay(*delay)),
         Command::Partition(sides) => {
             let names =
                 |side: &Vec<_>| side.iter().map(|it| Rc::clone(own.endpoint(*it))).collect();

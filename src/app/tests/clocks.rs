@@ -23,6 +23,7 @@ fn story(seed: u64) -> String {
     let limit = 1 + pick(3);
     let mut lines =
         vec![format!("4 nodes, N = 4, clock limit {limit}, W = 1, R = 4, strict, read repair off")];
+    lines.push("anti-entropy off".to_owned());
     let absent = pick(4);
     for value in 0..3 + pick(3) {
         let via = if value == 0 { pick(4) } else { (absent + 1 + pick(3)) % 4 };

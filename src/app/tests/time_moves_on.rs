@@ -133,7 +133,7 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
 
 #[test]
 fn play_offers_the_anti_entropy_that_we_switched_off() {
-    let (mut model, victim) = with_stale_replica("sloppy=off");
+    let (mut model, victim) = with_stale_replica("sloppy=off&anti_entropy=off");
     click(&mut model, ClusterMsg::restart(victim));
     click(&mut model, TimeMsg::Play);
     assert_eq!(last_notice(&model), Some(&*switched_off::no_repair("dynamo")));

@@ -134,7 +134,7 @@ fn after_wipe_and_wait(link: &str) -> (Model, NodeId) {
 
 #[test]
 fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
-    let (mut model, wiped) = after_wipe_and_wait("");
+    let (mut model, wiped) = after_wipe_and_wait("anti_entropy=off");
     let question = headline(&model).question.expect("a question");
     assert!(matches!(question, Question::Missing { node, .. } if node == wiped));
     let mut inquiry = Inquiry::new(model.history(), model.time(), question).expect("an inquiry");

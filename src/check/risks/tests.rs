@@ -20,6 +20,7 @@ fn setup(mut policy: Policy, nodes: u8, seed: u64) -> Setup {
         names: Names::new(nodes, ["Ada", "Ben", "Cy"].map(Into::into).to_vec()),
         positions: Positions::Automatic,
         data_centers: None,
+        skips_idle_rounds: false,
         leader: (policy.topology == Topology::SingleLeader).then_some(NodeId(0)),
         policy,
         preference: Vec::new(),

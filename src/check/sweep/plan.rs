@@ -118,8 +118,11 @@ impl Plan {
 
     /// Returns true if a link has a rule of its own, at the start or later.
     pub fn has_link_faults(&self) -> bool {
-        !self.start.faults().rules.is_empty()
-            || self.commands.iter().any(|logged| matches!(*logged.command, Command::Link(_)))
+        self.start.faults().has_link_faults()
+            || self
+                .commands
+                .iter()
+                .any(|it| matches!(*it.command, Command::Link(_) | Command::Lag(..)))
     }
 
     /// Returns true if the network conditions change while the counted shoppers' visits run. That is, at some time they

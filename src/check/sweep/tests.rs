@@ -32,6 +32,7 @@ fn cluster(policy: Policy) -> History {
         policy,
         positions: Positions::Automatic,
         data_centers: None,
+        skips_idle_rounds: false,
         leader: None,
         preference: Vec::new(),
         network,

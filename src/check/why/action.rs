@@ -147,6 +147,9 @@ impl Action {
                             | (LinkEffect::Travel(_), Obstacle::Lost | Obstacle::Late)
                     )
             }
+            (Command::Lag(_, Some(_)), Fact::Unreached { obstacle: Obstacle::Late, .. }, _) => {
+                self.shares_place(step)
+            }
             (
                 Command::Suspect(_, peer),
                 Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Suspected, .. },

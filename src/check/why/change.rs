@@ -162,17 +162,7 @@ impl Change {
             (Self::Undo(undo), _) => return undo.edit(event, command),
             (Self::Skip(events), _) if events.contains(&event) => return None,
             (Self::CorrectClocks, command) if command.area() == Area::Clock => return None,
-            (
-                Self::NoFaults,
-                Command::Crash(_)
-                | Command::Kill(_)
-                | Command::Pause(_)
-                | Command::Partition(_)
-                | Command::Cut(..)
-                | Command::Link(_)
-                | Command::Suspect(..)
-                | Command::Network(_),
-            ) => return None,
+            (Self::NoFaults, command) if begins_outage(command) => return None,
             (Self::NoFaults, Command::Drop(id)) => return Some(Command::Deliver(*id)),
             (Self::CorrectClocks, Command::Invoke(request)) => {
                 if let ClientOp::Put { timestamp_us, .. } = &mut request.operation {
@@ -228,4 +218,20 @@ impl Change {
         }
         Some(command)
     }
+}
+
+/// Returns true if the command makes a node or the network fail, or slows it down.
+const fn begins_outage(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Crash(_)
+            | Command::Kill(_)
+            | Command::Pause(_)
+            | Command::Partition(_)
+            | Command::Cut(..)
+            | Command::Link(_)
+            | Command::Lag(..)
+            | Command::Suspect(..)
+            | Command::Network(_)
+    )
 }

@@ -91,7 +91,8 @@ impl<'a> Candidates<'a> {
     /// event `until`.
     fn suspected_at(&self, node: NodeId, peer: NodeId, until: u32) -> Option<u32> {
         let (event, _, note) = self.notes(0..until).rfind(|(_, by, note)| {
-            *by == node && matches!(note, Note::Suspects(of) | Note::Trusts(of) if *of == peer)
+            *by == node
+                && matches!(note, Note::Suspects(of) | Note::Trusts { peer: of, .. } if *of == peer)
         })?;
         matches!(note, Note::Suspects(_)).then_some(event)
     }

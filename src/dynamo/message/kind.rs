@@ -150,6 +150,21 @@ impl MessageKind {
         )
     }
 
+    /// Returns true if the receiver stores what this kind of message brings.
+    pub(crate) const fn brings_copy(self) -> bool {
+        matches!(
+            self,
+            Self::Put
+                | Self::Repair
+                | Self::Handoff
+                | Self::CatchUp
+                | Self::AntiEntropy
+                | Self::AntiEntropyReply
+                | Self::Transfer
+                | Self::Commit
+        )
+    }
+
     /// Returns true for periodic gossip. It runs forever, so nothing waits for it to finish.
     pub const fn is_background(self) -> bool {
         matches!(self, Self::GossipSyn | Self::GossipAck | Self::GossipAck2)

@@ -3,6 +3,8 @@
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::scenario::{self, Changes, Scenario, WORKBENCH, format, json, letter_name};
+use crate::sim::command::Command;
+use crate::sim::history::History;
 use crate::sim::setup::Setup;
 use crate::text::forms::{self, quoted, settings};
 use crate::text::notation as words;
@@ -19,10 +21,12 @@ pub(super) enum Detail {
 }
 
 /// Returns true if `read`, the setup parsed back from the printed text, matches `own`, the run's setup. It ignores the
-/// order of actors, because clocks refer to actors by name. It also ignores manual delivery, which the text can't express.
+/// order of actors, because clocks refer to actors by name. It also ignores manual delivery, which the text can't express,
+/// and idle rounds, which [`idle_rounds`] prints where they matter.
 pub(super) fn is_same(own: &Setup, read: &Setup) -> bool {
     let mut own = own.clone();
     own.names.actors.clone_from(&read.names.actors);
+    own.skips_idle_rounds = read.skips_idle_rounds;
     own.network = own.network.or_else(|| read.network.clone());
     if own.names.clients.is_empty() {
         own.names.clients.clone_from(&read.names.clients);
@@ -32,6 +36,15 @@ pub(super) fn is_same(own: &Setup, read: &Setup) -> bool {
 
 fn field(name: &str, value: &impl serde::Serialize) -> String {
     format!("{{\"{name}\": {}}}", json::or_panic(json::compact(value)))
+}
+
+/// Returns the line that makes a story play the idle rounds of anti-entropy, if the run has a wait that did so.
+pub(super) fn idle_rounds(scenario: &Scenario, run: &History) -> Option<String> {
+    let waits = run.commands().iter().filter(|it| matches!(*it.command, Command::Wait(_)));
+    let mut worlds = waits.map(|it| run.world_at(it.after));
+    let plays_them = !scenario.setup().skips_idle_rounds
+        && worlds.any(|it| it.cluster().policy.anti_entropy.is_some() && it.loses_at_random());
+    plays_them.then(|| field("skip_idle_rounds", &false))
 }
 
 pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {

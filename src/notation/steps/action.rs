@@ -163,6 +163,8 @@ impl Writer<'_> {
             SlowLink => self.link(format::Link { delay: Some(length), ..rule }),
             DropLink => self.link(format::Link { drop: Some(true), ..rule }),
             ResetLink => self.link(format::Link { clear: Some(true), ..rule }),
+            Lag => Action::Lag(format::Lag { node: one, by: format::Nullable(Some(length)) }),
+            CatchUp => Action::Lag(format::Lag { node: one, by: format::Nullable(None) }),
             Suspect => Action::Suspect(format::Belief { node: one, peer: other }),
             Trust => Action::Trust(format::Belief { node: one, peer: other }),
             SetClock | CorrectClock => Action::Skew(format::Skew { node, client, offset: SignedDuration { us: number } }),

@@ -37,6 +37,10 @@ const MEANT: &[(&str, &str)] = &[
     ("Riak, allow_mult = true; Ann puts 1", "Riak; Ann puts 1"),
     ("a clock per version; Ann puts 1", "versioning = clock-per-version; Ann puts 1"),
     ("DynamoDB; Ann puts 1; Bo gets consistently", "DynamoDB; Ann puts 1; Bo gets with R = leader"),
+    (
+        "Ann puts 1; Bo puts 2; Ann gets; Ann reconciles and writes 3",
+        "Ann puts 1; Bo puts 2; Ann gets; Ann merges as 3",
+    ),
     ("Ann puts 1; Repair", "Ann puts 1; Repair A and B; Repair A with C; Anti-entropy: B and C"),
     (
         "x at 50; Ann puts 1; Add D at 55",
@@ -208,4 +212,33 @@ fn a_slip_gives_an_error_or_the_same_run_and_its_suggestion_plays() {
         }
     }
     assert!(wrong.is_empty() && suggested > 50, "{suggested} suggested\n{}", wrong.join("\n"));
+}
+
+/// A story in which each `{…}` is a place for a name, and then the story's node, client, key and item.
+const PLACES: &str = "{Ann} adds figs to {basket}; {Bo} gets {basket} via {B}; Kill {C}; \
+    {Ann} removes {figs}; Restart {C}; {B} lags by 2 s; Repair {A} and {C}; {Bo} deletes {basket}";
+const NAMES: [&str; 4] = ["B", "Ann", "basket", "figs"];
+
+#[test]
+fn a_name_in_the_place_of_another_kind_is_noticed() {
+    let kind_of = |name: &str| match name {
+        "A" | "C" => "B".to_owned(),
+        "Bo" => "Ann".to_owned(),
+        other => other.to_owned(),
+    };
+    let pieces = Vec::from_iter(PLACES.split(['{', '}']));
+    assert_eq!(good(&lines(&pieces.concat())).remarks.0, []);
+    let mut unnoticed = Vec::new();
+    for at in (1..pieces.len()).step_by(2) {
+        for name in NAMES.into_iter().filter(|it| *it != kind_of(pieces[at])) {
+            let mut slipped = pieces.clone();
+            slipped[at] = name;
+            let mut reading = read(&lines(&slipped.concat()));
+            reading.file(None);
+            if reading.remarks.0.is_empty() {
+                unnoticed.push(slipped.concat());
+            }
+        }
+    }
+    assert_eq!(unnoticed.join("\n"), "");
 }

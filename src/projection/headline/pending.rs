@@ -34,7 +34,7 @@ impl<'a> Headlines<'a> {
             }
             Note::HintDelivered { .. }
             | Note::Suspects(_)
-            | Note::Trusts(_)
+            | Note::Trusts { .. }
             | Note::Compares(_)
             | Note::KeysDiffer { .. }
             | Note::StreamsLeaves { .. }

@@ -28,6 +28,7 @@ fn run(seed: u64, nodes: u64, mut policy: Policy) -> History {
         policy,
         positions: Positions::Automatic,
         data_centers: None,
+        skips_idle_rounds: false,
         leader,
         preference: Vec::new(),
         network,

@@ -185,7 +185,7 @@ impl HeadlineFacts<'_> {
             it.loss == Probability::NONE
                 && matches!(it.latency, Latency::Fixed(_) | Latency::Uniform(..))
         };
-        faults.rules.is_empty()
+        !faults.has_link_faults()
             && !faults.holds_all
             && self.world().network().is_some_and(is_steady)
     }

@@ -19,9 +19,19 @@ impl TraceIndex {
         peer: NodeId,
         note: &Note,
     ) {
+        if matches!(note, Note::Compares(_)) {
+            if context.cause().is_some_and(|it| matches!(it.kind, TraceKind::Fired(..))) {
+                self.routine_exchanges.insert(node);
+            } else {
+                self.routine_exchanges.remove(&node);
+            }
+        }
+        // Rounds that find nothing would push everything else out of the log.
+        let is_routine = self.routine_exchanges.contains(&node);
+        let unless_routine = |usual| if is_routine { Importance::Detail } else { usual };
         let (node, peer) = (context.node(node), context.node(peer));
         let (importance, text) = match note {
-            Note::Compares(_) => (Importance::Step, log::compares(node, peer)),
+            Note::Compares(_) => (unless_routine(Importance::Step), log::compares(node, peer)),
             Note::HashesDiffer { level, index, .. } => {
                 (Importance::Detail, log::hashes_differ(node, peer, *level, *index))
             }
@@ -29,7 +39,7 @@ impl TraceIndex {
                 (Importance::Step, log::streams_leaves(node, peer, *keys))
             }
             Note::KeysDiffer { keys, .. } if keys.is_empty() => {
-                (Importance::Outcome, log::agree(node, peer))
+                (unless_routine(Importance::Outcome), log::agree(node, peer))
             }
             Note::KeysDiffer { keys, .. } if keys.len() > KEYS_NAMED_MAX => {
                 self.mended_in_bulk.extend(keys.iter());
@@ -52,7 +62,7 @@ impl TraceIndex {
             Note::ExchangeDone { keys, .. } => {
                 (Importance::Outcome, log::exchange_done(node, peer, *keys))
             }
-            _ => (Importance::Outcome, log::exchange_given_up(node, peer)),
+            _ => (unless_routine(Importance::Outcome), log::exchange_given_up(node, peer)),
         };
         self.push_line(context, importance, text);
     }

@@ -142,6 +142,8 @@ impl TraceIndex {
                 let (from, to) = (context.names.endpoint(*from), context.names.endpoint(*to));
                 healed(log::link_cleared(from, to))
             }
+            Command::Lag(node, Some(by)) => fault(log::lags(context.node(*node), *by)),
+            Command::Lag(node, None) => healed(log::catches_up(context.node(*node))),
             Command::HoldAll => fault(log::holds_all().to_owned()),
             Command::ReleaseAll => healed(log::releases_all().to_owned()),
             _ => return None,
@@ -221,6 +223,7 @@ impl TraceIndex {
             | Command::Network(_)
             | Command::Link(_)
             | Command::ClearLink(..)
+            | Command::Lag(..)
             | Command::HoldAll
             | Command::ReleaseAll
             | Command::Skew(..)

@@ -255,11 +255,7 @@ impl TraceIndex {
             | Note::ExchangeDone { peer, .. }
             | Note::ExchangeGivenUp(peer) => self.on_exchange(context, node, *peer, note),
             Note::Suspects(peer) => self.on_suspects(context, node, *peer),
-            Note::Trusts(_) if !self.is_running(node) => {}
-            Note::Trusts(peer) => {
-                let text = log::trusts(context.node(node), context.node(*peer));
-                self.push_line(context, Importance::Step, text);
-            }
+            Note::Trusts { peer, had_lapsed } => self.on_trusts(context, node, *peer, *had_lapsed),
             _ => self.on_leadership(context, node, note),
         }
     }

@@ -117,6 +117,9 @@ impl TraceIndex {
         let before = context.previous().map(|event| &event.kind);
         let is_logged = match before {
             Some(TraceKind::Noted(by, Note::Silent { .. } | Note::Unheard { .. })) => *by == node,
+            Some(TraceKind::Noted(_, Note::ExchangeGivenUp(_))) => {
+                self.routine_exchanges.contains(&node)
+            }
             Some(TraceKind::NoConnection(connection)) => connection.from == Endpoint::Node(node),
             _ => false,
         };
@@ -124,6 +127,19 @@ impl TraceIndex {
             let text = log::suspects(context.node(node), context.node(peer));
             self.push_line(context, Importance::Step, text);
             self.set_subject(Subject::Suspicion { node, peer });
+        }
+    }
+
+    pub(super) fn on_trusts(
+        &mut self,
+        context: &EventContext<'_>,
+        node: NodeId,
+        peer: NodeId,
+        had_lapsed: bool,
+    ) {
+        if self.is_running(node) {
+            let say = if had_lapsed { log::hears_again } else { log::trusts };
+            self.push_line(context, Importance::Step, say(context.node(node), context.node(peer)));
         }
     }
 

@@ -83,6 +83,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     of_network.into_vec().into_iter().for_each(|problem| problems.push(problem));
     Setup {
         seed: file.seed.unwrap_or_default(),
+        skips_idle_rounds: file.skip_idle_rounds.unwrap_or_default(),
         names,
         policy,
         positions,

@@ -6,7 +6,9 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::limits::GROUPS_MAX;
 use crate::scenario::compiled::Task;
-use crate::scenario::format::{Belief, Drift, Heal, Link, OneWay, Partition, Restore, Skew, Wipe};
+use crate::scenario::format::{
+    Belief, Drift, Heal, Lag, Link, OneWay, Partition, Restore, Skew, Wipe,
+};
 use crate::scenario::place::Place;
 use crate::scenario::wording::unknown_word;
 use crate::sim::command::Command;
@@ -98,6 +100,14 @@ fn clock_owner(
             None
         }
     }
+}
+
+pub(super) fn lag(scope: &mut Scope<'_>, lag: &Lag, place: &Place<'_>) -> Command {
+    if scope.is_manual {
+        scope.cluster_error(place, "a manual network has no delays; deliver the messages later");
+    }
+    let by = lag.by.0.map(|by| within_a_run(scope, by, &place.field("by")));
+    Command::Lag(scope.node(&lag.node, &place.field("node")), by)
 }
 
 pub(super) fn link(scope: &mut Scope<'_>, link: &Link, place: &Place<'_>) -> Option<Command> {

@@ -90,6 +90,7 @@ pub(super) fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) ->
         Action::Partition(partition) => fault::partition(scope, partition, place),
         Action::Heal(heal) => fault::heal(scope, heal, place),
         Action::Network(given) => network::change(scope, given, place)?,
+        Action::Lag(lag) => fault::lag(scope, lag, place),
         Action::Link(link) => fault::link(scope, link, place)?,
         Action::Suspect(belief) => fault::belief(scope, belief, Command::Suspect, place),
         Action::Trust(belief) => fault::belief(scope, belief, Command::Trust, place),

@@ -1,6 +1,6 @@
 //! Steps that inject or repair node, link and clock faults.
 
-use super::given::given;
+use super::given::{Nullable, given};
 use super::network::Latency;
 use crate::dynamo::message::MessageKind;
 use crate::scenario::DriftRate;
@@ -184,6 +184,17 @@ pub struct Link {
     pub duplicate: Option<Probability>,
     /// If true, removes the link's rules.
     pub clear: Option<bool>,
+}
+
+/// How far a node lags.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"node\": \"B\", \"by\": \"90s\"}")]
+pub struct Lag {
+    /// The node that lags.
+    pub node: String,
+    /// How much later its copies arrive. Null ends the lag, and delivers those on their way.
+    #[serde(deserialize_with = "Deserialize::deserialize")]
+    pub by: Nullable<SimDuration>,
 }
 
 /// A change to a node's view of a peer.

@@ -3,7 +3,7 @@
 use super::capacity::NodeCapacity;
 use super::cluster::Cluster;
 use super::expect::Expect;
-use super::fault::{Belief, Drift, Heal, Link, Partition, Replace, Restore, Skew, Wipe};
+use super::fault::{Belief, Drift, Heal, Lag, Link, Partition, Replace, Restore, Skew, Wipe};
 use super::forms::variant;
 use super::given::given;
 use super::manual::{
@@ -156,6 +156,8 @@ pub enum Action {
     Increment(Box<Increment>),
     /// Changes how many jobs one node serves a second.
     Capacity(NodeCapacity),
+    /// Delays the copies that others send a node. It still answers reads at once.
+    Lag(Lag),
     /// Lets this much time pass as a step of its own, and skips the background rounds that can change nothing.
     Wait(SimDuration),
     /// Holds the rows of **Steps** where the script alone doesn't give them. The page writes it, and it plays nothing.

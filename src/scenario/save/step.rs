@@ -67,6 +67,7 @@ fn action(names: &Names, command: &Command) -> Action {
         Command::Wait(length) => Action::Wait(*length),
         Command::Heal => Action::Heal(Heal::All(Switch::On(true))),
         Command::HealEnds(ends) => Action::Heal(Heal::Ends(write.endpoints(ends))),
+        Command::Lag(node, by) => Action::Lag(write.lag(*node, *by)),
         Command::Link(rule) => Action::Link(Box::new(write.link(rule))),
         Command::ClearLink(from, to) => {
             let (from, to) = (write.endpoint(*from), write.endpoint(*to));
@@ -90,9 +91,7 @@ fn action(names: &Names, command: &Command) -> Action {
         }
         Command::Drop(flight) => Action::Drop(Drop { message: Some(flight.0), ..Drop::default() }),
         Command::Handle(flight, handling) => handled(*flight, *handling),
-        Command::HandOff(from, to) => {
-            Action::Handoff(Handoff { from: write.node(*from), to: write.node(*to) })
-        }
+        Command::HandOff(from, to) => Action::Handoff(write.handoff(*from, *to)),
         Command::Promote(node, fence) => Action::Promote(write.promotion(*node, *fence)),
         Command::Follow(node, leader) => {
             Action::Follow(Follow { node: write.node(*node), leader: write.node(*leader) })
@@ -128,6 +127,14 @@ impl Writer<'_> {
 
     fn nodes(self, nodes: &[NodeId]) -> Vec<String> {
         nodes.iter().map(|node| self.node(*node)).collect()
+    }
+
+    fn lag(self, node: NodeId, by: Option<SimDuration>) -> format::Lag {
+        format::Lag { node: self.node(node), by: format::Nullable(by) }
+    }
+
+    fn handoff(self, from: NodeId, to: NodeId) -> Handoff {
+        Handoff { from: self.node(from), to: self.node(to) }
     }
 
     fn capacity(self, node: NodeId, per_second: Option<u32>) -> format::NodeCapacity {

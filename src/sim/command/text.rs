@@ -45,6 +45,8 @@ impl Display for Command {
             Self::Wait(length) => write!(formatter, "wait {}us", length.as_us()),
             Self::Heal => formatter.write_str("heal"),
             Self::HealEnds(ends) => write!(formatter, "heal {}", List(ends)),
+            Self::Lag(node, Some(lag)) => write!(formatter, "lag {node} {lag}"),
+            Self::Lag(node, None) => write!(formatter, "lag {node} null"),
             Self::Link(rule) => rule.fmt(formatter),
             Self::ClearLink(from, to) => write!(formatter, "link {from} {to} clear"),
             Self::HoldAll => formatter.write_str("hold all"),

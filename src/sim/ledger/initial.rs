@@ -63,7 +63,10 @@ impl Ledger {
         match command {
             Command::Seed(seed) => {
                 initial.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)));
-                if let (Value::Cart(items), None, None) = (&seed.value, seed.dot, &seed.on) {
+                // Stored carts are a backdrop, so the clients keep their own carts.
+                if let (Value::Cart(items), None, None) = (&seed.value, seed.dot, &seed.on)
+                    && !fill::is_own_cart(command)
+                {
                     initial.first_carts.push((Rc::clone(&seed.key), items.to_vec()));
                 }
             }

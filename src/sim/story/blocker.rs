@@ -70,6 +70,7 @@ impl Blocker {
             Command::Resume(nodes) => none_is(nodes, Health::Paused),
             Command::Join(names) => names.iter().all(|name| world.names().nodes.contains(name)),
             Command::Heal | Command::HealEnds(_) => world.faults().cuts.is_empty(),
+            Command::Lag(node, lag) => world.faults().lags.get(node) == lag.as_ref(),
             Command::Set(policy) => **policy == world.cluster().policy,
             _ => false,
         };

@@ -79,7 +79,9 @@ impl Step {
                 request.via = Some(self.number_of(&name))
             }
             (command, Revision::Node(name)) => *command.only_node_mut()? = self.number_of(&name),
-            (Command::Wait(length), Revision::Length(new)) => *length = new,
+            (Command::Wait(length) | Command::Lag(_, Some(length)), Revision::Length(new)) => {
+                *length = new
+            }
             (Command::Link(rule), Revision::Length(new)) => rule.effect = LinkEffect::Delay(new),
             (Command::Skew(_, offset_us), Revision::Offset(new)) => *offset_us = new,
             (Command::Drift(_, us_per_day), Revision::Rate(new)) => *us_per_day = new,

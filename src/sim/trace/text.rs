@@ -149,7 +149,7 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
         Note::Suspects(peer) => write!(formatter, "{node} suspects {peer}"),
         Note::Applied(it) => write!(formatter, "{node} applies {}: {}", it.op, it.after),
         Note::NoItem { op } => write!(formatter, "{node} has no item for {op}"),
-        Note::Trusts(peer) => write!(formatter, "{node} trusts {peer}"),
+        Note::Trusts { peer, .. } => write!(formatter, "{node} trusts {peer}"),
         Note::Decides(op, decision) => write!(formatter, "{node} decides {op}: {decision}"),
     }
 }

@@ -92,7 +92,7 @@ impl Subject {
             | Note::KeepsLeftover { key }
             | Note::ServesLeftover { key }
             | Note::Forgot { key, .. } => Self::Key(key),
-            Note::Suspects(_) | Note::Trusts(_) => Self::Belief,
+            Note::Suspects(_) | Note::Trusts { .. } => Self::Belief,
             Note::Leads { .. }
             | Note::StepsDown { .. }
             | Note::DiscardsLog { .. }

@@ -73,6 +73,7 @@ impl World {
                 self.release_link(rule.from, rule.to);
             }
             Command::ClearLink(from, to) => self.clear_link(*from, *to),
+            Command::Lag(node, lag) => self.set_lag(*node, *lag, trace),
             Command::HoldAll => Rc::make_mut(&mut self.faults).holds_all = true,
             Command::ReleaseAll => self.release_all(cause, trace),
             Command::Suspect(node, peer) => {

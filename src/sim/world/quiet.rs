@@ -14,16 +14,20 @@ pub(crate) const RECOVERY_MAX: SimDuration = SimDuration::from_s(120);
 
 impl World {
     /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
-    /// deliverable hints, key transfers or traffic. Future anti-entropy rounds don't count.
+    /// deliverable hints, key transfers or traffic. Future anti-entropy rounds don't count, and nor do the copies
+    /// for a lagging node.
     pub(crate) fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
-        let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
+        let is_awaited = |flight: &Rc<Flight>| {
+            let envelope = &flight.envelope;
+            !envelope.message.kind().is_background() && self.faults.lag_of(envelope).is_none()
+        };
         let repairs =
             !self.is_manual() && self.client_coordinators().any(|it| !it.work().is_empty());
         if asked
             || repairs
             || self.shop().is_some_and(Shop::is_busy)
-            || self.flights().any(|flight| !is_gossip(flight))
+            || self.flights().any(is_awaited)
         {
             return false;
         }
@@ -50,6 +54,7 @@ impl World {
             let is_unheard = gossip.is_some_and(|it| it.silent_since(peer) < Some(since));
             (is_unheard || !node.failure_detector().trusts(peer, now))
                 && peer != node.id()
+                && !self.faults.lags.contains_key(&peer)
                 && self.can_reach(node.id(), peer)
         };
         let members = &self.cluster.view.members;
@@ -103,8 +108,9 @@ impl World {
         let id = node.id();
         let leadership = node.leadership();
         let takes_hints = |peer: &Node| {
-            self.cluster.policy.topology != Topology::SingleLeader
-                || (peer.leadership().follows(id) && !self.is_log_held(id, peer.id()))
+            !self.faults.lags.contains_key(&peer.id())
+                && (self.cluster.policy.topology != Topology::SingleLeader
+                    || (peer.leadership().follows(id) && !self.is_log_held(id, peer.id())))
         };
         let has_copies = |peer: &Node| {
             let theirs = peer.leadership();

@@ -22,7 +22,7 @@ enum Dispatch {
 
 impl World {
     pub(super) fn send(&mut self, envelope: Envelope, cause: u32, trace: &mut Trace) {
-        if self.log_streams.is_redundant(&envelope) {
+        if self.log_streams.is_redundant(&envelope) || self.repeats_late_copy(&envelope) {
             return;
         }
         match self.dispatch(&envelope) {
@@ -117,9 +117,10 @@ impl World {
         let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
         let stream = links.entry(number(to)).or_insert_with(new_stream);
         let travel = self.faults.conditions_at((from, to), kind, network, latency);
-        let after = travel.latency.draw(stream) + longer;
+        let lag = self.faults.lag_of(envelope).unwrap_or_default();
+        let after = travel.latency.draw(stream) + longer + lag;
         let lost = travel.loss.draw(stream);
-        let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream));
+        let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream) + lag);
         let drop_reason = if blocked {
             Some(Loss::Partition)
         } else if drops {

@@ -63,7 +63,7 @@ fn is_change(note: &Note) -> bool {
             !before.as_ref().is_some_and(|it| it.same_as(record))
         }
         Note::Suspects(_)
-        | Note::Trusts(_)
+        | Note::Trusts { .. }
         | Note::Compares(_)
         | Note::HashesDiffer { .. }
         | Note::KeysDiffer { .. }
@@ -153,7 +153,7 @@ impl World {
         };
         let is_settled = self.now.since(wait.changed_at) >= self.settling_time(*timer, wait)?;
         let is_running = self.hosts[usize::from(node.0)].health == Health::Up;
-        if !is_settled || !is_running || self.depends_on_chance() {
+        if !is_settled || !is_running || self.depends_on_chance(*timer) {
             return None;
         }
         // A slow link needs time to fill with heartbeats again.
@@ -186,15 +186,21 @@ impl World {
         Some(detection + times(HOPS, wait.slowest) + own)
     }
 
-    /// Returns true if a long wait can't skip background rounds, such as gossip. It can't while shoppers are sending
-    /// requests. Nor can it if messages get lost at random, because any round may then be the first to get through.
-    fn depends_on_chance(&self) -> bool {
+    /// Returns true if a long wait can't skip this timer's rounds. It can't while shoppers are sending requests. Nor can it
+    /// if messages get lost at random, because any round may then be the first to get through. But anti-entropy has nothing
+    /// to get through once the replicas agree.
+    fn depends_on_chance(&self, timer: Timer) -> bool {
+        let is_idle =
+            || self.skips_idle_rounds && timer == Timer::AntiEntropy && !self.can_be_repaired();
+        self.shop().is_some_and(Shop::is_busy) || (self.loses_at_random() && !is_idle())
+    }
+
+    pub(crate) fn loses_at_random(&self) -> bool {
         let of_links = self.faults.rules.iter().filter_map(|rule| match &rule.effect {
             LinkEffect::Travel(conditions) => conditions.loss,
             _ => None,
         });
         of_links.chain(self.network().map(|network| network.loss)).any(|loss| loss.of > 0)
-            || self.shop().is_some_and(Shop::is_busy)
     }
 
     /// Requeues the background timers that a long wait put on hold. Each skips whole periods, so it fires when it would

@@ -408,6 +408,8 @@ impl<'a> Context<'a> {
             C::HealEnds(ends) => Line::new(Form::Reconnect).with(Slot::Ends, self.side(ends)),
             C::Link(rule) => self.link(rule),
             C::ClearLink(from, to) => self.between(Form::ResetLink, *from, *to),
+            C::Lag(of, Some(by)) => node(Form::Lag, of).with(Slot::Length, self.style.length(*by)),
+            C::Lag(of, None) => node(Form::CatchUp, of),
             C::HoldAll => Line::new(Form::HoldAll),
             C::ReleaseAll => Line::new(Form::ReleaseAll),
             C::Network(after) => Line::new(Form::Network).with(

@@ -62,6 +62,14 @@ pub const fn releases_all() -> &'static str {
     "Messages are delivered automatically again, including the held ones."
 }
 
+pub(crate) fn lags(node: &str, by: SimDuration) -> String {
+    format!("{node} now lags: writes reach it {} late.", length(by))
+}
+
+pub(crate) fn catches_up(node: &str) -> String {
+    format!("{node} catches up, and no longer lags.")
+}
+
 pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
     let kind = rule.kind.map(|kind| format!(" ({} only)", message(kind))).unwrap_or_default();
     let LinkConditions { latency, loss, duplicate } = match &rule.effect {

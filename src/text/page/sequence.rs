@@ -95,6 +95,7 @@ pub(crate) enum Intervention {
     CleanUp,
     /// Sets the node's capacity, in jobs a second.
     Capacity(Option<u32>),
+    Lag(Option<SimDuration>),
 }
 
 impl Incident {
@@ -159,6 +160,8 @@ fn intervention(what: Intervention, names: &Names) -> String {
         Intervention::Compact => "compacts".to_owned(),
         Intervention::CleanUp => "cleans up".to_owned(),
         Intervention::Capacity(Some(jobs)) => format!("{jobs} jobs a second"),
+        Intervention::Lag(Some(by)) => format!("lags by {}", log::length(by)),
+        Intervention::Lag(None) => "catches up".to_owned(),
         Intervention::Capacity(None) => "usual capacity".to_owned(),
     }
 }

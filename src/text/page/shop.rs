@@ -328,6 +328,8 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
         Command::Capacity(node, Some(jobs)) if before.capacity.is_none_or(|all| *jobs < all) => {
             does(&[*node], "slow")
         }
+        Command::Lag(node, Some(_)) => does(&[*node], "lag"),
+        Command::Lag(_, None) => "catch-up".to_owned(),
         Command::Capacity(..) => "capacity".to_owned(),
         Command::Set(policy) if policy.capacity != before.capacity => "capacity".to_owned(),
         Command::Set(policy) => setting(before, policy),

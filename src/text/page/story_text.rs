@@ -84,7 +84,17 @@ pub(crate) const HELP: [(&str, &[&str]); 11] = [
             "Let C leave",
         ],
     ),
-    ("The network", &["Split: A, B, Alice | C, Bob", "Cut off C", "Heal", "Network: rain"]),
+    (
+        "The network",
+        &[
+            "Split: A, B, Alice | C, Bob",
+            "Cut off C",
+            "Heal",
+            "B lags by 90 s",
+            "B catches up",
+            "Network: rain",
+        ],
+    ),
     (
         "Time and rules",
         &[

@@ -76,6 +76,22 @@ fn a_part_keeps_the_lines_below_a_typo() {
 }
 
 #[test]
+fn a_part_takes_a_title_that_is_typed_in_its_story() {
+    let mut teacher = with_a_lecture();
+    teacher.send(TeachMsg::EditSteps(2));
+    for msg in [TextMsg::Open, TextMsg::Type("Title: Figs\nAlice puts 1".into()), TextMsg::Close] {
+        teacher.send(msg);
+    }
+    teacher.send(TeachMsg::SaveToPart);
+    assert_eq!(plan(&mut teacher).parts[2].title, "Figs");
+
+    teacher.send(TeachMsg::EditPart(2, PartEdit::Title("Nuts".to_owned())));
+    teacher.send(TeachMsg::EditSteps(2));
+    teacher.send(TeachMsg::SaveToPart);
+    assert_eq!(plan(&mut teacher).parts[2].title, "Nuts");
+}
+
+#[test]
 fn an_unchanged_part_plays_the_same() {
     let mut teacher = with_a_lecture();
     let played = |teacher: &mut Browser| teacher.hall().model.history().fingerprint();

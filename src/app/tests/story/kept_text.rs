@@ -212,6 +212,11 @@ fn a_text_that_was_stored_beside_its_run_joins_it() {
     let mut model = workbench(stored("quorumscope.run"));
     let before = model.history().fingerprint();
     update(&mut model, TextMsg::Recall(stored("quorumscope.text").into()));
-    assert_text_everywhere(&mut model, stored("quorumscope.text"));
+    // The stored run has no anti-entropy, which a story has to say.
+    let setup = "\nDynamo, 3 nodes, N = 3, W = 2, R = 2, anti-entropy off\n";
+    assert_text_everywhere(
+        &mut model,
+        &(stored("quorumscope.text").replacen('\n', setup, 1) + "\n"),
+    );
     assert_eq!(model.history().fingerprint(), before);
 }

@@ -79,6 +79,7 @@ impl Reader {
             Command::Compact(nodes) => tell(nodes, Intervention::Compact),
             Command::Cleanup(nodes) => tell(nodes, Intervention::CleanUp),
             Command::Capacity(node, jobs) => tell(&[*node], Intervention::Capacity(*jobs)),
+            Command::Lag(node, by) => tell(&[*node], Intervention::Lag(*by)),
             Command::Leave(nodes) => tell(nodes, Intervention::Leave),
             Command::Join(_) => drop(self.read_joins(moment, before)),
             Command::Replace(node, _) => {
