@@ -120,7 +120,7 @@ forms! {
             also ["{client} put/puts/write/writes [the/her/his/their] cart again"];
         PutEmpty: "{client} puts an empty cart", name "{client}'s put";
         PutKey: "{client} puts {key} = {items}", name "{client}'s put", also [
-            "{client} put/write/writes/set/sets/store/stores/save/saves/update/updates {key} = {items}",
+            "{client} put/write/writes/set/sets/store/stores/save/saves/update/updates/inserts {key} = {items}",
             "{client} set/sets/update/updates/change/changes {key} to {items}",
         ];
         Put: "{client} puts {items}", name "{client}'s put",
@@ -139,7 +139,7 @@ forms! {
         ];
         Keep: "{client} keeps only {items}", name "{client}'s merge", also [
             "{client} keep/keeps {items}",
-            "{client} merge/merges/reconciles/resolves [the/both] [siblings/versions/them] as {items}",
+            "{client} merge/merges/reconciles/resolves [the/both] [siblings/versions/conflict/them] as/to {items}",
             "{client} merges/reconciles/resolves [the/both] [siblings/versions/them] and writes/puts {items}",
         ];
         Count: "{client} counts {number}", name "{client}'s {remark}",
@@ -204,7 +204,7 @@ forms! {
         ResetLink: "Reset the link {end} → {other_end}", name "the link reset from {end} to {other_end}",
             past "The link from {end} to {other_end} was reset", also ["reset [the] link [from] {end} →/to {other_end}"];
         Lag: "{node} lags by {length}", name "{node}'s lag", past "{node} began to lag by {length}",
-            also ["{node} lags [behind] [by] {length} [behind]", "{node} falls/is behind by {length}", "{node} falls {length} behind"];
+            also ["{node} lags [behind] [by] {length} [behind]", "{node} falls/is behind by {length}", "{node} falls/is {length} behind"];
         CatchUp: "{node} catches up", name "{node} catching up", past "{node} caught up", also ["let {node} catch up"];
         Network: "Network: {network}", name "the network change";
         Suspect: "{node} suspects {peer}", name "the change in {node}'s view of {peer}",
@@ -264,7 +264,7 @@ forms! {
         Follow: "Rebuild {node} from {peer}", name "the rebuild of {node} from {peer}", past "{node} was rebuilt from {peer}";
         AntiEntropy: "Anti-entropy: {node} and {peer}", name "anti-entropy between {node} and {peer}",
             past "{node} ran anti-entropy with {peer}", also ["[run] anti-entropy/repair [between] {node} [and/with] {peer}"];
-        RepairAll: "Repair", also ["run [a] repair", "repair the cluster"];
+        RepairAll: "Repair", also ["[run] [a] nodetool repair", "run [a] repair", "repair the cluster"];
         Compact: "Compact {nodes}", name "the compaction of {nodes}", past "{nodes} ran compaction";
         Cleanup: "Clean up {nodes}", name "the cleanup of {nodes}", past "{nodes} ran cleanup", also ["cleanup {nodes}"];
         Wait: "Wait {length}", name "the wait of {length}", past "{length} passed",
