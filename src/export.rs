@@ -17,7 +17,7 @@ mod zip;
 
 pub(crate) use csv::cell as csv_cell;
 pub use palette::{Color, Look};
-pub use picture::{Figure, Paint, Picture};
+pub use picture::{Element, Paint, Picture};
 pub use qr::{QrPicture, qr};
 pub(crate) use series::{Encoded, Rasterizer, Recording, Refusal, Series, SeriesKind};
 pub(crate) use stage::{Part, SlideStyle};
@@ -125,7 +125,7 @@ pub(crate) fn on_white(scene: &Scene) -> Picture {
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn transparent(scene: &Scene, look: Look) -> Picture {
     let mut picture = stage::draw(scene, look);
-    picture.figures.remove(0);
+    picture.elements.remove(0);
     picture
 }
 

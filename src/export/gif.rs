@@ -1,6 +1,6 @@
 //! Builds an animated GIF. Each frame holds only the pixels that changed, with a palette of its own.
 
-use super::{Encoded, Figure, Picture, Rasterizer};
+use super::{Element, Encoded, Picture, Rasterizer};
 use crate::checked::{narrow, saturate};
 use crate::sort::Sorted;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
@@ -19,7 +19,7 @@ pub(super) struct Animation {
     size: [u16; 2],
     /// The frames so far, with their pixels already compressed.
     frames: Vec<Frame<'static>>,
-    last_figures: Vec<Figure>,
+    last_elements: Vec<Element>,
     last_pixels: Vec<u8>,
 }
 
@@ -31,7 +31,7 @@ impl Animation {
         delay: u16,
         rasterizer: &impl Rasterizer,
     ) -> Encoded<()> {
-        if picture.figures != self.last_figures {
+        if picture.elements != self.last_elements {
             let width = saturate::<u16>(picture.size.width / 10).clamp(WIDTHS.0, WIDTHS.1);
             self.size = [width, width / 16 * 9];
             let pixels = rasterizer.rgba(&picture, self.size)?;
@@ -40,7 +40,7 @@ impl Animation {
                 pixels.as_chunks().0,
                 width,
             ));
-            (self.last_figures, self.last_pixels) = (picture.figures, pixels);
+            (self.last_elements, self.last_pixels) = (picture.elements, pixels);
         }
         if let Some(frame) = self.frames.last_mut() {
             frame.delay += delay;

@@ -16,11 +16,11 @@ pub struct Picture {
     /// The alternative text.
     pub title: String,
     /// In paint order, starting with the background.
-    pub figures: Vec<Figure>,
+    pub elements: Vec<Element>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Figure {
+pub enum Element {
     /// An SVG path in pixels.
     Path(String, Paint),
     Text(Label, Color),
@@ -63,7 +63,7 @@ impl Picture {
     pub const PNG_SCALE: u8 = 2;
 
     pub(super) fn new(size: Size, title: String, ground: Color) -> Self {
-        let mut picture = Self { size, title, figures: Vec::new() };
+        let mut picture = Self { size, title, elements: Vec::new() };
         let whole = Area { left: 0, top: 0, width: size.width, height: size.height };
         picture.rectangle(whole, 0, Paint::solid(ground));
         picture
@@ -79,13 +79,13 @@ impl Picture {
 
     pub(super) fn path(&mut self, path: &str, paint: Paint) {
         if !path.is_empty() {
-            self.figures.push(Figure::Path(path.to_owned(), paint));
+            self.elements.push(Element::Path(path.to_owned(), paint));
         }
     }
 
     pub(super) fn text(&mut self, label: &Label, color: Color) {
         let text = printable(&label.text).into();
-        self.figures.push(Figure::Text(Label { text, ..label.clone() }, color));
+        self.elements.push(Element::Text(Label { text, ..label.clone() }, color));
     }
 
     pub(super) fn line(&mut self, points: &[Point], paint: Paint) {

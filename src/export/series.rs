@@ -187,7 +187,7 @@ fn copy(history: &History) -> History {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::export::{Figure, Look, Resvg, slide};
+    use crate::export::{Element, Look, Resvg, slide};
     use crate::scenario;
     use crate::scene::StageView;
     use crate::sim::trace::TraceKind;
@@ -293,8 +293,8 @@ mod tests {
         let history = run(&[GET, PUT, KILL, GET, PUT, GET]);
         let series = plan(SeriesKind::Steps, &history, StageView::History).unwrap();
         let places = each(&series, |slide, view| {
-            slide.draw(view, None).figures.into_iter().find_map(|figure| match figure {
-                Figure::Text(label, _) if label.text.contains("milk") => Some(label.place),
+            slide.draw(view, None).elements.into_iter().find_map(|element| match element {
+                Element::Text(label, _) if label.text.contains("milk") => Some(label.place),
                 _ => None,
             })
         });
@@ -311,8 +311,8 @@ mod tests {
         let history = run(&[KILL, PUT, PUT, GET]);
         for &view in StageView::ALL {
             let drawn = pictures(&plan(SeriesKind::Steps, &history, view).unwrap());
-            for figure in drawn.iter().flat_map(|it| &it.figures) {
-                if let Figure::Text(label, _) = figure {
+            for element in drawn.iter().flat_map(|it| &it.elements) {
+                if let Element::Text(label, _) = element {
                     assert!(!verbs.iter().any(|verb| label.text.contains(verb)), "{}", label.text);
                 }
             }
@@ -409,8 +409,8 @@ mod tests {
         for history in [run(&[PUT]), run(&[&other, PUT])] {
             let picture =
                 plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
-            for figure in &picture.figures {
-                let Figure::Text(label, _) = figure else { continue };
+            for element in &picture.elements {
+                let Element::Text(label, _) = element else { continue };
                 let is_small_print = label.anchor == crate::scene::Anchor::End;
                 let gap = picture.size.height - label.area.bottom();
                 assert!(!is_small_print || gap > label.size * 3 / 4, "{}", label.text);

@@ -1,6 +1,6 @@
 //! Writes pictures as SVG that slide programs can read: paths and texts with plain attributes, and no CSS.
 
-use super::{Figure, Paint, Picture};
+use super::{Element, Paint, Picture};
 use crate::scene::px;
 
 impl Picture {
@@ -8,20 +8,20 @@ impl Picture {
     /// installed.
     pub fn svg(&self) -> String {
         let (width, height) = (px(self.size.width), px(self.size.height));
-        let figures: String = self.figures.iter().map(element).collect();
+        let elements: String = self.elements.iter().map(markup).collect();
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
              width=\"{width}\" height=\"{height}\" role=\"img\"><title>{}</title>\n\
-             <g fill=\"none\" font-family=\"Arial,sans-serif\">\n{figures}</g></svg>\n",
+             <g fill=\"none\" font-family=\"Arial,sans-serif\">\n{elements}</g></svg>\n",
             escape(&self.title)
         )
     }
 }
 
-fn element(figure: &Figure) -> String {
-    match figure {
-        Figure::Path(path, paint) => format!("<path d=\"{path}\"{}/>\n", attributes(paint)),
-        Figure::Text(label, color) => format!(
+fn markup(element: &Element) -> String {
+    match element {
+        Element::Path(path, paint) => format!("<path d=\"{path}\"{}/>\n", attributes(paint)),
+        Element::Text(label, color) => format!(
             "<text x=\"{}\" y=\"{}\" text-anchor=\"{}\" font-size=\"{}\" font-weight=\"{}\" fill=\"{color}\">{}</text>\n",
             px(label.place.x),
             px(label.place.y),

@@ -1,7 +1,7 @@
 //! Paints exported pictures on a canvas. Unlike an SVG image, a canvas can use the page's font and loads
 //! nothing, so no content security policy blocks it.
 
-use crate::export::{Encoded, Figure, Paint, Picture, Rasterizer};
+use crate::export::{Element, Encoded, Paint, Picture, Rasterizer};
 use crate::scene::{Anchor, px};
 use crate::text::page::export;
 use base64::Engine;
@@ -82,9 +82,9 @@ fn paint_sized(
     // Hinting would make small text wider than its box.
     Reflect::set(&context, &"textRendering".into(), &"geometricPrecision".into())?;
     context.scale(scale, scale)?;
-    picture.figures.iter().try_for_each(|figure| match figure {
-        Figure::Path(path, paint) => shape(&context, &Path2d::new_with_path_string(path)?, paint),
-        Figure::Text(label, color) => {
+    picture.elements.iter().try_for_each(|element| match element {
+        Element::Path(path, paint) => shape(&context, &Path2d::new_with_path_string(path)?, paint),
+        Element::Text(label, color) => {
             context.set_font(&format!(
                 "{} {}px 'Inter Subset',Arial,sans-serif",
                 label.weight,

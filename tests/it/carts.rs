@@ -4,7 +4,7 @@ use crate::app::{
     ClientMsg, ExportChoice, ExportMsg, ExportSettings, FileMsg, Model, Msg, Request, TimeMsg,
     ViewMsg, update,
 };
-use crate::export::{Content, FORMATS, Figure, Look, Picture};
+use crate::export::{Content, Element, FORMATS, Look, Picture};
 use crate::scene::{FlightLabel, FlightRole, StageView};
 use crate::tests::it::stage_boxes::{STAGES, texts};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,11 +30,11 @@ fn exported(model: &mut Model, name: &str) -> (Picture, Vec<String>) {
     let requests = update(model, FileMsg::Exports(ExportMsg::Choose(settings)));
     let [Request::Exports(preview)] = &requests[..] else { panic!("{requests:?}") };
     let Content::Svg(picture) = preview.file.content.clone() else { panic!("not an SVG") };
-    let text = |figure: &Figure| match figure {
-        Figure::Text(label, _) => Some(label.text.to_string()),
-        Figure::Path(..) => None,
+    let text = |element: &Element| match element {
+        Element::Text(label, _) => Some(label.text.to_string()),
+        Element::Path(..) => None,
     };
-    let lines = picture.figures.iter().filter_map(text).collect();
+    let lines = picture.elements.iter().filter_map(text).collect();
     (picture, lines)
 }
 
@@ -183,7 +183,7 @@ fn a_slide_grows_to_hold_a_large_cluster() {
     let mut model = opened("nodes=1000&view=versions");
     let (picture, _) = exported(&mut model, "stage.svg");
     assert_eq!(picture.size.width * 9, picture.size.height * 16);
-    for figure in &picture.figures {
-        assert!(!matches!(figure, Figure::Text(it, _) if it.area.bottom() > picture.size.height));
+    for element in &picture.elements {
+        assert!(!matches!(element, Element::Text(it, _) if it.area.bottom() > picture.size.height));
     }
 }

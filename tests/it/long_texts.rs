@@ -1,7 +1,7 @@
 //! Draws and exports every view with long, similar names and values. No two different things may read alike.
 
 use crate::effort;
-use crate::export::{Content, FORMATS, Figure, Look};
+use crate::export::{Content, Element, FORMATS, Look};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
 use crate::scene::{Mark, Size, Stage, StageView};
@@ -142,8 +142,8 @@ impl Case {
         let (width, most) = (picture.size.width, if is_story { 6_000 * requests } else { 0 });
         let mut faults =
             Vec::from_iter((width > most.max(20_000)).then(|| format!("tiny type at {width}")));
-        for figure in &picture.figures {
-            let Figure::Text(label, _) = figure else { continue };
+        for element in &picture.elements {
+            let Element::Text(label, _) = element else { continue };
             faults.extend(self.ambiguity(&label.text));
             if INVITATIONS.iter().any(|it| label.text.contains(it))
                 || label.place.y > picture.size.height

@@ -3,7 +3,7 @@
 mod risks;
 
 use crate::dynamo::ids::OpId;
-use crate::export::{Figure, Picture, on_white};
+use crate::export::{Element, Picture, on_white};
 use crate::link;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
@@ -94,10 +94,10 @@ fn assert_current(name: &str, text: &str) {
 }
 
 /// Returns the CSS rules that make a figure's colors follow the theme.
-fn color_rules(figure: &Figure) -> impl Iterator<Item = String> {
-    let (fill, stroke) = match figure {
-        Figure::Path(_, paint) => (paint.fill, paint.stroke.map(|it| it.0)),
-        Figure::Text(_, color) => (Some(*color), None),
+fn color_rules(element: &Element) -> impl Iterator<Item = String> {
+    let (fill, stroke) = match element {
+        Element::Path(_, paint) => (paint.fill, paint.stroke.map(|it| it.0)),
+        Element::Text(_, color) => (Some(*color), None),
     };
     [("fill", fill), ("stroke", stroke)].into_iter().filter_map(|(property, color)| {
         color.map(|it| format!("[{property}=\"{it}\"] {{ {property}: {}; }}\n", it.themed()))
@@ -117,7 +117,7 @@ fn the_figures_and_their_links_are_current() {
         assert!(!played.checked.is_empty() && played.held(), "{name}: {:?}", played.checked);
         let picture = figure.draw(&played, &scenario);
         assert_current(&format!("docs/guide/{name}.svg"), &picture.svg());
-        rules.extend(picture.figures.iter().flat_map(color_rules));
+        rules.extend(picture.elements.iter().flat_map(color_rules));
         let live = link::write_shortest(&run, played.ended_at);
         links += &format!("{name}\t{live}\t{}\t{}\n", figure.lesson, figure.lesson_title());
     }

@@ -1,6 +1,6 @@
 //! Tests the timeline and its export on runs with awkward timing or names.
 
-use crate::export::{Content, FORMATS, Figure, Look};
+use crate::export::{Content, Element, FORMATS, Look};
 use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, scene};
 use crate::scenario;
 use crate::scene::Timeline;
@@ -46,11 +46,11 @@ fn exported(history: &History) -> Vec<(String, i32)> {
     else {
         panic!("not an SVG");
     };
-    let text = |figure| match figure {
-        Figure::Text(label, _) => Some((label.text.to_string(), label.place.y)),
-        Figure::Path(..) => None,
+    let text = |element| match element {
+        Element::Text(label, _) => Some((label.text.to_string(), label.place.y)),
+        Element::Path(..) => None,
     };
-    picture.figures.into_iter().filter_map(text).collect()
+    picture.elements.into_iter().filter_map(text).collect()
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Moves characters that the page's font lacks into separate text elements.
 
 use crate::checked::truncate;
-use crate::export::{Figure, Picture};
+use crate::export::{Element, Picture};
 use crate::scene::{Anchor, Label, Point};
 use crate::text::width::{Weight, is_in_font, width};
 use std::ops::Range;
@@ -10,19 +10,19 @@ use unicode_segmentation::UnicodeSegmentation;
 /// Returns the picture with each label split where its font changes. `measure` takes a picture with a single text, and
 /// returns that text's width in pixels.
 pub(super) fn split(picture: &Picture, measure: &dyn Fn(&Picture) -> Option<f32>) -> Picture {
-    let with = |figures| Picture { size: picture.size, title: String::new(), figures };
-    let mut figures = Vec::new();
-    for figure in &picture.figures {
-        let (label, color) = match figure {
-            Figure::Text(label, color) if !is_in_font(&label.text) => (label, *color),
+    let with = |elements| Picture { size: picture.size, title: String::new(), elements };
+    let mut elements = Vec::new();
+    for element in &picture.elements {
+        let (label, color) = match element {
+            Element::Text(label, color) if !is_in_font(&label.text) => (label, *color),
             _ => {
-                figures.push(figure.clone());
+                elements.push(element.clone());
                 continue;
             }
         };
         let part = |text: &str, x: i32| {
             let place = Point { x, ..label.place };
-            Figure::Text(
+            Element::Text(
                 Label { text: text.into(), place, anchor: Anchor::Start, ..label.clone() },
                 color,
             )
@@ -44,11 +44,11 @@ pub(super) fn split(picture: &Picture, measure: &dyn Fn(&Picture) -> Option<f32>
         for (run, width) in runs {
             // SVG drops a text's leading spaces.
             let (spaces, text) = run.split_at(run.len() - run.trim_start_matches(' ').len());
-            figures.push(part(text, x + advance(spaces)));
+            elements.push(part(text, x + advance(spaces)));
             x += width;
         }
     }
-    with(figures)
+    with(elements)
 }
 
 /// Splits a text where its font changes. A phrase that reads from right to left stays whole, to keep its order.

@@ -41,8 +41,14 @@ const MEANT: &[(&str, &str)] = &[
         "Ann puts 1; Bo puts 2; Ann gets; Ann reconciles and writes 3",
         "Ann puts 1; Bo puts 2; Ann gets; Ann merges as 3",
     ),
-    ("Ann inserts x = 1; Replica C is 2 seconds behind; Run nodetool repair", "Ann puts x = 1; C lags by 2 s; Repair"),
-    ("Ann puts 1; Bo puts 2; Ann gets; Ann resolves the conflict to 3", "Ann puts 1; Bo puts 2; Ann gets; Ann merges as 3"),
+    (
+        "Ann inserts x = 1; Replica C is 2 seconds behind; Run nodetool repair",
+        "Ann puts x = 1; C lags by 2 s; Repair",
+    ),
+    (
+        "Ann puts 1; Bo puts 2; Ann gets; Ann resolves the conflict to 3",
+        "Ann puts 1; Bo puts 2; Ann gets; Ann merges as 3",
+    ),
     ("Ann puts 1; Repair", "Ann puts 1; Repair A and B; Repair A with C; Anti-entropy: B and C"),
     (
         "x at 50; Ann puts 1; Add D at 55",

@@ -5,7 +5,7 @@ use crate::app::tests::run_forks;
 use crate::app::{TimeMsg, WhyMsg, update};
 use crate::check::why::Question;
 use crate::dynamo::ids::OpId;
-use crate::export::{Figure, slide};
+use crate::export::{Element, slide};
 use crate::projection::{Selection, View};
 use crate::scenario;
 use crate::scene::{CardTone, StageView};
@@ -30,11 +30,11 @@ fn texts(file: &str, view: StageView) -> Vec<String> {
     let selection = Selection::of_key(&history, "list".into(), view);
     let picture =
         slide(&View { history: &history, time: history.world().now(), selection: &selection });
-    let text = |figure| match figure {
-        Figure::Text(label, _) => Some(label.text.to_string()),
-        Figure::Path(..) => None,
+    let text = |element| match element {
+        Element::Text(label, _) => Some(label.text.to_string()),
+        Element::Path(..) => None,
     };
-    picture.figures.into_iter().filter_map(text).collect()
+    picture.elements.into_iter().filter_map(text).collect()
 }
 
 #[test]
