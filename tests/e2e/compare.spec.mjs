@@ -14,7 +14,7 @@ test('settings are compared and chosen by keyboard, with reduced motion', async 
   await expect(card).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('compare-table').getByRole('button')).toHaveCount(4);
   await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'true');
-  await expect(cell(2, 2)).toContainText('1,000');
+  await expect(cell(2, 2)).toHaveAttribute('title', /in 1,000/);
 
   await page.getByTestId('compare-measure-2').press('Enter');
   await expect(page.getByTestId('compare-measure-2')).toHaveAttribute('aria-pressed', 'true');

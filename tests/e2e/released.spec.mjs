@@ -112,7 +112,9 @@ test('an unfinished text returns after a reload, and an earlier run with its row
   await page.addInitScript((all) => Object.assign(sessionStorage, all), session);
   await open(page, { bare: true });
   await reload(page);
-  await expect(page.getByTestId('story-text')).toHaveValue(text);
+  // The stored run has no anti-entropy, which a story has to say.
+  const setup = '\nDynamo, 3 nodes, N = 3, W = 2, R = 2, anti-entropy off\n';
+  await expect(page.getByTestId('story-text')).toHaveValue(`${text.replace('\n', setup)}\n`);
   await page.getByTestId('close-text').click();
   await page.getByTestId('more').click();
   await page.getByTestId('earlier-run').click();

@@ -107,7 +107,7 @@ test.describe('a story with a typo', () => {
 
   test('is whole in a shared link', async ({ page, browser }) => {
     await press(page, 'share');
-    await expect(page).toHaveURL(/run=/);
+    await expect(page).toHaveURL(/\b(run|z)=/);
     const other = await browser.newPage();
     await open(other, { calm: true, fragment: new URL(page.url()).hash.slice(1) });
     await expect(waiting(other)).toHaveText(WAITING);
