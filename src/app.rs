@@ -92,12 +92,13 @@ pub use playback::{Playback, Speed};
 pub(crate) use runs::earlier::{EarlierRun, EarlierRuns};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use runs::figure::full_page_link;
+pub(crate) use runs::hand_written::decode_fragment;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use runs::hand_written::{ReadLink, decode_fragment, read_link};
+pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::opens_lessons;
 pub use shortcuts::KeyChoice;
 pub use state::export::{ExportChoice, ExportedFile};
-pub(crate) use state::export::{ExportMsg, ExportPreview, ExportSettings};
+pub(crate) use state::export::{ExportKind, ExportMsg, ExportPreview, ExportSettings, NeededWidth};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;

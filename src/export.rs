@@ -1,7 +1,8 @@
 //! Exports to external formats. The page's dialog and the command line both offer every row of `FORMATS`,
-//! and every `SeriesKind`.
+//! every `SeriesKind` and every `FigureFile`.
 
 mod csv;
+pub(crate) mod figure;
 mod gif;
 mod log;
 mod palette;
@@ -16,6 +17,7 @@ mod timeline;
 mod zip;
 
 pub(crate) use csv::cell as csv_cell;
+pub(crate) use figure::{FigureFile, FigureStyle, FigureWidth};
 pub use palette::{Color, Look};
 pub use picture::{Element, Paint, Picture};
 pub use qr::{QrPicture, qr};

@@ -3,6 +3,7 @@
 //! `tokens` cuts the text into statements, `parse` matches them against the table in `text::forms`, and `steps` has
 //! the compiler of scenario files check them. `print` goes the other way.
 
+mod figure;
 mod known;
 mod lines;
 mod parse;
@@ -31,6 +32,7 @@ use crate::sort::Sorted;
 use crate::text::forms::Form;
 use crate::text::notation as words;
 use crate::time::SimTime;
+use figure::FigureLines;
 use known::Known;
 use parse::Parsed;
 use setup::{Places, Preamble};
@@ -110,7 +112,8 @@ fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
 /// Parses a whole story (a setup and its steps, as text).
 pub(crate) fn read(text: &str) -> Reading {
     let mut remarks = Remarks::default();
-    let all = statements(text, &mut remarks);
+    let mut all = statements(text, &mut remarks);
+    let figure = FigureLines::take(&mut all, &mut remarks);
     let (preamble, rest) = Preamble::take(all, &mut remarks);
     let cluster = preamble.cluster(&mut remarks);
     let mut known = Known::of(&cluster.setup().names.nodes, &preamble.clients());
@@ -119,7 +122,8 @@ pub(crate) fn read(text: &str) -> Reading {
     let places = Places::of(&preamble, &known, &parsed, &mut remarks);
     let (first_key, key) = keys_of(&parsed, places.first_key(), values);
     let scenario = preamble.finish(&cluster, known.clients(), &mut remarks);
-    let scenario = places.apply(scenario, &first_key, &mut remarks);
+    let mut scenario = places.apply(scenario, &first_key, &mut remarks);
+    scenario.set_figure(figure.view, figure.caption);
     let mut composer = Composer::new(scenario, None, &key, values);
     composer.declares_carts = preamble.values() == Some(ValueKind::Carts);
     composer.compose(&parsed, remarks)
@@ -174,7 +178,7 @@ pub(crate) fn reads_like_story(text: &str) -> bool {
         return all.iter().any(parse::has_request);
     }
     let is_setting = |it: &Statement| settings::read(&it.tokens).is_some_and(|it| it.is_ok());
-    all.iter().any(|it| it.title.is_some() || is_setting(it) || parse::is_worded(it))
+    all.iter().any(|it| it.labeled.is_some() || is_setting(it) || parse::is_worded(it))
         || all.iter().any(parse::has_request)
 }
 

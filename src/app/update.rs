@@ -432,6 +432,7 @@ impl Model {
                     msg,
                     &self.run.view(),
                     self.history_form.focus(&self.run),
+                    self.run.document.header().scenario().caption(),
                 );
                 self.outbox.requests.extend(preview.map(Request::Exports));
             }

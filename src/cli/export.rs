@@ -6,8 +6,8 @@ use super::CommandOutput;
 use super::output::OutputFile;
 use super::source::Source;
 use crate::export::{
-    Content, FORMATS, Format, Look, Part, Recording, Refusal, Resvg, Series, SeriesKind,
-    SlideStyle, Step,
+    Content, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part, Picture, Recording,
+    Refusal, Resvg, Series, SeriesKind, SlideStyle, Step, figure,
 };
 use crate::projection::{Selection, View};
 use crate::scenario::{self, Scenario, parse_time};
@@ -30,6 +30,8 @@ pub(super) struct Options {
     at: Option<SimTime>,
     #[arg(long, value_name = "RANGE", value_parser = parse_steps, conflicts_with = "at", help = program::EXPORT_STEPS)]
     steps: Option<StepRange>,
+    #[arg(long, help = program::EXPORT_WIDTH)]
+    width: Option<FigureWidth>,
     #[arg(long, help = program::EXPORT_NO_CAPTION)]
     no_caption: bool,
     #[arg(long, value_enum, default_value_t, help = program::EXPORT_COLORS)]
@@ -46,6 +48,7 @@ pub(super) struct Options {
 enum Target {
     Single(&'static Format),
     Series(SeriesKind),
+    Figure(FigureFile),
 }
 
 impl Target {
@@ -53,12 +56,19 @@ impl Target {
         match self {
             Self::Single(format) => format.name,
             Self::Series(kind) => kind.name(),
+            Self::Figure(file) => file.name(),
         }
     }
 }
 
 fn formats() -> impl TypedValueParser<Value = Target> {
-    let all = || FORMATS.iter().map(Target::Single).chain(SeriesKind::ALL.map(Target::Series));
+    let all = || {
+        FORMATS
+            .iter()
+            .map(Target::Single)
+            .chain(SeriesKind::ALL.map(Target::Series))
+            .chain(FigureFile::ALL.map(Target::Figure))
+    };
     PossibleValuesParser::new(all().map(Target::name))
         .try_map(move |name| all().find(|it| it.name() == name).ok_or(name))
 }
@@ -166,16 +176,32 @@ fn render(
                 last: options.steps.and(steps.last()).map(event),
             };
             let (content, hidden) = format.render_part(&view, style, part);
-            warnings::left_out(options, format, &view, (skipped, steps), hidden)
-                .into_iter()
-                .for_each(warn);
-            match content {
-                Content::Text(text) => Ok(text.into_bytes()),
-                Content::Svg(picture) => Ok(picture.svg().into_bytes()),
-                Content::Png(_) if is_in_terminal => Err(program::PNG_IN_TERMINAL.into()),
-                Content::Png(picture) => picture.png(),
-            }
+            warnings::left_out(options, &view, (skipped, steps), hidden).into_iter().for_each(warn);
+            bytes_of(content, is_in_terminal)
         }
+        Target::Figure(file) => {
+            let content = file.content(draw_figure(options, scenario, &view)?);
+            warnings::left_out(options, &view, (skipped, steps), [0, 0]).into_iter().for_each(warn);
+            bytes_of(content, is_in_terminal)
+        }
+    }
+}
+
+fn draw_figure(options: &Options, scenario: &Scenario, view: &View<'_>) -> Result<Picture, String> {
+    let (width, caption) = (options.width.unwrap_or_default(), scenario.caption());
+    let style = FigureStyle { width, look: options.colors, caption, ..FigureStyle::default() };
+    figure::draw(view, &style).map_err(|refusal| {
+        let needed = refusal.wider.map(|it| it.0.to_string());
+        program::too_narrow(&width.to_string(), needed.as_deref())
+    })
+}
+
+fn bytes_of(content: Content, is_in_terminal: bool) -> Result<Vec<u8>, Box<dyn Error>> {
+    match content {
+        Content::Text(text) => Ok(text.into_bytes()),
+        Content::Svg(picture) => Ok(picture.svg().into_bytes()),
+        Content::Png(_) if is_in_terminal => Err(program::PNG_IN_TERMINAL.into()),
+        Content::Png(picture) => picture.png(),
     }
 }
 

@@ -1,7 +1,7 @@
 //! A picture as a flat list of paths and texts, which both SVG and a canvas can draw. Lengths are tenths of a
 //! pixel, as in a scene.
 
-use super::{Color, printable};
+use super::{Color, FigureWidth, printable};
 use crate::checked::truncate;
 use crate::scene::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
 use crate::text::width::{Weight, width};
@@ -10,6 +10,9 @@ use crate::text::width::{Weight, width};
 /// program's memory.
 const PIXELS_MAX: f64 = 16_700_000.0;
 
+/// The PNG pixels per pixel of a figure. That is 288 an inch, for print.
+const FIGURE_SCALE: u8 = 3;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Picture {
     pub size: Size,
@@ -17,6 +20,8 @@ pub struct Picture {
     pub title: String,
     /// In paint order, starting with the background.
     pub elements: Vec<Element>,
+    /// The width that the file states, if the picture is a figure.
+    pub(crate) page_width: Option<FigureWidth>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +29,8 @@ pub enum Element {
     /// An SVG path in pixels.
     Path(String, Paint),
     Text(Label, Color),
+    /// Elements that are moved by this much.
+    Group(Point, Vec<Element>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,16 +70,22 @@ impl Picture {
     pub const PNG_SCALE: u8 = 2;
 
     pub(super) fn new(size: Size, title: String, ground: Color) -> Self {
-        let mut picture = Self { size, title, elements: Vec::new() };
+        let mut picture = Self { size, title, elements: Vec::new(), page_width: None };
         let whole = Area { left: 0, top: 0, width: size.width, height: size.height };
         picture.rectangle(whole, 0, Paint::solid(ground));
         picture
     }
 
+    /// Lists the texts, each with its area in the whole picture.
+    pub(crate) fn labels(&self) -> Vec<Label> {
+        labels_in(&self.elements)
+    }
+
     /// Returns the PNG's width and height in pixels.
     pub fn png_size(&self) -> [u32; 2] {
+        let scale = if self.page_width.is_some() { FIGURE_SCALE } else { Self::PNG_SCALE };
         let [width, height] = [self.size.width, self.size.height]
-            .map(|side| f64::from(side.unsigned_abs() * u32::from(Self::PNG_SCALE) / 10));
+            .map(|side| f64::from(side.unsigned_abs() * u32::from(scale) / 10));
         let shrink = (PIXELS_MAX / (width * height)).sqrt().min(1.0);
         [width, height].map(|side| truncate(side * shrink))
     }
@@ -135,6 +148,28 @@ impl Picture {
         };
         self.line(&[barb(42.0), tip, barb(-42.0)], Paint::solid(color));
     }
+}
+
+fn labels_in(elements: &[Element]) -> Vec<Label> {
+    let mut labels = Vec::new();
+    for element in elements {
+        match element {
+            Element::Path(..) => {}
+            Element::Text(label, _) => labels.push(label.clone()),
+            Element::Group(by, members) => {
+                labels.extend(labels_in(members).into_iter().map(|it| {
+                    let area =
+                        Area { left: it.area.left + by.x, top: it.area.top + by.y, ..it.area };
+                    Label {
+                        area,
+                        place: Point { x: it.place.x + by.x, y: it.place.y + by.y },
+                        ..it
+                    }
+                }))
+            }
+        }
+    }
+    labels
 }
 
 pub(super) const WEIGHT: Weight = Weight(600);

@@ -3,6 +3,9 @@
 mod runs;
 
 use super::{Encoded, Picture, Rasterizer};
+use crate::checked::truncate;
+use png::Compression;
+use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
@@ -11,6 +14,7 @@ use std::sync::Arc;
 
 const FONT: &[u8] = include_bytes!("../../www/fonts/inter-c6f234d75f231f7e.woff2");
 const FAMILY: &str = "Quorumscope";
+const CSS_PIXELS_PER_METER: f64 = 96.0 / 0.0254;
 
 impl Picture {
     /// Returns a PNG file in the page's font. The system's fonts draw characters that it lacks.
@@ -18,7 +22,7 @@ impl Picture {
     /// # Errors
     /// Fails if the picture has no area or can't be encoded.
     pub fn png(&self) -> Result<Vec<u8>, Box<dyn Error>> {
-        Ok(Resvg::new()?.paint(self, self.png_size())?.encode_png()?)
+        Resvg::new()?.png(self)
     }
 }
 
@@ -31,31 +35,83 @@ impl Resvg {
         Ok(Self(FontdbResolver::new(|| with_system_fonts(font))))
     }
 
-    fn paint(
-        &self,
-        picture: &Picture,
-        [width, height]: [u32; 2],
-    ) -> Result<Pixmap, Box<dyn Error>> {
+    fn parse(&self, svg: &str) -> Result<Tree, resvg::usvg::Error> {
         let style_sheet = Some(format!("text {{ font-family: {FAMILY} }}"));
         let options = Options { style_sheet, ..Options::default() };
-        let resolvers = Resolvers { font: &self.0, ..Resolvers::default() };
-        let parse = |picture: &Picture| Tree::from_str(&picture.svg(), &options, &resolvers);
-        let measure = |text: &Picture| Some(parse(text).ok()?.root().bounding_box()?.width());
-        let tree = parse(&runs::split(picture, &measure))?;
-        let scale = 10.0 * width as f32 / picture.size.width as f32;
-        let mut pixels = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
-        resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+        Tree::from_str(svg, &options, &Resolvers { font: &self.0, ..Resolvers::default() })
+    }
+
+    fn prepare(&self, picture: &Picture, size: [u32; 2]) -> Job {
+        let measure =
+            |text: &Picture| Some(self.parse(&text.svg()).ok()?.root().bounding_box()?.width());
+        let scale = 10.0 * size[0] as f32 / picture.size.width as f32;
+        Job {
+            svg: runs::split(picture, &measure).svg(),
+            size,
+            scale,
+            is_figure: picture.page_width.is_some(),
+        }
+    }
+
+    fn paint(&self, job: &Job) -> Result<Pixmap, resvg::usvg::Error> {
+        let tree = self.parse(&job.svg)?;
+        let mut pixels =
+            Pixmap::new(job.size[0], job.size[1]).ok_or(resvg::usvg::Error::InvalidSize)?;
+        resvg::render(&tree, Transform::from_scale(job.scale, job.scale), &mut pixels.as_mut());
         Ok(pixels)
+    }
+
+    fn encode(
+        &self,
+        job: &Job,
+        compression: Compression,
+    ) -> Result<Vec<u8>, Box<dyn Error + Send + Sync>> {
+        let (pixels, mut file) = (self.paint(job)?, Vec::new());
+        let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());
+        // The background is opaque, so premultiplied colors are the plain ones.
+        encoder.set_color(png::ColorType::Rgba);
+        encoder.set_compression(compression);
+        if job.is_figure {
+            let per_meter = truncate(f64::from(job.scale) * CSS_PIXELS_PER_METER);
+            encoder.set_pixel_dims(Some(png::PixelDimensions {
+                xppu: per_meter,
+                yppu: per_meter,
+                unit: png::Unit::Meter,
+            }));
+        }
+        let mut writer = encoder.write_header()?;
+        writer.write_image_data(pixels.data())?;
+        writer.finish()?;
+        Ok(file)
     }
 }
 
+/// A picture to paint, in a form that another thread can take.
+struct Job {
+    svg: String,
+    size: [u32; 2],
+    /// The PNG's pixels per CSS pixel.
+    scale: f32,
+    is_figure: bool,
+}
+
 impl Rasterizer for Resvg {
+    const BATCH: usize = 16;
+
     fn png(&self, picture: &Picture) -> Encoded {
-        Ok(self.paint(picture, picture.png_size())?.encode_png()?)
+        let job = self.prepare(picture, picture.png_size());
+        self.encode(&job, Compression::Balanced).map_err(|error| error as _)
+    }
+
+    /// Paints on every core. It compresses lightly, because the zip compresses again.
+    fn pngs(&self, pictures: &[Picture]) -> Encoded<Vec<Vec<u8>>> {
+        let jobs = Vec::from_iter(pictures.iter().map(|it| self.prepare(it, it.png_size())));
+        let files = jobs.par_iter().map(|job| self.encode(job, Compression::Fast));
+        files.collect::<Result<_, _>>().map_err(|error| error as _)
     }
 
     fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {
-        Ok(self.paint(picture, size.map(u32::from))?.take())
+        Ok(self.paint(&self.prepare(picture, size.map(u32::from)))?.take())
     }
 }
 

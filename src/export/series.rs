@@ -53,7 +53,15 @@ pub(crate) enum Refusal {
 
 /// Turns pictures into pixels. The web page uses a canvas, and the command-line program uses resvg.
 pub(crate) trait Rasterizer {
+    /// How many pictures to hand to [`Self::pngs`] at once.
+    const BATCH: usize = 1;
+
     fn png(&self, picture: &Picture) -> Encoded;
+
+    fn pngs(&self, pictures: &[Picture]) -> Encoded<Vec<Vec<u8>>> {
+        pictures.iter().map(|picture| self.png(picture)).collect()
+    }
+
     fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded;
 }
 

@@ -61,7 +61,7 @@ pub(super) fn still(view: &View<'_>, style: SlideStyle, part: Part) -> (Picture,
 }
 
 /// Returns true if the picture is about one of the run's keys, and so has to say which.
-fn needs_key(view: &View<'_>) -> bool {
+pub(super) fn needs_key(view: &View<'_>) -> bool {
     let (world, Selection { key, view: shown, .. }) = (view.history.edge_world(), view.selection);
     let is_shop = world.shop().is_some() && view.history.watched_visit().is_none();
     let has_others = world.names().keys().any(|(name, _)| name != key);

@@ -1,6 +1,7 @@
 //! Writes pictures as SVG that slide programs can read: paths and texts with plain attributes, and no CSS.
 
-use super::{Element, Paint, Picture};
+use super::{Element, FigureWidth, Paint, Picture};
+use crate::checked::saturate;
 use crate::scene::px;
 
 impl Picture {
@@ -9,9 +10,17 @@ impl Picture {
     pub fn svg(&self) -> String {
         let (width, height) = (px(self.size.width), px(self.size.height));
         let elements: String = self.elements.iter().map(markup).collect();
+        let [stated_width, stated_height] = match self.page_width {
+            Some(stated @ FigureWidth::Millimeters(count)) => {
+                let tenths = i64::from(self.size.height) * 10 * i64::from(count)
+                    / i64::from(self.size.width);
+                [stated.to_string(), format!("{}mm", px(saturate(tenths)))]
+            }
+            _ => [width.clone(), height.clone()],
+        };
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
-             width=\"{width}\" height=\"{height}\" role=\"img\"><title>{}</title>\n\
+             width=\"{stated_width}\" height=\"{stated_height}\" role=\"img\"><title>{}</title>\n\
              <g fill=\"none\" font-family=\"Arial,sans-serif\">\n{elements}</g></svg>\n",
             escape(&self.title)
         )
@@ -21,6 +30,10 @@ impl Picture {
 fn markup(element: &Element) -> String {
     match element {
         Element::Path(path, paint) => format!("<path d=\"{path}\"{}/>\n", attributes(paint)),
+        Element::Group(by, members) => {
+            let members = String::from_iter(members.iter().map(markup));
+            format!("<g transform=\"translate({} {})\">\n{members}</g>\n", px(by.x), px(by.y))
+        }
         Element::Text(label, color) => format!(
             "<text x=\"{}\" y=\"{}\" text-anchor=\"{}\" font-size=\"{}\" font-weight=\"{}\" fill=\"{color}\">{}</text>\n",
             px(label.place.x),

@@ -5,7 +5,7 @@ use super::known::{Known, Role};
 use super::parse::{self, Parsed, are_alike, without_aside};
 use super::settings::{self, Given};
 use super::suggest;
-use super::tokens::{Statement, Token, joined};
+use super::tokens::{Label, Statement, Token, joined};
 use crate::limits::CLIENTS_MAX;
 use crate::text::forms::Form;
 use crate::text::notation as words;
@@ -120,15 +120,18 @@ impl LineReader<'_> {
     /// Returns a statement's step, or its error. Returns `None` if it has no step, or if an earlier error may be why it
     /// can't be read.
     fn read(&mut self, statement: &Statement) -> Result<Option<Parsed>, String> {
-        let Statement { line, tokens, title } = statement;
+        let Statement { line, tokens, labeled } = statement;
         let goes_on =
             self.steps.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
         let setting =
             settings::read(tokens).filter(|_| !tokens.first().is_some_and(|it| it.is("network")));
         let is_above_steps = self.is_setup_bad && self.is_in_setup();
         match setting {
-            _ if title.is_some() && is_above_steps => Ok(None),
-            _ if title.is_some() => Err(words::LATE_TITLE.to_owned()),
+            _ if labeled.is_some() && is_above_steps => Ok(None),
+            _ if labeled.as_ref().is_some_and(|it| it.0 != Label::Title) => {
+                Err(words::ONLY_IN_TEXT.to_owned())
+            }
+            _ if labeled.is_some() => Err(words::LATE_TITLE.to_owned()),
             Some(Ok(settings)) if settings.is_empty() || is_above_steps => Ok(None),
             Some(Ok(settings)) if self.continues_run || goes_on => {
                 Ok(Some(Parsed { form: Some(Form::Set), settings, ..Parsed::default() }))

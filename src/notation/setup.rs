@@ -70,7 +70,8 @@ impl Preamble {
     pub fn take(all: Vec<Statement>, remarks: &mut Remarks) -> (Self, Vec<Statement>) {
         let (mut preamble, mut steps, mut all) = (Self::default(), Vec::new(), all.into_iter());
         for statement in all.by_ref() {
-            let Statement { line, tokens, title } = &statement;
+            let Statement { line, tokens, labeled } = &statement;
+            let title = labeled.as_ref().map(|it| &it.1);
             let mut given = settings::read(tokens);
             if let (Some(Err(_)), Some((own, warning))) = (&given, without_aside(tokens))
                 && let shorter @ Some(Ok(_)) = settings::read(own)

@@ -171,3 +171,22 @@ fn what_may_be_a_slip_gets_a_warning_on_its_line() {
         assert_eq!(remarks.first().map(|it| it.line()), line, "{text}");
     }
 }
+
+#[test]
+fn a_view_and_a_caption_describe_the_figure_and_play_nothing() {
+    let steps = "W = 1\nAlice puts 1\nBob gets";
+    let text = format!(
+        "View: ring\nCaption: “Read” #2; or not\n{steps}\nview: Versions # the last counts"
+    );
+    let mut reading = good(&text);
+    let (run, played) = reading.play();
+    assert_eq!(run.fingerprint(), fingerprint(steps));
+    let printed = print(&reading.scenario, &run, &played, Ending::AsPlayed).text;
+    for scenario in [&good(&printed).scenario, &scenario::parse(&reading.file(None).0).unwrap()] {
+        let figure = (scenario.view().map(|it| it.name()), scenario.caption());
+        assert_eq!(figure, (Some("versions"), Some("“Read” #2; or not")));
+    }
+    for (text, line) in [("View: rnig\nBob gets", 1), ("Caption: one\nBob gets\nCaption: two", 3)] {
+        assert_eq!(Vec::from_iter(read(text).remarks.errors().map(|it| it.line())), [line]);
+    }
+}

@@ -79,7 +79,17 @@ pub(super) fn joined(tokens: &[Token]) -> String {
 pub(super) struct Statement {
     pub line: usize,
     pub tokens: Vec<Token>,
-    pub title: Option<String>,
+    /// The rest of the line, if it begins with a label.
+    pub labeled: Option<(Label, String)>,
+}
+
+/// A word that begins a line whose other words aren't interpreted as a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString)]
+#[strum(ascii_case_insensitive)]
+pub(super) enum Label {
+    Title,
+    View,
+    Caption,
 }
 
 /// Splits a text into statements. It stops soon after `most` statements.
@@ -92,13 +102,13 @@ pub(super) fn statements(text: &str, most: usize, remarks: &mut Remarks) -> Vec<
         }
         let text = composed(text);
         let text = without_markers(&text);
-        if let Some(title) = title_in(text) {
-            all.push(Statement { line, tokens: Vec::new(), title: Some(title.to_owned()) });
+        if let labeled @ Some(_) = labeled(text) {
+            all.push(Statement { line, tokens: Vec::new(), labeled });
             continue;
         }
         match tokens(text) {
             Ok((tokens, _)) => {
-                all.extend(cut(tokens).map(|tokens| Statement { line, tokens, title: None }))
+                all.extend(cut(tokens).map(|tokens| Statement { line, tokens, labeled: None }))
             }
             Err(sentence) => remarks.error(line, sentence),
         }
@@ -155,9 +165,12 @@ fn after_number(text: &str) -> Option<&str> {
     }
 }
 
-fn title_in(text: &str) -> Option<&str> {
-    let (name, title) = text.split_once([':', '\u{ff1a}'])?;
-    name.trim().eq_ignore_ascii_case("title").then(|| title.trim_matches(is_blank))
+fn labeled(text: &str) -> Option<(Label, String)> {
+    let (name, rest) = text.split_once([':', '\u{ff1a}'])?;
+    let label = name.trim().parse().ok()?;
+    // In "view:1 starts as 0", the colon belongs to a key.
+    let is_key = label != Label::Title && rest.starts_with(char::is_numeric);
+    (!is_key).then(|| (label, rest.trim_matches(is_blank).to_owned()))
 }
 
 /// Cuts at each semicolon outside parentheses.
@@ -177,7 +190,9 @@ fn cut(tokens: Vec<Token>) -> impl Iterator<Item = Vec<Token>> {
 pub(super) fn split_comment(line: &str) -> (&str, &str) {
     let text = without_markers(line);
     match tokens(text) {
-        Ok((_, comment)) if !comment.is_empty() && title_in(text).is_none() => {
+        Ok((_, comment))
+            if !comment.is_empty() && labeled(text).is_none_or(|it| it.0 == Label::View) =>
+        {
             line.split_at(line[..line.len() - comment.len()].trim_end().len())
         }
         _ => (line, ""),

@@ -216,7 +216,7 @@ impl SceneCache {
     fn lost(&self, view: &View<'_>, step: &StepPicture) -> Vec<(Prepared, SimTime)> {
         let layout = step.picture.layout();
         let Some(index) = &self.index else { return Vec::new() };
-        if layout.nodes.is_empty() {
+        if layout.nodes.is_empty() || self.extras.purpose.is_figure() {
             return Vec::new();
         }
         let names = view.history.world().names();
@@ -242,7 +242,7 @@ impl SceneCache {
             || selection.hides_verdict
             || selection.withheld.is_some();
         let groups = Groups::of(world);
-        let blank = Layout::blank(selection, history);
+        let blank = self.blank_layout(view);
         let key = world.names().key_or_unused(&selection.key);
 
         let versions = self.live_versions(&index, view, key);
@@ -259,7 +259,7 @@ impl SceneCache {
         stage.is_partitioned = !groups.all().is_empty();
         let mut obstacles = picture.obstacles.clone();
         let mut prepared = Vec::new();
-        if !picture.nodes.is_empty() {
+        if !picture.nodes.is_empty() && !extras.purpose.is_figure() {
             let has_routes = picture.sequence.is_none();
             if has_routes {
                 stage.links = Rc::new(links::marks(world, &picture, &mut obstacles));
@@ -307,6 +307,14 @@ impl SceneCache {
             lost: lost_ops,
             has_panels: false,
         }
+    }
+
+    fn blank_layout(&self, view: &View<'_>) -> Layout {
+        let mut blank = Layout::blank(view.selection, view.history);
+        if !self.extras.purpose.shows_clients(view.selection.view) {
+            blank.remove_clients();
+        }
+        blank
     }
 
     fn omitted(&self, selection: &Selection) -> Omissions {

@@ -24,7 +24,7 @@ use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
     Activity, Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState,
-    NodeStatus, Omissions, Omit, QuorumResult, StageView, Withheld,
+    NodeStatus, Omissions, Omit, Purpose, QuorumResult, StageView, Withheld,
 };
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
@@ -174,10 +174,18 @@ impl Facts {
                 row.days_away = days_away(moment, row.glyph.id);
             }
         }
-        if selection.view == StageView::Versions {
-            facts.hide_clocks();
-        }
+        facts.fit_to(selection.view, extras.purpose);
         facts
+    }
+
+    fn fit_to(&mut self, view: StageView, purpose: Purpose) {
+        if view == StageView::Versions {
+            self.hide_clocks();
+        }
+        if !purpose.shows_clients(view) {
+            self.clients.clear();
+            self.hops.clear();
+        }
     }
 
     /// Removes the clocks from the nodes' carts, because the Versions view draws them in its own picture.

@@ -31,6 +31,8 @@ pub(super) struct Picture {
     /// A headline from the view, shown instead of the run's own.
     pub headline: Option<Headline>,
     pub sequence: Option<super::views::sequence::Diagram>,
+    /// Whether the view doesn't fit the stage's width.
+    pub lacks_room: bool,
 }
 
 #[derive(Debug)]
@@ -102,6 +104,7 @@ impl Picture {
             obstacles,
             headline,
             sequence: None,
+            lacks_room: false,
             setting: Setting::Open(arcs),
         }
     }

@@ -132,5 +132,7 @@ pub(super) fn draw(
     };
     let why_not =
         if moment.extras.purpose.is_export() { words::TOO_LARGE } else { words::TOO_NARROW };
-    Rc::new(Picture::of(drawn.unwrap_or_else(|| notice::draw(stage, why_not)), facts))
+    let lacks_room = drawn.is_none();
+    let drawn = drawn.unwrap_or_else(|| notice::draw(stage, why_not));
+    Rc::new(Picture { lacks_room, ..Picture::of(drawn, facts) })
 }

@@ -109,8 +109,8 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
     let mut file =
         File { cluster: Some(cluster), network, clients, seed, script: None, ..head.clone() };
     if !scenario.is_blank() || is_reshaped {
-        // The title and description applied to the old script, racks or tokens.
-        (file.title, file.about) = (None, None);
+        // These words applied to the old script, racks or tokens.
+        (file.title, file.about, file.caption) = (None, None, None);
     }
     compile_blank(file)
 }
@@ -192,6 +192,7 @@ pub(crate) fn blank_on_ring(
         schema: None,
         comment: None,
         about: None,
+        caption: None,
         view: None,
         script: None,
         lesson: None,

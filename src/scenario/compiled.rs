@@ -50,6 +50,16 @@ impl Scenario {
         self.head.view
     }
 
+    pub(crate) fn caption(&self) -> Option<&str> {
+        self.head.caption.as_deref()
+    }
+
+    /// Gives the scenario the view and the caption of its figure, where they're given.
+    pub(crate) fn set_figure(&mut self, view: Option<StageView>, caption: Option<String>) {
+        self.head.view = view.or(self.head.view);
+        self.head.caption = caption.or(self.head.caption.take());
+    }
+
     /// Returns the cluster, network and seed, without the script.
     pub fn setup(&self) -> &Setup {
         &self.setup

@@ -88,6 +88,8 @@ pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Le
     pub title: Option<String>,
     /// A description of what the scenario shows, with its source.
     pub about: Option<String>,
+    /// What a figure of the run shows. It's the figure's alternative text.
+    pub caption: Option<String>,
     /// The view of the stage that the run opens in. Default: `ring`.
     pub view: Option<StageView>,
     /// The random seed for latencies, losses and ring positions. Default: 0.

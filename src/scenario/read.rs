@@ -72,6 +72,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         version: head.version,
         title: head.title,
         about: head.about,
+        caption: head.caption,
         view: head.view,
         seed: head.seed,
         skip_idle_rounds: head.skip_idle_rounds,

@@ -4,7 +4,7 @@ use super::{HistoryFocus, Load, Omissions, ScalePlot};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::sim::command::{Command, Invocation};
 use crate::sim::traffic::{LatencyGoal, Traffic};
-use crate::stage_view::Chart;
+use crate::stage_view::{Chart, StageView};
 use std::rc::Rc;
 
 /// The inputs to the cluster's picture other than the run and the user's selection.
@@ -24,6 +24,13 @@ pub(crate) struct Extras {
     pub purpose: Purpose,
 }
 
+impl Extras {
+    /// Returns true if the Sequence view shows only the part of the run that the text beside it is about.
+    pub(crate) const fn has_excerpt(&self) -> bool {
+        self.purpose.is_lesson() || self.purpose.is_figure() && self.focus.first_event.is_some()
+    }
+}
+
 /// What a picture is for. The presenter view shows `Workbench` and `Lesson` pictures in large type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Purpose {
@@ -35,8 +42,7 @@ pub(crate) enum Purpose {
     /// The still picture that the link to a lecture's scene shows while the page loads.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program draws them"))]
     Poster,
-    /// A figure in the guide. A test draws them.
-    #[cfg(test)]
+    /// The diagram alone, for a page: no cards, hints or messages between discs.
     Figure,
 }
 
@@ -46,13 +52,17 @@ impl Purpose {
         !matches!(self, Self::Workbench | Self::Lesson)
     }
 
-    pub(crate) const fn is_lesson(self) -> bool {
-        matches!(self, Self::Lesson)
+    pub(crate) const fn is_figure(self) -> bool {
+        matches!(self, Self::Figure)
     }
 
-    /// Returns true if the Sequence view shows only the part of the run that the text beside it is about.
-    pub(crate) const fn has_excerpt(self) -> bool {
-        !matches!(self, Self::Workbench | Self::Slide | Self::Poster)
+    /// Returns false if the clients would only be cards in a figure. In the Sequence view, they have lanes.
+    pub(crate) const fn shows_clients(self, view: StageView) -> bool {
+        !self.is_figure() || matches!(view, StageView::Sequence)
+    }
+
+    pub(crate) const fn is_lesson(self) -> bool {
+        matches!(self, Self::Lesson)
     }
 }
 

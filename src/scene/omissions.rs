@@ -3,7 +3,6 @@
 use super::Withheld;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(test, derive(serde::Deserialize))]
 pub(crate) enum Omit {
     /// Hides a view's conclusion, such as which version is newer.
     Verdict,

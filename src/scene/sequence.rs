@@ -22,6 +22,8 @@ pub(crate) struct Sequence {
     pub hidden: [usize; 2],
     /// How much wider an exported picture would have to be to show all its events, in tenths of a CSS pixel.
     pub lacking_width: i32,
+    /// How many rows a figure's diagram wraps into. This is one of them.
+    pub rows: usize,
     /// Each lane's node or client, and the y of its middle, from top to bottom.
     pub lanes: Vec<(End, i32)>,
     /// The first trace event of each visible column, and the column's x coordinate. The nearest column beyond each edge of
@@ -94,6 +96,8 @@ pub(crate) struct SequenceFocus {
     pub series_start: Option<u32>,
     /// An export leaves out what came before this trace event.
     pub first_event: u32,
+    /// The row of a figure to draw, counted from 0.
+    pub row: usize,
     /// Whether the run is an example from the "What can go wrong?" panel. Its whole diagram must then fit on a phone.
     pub is_example: bool,
 }

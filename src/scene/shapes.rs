@@ -115,6 +115,8 @@ pub enum StageAction {
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),
     AddNode,
+    /// Shows the whole run as a figure.
+    ShowFigure,
     AtPlace(PlaceAction),
     CrashAt(super::conditions::CrashAt),
     /// Runs the cluster behind one point in the plot of shoppers' visits a second against nodes. Holds the point's index.

@@ -53,9 +53,10 @@ pub struct Stage {
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether the network is partitioned. It's set even in a view that doesn't label the partition.
     pub(crate) is_partitioned: bool,
-    /// The center and the radius of the circle that the ring's tokens lie on. Tests measure the drawing against it.
-    #[cfg(test)]
+    /// The center and the radius of the circle that the ring's tokens lie on.
     pub(crate) circle: (Point, i32),
+    /// Whether the view doesn't fit the stage's width.
+    pub(crate) lacks_room: bool,
 }
 
 impl Stage {

@@ -239,6 +239,22 @@ pub(crate) fn client_like_data(name: &str) -> String {
     )
 }
 
+pub(crate) const ONLY_IN_TEXT: &str = "this line describes the whole story; type it under Text";
+pub(crate) const SECOND_CAPTION: &str =
+    "a story has one caption; join the two lines, or remove one";
+
+pub(crate) fn unknown_view(name: &str, known: &[&str], suggestion: &str) -> String {
+    format!("there is no view “{name}”; the views are {}{suggestion}", known.join(", "))
+}
+
+pub(crate) fn view(name: &str) -> String {
+    format!("View: {name}")
+}
+
+pub(crate) fn caption(text: &str) -> String {
+    format!("Caption: {}", text.replace(char::is_control, " "))
+}
+
 pub(crate) fn aside(text: &str) -> String {
     format!("“{}” is read as a comment; begin it with # to say so", brief(text))
 }

@@ -40,6 +40,8 @@ pub const EXPORT_OUTPUT: &str = "Write to this file instead of standard output";
 pub const PNG_IN_TERMINAL: &str = "a terminal can't show a PNG; add --output picture.png";
 pub(crate) const EXPORT_STEPS: &str = "Export these requests and faults, such as 3, 2-4 or 5-. A still shows the last, or all of them in the sequence view";
 pub(crate) const EXPORT_NO_CAPTION: &str = "Leave out the headline and N, R and W below the stage";
+pub(crate) const EXPORT_WIDTH: &str =
+    "A figure's width on its page, such as 120mm or 390px [default: 160mm]";
 pub(crate) const NOT_STEPS: &str = "steps count from 1; write one or a range, such as 3, 2-4 or 5-";
 pub(crate) const NO_STEPS: &str = "there's no request or fault to export";
 pub(crate) const NO_REQUEST: &str = "there's no request to export; try --to run.gif";
@@ -145,4 +147,12 @@ pub fn unwritten(reason: &str) -> String {
 
 pub(crate) fn not_drawn(cause: &str) -> String {
     format!("a picture couldn't be drawn: {cause}")
+}
+
+pub(crate) fn too_narrow(width: &str, needed: Option<&str>) -> String {
+    let cure = needed.map_or_else(
+        || "try another --view, or fewer --steps".to_owned(),
+        |it| format!("use --width {it}"),
+    );
+    format!("at {width}, this figure's text would be too small to read; {cure}")
 }

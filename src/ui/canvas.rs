@@ -82,8 +82,17 @@ fn paint_sized(
     // Hinting would make small text wider than its box.
     Reflect::set(&context, &"textRendering".into(), &"geometricPrecision".into())?;
     context.scale(scale, scale)?;
-    picture.elements.iter().try_for_each(|element| match element {
-        Element::Path(path, paint) => shape(&context, &Path2d::new_with_path_string(path)?, paint),
+    paint_all(&context, &picture.elements)
+}
+
+fn paint_all(context: &CanvasRenderingContext2d, elements: &[Element]) -> Result<(), JsValue> {
+    elements.iter().try_for_each(|element| match element {
+        Element::Group(by, members) => {
+            context.translate(pixels(by.x), pixels(by.y))?;
+            paint_all(context, members)?;
+            context.translate(-pixels(by.x), -pixels(by.y))
+        }
+        Element::Path(path, paint) => shape(context, &Path2d::new_with_path_string(path)?, paint),
         Element::Text(label, color) => {
             context.set_font(&format!(
                 "{} {}px 'Inter Subset',Arial,sans-serif",

@@ -14,7 +14,7 @@ fn the_story_gives_its_picture() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/readme-story.txt");
     let drawn = concat!(env!("CARGO_TARGET_TMPDIR"), "/readme-story.svg");
     fs::write(file, &story.code).unwrap();
-    let options = ["--view", "sequence", "--to", "stage.svg", "--no-caption", "--output", drawn];
+    let options = ["--to", "figure.svg", "--width", "720px", "--output", drawn];
     quorumscope(&[&["export", file], &options[..]].concat()).unwrap();
     let drawn = fs::read_to_string(drawn).unwrap();
     if env::var_os("UPDATE_EXPECTED").is_some() {

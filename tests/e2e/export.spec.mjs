@@ -148,3 +148,16 @@ test('a GIF can be canceled by keyboard, and the browser decodes it to the last 
   expect(gif.error).toBeLessThanOrEqual(15);
   expect([gif.size, downloads.length]).toEqual([[1280, 720], 1]);
 });
+
+test('one press shows the requests that the stage hides, as a figure that states its width', async ({ page }) => {
+  const puts = Array.from({ length: 9 }, (_, at) => `Alice puts ${at}`).join('; ');
+  await open(page, { calm: true, fragment: `story=Caption: Nine puts; ${puts}` });
+  await page.getByRole('button', { name: 'Show all requests as a figure' }).click();
+  await expect(page.getByTestId('share-dialog').getByRole('img', { name: 'Nine puts' })).toBeVisible();
+  await axe(page);
+  await page.getByTestId('export-width').selectOption('120mm');
+  const { name, bytes } = await download(page, (id) => page.getByTestId(id).click());
+  expect(name).toMatch(/figure\.svg$/);
+  expect(bytes.toString()).toContain('width="120mm"');
+  expect(bytes.toString().match(/>put x = \d</g)).toHaveLength(9);
+});

@@ -32,7 +32,7 @@ fn exported(model: &mut Model, name: &str) -> (Picture, Vec<String>) {
     let Content::Svg(picture) = preview.file.content.clone() else { panic!("not an SVG") };
     let text = |element: &Element| match element {
         Element::Text(label, _) => Some(label.text.to_string()),
-        Element::Path(..) => None,
+        _ => None,
     };
     let lines = picture.elements.iter().filter_map(text).collect();
     (picture, lines)

@@ -16,6 +16,7 @@ mod drawn_ring;
 mod exchanges;
 mod expectations;
 mod faults_by_hand;
+mod figures;
 mod file_forms;
 mod file_tokens;
 mod filled_carts;

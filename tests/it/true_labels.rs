@@ -73,7 +73,8 @@ fn on_the_page_a_headline_about_another_key_names_the_pictures_too() {
 #[test]
 fn a_huge_picture_is_scaled_down_and_keeps_its_shape() {
     let size = Size { width: 76_160, height: 42_840 };
-    let [width, height] = Picture { size, title: String::new(), figures: Vec::new() }.png_size();
+    let [width, height] =
+        Picture { size, title: String::new(), page_width: None, elements: Vec::new() }.png_size();
     assert!((16_600_000..=16_700_000).contains(&(width * height)), "{width} × {height}");
     assert!((width * 9 / 16).abs_diff(height) <= 1, "{width} × {height}");
 }

@@ -1,7 +1,7 @@
 //! Exports the run at the playhead.
 
-use crate::app::{ExportMsg, ExportPreview, ExportSettings, ExportedFile};
-use crate::export::{Content, FORMATS, Series, SeriesKind, SlideStyle};
+use crate::app::{ExportKind, ExportMsg, ExportPreview, ExportSettings, ExportedFile, NeededWidth};
+use crate::export::{Content, FORMATS, FigureFile, FigureStyle, Series, SlideStyle, figure};
 use crate::projection::View;
 use crate::scene::HistoryFocus;
 use crate::text::page::export::file_name;
@@ -11,40 +11,70 @@ use std::rc::Rc;
 const STAGE_PNG: usize = 0;
 
 impl ExportSettings {
+    /// Applies the message, and renders the export. `caption` is that of the run's figure.
     pub(in crate::app) fn preview(
         &mut self,
         msg: ExportMsg,
         view: &View<'_>,
         history: HistoryFocus,
+        caption: Option<&str>,
     ) -> Option<ExportPreview> {
         let mut settings = *self;
         match msg {
             ExportMsg::Open => {}
-            ExportMsg::OpenPicture => (settings.choice.format, settings.series) = (STAGE_PNG, None),
-            ExportMsg::OpenSeries(kind) => settings.series = Some(kind),
+            ExportMsg::OpenPicture => {
+                (settings.choice.format, settings.kind) = (STAGE_PNG, ExportKind::Single)
+            }
+            ExportMsg::OpenSeries(kind) => settings.kind = ExportKind::Series(kind),
+            ExportMsg::OpenFigure => settings.kind = ExportKind::Figure(FigureFile::Svg),
             ExportMsg::Choose(chosen) => settings = chosen,
         }
-        self.render(settings, view, history)
+        let preview = settings.render(view, history, caption)?;
+        *self = settings;
+        Some(preview)
     }
 
-    /// Renders an export, remembering the settings for next time.
     fn render(
-        &mut self,
-        settings: Self,
+        self,
         view: &View<'_>,
         history: HistoryFocus,
+        caption: Option<&str>,
     ) -> Option<ExportPreview> {
-        let Self { choice, series: kind, omits_caption } = settings;
-        let format = FORMATS.get(kind.map_or(choice.format, |_| STAGE_PNG))?;
-        *self = settings;
-        let style = SlideStyle { look: choice.look, has_caption: !omits_caption, history };
-        let series = kind.map(|kind| Series::plan(kind, view, 0, style.clone()).map(Rc::new));
-        let content = match &series {
-            Some(Ok(series)) => Content::Png(series.last_picture()),
-            _ => format.render_with(view, style),
+        let Self { choice, kind, width, omits_caption } = self;
+        let look = choice.look;
+        let style = SlideStyle { look, has_caption: !omits_caption, history: history.clone() };
+        let (mut series, mut too_narrow) = (None, None);
+        let (name, content, offers_caption) = match kind {
+            ExportKind::Single => {
+                let format = FORMATS.get(choice.format)?;
+                (format.name, format.render_with(view, style), format.has_caption())
+            }
+            ExportKind::Series(kind) => {
+                let planned =
+                    series.insert(Series::plan(kind, view, 0, style.clone()).map(Rc::new));
+                let content = match planned {
+                    Ok(series) => Content::Png(series.last_picture()),
+                    Err(_) => FORMATS[STAGE_PNG].render_with(view, style),
+                };
+                (kind.name(), content, true)
+            }
+            ExportKind::Figure(file) => {
+                let content = match figure::draw(
+                    view,
+                    &FigureStyle { width, look, caption, history, focus: None },
+                ) {
+                    Ok(picture) => file.content(picture),
+                    Err(refusal) => {
+                        let (needed, picture) = refusal.wider.unzip();
+                        too_narrow = Some(NeededWidth(needed));
+                        picture.map_or(Content::Text(String::new()), |it| file.content(it))
+                    }
+                };
+                (file.name(), content, false)
+            }
         };
-        let name = file_name(view.time, kind.map_or(format.name, SeriesKind::name));
+        let name = file_name(view.time, name);
         let file = Rc::new(ExportedFile { choice, at: view.time, name, content });
-        Some(ExportPreview { settings, file, series, offers_caption: format.has_caption() })
+        Some(ExportPreview { settings: self, file, series, offers_caption, too_narrow })
     }
 }

@@ -1,6 +1,6 @@
 //! The state of the export dialog.
 
-use crate::export::{Content, Look, Refusal, Series, SeriesKind};
+use crate::export::{Content, FigureFile, FigureWidth, Look, Refusal, Series, SeriesKind};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -21,10 +21,19 @@ pub struct ExportedFile {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum ExportKind {
+    /// The format in the [`ExportChoice`].
+    #[default]
+    Single,
+    Series(SeriesKind),
+    Figure(FigureFile),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ExportSettings {
     pub choice: ExportChoice,
-    /// The series of pictures to export, if any. It overrides the format in `choice`.
-    pub series: Option<SeriesKind>,
+    pub kind: ExportKind,
+    pub width: FigureWidth,
     pub omits_caption: bool,
 }
 
@@ -35,6 +44,7 @@ pub(crate) enum ExportMsg {
     /// Opens the dialog with the stage's PNG selected.
     OpenPicture,
     OpenSeries(SeriesKind),
+    OpenFigure,
     Choose(ExportSettings),
 }
 
@@ -45,4 +55,10 @@ pub(crate) struct ExportPreview {
     pub file: Rc<ExportedFile>,
     pub series: Option<Result<Rc<Series>, Refusal>>,
     pub offers_caption: bool,
+    /// Set if a figure doesn't fit the chosen width. `file` then shows it at the width that it needs.
+    pub too_narrow: Option<NeededWidth>,
 }
+
+/// A width at which a refused figure fits, or `None` if it fits no page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NeededWidth(pub Option<FigureWidth>);

@@ -3,11 +3,11 @@
 mod risks;
 
 use crate::dynamo::ids::OpId;
-use crate::export::{Element, Picture, on_white};
+use crate::export::{Element, FigureStyle, FigureWidth, Picture, figure};
 use crate::link;
-use crate::projection::{SceneCache, Selection, View};
+use crate::projection::{Selection, View};
 use crate::scenario;
-use crate::scene::{Extras, Focus, Omit, Size, StageNeeds};
+use crate::scene::{Focus, Omit};
 use crate::text::page::paper::{anchor, sorted_terms};
 use serde::Deserialize;
 use serde_json::Value;
@@ -15,10 +15,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The figures' width in tenths of a pixel, which is also the unit of font sizes. A phone that is 390 px wide shows a
-/// figure unscaled.
-const WIDTH: i32 = 3600;
-const LEAST_LETTERS: i32 = 120;
+/// A phone that is 390 px wide shows a figure unscaled.
+const WIDTH: FigureWidth = FigureWidth::Pixels(360);
 const TERMS_HEADING: &str = "\n## Terms\n";
 
 /// An entry in `docs/guide/figures.json`. The figure shows the end of the run with the same name.
@@ -27,10 +25,6 @@ const TERMS_HEADING: &str = "\n## Terms\n";
 struct GuideFigure {
     name: String,
     lesson: String,
-    /// The figure's height in pixels. The picture grows if it needs more.
-    height: i32,
-    #[serde(default)]
-    omits: Vec<Omit>,
     /// How many requests only prepare the run, and are left out of the Sequence view.
     #[serde(default)]
     skips: u32,
@@ -46,26 +40,19 @@ impl GuideFigure {
     fn draw(&self, played: &scenario::Played, scenario: &scenario::Scenario) -> Picture {
         let history = &played.history;
         let key = history.world().first_key().cloned().unwrap();
-        let selection = Selection {
-            stage: Size { width: WIDTH, height: self.height * 10 },
-            needs: StageNeeds { controls: false, least_letters: LEAST_LETTERS },
-            is_figure: true,
-            ..Selection::of_key(history, key, scenario.view().unwrap())
-        };
+        let selection = Selection::of_key(history, key, scenario.view().unwrap());
         let mut focus = Focus {
             first_event: Some(history.world().trace_length()),
             first_request: Some(OpId(self.skips)),
             compared: self.compared.map(|puts| puts.map(OpId)),
             ..Focus::default()
         };
-        for part in &self.omits {
-            focus.omitted.add_if(*part, true);
-        }
-        let mut cache = SceneCache::default();
-        cache.show(Extras { focus, purpose: crate::scene::Purpose::Figure, ..Extras::default() });
-        let scene = cache.scene(&View { history, time: played.ended_at, selection: &selection });
-        assert_eq!(scene.stage.size.width, WIDTH, "{} is too wide for a phone", self.name);
-        on_white(&scene)
+        focus.omitted.add_if(Omit::Suspicion, true);
+        focus.omitted.add_if(Omit::EarlierRequests, true);
+        let style = FigureStyle { width: WIDTH, focus: Some(focus), ..FigureStyle::default() };
+        let view = View { history, time: played.ended_at, selection: &selection };
+        figure::draw(&view, &style)
+            .unwrap_or_else(|_| panic!("{} is too wide for a phone", self.name))
     }
 
     fn lesson_title(&self) -> String {
@@ -94,14 +81,16 @@ fn assert_current(name: &str, text: &str) {
 }
 
 /// Returns the CSS rules that make a figure's colors follow the theme.
-fn color_rules(element: &Element) -> impl Iterator<Item = String> {
+fn color_rules(element: &Element) -> Vec<String> {
     let (fill, stroke) = match element {
         Element::Path(_, paint) => (paint.fill, paint.stroke.map(|it| it.0)),
         Element::Text(_, color) => (Some(*color), None),
+        Element::Group(_, members) => return members.iter().flat_map(color_rules).collect(),
     };
-    [("fill", fill), ("stroke", stroke)].into_iter().filter_map(|(property, color)| {
+    let rules = [("fill", fill), ("stroke", stroke)].into_iter().filter_map(|(property, color)| {
         color.map(|it| format!("[{property}=\"{it}\"] {{ {property}: {}; }}\n", it.themed()))
-    })
+    });
+    rules.collect()
 }
 
 /// Checks that the guide's figures and their links are up to date. Also checks each run's expectations, which state what

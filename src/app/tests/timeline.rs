@@ -48,7 +48,7 @@ fn exported(history: &History) -> Vec<(String, i32)> {
     };
     let text = |element| match element {
         Element::Text(label, _) => Some((label.text.to_string(), label.place.y)),
-        Element::Path(..) => None,
+        _ => None,
     };
     picture.elements.into_iter().filter_map(text).collect()
 }

@@ -9,14 +9,14 @@ use crate::text::program::output as words;
 
 /// Returns the warnings about an export's options. `steps` are the steps chosen for the export.
 pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<String> {
-    let (name, has_stage, is_picture) = match options.to {
-        Target::Single(format) => (format.name, format.has_caption(), is_picture(format)),
-        Target::Series(kind) => (kind.name(), true, true),
-    };
+    let (name, has_stage) = (options.to.name(), has_stage(options.to));
+    let is_picture = !matches!(options.to, Target::Single(format) if !is_picture(format));
+    let is_figure = matches!(options.to, Target::Figure(_));
     let ignored = [
         ("--view", options.view.is_some() && !has_stage),
         ("--key", options.key.is_some() && !has_stage),
-        ("--no-caption", options.no_caption && !has_stage),
+        ("--no-caption", options.no_caption && (!has_stage || is_figure)),
+        ("--width", options.width.is_some() && !is_figure),
         ("--colors", options.colors != Look::default() && !is_picture),
     ];
     let ignored = ignored.into_iter().filter(|it| it.1).map(|it| words::ignored(name, it.0));
@@ -32,12 +32,11 @@ pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<Stri
 /// no room for them, or they're for other keys.
 pub(super) fn left_out(
     options: &Options,
-    format: &Format,
     view: &View<'_>,
     (skipped, steps): (usize, &[Step]),
     [earlier, later]: [usize; 2],
 ) -> Vec<String> {
-    if !format.has_caption() || view.selection.view != StageView::Sequence {
+    if !has_stage(options.to) || view.selection.view != StageView::Sequence {
         return Vec::new();
     }
     let (names, name) = (view.history.edge_world().names(), &view.selection.key);
@@ -48,8 +47,12 @@ pub(super) fn left_out(
     let hidden = earlier.saturating_sub(unasked) + later;
     let mut others = steps.iter().filter_map(|it| it.key).filter(|it| *it != key);
     let other = others.next().map(|it| words::other_keys(name, names.key(it), others.count() + 1));
-    let crowded = (hidden > 0).then(|| words::no_room(format.name, hidden, own(steps)));
+    let crowded = (hidden > 0).then(|| words::no_room(options.to.name(), hidden, own(steps)));
     crowded.into_iter().chain(other.filter(|_| options.key.is_none())).collect()
+}
+
+const fn has_stage(to: Target) -> bool {
+    !matches!(to, Target::Single(format) if !format.has_caption())
 }
 
 fn is_picture(format: &Format) -> bool {
@@ -64,6 +67,7 @@ fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) 
             && view.selection.view != StageView::Sequence)
             .then(|| words::only_last_step(format.name, last)),
         Target::Single(format) => Some(words::from_first_step(format.name, last)),
+        Target::Figure(file) => (first < last).then(|| words::from_first_step(file.name(), last)),
         Target::Series(SeriesKind::RequestGif) => {
             let request = first + Step::last_request(view, steps)?;
             (first < request).then(|| words::only_one_request(request))

@@ -10,11 +10,16 @@ use unicode_segmentation::UnicodeSegmentation;
 /// Returns the picture with each label split where its font changes. `measure` takes a picture with a single text, and
 /// returns that text's width in pixels.
 pub(super) fn split(picture: &Picture, measure: &dyn Fn(&Picture) -> Option<f32>) -> Picture {
-    let with = |elements| Picture { size: picture.size, title: String::new(), elements };
+    let with =
+        |elements| Picture { size: picture.size, title: String::new(), elements, page_width: None };
     let mut elements = Vec::new();
     for element in &picture.elements {
         let (label, color) = match element {
             Element::Text(label, color) if !is_in_font(&label.text) => (label, *color),
+            Element::Group(by, members) => {
+                elements.push(Element::Group(*by, split(&with(members.clone()), measure).elements));
+                continue;
+            }
             _ => {
                 elements.push(element.clone());
                 continue;

@@ -51,28 +51,34 @@ impl Recording {
         self.drawn == self.series.shots.len()
     }
 
-    /// Measures or draws the next picture, if one is left.
-    pub fn advance(&mut self, rasterizer: &impl Rasterizer) -> Encoded<()> {
+    /// Measures the next picture, or draws the next few, if any are left.
+    pub fn advance<R: Rasterizer>(&mut self, rasterizer: &R) -> Encoded<()> {
         let Series { kind, shots, hidden, skipped, .. } = &*self.series;
         if let Some(shot) = shots.get(self.measured) {
             self.slide.make_room(&shot.view(&mut self.run, &mut self.selection));
             self.measured += 1;
             return Ok(());
         }
-        let Some(shot) = shots.get(self.drawn) else { return Ok(()) };
-        self.slide.hide_messages(hidden.get(self.drawn).map_or(&[], Vec::as_slice));
-        let picture = self.slide.draw(&shot.view(&mut self.run, &mut self.selection), shot.step);
-        self.drawn += 1;
+        let batch = self.drawn..shots.len().min(self.drawn + R::BATCH);
+        self.drawn = batch.end;
+        let pictures = Vec::from_iter(batch.clone().map(|at| {
+            self.slide.hide_messages(hidden.get(at).map_or(&[], Vec::as_slice));
+            self.slide.draw(&shots[at].view(&mut self.run, &mut self.selection), shots[at].step)
+        }));
         match &mut self.output {
             Output::Files(files) => {
-                let name = match kind {
-                    SeriesKind::Rounds => words::round_file(self.drawn, shots.len()),
-                    _ => words::step_file(skipped + self.drawn, skipped + shots.len()),
+                let name = |at: usize| match kind {
+                    SeriesKind::Rounds => words::round_file(at + 1, shots.len()),
+                    _ => words::step_file(skipped + at + 1, skipped + shots.len()),
                 };
-                files.push((name, rasterizer.png(&picture)?));
+                files.extend(batch.map(name).zip(rasterizer.pngs(&pictures)?));
                 Ok(())
             }
-            Output::Gif(animation) => animation.add(picture, shot.delay, rasterizer),
+            Output::Gif(animation) => {
+                let mut frames = pictures.into_iter().zip(&shots[batch]);
+                frames
+                    .try_for_each(|(picture, shot)| animation.add(picture, shot.delay, rasterizer))
+            }
         }
     }
 

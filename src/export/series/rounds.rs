@@ -4,10 +4,11 @@
 use super::shots::{Shot, Step};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::MessageKind;
+use crate::dynamo::note::Note;
 use crate::sim::flight::FlightId;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sim::trace::{TraceEvent, TraceKind, find, place};
 use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
@@ -20,9 +21,11 @@ fn is_unseen(event: &TraceEvent, request: &OpRecord) -> bool {
         let envelope = &flight.envelope;
         match envelope.message.kind() {
             MessageKind::ForwardAck => true,
+            // A coordinator's repair of itself is drawn as a loop.
+            kind if envelope.from == envelope.to => kind != MessageKind::Repair,
             // Only a blocking repair is waited for.
             MessageKind::RepairAck => request.completed_event.is_some_and(|it| it < flight.event),
-            _ => envelope.from == envelope.to,
+            _ => false,
         }
     })
 }
@@ -75,7 +78,8 @@ fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
 }
 
 /// Splits each request among `steps` into rounds of messages, and returns one picture (`Shot`) per round, in time order.
-/// Each picture comes with the messages to hide, which are those of the request's later rounds.
+/// Each picture comes with the messages to hide, which are those of the request's later rounds. A step also gets a picture of
+/// its result if no round has that, as after a fault or a handoff. The last picture is the last step's result.
 pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
     let (trace, first_event) = (history.trace(), steps[0].event(history));
     let ledger = Ledger::of(trace);
@@ -89,8 +93,40 @@ pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightI
         );
     }
     all.order_by_key(|it| it.0);
-    let shot = |(event, key, later)| Some((Shot::after(find(trace, event)?, key), later));
-    all.into_iter().filter_map(shot).collect()
+    if all.is_empty() {
+        return Vec::new();
+    }
+    let (mut rounds, mut shots, mut unshown) =
+        (all.into_iter().peekable(), Vec::new(), first_event);
+    for (at, step) in steps.iter().enumerate() {
+        let end = history.world_at(step.end).trace_length();
+        while let Some((event, key, later)) = rounds.next_if(|it| it.0 < end) {
+            shots.extend(find(trace, event).map(|it| (Shot::after(it, key), later)));
+            unshown = history.world_with_events(event + 1).trace_length();
+        }
+        let rest = &trace[place(trace, unshown.min(end))..place(trace, end)];
+        let has_news = rest.iter().any(is_news);
+        if has_news || at + 1 == steps.len() {
+            // Without news, the result only completes the last round.
+            shots.truncate(shots.len().saturating_sub(usize::from(!has_news)));
+            shots.push((step.result(history), Vec::new()));
+            unshown = end;
+        }
+    }
+    shots
+}
+
+/// Returns true if the event is a step other than a request, or changes what a node holds.
+fn is_news(event: &TraceEvent) -> bool {
+    match &event.kind {
+        TraceKind::Commanded(command) => {
+            command.is_numbered() && command.request().is_none() && command.message().is_none()
+        }
+        TraceKind::Noted(_, Note::Stored { before, record, .. }) => {
+            !before.as_ref().is_some_and(|it| it.same_as(record))
+        }
+        _ => false,
+    }
 }
 
 #[cfg(test)]
@@ -113,8 +149,26 @@ mod tests {
         let history = crate::scenario::play(&file).history;
         assert_eq!(sizes(&history), [vec![3, 2], vec![3, 3, 1]]);
         let all = shots(&history, &Step::all(&history, history.world().now()));
-        assert_eq!(Vec::from_iter(all.iter().map(|it| it.1.len())), [2, 0, 4, 1, 0]);
+        // The kill and the restart have a slide each.
+        assert_eq!(Vec::from_iter(all.iter().map(|it| it.1.len())), [0, 2, 0, 0, 4, 1, 0]);
         assert!(all.windows(2).all(|pair| pair[0].0.time < pair[1].0.time));
+    }
+
+    #[test]
+    fn faults_repairs_and_handoffs_get_slides_and_the_last_is_the_end() {
+        for (story, count) in [
+            ("Alice puts 1 via A", 4),
+            ("Alice puts 1 via A\nKill C", 5),
+            ("4 nodes\nKill C\nAlice puts 1 via A\nRestart C", 1 + 4 + 1),
+            ("R = 3, strict\nAlice puts 1 via A\nDrop the write to C\nBob gets via C", 4 + 4),
+        ] {
+            let mut history = played(story);
+            let (end, steps) = (history.cursor(), Step::all(&history, history.world().now()));
+            let (all, mut selection) = (shots(&history, &steps), Default::default());
+            let (last, hidden) = all.last().expect("a slide");
+            let shown = last.view(&mut history, &mut selection).history.cursor();
+            assert_eq!((all.len(), shown, hidden.len()), (count, end, 0), "{story}");
+        }
     }
 
     #[test]

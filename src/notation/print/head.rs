@@ -3,6 +3,7 @@
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::scenario::{self, Changes, Scenario, WORKBENCH, format, json, letter_name};
+use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::setup::Setup;
@@ -114,5 +115,9 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
     }
     let is_usual = scenario::parse(WORKBENCH).is_ok_and(|it| it.title() == scenario.title());
     let title = Some(scenario.title()).filter(|it| !it.trim().is_empty() && !is_usual);
-    title.map(words::title).into_iter().chain([first.join(", ")]).chain(others).collect()
+    // A story opens in the Sequence view.
+    let view =
+        scenario.view().filter(|it| *it != StageView::Sequence).map(|it| words::view(it.name()));
+    let labeled = [title.map(words::title), view, scenario.caption().map(words::caption)];
+    labeled.into_iter().flatten().chain([first.join(", ")]).chain(others).collect()
 }

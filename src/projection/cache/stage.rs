@@ -33,7 +33,7 @@ pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
         is_ring: picture.ring().is_some(),
         is_partitioned: false,
         partition_tag: picture.split.tag.clone().map(Rc::new),
-        #[cfg(test)]
+        lacks_room: picture.lacks_room,
         circle: {
             let radius = picture.ring().map_or(layout.radius, |it| it.geometry.token_radius());
             (layout.center.point(), tenths(radius))

@@ -6,6 +6,7 @@ mod gaps;
 mod holdings;
 mod partitions;
 mod reader;
+mod repair_source;
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
@@ -144,8 +145,17 @@ pub(crate) struct ToldFlight {
     pub loss: Option<Loss>,
     pub has_counted: bool,
     pub has_changed_copy: bool,
+    /// Whether the message explains a note: one about its own arrival, or a read repair that spreads what it brought.
+    pub has_note: bool,
     /// The column in which the answer to this message counted toward a quorum, or removed a hint.
     pub answered: Option<usize>,
+}
+
+impl ToldFlight {
+    /// Returns true if a node sent the message to itself.
+    pub fn is_loop(&self) -> bool {
+        self.flight.envelope.from == self.flight.envelope.to
+    }
 }
 
 #[derive(Debug)]
@@ -172,6 +182,19 @@ impl KeyTrace {
             (before.state, before.order) == (NodeState::Up, holding.order)
                 && before.versions.iter().any(is_alike)
         })
+    }
+
+    /// Returns true if the entry begins something that the user did.
+    pub fn is_action(&self, entry: Entry) -> bool {
+        match entry {
+            Entry::Holds(holding) => self.holdings[holding].state != NodeState::Up,
+            Entry::Calls(_)
+            | Entry::Splits(_)
+            | Entry::Heals
+            | Entry::Remark(_)
+            | Entry::Gap(_) => true,
+            _ => false,
+        }
     }
 
     pub fn call_of(&self, op: OpId) -> Option<usize> {

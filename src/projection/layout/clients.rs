@@ -41,6 +41,11 @@ impl Layout {
         self.clients.len().saturating_sub(self.has_shoppers.into())
     }
 
+    pub(crate) fn remove_clients(&mut self) {
+        self.clients.clear();
+        (self.has_shoppers, self.has_senders) = (false, false);
+    }
+
     /// Places the clients' cards, and shrinks `region` by the room that they take. Returns `None` if they don't fit.
     pub(crate) fn place_clients(&mut self, style: ClientStyle) -> Option<()> {
         let count = narrow::<i32>(self.clients.len());

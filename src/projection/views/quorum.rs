@@ -32,12 +32,13 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let bands = Bands::of(moment);
     let verdict = Conclusion::of(moment, facts, &bands);
     let row = stored::holders(moment, facts);
-    let has_centers = moment.history.world().several_centers().is_some();
-    let (mut layout, mut places) =
-        place::arrange(stage, &row, has_centers, !moment.omitted.has(Omit::Sentences))?;
+    let (mut layout, mut places) = place::arrange(stage, &row, moment)?;
     let mut remarks = notes::remarks(facts, &bands, &row);
     if moment.omitted.has(Omit::Sentences) {
         remarks.extend(notes::reason_for_overlap(facts, &bands));
+    }
+    if moment.extras.purpose.is_figure() {
+        remarks.extend(notes::later_outages(facts, &bands, &row));
     }
     let lacking = CartStacks { layout: &layout, facts, remarks: &remarks }.lacking_height();
     layout.deepen_stalls(lacking);

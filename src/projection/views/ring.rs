@@ -158,5 +158,6 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
         obstacles,
         headline: None,
         sequence: None,
+        lacks_room: false,
     }
 }

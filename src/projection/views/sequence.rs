@@ -7,10 +7,12 @@ mod bars;
 mod captions;
 mod context;
 mod excerpt;
+mod figure;
 mod heads;
 mod in_flight;
 mod labels;
 mod lanes;
+mod order;
 mod painter;
 mod remarks;
 mod sides;
@@ -32,6 +34,7 @@ use crate::sim::traffic::Sample;
 use crate::text::page::{export, sequence as words};
 use context::DiagramContext;
 use excerpt::Excerpt;
+use figure::Rows;
 use heads::Heads;
 use lanes::Lanes;
 use painter::Painter;
@@ -43,9 +46,6 @@ use window::Window;
 /// The factors by which the presenter view may scale its usual font size. There are only three, so that the scale rarely
 /// changes and the picture stays still.
 const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
-/// In the presenter view, a diagram of up to this many requests shrinks further to stay fully visible. A presenter's remote
-/// can't scroll.
-const SHORT_STORY: usize = 4;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
@@ -67,6 +67,8 @@ struct Source {
 struct Spacings {
     full: Spacing,
     thin: Spacing,
+    /// A figure's rows.
+    rows: Option<Rows>,
 }
 
 /// How the diagram adapts to the available space.
@@ -74,8 +76,8 @@ struct Spacings {
 enum Fit {
     /// The diagram keeps its scale and scrolls, as on a phone.
     Scroll,
-    /// The diagram is scaled to fill the stage's width, but not below this scale.
-    Fill(f64),
+    /// The diagram is scaled to fill the stage's width, down to the least text size.
+    Fill,
     Excerpt(Excerpt),
     Slide(ExportedColumns),
 }
@@ -83,17 +85,12 @@ enum Fit {
 impl Fit {
     fn of(context: DiagramContext<'_>, past: usize) -> Self {
         let layout = context.layout;
-        let is_short =
-            || context.key_trace.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
         match (context.excerpt, context.moment.extras.purpose) {
             (Some(excerpt), _) => Self::Excerpt(excerpt),
             (_, Purpose::Slide | Purpose::Poster) => {
                 Self::Slide(ExportedColumns::of(context, past))
             }
-            _ if layout.presents && is_short() => Self::Fill(LETTERS_LEAST / TEXT),
-            _ if layout.is_desk => Self::Fill(
-                (ZOOMS[ZOOMS.len() - 1] * layout.least_letters).max(LETTERS_LEAST) / TEXT,
-            ),
+            _ if layout.is_desk => Self::Fill,
             _ => Self::Scroll,
         }
     }
@@ -111,11 +108,11 @@ impl Spacings {
     ) -> (DiagramContext<'a>, &Spacing) {
         let room = |scale: f64| f64::from(layout.size.width) / 10.0 / scale - MARGIN - left;
         let page = room(Window::usual_scale(layout));
-        self.full.catch_up(context, if matches!(fit, Fit::Fill(_)) { page } else { f64::MAX });
+        self.full.catch_up(context, if matches!(fit, Fit::Fill) { page } else { f64::MAX });
         let fits = match fit {
             Fit::Scroll => true,
             Fit::Excerpt(excerpt) => !excerpt.is_example,
-            Fit::Fill(_) => {
+            Fit::Fill => {
                 // A wider stage may have placed columns beyond the page.
                 let is_on_page = self.full.columns.get(past - 1).is_some_and(|it| it.reach <= page);
                 is_on_page && self.full.planned(past).reach <= page
@@ -162,6 +159,9 @@ impl SequenceCache {
         }
         let excerpt = Excerpt::of(moment, key_trace, past, stage);
         let context = DiagramContext { moment, key_trace, layout: stage, excerpt, is_thin: false };
+        if extras.purpose.is_figure() && excerpt.is_none() {
+            return Rc::new(draw_figure(context, facts, past, &mut spacings.rows));
+        }
         let (fit, heads) = (Fit::of(context, past), Heads::of(moment, stage));
         let mut layout = stage.clone();
         let mut lanes = Lanes::of(context, facts, past, None);
@@ -172,7 +172,7 @@ impl SequenceCache {
         let (left, offset) = (heads.width, extras.sequence.offset);
         let window = match fit {
             Fit::Scroll => Window::scrolled(&mut layout, spacing, past, left, offset),
-            Fit::Fill(least) => Window::fitted(&mut layout, spacing, past, (left, least), offset),
+            Fit::Fill => Window::fitted(&mut layout, spacing, past, left, offset),
             Fit::Excerpt(Excerpt { first, .. }) => {
                 Window::of_excerpt(&mut layout, context, spacing, first..past, left)
             }
@@ -185,22 +185,57 @@ impl SequenceCache {
                 exported.window(&mut layout, context, spacing, (left, lanes.least_height()))
             }
         };
-        heads.place(&mut layout, &mut lanes);
-        let mut painter =
-            Painter::new(DiagramContext { layout: &layout, ..context }, facts, &lanes, &window);
-        let split = painter.draw_sides();
-        let bands = painter.draw_bands();
-        let (arrows, in_flight) = painter.draw_arrows();
-        painter.draw_bars();
-        painter.draw_remarks();
-        painter.draw_notes();
-        painter.label_held(&in_flight);
-        painter.label_slow_copies(&in_flight);
-        let parts = Rc::new(Sequence { bands, arrows, story: painter.story(), ..painter.frame() });
-        let drawing = painter.finish(&parts);
-        let picture = heads.picture(layout, facts, &lanes, drawing);
-        Rc::new(Picture { split, sequence: Some(Diagram { parts, in_flight }), ..picture })
+        Rc::new(paint(context, facts, (heads, lanes), layout, &window))
     }
+}
+
+/// Draws the chosen row of a figure. `rows` keeps the wrapped diagram for the other rows.
+fn draw_figure(
+    context: DiagramContext<'_>,
+    facts: &Rc<Facts>,
+    past: usize,
+    rows: &mut Option<Rows>,
+) -> Picture {
+    let (moment, stage) = (context.moment, context.layout);
+    let (context, heads) = (DiagramContext { is_thin: true, ..context }, Heads::of(moment, stage));
+    *rows = rows
+        .take()
+        .filter(|it| it.are_for(stage, past))
+        .or_else(|| Rows::of(context, past, heads.width));
+    let Some(rows) = rows else {
+        return Picture { lacks_room: true, ..Picture::of(notice::draw(stage, ""), facts) };
+    };
+    let mut layout = stage.clone();
+    let window = Window {
+        rows: rows.count(),
+        ..rows.window(&mut layout, moment.extras.sequence.row, heads.width)
+    };
+    let lanes = Lanes::of(context, facts, past, Some(0..past));
+    paint(context, facts, (heads, lanes), layout, &window)
+}
+
+fn paint(
+    context: DiagramContext<'_>,
+    facts: &Rc<Facts>,
+    (heads, mut lanes): (Heads, Lanes),
+    mut layout: Layout,
+    window: &Window<'_>,
+) -> Picture {
+    heads.place(&mut layout, &mut lanes);
+    let mut painter =
+        Painter::new(DiagramContext { layout: &layout, ..context }, facts, &lanes, window);
+    let split = painter.draw_sides();
+    let bands = painter.draw_bands();
+    let (arrows, in_flight) = painter.draw_arrows();
+    painter.draw_bars();
+    painter.draw_remarks();
+    painter.draw_notes();
+    painter.label_held(&in_flight);
+    painter.label_slow_copies(&in_flight);
+    let parts = Rc::new(Sequence { bands, arrows, story: painter.story(), ..painter.frame() });
+    let drawing = painter.finish(&parts);
+    let picture = heads.picture(layout, facts, &lanes, drawing);
+    Picture { split, sequence: Some(Diagram { parts, in_flight }), ..picture }
 }
 
 /// Shrinks the font if that makes all lanes fit on the stage. The last lane shows a client's result, and a presenter's

@@ -3,8 +3,10 @@
 //! A history is a graph, with a pin on what each client has read. Last write wins gets two time axes instead.
 
 mod bracket;
+mod captions;
 mod entry;
 mod family;
+mod figure;
 mod graph;
 pub(crate) mod lanes;
 mod lineage;
@@ -18,9 +20,10 @@ mod verdict;
 use super::sheet::{NOTE, Sheet, Slot};
 use super::{Arranged, Moment, footer};
 use crate::projection::facts::Facts;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{Layout, MARGIN};
 use crate::scene::{Anchor, Area, Drawing, Omit, Order};
 use crate::text::page::{labels, version_view as words};
+use figure::WholeGraph;
 use graph::Graph;
 use lineage::Lineage;
 use verdict::Comparison;
@@ -39,10 +42,38 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
         Order::Time => times::least_height(&lineage),
         _ => graph::least_height(&lineage),
     });
+    if moment.extras.purpose.is_figure() {
+        return for_figure(lineage, stage, least);
+    }
     let (layout, room) =
         footer::place(moment, facts, stage, &|width| least + below_graph(&lineage, width))?;
     let drawing = picture(lineage, &layout, room, least);
     Some(Arranged { has_arrows: true, ..Arranged::new(layout, drawing) })
+}
+
+/// Draws the history without the cluster. `least` is its least height, unless it's a graph.
+fn for_figure(lineage: Lineage<'_>, stage: &Layout, least: f64) -> Option<Arranged> {
+    let (moment, mut layout) = (lineage.moment, stage.clone());
+    layout.nodes.clear();
+    layout.stalls.clear();
+    let below = below_graph(&lineage, layout.unscaled(layout.size.width));
+    layout.size.height = layout.size.height.max(layout.units(least + below + 2.0 * MARGIN));
+    let room = layout.stage().grown(-layout.units(MARGIN));
+    let is_merging = moment.index.ledger.is_merging(moment.key.id);
+    if is_merging
+        || lineage.order == Order::Time
+        || lineage.written == 0
+        || lineage.lined_up.is_some()
+    {
+        let drawing = picture(lineage, &layout, room, least);
+        return Some(Arranged::new(layout, drawing));
+    }
+    let mut sheet = Sheet::new(&layout, room);
+    let graph = WholeGraph::fit(&sheet, &lineage)?;
+    graph.draw(&mut sheet, &lineage);
+    let drawing = sheet.finish(describe(&lineage, &Comparison::default()));
+    layout.size.height = layout.units(graph.height + 2.0 * MARGIN);
+    Some(Arranged::new(layout, drawing))
 }
 
 fn below_graph(lineage: &Lineage<'_>, width: f64) -> f64 {

@@ -3,6 +3,8 @@
 use super::time;
 use crate::scene::FlightRole;
 use crate::time::SimTime;
+use std::fmt::Display;
+use std::ops::RangeInclusive;
 
 pub const STAGE_PNG: &str = "Cluster (PNG)";
 pub const STAGE_SVG: &str = "Cluster (SVG)";
@@ -125,4 +127,35 @@ pub(crate) const NO_PNG: &str = "the browser made no PNG";
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn not_drawn(cause: &str) -> String {
     format!("Couldn't make the file: {cause}")
+}
+
+pub(crate) const FIGURE_SVG: &str = "Figure for a page (SVG)";
+pub(crate) const FIGURE_PNG: &str = "Figure for a page (PNG)";
+pub(crate) const CONTINUED: &str = "continued";
+pub(crate) const WIDTH: &str = "Width";
+
+pub(crate) fn not_a_width(
+    millimeters: &RangeInclusive<u16>,
+    pixels: &RangeInclusive<u16>,
+) -> String {
+    let [(least_mm, most_mm), (least_px, most_px)] =
+        [millimeters, pixels].map(|it| (it.start(), it.end()));
+    format!(
+        "write a whole number with its unit, from {least_mm}mm to {most_mm}mm or from {least_px}px to {most_px}px"
+    )
+}
+
+/// Puts a space before a width's unit.
+pub(crate) fn width(width: &impl Display) -> String {
+    width.to_string().replace("mm", " mm").replace("px", " px")
+}
+
+pub(crate) fn too_narrow(needed: Option<&impl Display>) -> String {
+    match needed {
+        Some(needed) => format!(
+            "This figure's text would be too small. Choose {}, as shown here.",
+            width(needed)
+        ),
+        None => "This figure fits no page. Choose another view, or rewind.".to_owned(),
+    }
 }

@@ -189,6 +189,15 @@ pub(crate) fn quoted(values: &[String]) -> String {
     }
 }
 
+pub(crate) fn with_value(result: &str, got: &str) -> String {
+    format!("{result}: {got}")
+}
+
+/// Follows "down", for a node that counted for the put.
+pub(crate) fn after_the_put() -> Vec<String> {
+    owned(["after the put", "after put", "later"])
+}
+
 pub(crate) fn no_key(is_export: bool) -> Vec<String> {
     let mut sentences = owned(["No key is in use yet."]);
     sentences.extend((!is_export).then(|| "Put a value to see its replicas.".to_owned()));

@@ -25,6 +25,8 @@ pub(crate) const EMPTY: &str = "Events appear from left to right.";
 pub(crate) const NO_COPY: &str = "empty";
 pub(crate) const MERGE: &str = "merge";
 pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
+pub(crate) const SHOW_ALL: &str = "Show all";
+pub(crate) const SHOW_ALL_NAME: &str = "Show all requests as a figure";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const STALE: &str = "stale";
 pub(crate) const WENT_BACK: &str = ": back in time";
@@ -223,6 +225,13 @@ pub(crate) fn took(time: SimDuration) -> String {
 
 pub(crate) fn held_for(receiver: &str) -> String {
     format!("held for {receiver}")
+}
+
+/// The result of a put that brought removed items back. One short item is named.
+pub(crate) fn came_back(items: &[Rc<str>]) -> String {
+    let wordings = pieces::came_back(items);
+    let is_short = matches!(items, [only] if only.chars().count() <= 12);
+    format!("saved, but {}", wordings[usize::from(!is_short)])
 }
 
 /// Returns the labels for the left and right edges. `hidden` counts the earlier and the later requests that are out of

@@ -266,8 +266,17 @@ pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
 
 /// Returns a long and a short caption for a write whose vector clock was truncated and lost the counters of `actors`.
 pub(crate) fn dropped(actors: &[Rc<str>]) -> Vec<String> {
-    vec![format!("{} dropped", actors.join(", ")), "truncated".to_owned()]
+    let (whose, counters) =
+        (actors.join(", "), if actors.len() == 1 { "counter" } else { "counters" });
+    vec![
+        format!("{whose}'s {counters} dropped"),
+        format!("{whose} {counters} cut"),
+        format!("{counters} dropped"),
+        "truncated".to_owned(),
+    ]
 }
+
+pub(crate) const FALSE_SIBLING: &str = "false sibling";
 
 pub(crate) fn whose_put(client: &str) -> [String; 2] {
     [format!("{client}'s put"), client.to_owned()]

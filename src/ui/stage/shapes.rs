@@ -5,7 +5,7 @@ use super::marks::marks;
 use super::moving::MovingShapes;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
-use crate::app::{ClusterMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
+use crate::app::{ClusterMsg, ExportMsg, FileMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
 use crate::scene::{
     Drawing, HistoryAction, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };
@@ -90,6 +90,7 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
         let msg: Msg = match button.action {
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
             StageAction::CrashAt(crash) => ClusterMsg::CrashAt(crash).into(),
+            StageAction::ShowFigure => FileMsg::Exports(ExportMsg::OpenFigure).into(),
             StageAction::AddNode => ClusterMsg::AddNode.into(),
             StageAction::RunPoint(index) => LoadMsg::RunPoint(index).into(),
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),

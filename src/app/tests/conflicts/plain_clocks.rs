@@ -32,7 +32,7 @@ fn texts(file: &str, view: StageView) -> Vec<String> {
         slide(&View { history: &history, time: history.world().now(), selection: &selection });
     let text = |element| match element {
         Element::Text(label, _) => Some(label.text.to_string()),
-        Element::Path(..) => None,
+        _ => None,
     };
     picture.elements.into_iter().filter_map(text).collect()
 }

@@ -87,7 +87,8 @@ fn a_puzzle_explains_siblings_that_the_counters_would_order() {
 #[test]
 fn a_truncated_clock_names_its_dropped_counters() {
     let model = played(at("siblings", 7, PHONE));
-    assert!(shows(&model, &words::dropped(&["Sx".into(), "Sz".into()])[0]));
+    let wordings = words::dropped(&["Sx".into(), "Sz".into()]);
+    assert!(wordings.iter().any(|it| it.contains("Sx, Sz") && shows(&model, it)));
 }
 
 #[test]

@@ -369,8 +369,14 @@ impl Reader {
     }
 
     fn show(&mut self, flight: &Rc<Flight>) {
+        if flight.envelope.from != flight.envelope.to {
+            self.add_flight(flight);
+        }
+    }
+
+    fn add_flight(&mut self, flight: &Rc<Flight>) {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
-        if from == to || self.flights.contains_key(&flight.id) {
+        if self.flights.contains_key(&flight.id) {
             return;
         }
         self.enter(from);
@@ -390,6 +396,7 @@ impl Reader {
             loss: None,
             has_counted: false,
             has_changed_copy: false,
+            has_note: false,
             answered: None,
         });
     }
@@ -410,13 +417,20 @@ impl Reader {
         let is_handoff = flight.envelope.message.kind() == MessageKind::Handoff
             && self.is_about_key(flight)
             && !moment.index.has_log();
+        let incident = self.incident(flight, has_changed_copy || is_handoff);
         if has_counted || has_changed_copy || is_handoff {
             self.show(flight);
         }
-        if let Some(incident) = self.incident(flight, has_changed_copy || is_handoff) {
+        if let Some(incident) = incident {
+            if incident == Incident::ReadRepair {
+                // A coordinator can repair itself.
+                self.add_flight(flight);
+            }
             self.report(flight.envelope.to, incident);
         }
+        let is_source = self.is_repair_source(flight);
         let Some(told) = self.finish(flight) else { return };
+        told.has_note = incident.is_some() || is_source;
         told.has_counted = has_counted;
         told.has_changed_copy = has_changed_copy;
         let trace = moment.history.trace();
@@ -424,7 +438,7 @@ impl Reader {
             find(trace, flight.event).and_then(|sent| find(trace, sent.cause?)?.flight());
         let ends_hint =
             has_changed_copy && flight.envelope.message.kind() == MessageKind::HandoffAck;
-        if (has_counted || ends_hint)
+        if (has_counted || ends_hint || is_source)
             && let Some(at) = question.and_then(|it| self.flights.get(&it.id))
         {
             let now = self.now();

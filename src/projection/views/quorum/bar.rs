@@ -68,13 +68,21 @@ impl Painter<'_> {
             titles = page::of_other_key(&seat, titles);
         }
         let quorum = &band.quorum;
-        let results = match (&quorum.verdict, quorum.result) {
+        let mut results = match (&quorum.verdict, quorum.result) {
             (Some(finding), _) => page::odd_reads::result(finding),
             (None, QuorumResult::Waiting | QuorumResult::Met) => {
                 vec![pieces::without_count(quorum.result).to_owned()]
             }
             (None, result) => pieces::result(result, quorum.filled, quorum.needed),
         };
+        // A figure has no card to say what the client got.
+        if side == Side::Read
+            && self.moment.extras.purpose.is_figure()
+            && let Some((result, got)) = results.first().zip(super::verdict::result(band))
+            && matches!(quorum.result, QuorumResult::Found(1) | QuorumResult::Stale)
+        {
+            results.insert(0, words::with_value(result, &got));
+        }
         let conditions = match band.counting {
             // Each data center has its own slots.
             Some(it) if it.level.names_data_centers() => Vec::new(),

@@ -4,7 +4,7 @@ use super::band::{Band, Bands, ReplyContent};
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::Facts;
 use crate::projection::pieces::note::Remark;
-use crate::scene::Role;
+use crate::scene::{NodeState, Role};
 use crate::text::page::quorum as words;
 
 pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(NodeId, Remark)> {
@@ -41,6 +41,19 @@ pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(
         }
     }
     remarks
+}
+
+/// Says of each node that is down, but counted for the write, that it went down afterward.
+pub(super) fn later_outages(
+    facts: &Facts,
+    bands: &Bands<'_>,
+    row: &[NodeId],
+) -> Vec<(NodeId, Remark)> {
+    let has_counted = |node: NodeId| bands.write.as_ref().is_some_and(|it| it.has(node));
+    let nodes = row
+        .iter()
+        .filter(|node| has_counted(**node) && facts.row(**node).glyph.state == NodeState::Down);
+    nodes.map(|node| (*node, Remark::essential(words::after_the_put(), Role::StatusBad))).collect()
 }
 
 /// Returns a node that counted for both the write and the read, with a remark such as "2 + 2 > 3". Returns `None`

@@ -5,7 +5,8 @@ use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Rank};
 use crate::projection::pieces::cart_stack::Flank;
-use crate::scene::Area;
+use crate::projection::views::Moment;
+use crate::scene::{Area, Omit};
 
 #[derive(Default)]
 pub(super) struct Places {
@@ -33,6 +34,9 @@ const DETAILS: [Detail; 5] = [
     Detail { clients: ClientStyle::Line, air: 24.0, disc: 28.0, cart_stack: 66.0 },
     Detail { clients: ClientStyle::Line, air: 20.0, disc: 26.0, cart_stack: 40.0 },
 ];
+/// A figure has no messages to leave room for. The stalls deepen as their carts need.
+const FIGURE: Detail =
+    Detail { clients: ClientStyle::Line, air: 12.0, disc: 34.0, cart_stack: 30.0 };
 const BAR_LEAST: f64 = 440.0;
 const CENTERS: f64 = 21.0;
 /// The width below which the Quorum view gives its verdict three lines of text instead of two.
@@ -41,10 +45,16 @@ const NARROW: f64 = 320.0;
 pub(super) fn arrange(
     stage: &Layout,
     row: &[NodeId],
-    has_centers: bool,
-    has_verdict: bool,
+    moment: Moment<'_>,
 ) -> Option<(Layout, Places)> {
-    stage.fit(&DETAILS, 2, |layout, detail| {
+    let has_centers = moment.history.world().several_centers().is_some();
+    let has_verdict = !moment.omitted.has(Omit::Sentences);
+    let (details, least_bar, least_foot) = if moment.extras.purpose.is_figure() {
+        (&[FIGURE][..], 32.0, 12.0)
+    } else {
+        (&DETAILS[..], 24.0, 4.0)
+    };
+    stage.fit(details, details.len().min(2), |layout, detail| {
         layout.place_clients(detail.clients)?;
         let room = layout.region.width;
         let gap = layout.units(4.0);
@@ -59,7 +69,7 @@ pub(super) fn arrange(
         let bar = || {
             Block::leaf(
                 width..=width,
-                layout.units(24.0) + places.centers..=layout.units(40.0) + places.centers,
+                layout.units(least_bar) + places.centers..=layout.units(40.0) + places.centers,
             )
         };
         let lines = if !has_verdict {
@@ -78,7 +88,7 @@ pub(super) fn arrange(
             band(detail.air, 84.0).at(&mut air),
             band(detail.disc, 46.0).at(&mut discs),
             band(detail.cart_stack, 126.0).at(&mut cart_stacks),
-            band(4.0, 18.0),
+            band(least_foot, 18.0),
             bar().at(&mut places.read_bar),
             band(2.0, 10.0),
             band(14.5 * lines, 20.0 * lines).at(&mut places.verdict),

@@ -88,7 +88,7 @@ fn has_failed(band: &Band<'_>) -> bool {
 }
 
 /// Returns the values that a read returned to its client, in quotes. Returns `None` unless the read has succeeded.
-fn result(read: &Band<'_>) -> Option<String> {
+pub(super) fn result(read: &Band<'_>) -> Option<String> {
     let live = read.record.record.as_deref().filter(|record| !record.is_deleted());
     read.ended.filter(|(_, it)| *it == Outcome::Ok).map(|_| words::quoted(&values(live)))
 }

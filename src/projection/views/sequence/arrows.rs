@@ -9,6 +9,7 @@ use super::window::overlaps;
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
+use crate::projection::curve::bezier;
 use crate::projection::facts::key_trace::ToldFlight;
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::pieces::arrow::{CROSS, cross};
@@ -99,6 +100,7 @@ impl DiagramContext<'_> {
         let old_arrival = self.moment.extras.sequence.old_arrival;
         told.has_counted
             || told.has_changed_copy
+            || told.has_note
             || told.loss.is_some()
             || told.answered.is_some_and(|column| column < past)
             || matches!(told.flight.envelope.message, Message::Request(_) | Message::Reply(_))
@@ -117,7 +119,11 @@ impl Painter<'_> {
                 && !self.omits(it)
                 && (deciding == Some(it.flight.id.0) || !self.context.hides(it, window.columns.end))
         });
-        let all = Vec::from_iter(flights.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
+        let (loops, flights): (Vec<_>, Vec<_>) = flights.partition(|(_, it)| it.is_loop());
+        loops.into_iter().for_each(|(at, told)| _ = self.draw_loop(at, told));
+        let all = Vec::from_iter(
+            flights.into_iter().filter_map(|(at, it)| Some((it, self.stroke(at, it)?))),
+        );
         for &(told, mut stroke) in &all {
             strokes.extend(self.old_arrow(told, stroke));
             let Some(column) = window.end_of(told.span) else {
@@ -149,6 +155,22 @@ impl Painter<'_> {
         self.arrows =
             shapes(layout, [window.left, window.right].map(|x| x * layout.scale), &strokes);
         (arrows, in_flight)
+    }
+
+    /// Draws a message from a node to itself, as an arch above its lane.
+    fn draw_loop(&mut self, at: usize, told: &ToldFlight) -> Option<()> {
+        const HEIGHT: f64 = 19.0;
+        let (envelope, column) = (&told.flight.envelope, self.window.end_of(told.span)?);
+        let right = self.window.x(column);
+        let left = self.window.tail(at, told.span).max(right - self.context.slant());
+        let y = self.edge(told, envelope.to, column, -1.0)?;
+        let corners = [(left, y), (left, y - HEIGHT), (right, y - HEIGHT), (right, y)];
+        let curve = bezier(corners.map(|(x, y)| PointF { x, y })).map(|it| (it.x, it.y));
+        if self.visible.contains(&column) && left >= self.window.left {
+            let hue = self.hue(&envelope.message);
+            self.top.hued_arrow(&Vec::from_iter(curve), HEAD, (Role::Line, hue));
+        }
+        Some(())
     }
 
     /// Returns a message's full arrow, from the sender's lane to the receiver's, even if the message was lost or is still

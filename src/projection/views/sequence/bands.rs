@@ -44,7 +44,7 @@ impl Painter<'_> {
         let rows = self.context.rows(holding);
         let mut top = lane.middle - BAND * rows.len() as f64 / 2.0;
         let is_up = holding.state == NodeState::Up;
-        for (row, (label, hue)) in rows.into_iter().enumerate().filter(|_| right - left > CORNER) {
+        for (label, hue) in rows.into_iter().filter(|_| right - left > CORNER) {
             let slot = Slot { left, top, width: right - left - 1.5, height: BAND }.inset(0.0, 0.5);
             let outline =
                 if is_up && label.custody.is_none() { Role::ThinLine } else { Role::ThinDashes };
@@ -55,11 +55,7 @@ impl Painter<'_> {
             };
             self.ground.boxed(slot, CORNER, fill, hue);
             self.ground.boxed(slot, CORNER, outline, hue);
-            let is_needed =
-                holding.span.start < self.visible.start || !self.context.omits_label(holding, row);
-            if is_needed || label.width() <= slot.width {
-                self.write(&label, slot, style, Some(fill));
-            }
+            self.write(&label, slot, style, Some(fill));
             top += BAND;
         }
         if let Some(label) = self.context.emptiness(holding).filter(|it| it.width() <= right - left)

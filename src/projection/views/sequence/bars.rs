@@ -23,6 +23,7 @@ impl DiagramContext<'_> {
     pub fn result_hue(self, call: &Call, result: QuorumResult, is_lost: bool) -> Hue {
         match slots::tone(result) {
             _ if is_lost => Hue::Bad,
+            _ if !self.returned_items(call).is_empty() => Hue::Bad,
             _ if self.went_back(call) => Hue::Warning,
             _ if matches!(result, QuorumResult::Found(2..)) => Hue::Warning,
             CardTone::Good => Hue::Good,
@@ -95,6 +96,11 @@ impl Painter<'_> {
         let mut text = self.context.on_bar(call, 0).width() - PADDING;
         if text > frame.width {
             asked = Label::plain(log::verb(quorum.kind));
+            text = asked.width() - PADDING;
+        }
+        if self.context.moment.extras.purpose.is_figure() && call.span.start < self.visible.start {
+            // The row above has said what was asked.
+            asked = Label::plain(words::WAITING);
             text = asked.width() - PADDING;
         }
         let has_slots = text + slots <= frame.width && (ended.is_none() || end <= window.right);

@@ -3,7 +3,7 @@
 
 use super::context::DiagramContext;
 use super::labels::Label;
-use crate::dynamo::message::{Message, MessageRole, RequestBody};
+use crate::dynamo::message::{Message, MessageKind, MessageRole, RequestBody};
 use crate::projection::facts::key_trace::{Holding, KeyTrace, ToldFlight};
 use crate::projection::layout::Layout;
 use crate::projection::views::Moment;
@@ -39,7 +39,7 @@ impl Excerpt {
             let first = key_trace.calls.first().map_or(past, |it| it.span.start).clamp(1, past);
             return Some(Self { first, omitted, shows_waits: false, is_example: true });
         }
-        purpose.has_excerpt().then(|| {
+        moment.extras.has_excerpt().then(|| {
             let own =
                 key_trace.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
             let call = focus
@@ -58,6 +58,13 @@ impl DiagramContext<'_> {
     pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
         let message = &told.flight.envelope.message;
         if self.moment.extras.hidden_messages.contains(&told.flight.id.0) {
+            return true;
+        }
+        // An excerpt names the repair on its band.
+        if told.is_loop() && self.excerpt.is_some() {
+            return true;
+        }
+        if self.is_beside_the_point(told) {
             return true;
         }
         if message.kind().is_read_repair() {
@@ -81,6 +88,22 @@ impl DiagramContext<'_> {
         let end = told.span.end.filter(|it| *it < past);
         returned.is_some_and(|it| it < end.unwrap_or(past))
             && !(end.is_some() && told.has_changed_copy && self.tells(Incident::ReadRepair))
+    }
+
+    /// Returns true if a figure does without this message. One kind is a handoff's acknowledgement, which would run through
+    /// the handoff's label. The other is a read that is sent in vain after its get has ended.
+    pub fn is_beside_the_point(self, told: &ToldFlight) -> bool {
+        let message = &told.flight.envelope.message;
+        let call = message.op().and_then(|op| self.key_trace.call_of(op));
+        let is_late = call
+            .and_then(|at| self.key_trace.calls[at].span.end)
+            .is_some_and(|end| end < told.appears);
+        self.moment.extras.purpose.is_figure()
+            && match message.kind() {
+                MessageKind::HandoffAck => true,
+                MessageKind::Get => is_late && told.answered.is_none(),
+                _ => false,
+            }
     }
 
     /// Returns the label for a lane whose node has just lost its copy, or has come back without one. The label appears only

@@ -153,6 +153,7 @@ impl Heads {
             obstacles: Vec::new(),
             headline: None,
             sequence: None,
+            lacks_room: false,
             setting: Setting::Open(Arcs { layout: Rc::new(layout), facts: Rc::clone(facts) }),
         }
     }

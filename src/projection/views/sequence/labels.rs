@@ -1,6 +1,7 @@
 //! What bands and bars say, and how much room that takes. A label's room never depends on what comes later.
 
 use super::context::DiagramContext;
+use crate::check::why::returned_items;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
@@ -15,6 +16,7 @@ use crate::projection::views::Moment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
 use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
 use crate::sim::command::Seed;
+use crate::sim::ledger::OpRecord;
 use crate::text::page::sequence::Incident;
 use crate::text::page::{pieces, sequence as words};
 use crate::text::{log, page};
@@ -67,6 +69,10 @@ pub(super) struct Label {
 impl Label {
     pub fn plain(text: impl Into<String>) -> Self {
         Self { before: text.into(), ..Self::default() }
+    }
+
+    pub fn brief(self) -> Self {
+        Self { clock: None, stamp: None, ..self }
     }
 
     pub fn value_width(&self) -> f64 {
@@ -207,8 +213,9 @@ impl DiagramContext<'_> {
         rows
     }
 
-    /// Returns true if this row's label is left out to save room, because the node's previous band already shows it.
-    pub fn omits_label(self, holding: &Holding, row: usize) -> bool {
+    /// Returns true if this row's clock and timestamp are left out to save room, because the node's previous band already
+    /// shows them.
+    pub fn is_brief(self, holding: &Holding, row: usize) -> bool {
         let is_whole = holding.state == NodeState::Up && holding.versions.len() <= ROWS_MAX;
         self.is_thin && is_whole && self.key_trace.repeats(holding, &holding.versions[row])
     }
@@ -229,8 +236,10 @@ impl DiagramContext<'_> {
 
     pub fn band_width(self, holding: &Holding) -> f64 {
         let rows = self.rows(holding).into_iter().enumerate();
-        let labelled = rows.filter(|(row, _)| !self.omits_label(holding, *row));
-        labelled.map(|(_, (label, _))| label.width()).fold(0.0, f64::max)
+        let labels = rows.map(
+            |(row, (label, _))| if self.is_brief(holding, row) { label.brief() } else { label },
+        );
+        labels.map(|it| it.width()).fold(0.0, f64::max)
     }
 
     /// Returns the label for a client's request. For a write, it includes the timestamp if the write got one within the
@@ -275,8 +284,20 @@ impl DiagramContext<'_> {
             (QuorumResult::Stale, _) => {
                 Label { after, ..Label::plain(words::result(QuorumResult::Found(versions.len()))) }
             }
+            _ if !self.returned_items(call).is_empty() => {
+                Label::plain(words::came_back(&self.returned_items(call)))
+            }
             _ => Label::plain(words::result(result)),
         }
+    }
+
+    /// Returns the items that someone had removed, and that this acknowledged put brought back.
+    pub fn returned_items(self, call: &Call) -> Vec<Rc<str>> {
+        let ledger = &self.moment.index.ledger;
+        let is_saved_put = |it: &&OpRecord| it.is_acknowledged() && it.value.is_some();
+        let put =
+            ledger.get(call.request.op).filter(is_saved_put).filter(|_| self.excerpt.is_none());
+        put.map(|it| returned_items(ledger, it)).unwrap_or_default()
     }
 
     /// Returns true if the incident is labeled on the band that shows the node's copy, not in a separate note. That applies
@@ -317,6 +338,13 @@ impl DiagramContext<'_> {
 
     /// Returns one note for each lane that has incidents in this column.
     pub fn notes(self, column: &Column) -> Vec<Note> {
+        let is_left_out = |entry: &Entry| matches!(entry, Entry::Appears(at) if self.is_beside_the_point(&self.key_trace.flights[*at]));
+        let is_silence =
+            |entry: &Entry| matches!(entry, Entry::Incident(_, Incident::NoReplyFrom(_)));
+        // "No reply" would explain an arrow that isn't there.
+        if column.entries.iter().any(is_left_out) && column.entries.iter().any(is_silence) {
+            return Vec::new();
+        }
         let mut lanes: Vec<(Endpoint, Vec<Incident>)> = Vec::new();
         for entry in &column.entries {
             let Entry::Incident(place, incident) = *entry else { continue };

@@ -2,6 +2,7 @@
 
 use super::context::DiagramContext;
 use super::labels::ROWS_MAX;
+use super::order::keep_sides_together;
 use super::window::overlaps;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::facts::key_trace::{Entry, KeyTrace};
@@ -19,6 +20,7 @@ pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
 /// The minimum gap between lanes. It has room for a note, or for the cross that marks a lost message.
 const GAP_MIN: f64 = 22.0;
+const FIGURE_GAP: f64 = 27.0;
 const EXCERPT_GAP_MIN: f64 = 14.0;
 /// The height kept above or below a client's lane for a request's caption.
 pub(super) const OUTSIDE: f64 = 16.0;
@@ -93,6 +95,17 @@ fn is_busy(key_trace: &KeyTrace, owner: End, columns: &Range<usize>) -> bool {
         })
 }
 
+/// Returns the least gap between these lanes, and the room below the last.
+fn spaces(context: DiagramContext<'_>, owners: &[End]) -> (f64, f64) {
+    match (context.excerpt, owners) {
+        (None, _) if context.moment.extras.purpose.is_figure() => (FIGURE_GAP, MARGIN),
+        (None, _) => (GAP_MIN, MARGIN),
+        (_, [.., End::Client(_), End::Client(_)]) => (GAP_MIN, TOP),
+        (_, [.., End::Client(_)]) => (EXCERPT_GAP_MIN, TOP),
+        _ => (EXCERPT_GAP_MIN, MARGIN),
+    }
+}
+
 impl Lanes {
     /// Picks the lanes to draw. `still` is set for a single exported slide, and gives its columns. Lanes that are idle in
     /// those columns are left out.
@@ -145,16 +158,15 @@ impl Lanes {
         let home = owners.first().and_then(|it| center_of(world, *it));
         owners.order_by_key(|it| center_of(world, *it).filter(|own| Some(*own) != home));
         owners.extend(clients);
+        // An excerpt writes its captions outside the clients' lanes, so those stay at the edges.
+        let partitions =
+            key_trace.partitions.iter().filter(|it| it.span.start < past && excerpt.is_none());
+        keep_sides_together(&mut owners, partitions);
         let lane = |owner| {
             let height = if matches!(owner, End::Node(_)) { BAND } else { BAR };
             Lane { owner, middle: 0.0, height }
         };
-        let (least_gap, bottom) = match (excerpt, &owners[..]) {
-            (None, _) => (GAP_MIN, MARGIN),
-            (_, [.., End::Client(_), End::Client(_)]) => (GAP_MIN, TOP),
-            (_, [.., End::Client(_)]) => (EXCERPT_GAP_MIN, TOP),
-            _ => (EXCERPT_GAP_MIN, MARGIN),
-        };
+        let (least_gap, bottom) = spaces(context, &owners);
         let mut lanes = Self { all: owners.into_iter().map(lane).collect(), least_gap, bottom };
         for holding in
             key_trace.holdings.iter().filter(|it| it.versions.len() > 1 && it.span.start < past)

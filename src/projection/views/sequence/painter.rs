@@ -205,6 +205,7 @@ impl<'a> Painter<'a> {
             zoom: layout.units(100.0 * window.stretch),
             hidden: self.hidden_requests(),
             lacking_width: window.lacking_width,
+            rows: window.rows,
             lanes: self.lanes.all.iter().map(|it| (it.owner, layout.units(it.middle))).collect(),
             columns: columns.map(column).collect(),
             ..Sequence::default()

@@ -4,8 +4,10 @@ use super::context::DiagramContext;
 use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
 use crate::projection::facts::key_trace::{Column, Entry};
+use crate::projection::pieces::disc::TARGET;
+use crate::projection::views::Moment;
 use crate::projection::views::sheet::{Slot, Style};
-use crate::scene::{Hue, Role};
+use crate::scene::{Anchor, Hue, Purpose, Role, StageAction};
 use crate::text::page::sequence::{self as words, remarks};
 
 /// The width of the zigzag that marks a break in time.
@@ -47,7 +49,7 @@ impl Painter<'_> {
             return;
         };
         let ends = [first.top(), last.bottom()];
-        if self.context.excerpt.is_none() {
+        if self.context.excerpt.is_none() && !self.context.moment.extras.purpose.is_figure() {
             self.mark_edges();
         }
         for at in self.visible.clone() {
@@ -77,9 +79,35 @@ impl Painter<'_> {
         let [earlier, later] = words::out_of_sight(self.hidden_requests());
         if let Some(text) = earlier {
             self.heading(&text, SMALL, self.window.left);
+            self.offer_figure(self.window.left + width(SMALL, &text) + PADDING);
         }
         if let Some(text) = later {
             self.heading(&text, SMALL, self.window.right);
+        }
+    }
+
+    /// Adds the button that shows the whole figure, if the page has room for it above the first lane.
+    fn offer_figure(&mut self, left: f64) {
+        let (Moment { extras, selection, .. }, layout) = (self.context.moment, self.context.layout);
+        let Some(first) = self.lanes.all.first() else { return };
+        let style = SMALL.hued(Hue::Accent);
+        let top = first.top() - LINE - 2.0;
+        let slot = Slot { left, top, width: width(style, words::SHOW_ALL) + PADDING, height: LINE };
+        let is_free =
+            slot.right() <= self.window.right && !self.taken.iter().any(|it| it.meets(slot));
+        if extras.purpose == Purpose::Workbench && !selection.is_figure && is_free {
+            self.taken.push(slot);
+            let target = TARGET / layout.scale;
+            let target = Slot { top: (slot.bottom() - target).max(0.0), height: target, ..slot };
+            self.top.action(
+                target,
+                words::SHOW_ALL_NAME.to_owned(),
+                StageAction::ShowFigure,
+                |sheet| {
+                    sheet.boxed(slot, 3.0, Role::Backing, style.hue);
+                    sheet.text(slot, Anchor::Middle, style, &[words::SHOW_ALL]);
+                },
+            );
         }
     }
 

@@ -8,7 +8,6 @@ use super::window::{SCALE_MAX, Window};
 use crate::projection::facts::key_trace::{Entry, KeyTrace};
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::pieces::TEXT;
-use crate::scene::NodeState;
 use std::ops::Range;
 
 /// The most requests in a still picture. The earliest ones are left out if there are more.
@@ -153,12 +152,7 @@ fn cuts(key_trace: &KeyTrace, first: usize, end: usize) -> Vec<usize> {
     let (mut cuts, mut waiting) = (vec![first], 0);
     for (at, column) in key_trace.columns[..end].iter().enumerate() {
         for entry in &column.entries {
-            let begins = match *entry {
-                Entry::Holds(holding) => key_trace.holdings[holding].state != NodeState::Up,
-                Entry::Calls(_) | Entry::Splits(_) | Entry::Remark(_) | Entry::Gap(_) => true,
-                _ => false,
-            };
-            if begins && waiting == 0 && at > first {
+            if key_trace.is_action(*entry) && waiting == 0 && at > first {
                 cuts.push(at);
             }
             match entry {

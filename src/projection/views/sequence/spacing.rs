@@ -1,6 +1,8 @@
 //! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the labels
 //! that end there. It's one pass from left to right, so a later event never moves an earlier one.
 
+mod rows;
+
 use super::captions::caption_width;
 use super::context::DiagramContext;
 use super::excerpt::Excerpt;
@@ -80,6 +82,8 @@ pub(super) struct Spacing {
     waiting: usize,
     /// The indexes of the messages in flight.
     flying: Vec<usize>,
+    /// The x at which the row of the latest column begins. Only a figure has more than one row.
+    row_start: f64,
     /// The inputs that these positions were computed for, as (the part of the diagram that a lesson shows, an edited
     /// message's arrival before the edit).
     made_for: (Option<Excerpt>, Option<OldArrival>),
@@ -132,6 +136,12 @@ impl Spacing {
 
     fn add(&mut self, context: DiagramContext<'_>, column: &Column, mut last: ColumnPosition) {
         let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
+        if last.x < self.row_start {
+            // A request that goes on from the row above needs room for its bar.
+            let bar = Label::plain(words::WAITING).width() + context.slots_width(2);
+            last.x = self.row_start + if self.waiting > 0 { bar } else { LEAD_IN[0] };
+            last.reach = self.free_from(Track::Crosses);
+        }
         let is_first = context.excerpt.is_some_and(|it| it.first == self.columns.len());
         if is_first {
             last.x = LEAD_IN[usize::from(!has_call)];

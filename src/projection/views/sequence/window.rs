@@ -33,12 +33,14 @@ pub(super) struct Window<'a> {
     pub stretch: f64,
     /// How much wider an exported picture must be to show all its events, in the stage's units.
     pub lacking_width: i32,
+    /// How many rows the diagram wraps into.
+    pub rows: usize,
 }
 
 impl<'a> Window<'a> {
     pub const fn new(spacing: &'a Spacing, columns: Range<usize>, [left, right]: [f64; 2]) -> Self {
         let (offset, offset_max, stretch, lacking_width) = (0.0, 0.0, 1.0, 0);
-        Self { spacing, columns, left, right, offset, offset_max, stretch, lacking_width }
+        Self { spacing, columns, left, right, offset, offset_max, stretch, lacking_width, rows: 1 }
     }
 
     /// Returns the diagram's normal scale, before any shrinking to fit the stage.
@@ -51,18 +53,18 @@ impl<'a> Window<'a> {
         }
     }
 
-    /// Stretches or shrinks the diagram to fill the stage, but not below the scale `least`. What still doesn't fit
+    /// Stretches or shrinks the diagram to fill the stage, down to the least text size. What still doesn't fit
     /// scrolls.
     pub fn fitted(
         layout: &mut Layout,
         spacing: &'a Spacing,
         past: usize,
-        (left, least): (f64, f64),
+        left: f64,
         offset: Option<i32>,
     ) -> Self {
         let (stage, planned) = (f64::from(layout.size.width) / 10.0, spacing.planned(past));
         let filling = (stage / (left + planned.reach + MARGIN) * SCALE_STEPS).floor() / SCALE_STEPS;
-        layout.scale = filling.min(Self::usual_scale(layout)).max(least);
+        layout.scale = filling.min(Self::usual_scale(layout)).max(LETTERS_LEAST / TEXT);
         layout.least_letters = layout.least_letters.min(layout.scale * TEXT);
         let room = layout.unscaled(layout.size.width) - MARGIN - left;
         // Labels keep their width.
@@ -74,8 +76,7 @@ impl<'a> Window<'a> {
         if fits { window } else { window.scrolled_to(layout, offset) }
     }
 
-    /// Returns a scrolling window with a fixed scale. The scale depends only on the picture's size, so playback never
-    /// changes it.
+    /// Returns a scrolling window. It has the usual scale while everything fits, and then the least.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -83,7 +84,11 @@ impl<'a> Window<'a> {
         left: f64,
         offset: Option<i32>,
     ) -> Self {
+        let width = left + spacing.planned(past).reach + MARGIN;
         layout.scale = Self::usual_scale(layout);
+        if width > layout.unscaled(layout.size.width) {
+            layout.scale = layout.least_letters.max(LETTERS_LEAST) / TEXT;
+        }
         let right = layout.unscaled(layout.size.width) - MARGIN;
         Self::new(spacing, 0..past, [left, right]).scrolled_to(layout, offset)
     }

@@ -2,10 +2,11 @@
 //! them. Sizes are in unscaled CSS pixels.
 
 use super::bracket::Bracket;
+use super::captions::SMALL;
 use super::entry::Entry;
 use super::family::{Family, read_by};
 use super::lineage::Lineage;
-use super::{lanes, pins, verdict};
+use super::{lanes, pins};
 use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
 use crate::projection::layout::PointF;
@@ -14,7 +15,6 @@ use crate::projection::pieces::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style};
 use crate::scene::{Anchor, Hue, Omit, Role};
 use crate::text::page::version_view::{self as words, Fate};
-use crate::text::page::{is_setup, pieces};
 
 const SHOWN_MAX: usize = 12;
 /// The least and greatest width of a column, which holds one generation of versions. Both include the gap for arrows after
@@ -36,7 +36,6 @@ const ORIGIN: (f64, f64) = (44.0, 22.0);
 /// The least and greatest width of the column for the "empty" box and its arrows. That box stands for the key before any
 /// write.
 const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
-const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
 /// How much detail the graph shows for each version, and how much room that takes.
 #[derive(Clone, Copy)]
@@ -226,7 +225,7 @@ impl<'a> Graph<'a> {
                 self.boxes[at].height.max(24.0),
             );
             lineage.offer(sheet, target, entry);
-            let (texts, style) = self.caption(lineage, at);
+            let (texts, style) = self.family.caption(lineage, at);
             taken.extend(self.write_above(sheet, at, style, &texts));
         }
         for &(at, client) in puts {
@@ -279,12 +278,7 @@ impl<'a> Graph<'a> {
     }
 
     fn arrow(&self, sheet: &mut Sheet<'_>, from: Slot, child: usize) {
-        let style = match self.family.entries.get(child).filter(|it| it.is_written) {
-            Some(entry) if entry.is_old() => (Role::Line, Hue::Neutral),
-            Some(entry) => (Role::Line, entry.hue()),
-            None => (Role::DashedLine, Hue::Neutral),
-        };
-        self.styled_arrow(sheet, from, child, style);
+        self.styled_arrow(sheet, from, child, self.family.arrow_style(child));
     }
 
     /// Draws an arrow from the box `from` to the version `child`. It runs level with the parent, and turns just before the
@@ -310,60 +304,6 @@ impl<'a> Graph<'a> {
         sheet.hued_arrow(&points, HEAD, style);
     }
 
-    /// Returns true if a version's clock is more than one write ahead of the clocks of its parents in the graph.
-    fn skips_writes(&self, place: usize) -> bool {
-        let Family { entries, parents, .. } = &self.family;
-        let ahead = entries[place].clock.entries().iter().map(|own| {
-            let before =
-                parents[place].iter().map(|at| entries[*at].clock.counter(own.actor)).max();
-            own.counter.saturating_sub(before.unwrap_or(own.counter))
-        });
-        ahead.fold(0, u64::saturating_add) > 1
-    }
-
-    /// Returns the wordings and the style of a version's caption. It names the writer, or warns of dropped counters or
-    /// of an item that came back.
-    fn caption(&self, lineage: &Lineage<'_>, at: usize) -> (Vec<String>, Style) {
-        let entry = &self.family.entries[at];
-        let dropped = lineage.dropped_counters(entry);
-        if !dropped.is_empty() {
-            return (words::dropped(&dropped), SMALL.hued(Hue::Bad));
-        }
-        if lineage.moment.omitted.has(Omit::Sentences)
-            && entry.fate == Fate::Current
-            && let Some((item, _)) = verdict::returned(lineage, entry)
-        {
-            return (pieces::came_back(&[item.into()]), SMALL.hued(Hue::Warning));
-        }
-        let writer = &entry.written.author;
-        let style = if entry.is_old() {
-            Style { role: Role::Muted, ..SMALL }
-        } else {
-            SMALL.hued(entry.hue())
-        };
-        let texts = match entry.version.dot {
-            Some(dot) if is_setup(lineage.world.names(), dot.actor) => {
-                vec![words::ALREADY_STORED.to_owned()]
-            }
-            _ if **writer == *crate::text::log::seed_author()
-                && lineage.request(entry).is_none() =>
-            {
-                vec![words::ALREADY_STORED.to_owned()]
-            }
-            _ if lineage.request(entry).is_none() || lineage.readings.is_empty() => {
-                vec![writer.to_string()]
-            }
-            Some(_) if lineage.shares_clock(entry) => words::shares_clock(writer),
-            Some(dot) if !entry.version.is_contiguous() => {
-                words::took_next_number(writer, &lineage.actor(dot.actor))
-            }
-            Some(_) if self.skips_writes(at) => words::after_others(writer),
-            Some(dot) => words::raised(writer, &lineage.actor(dot.actor)),
-            None => vec![writer.to_string()],
-        };
-        (texts, style)
-    }
-
     fn write_above(
         &self,
         sheet: &mut Sheet<'_>,
@@ -374,9 +314,13 @@ impl<'a> Graph<'a> {
         let left = self.boxes[at].left + 1.0;
         let room =
             (self.boxes[at].left + self.column - GAP + 2.0).min(self.room.right() + 4.0) - left;
-        let text = texts.iter().find(|it| self.has_captions && sheet.width(style, it) <= room)?;
+        // A warning may reach into the gap before its column.
+        let spare =
+            if style.hue == Hue::Bad && self.family.steps[at] > 0 { GAP - 6.0 } else { 0.0 };
+        let text =
+            texts.iter().find(|it| self.has_captions && sheet.width(style, it) <= room + spare)?;
         let slot = Slot {
-            left,
+            left: left.min(left + room - sheet.width(style, text)),
             top: self.boxes[at].top - CAPTION - self.lift,
             width: sheet.width(style, text),
             height: CAPTION,

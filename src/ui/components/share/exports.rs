@@ -3,9 +3,13 @@
 use super::recorder::Recorder;
 use super::{Status, footer, report_copy, text_preview};
 use crate::app::{
-    ExportChoice, ExportMsg, ExportPreview, ExportSettings, ExportedFile, FileMsg, Msg,
+    ExportChoice, ExportKind, ExportMsg, ExportPreview, ExportSettings, ExportedFile, FileMsg, Msg,
+    NeededWidth,
 };
-use crate::export::{Content, FORMATS, Look, Rasterizer, Refusal, SeriesKind};
+use crate::export::{
+    Content, FORMATS, FigureFile, FigureWidth, Look, Rasterizer, Refusal, SeriesKind,
+};
+use crate::scene::px;
 use crate::text::page::{export, labels};
 use crate::time::SimTime;
 use crate::ui::components::choice::{Choice, SelectOption};
@@ -16,6 +20,15 @@ use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
 const PREVIEW_LINES_MAX: usize = 200;
+/// A column, a book's page, A4 upright and on its side, a phone, and a web page.
+const WIDTHS: [FigureWidth; 6] = [
+    FigureWidth::Millimeters(85),
+    FigureWidth::Millimeters(120),
+    FigureWidth::Millimeters(160),
+    FigureWidth::Millimeters(240),
+    FigureWidth::Pixels(390),
+    FigureWidth::Pixels(720),
+];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ExportFormProps {
@@ -39,8 +52,11 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
     let (file, report, record) =
         (Rc::clone(&props.preview.file), status.setter(), is_recording.setter());
     let body = preview(&file.content, &canvas);
-    let footer = match &props.preview.series {
-        None => {
+    let footer = match (&props.preview.series, props.preview.too_narrow) {
+        (_, Some(NeededWidth(needed))) => {
+            footer(&export::too_narrow(needed.as_ref()), Html::default(), export::DOWNLOAD, None)
+        }
+        (None, _) => {
             let note = status.as_deref().or((file.at == SimTime::ZERO).then_some(export::AT_START));
             let copy = copy_button(Rc::clone(&file), canvas.clone(), report.clone());
             let save = Callback::from(move |_| {
@@ -51,8 +67,10 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
             });
             footer(note.unwrap_or_default(), copy, export::DOWNLOAD, Some(save))
         }
-        Some(Err(refusal)) => footer(&advice(*refusal), Html::default(), export::DOWNLOAD, None),
-        Some(Ok(series)) if *is_recording => {
+        (Some(Err(refusal)), _) => {
+            footer(&advice(*refusal), Html::default(), export::DOWNLOAD, None)
+        }
+        (Some(Ok(series)), _) if *is_recording => {
             let recorder = html! {
                 <Recorder series={Rc::clone(series)} name={file.name.clone()} status={report.clone()}
                     is_recording={record.clone()} />
@@ -66,7 +84,7 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
             });
             footer(export::DRAWING, recorder, labels::CANCEL, Some(cancel))
         }
-        Some(Ok(series)) => {
+        (Some(Ok(series)), _) => {
             let start = Callback::from(move |_| {
                 if canvas::is_scrambled() {
                     return report.set(Some(export::SCRAMBLED.into()));
@@ -84,27 +102,55 @@ fn choose(settings: ExportSettings) -> Msg {
     FileMsg::Exports(ExportMsg::Choose(settings)).into()
 }
 
+/// Lists what can be exported: each label, with the settings that choosing it gives.
+fn offers(settings: ExportSettings) -> Vec<(&'static str, ExportSettings)> {
+    let of_kind = |kind| ExportSettings { kind, ..settings };
+    let singles = FORMATS.iter().enumerate().map(|(format, it)| {
+        let choice = ExportChoice { format, ..settings.choice };
+        (it.label, ExportSettings { choice, ..of_kind(ExportKind::Single) })
+    });
+    let series = SeriesKind::ALL.map(|it| (series_label(it), of_kind(ExportKind::Series(it))));
+    let figures = FigureFile::ALL.map(|it| (figure_label(it), of_kind(ExportKind::Figure(it))));
+    singles.chain(series).chain(figures).collect()
+}
+
+fn width_choice(preview: &ExportPreview, link: &AppLink) -> Html {
+    let settings = preview.settings;
+    let mut widths = WIDTHS.to_vec();
+    for width in
+        [Some(settings.width), preview.too_narrow.and_then(|it| it.0)].into_iter().flatten()
+    {
+        if !widths.contains(&width) {
+            widths.push(width);
+        }
+    }
+    let option = |it: &FigureWidth| SelectOption {
+        value: it.to_string().into(),
+        text: export::width(it).into(),
+    };
+    let on_choose = link.reads(move |text: String| {
+        Some(choose(ExportSettings { width: text.parse().ok()?, ..settings }))
+    });
+    html! {
+        <span hidden={!matches!(settings.kind, ExportKind::Figure(_))}>
+            <Choice label={export::WIDTH} name="export-width" chosen={settings.width.to_string()}
+                options={Vec::from_iter(widths.iter().map(option))} {on_choose} />
+        </span>
+    }
+}
+
 fn choices(preview: &ExportPreview, link: &AppLink) -> Html {
-    let settings @ ExportSettings { choice, series, omits_caption } = preview.settings;
+    let settings @ ExportSettings { choice, omits_caption, .. } = preview.settings;
     let option = |index: usize, text: &'static str| SelectOption {
         value: index.to_string().into(),
         text: text.into(),
     };
-    let labels = FORMATS.iter().map(|it| it.label).chain(SeriesKind::ALL.map(series_label));
-    let formats = Vec::from_iter(labels.enumerate().map(|(index, label)| option(index, label)));
-    let chosen = series.map_or(choice.format, |kind| FORMATS.len() + kind as usize);
+    let offers = offers(settings);
+    let formats = Vec::from_iter(offers.iter().enumerate().map(|(index, it)| option(index, it.0)));
+    let chosen = offers.iter().position(|it| it.1 == settings).unwrap_or_default();
     let looks = Look::ALL.map(|look| option(look as usize, look_label(look))).to_vec();
-    let on_format = link.reads(move |index: String| {
-        let format: usize = index.parse().ok()?;
-        Some(choose(match format.checked_sub(FORMATS.len()) {
-            Some(kind) => ExportSettings { series: SeriesKind::ALL.get(kind).copied(), ..settings },
-            None => ExportSettings {
-                choice: ExportChoice { format, ..choice },
-                series: None,
-                ..settings
-            },
-        }))
-    });
+    let on_format =
+        link.reads(move |index: String| Some(choose(offers.get(index.parse::<usize>().ok()?)?.1)));
     let on_look = link.reads(move |index: String| {
         let look = *Look::ALL.get(index.parse::<usize>().ok()?)?;
         Some(choose(ExportSettings { choice: ExportChoice { look, ..choice }, ..settings }))
@@ -118,6 +164,7 @@ fn choices(preview: &ExportPreview, link: &AppLink) -> Html {
                 <Choice label={export::LOOK} name="export-look" chosen={(choice.look as usize).to_string()}
                     options={looks} on_choose={on_look} />
             </span>
+            { width_choice(preview, link) }
             <label class="check" hidden={!preview.offers_caption}>
                 <input type="checkbox" data-testid="export-caption" checked={!omits_caption} {onchange} />
                 { export::CAPTION }
@@ -132,6 +179,13 @@ fn series_label(kind: SeriesKind) -> &'static str {
         SeriesKind::Rounds => export::ROUNDS,
         SeriesKind::RequestGif => export::REQUEST_GIF,
         SeriesKind::RunGif => export::RUN_GIF,
+    }
+}
+
+const fn figure_label(file: FigureFile) -> &'static str {
+    match file {
+        FigureFile::Svg => export::FIGURE_SVG,
+        FigureFile::Png => export::FIGURE_PNG,
     }
 }
 
@@ -173,6 +227,13 @@ fn look_label(look: Look) -> &'static str {
 
 fn preview(content: &Content, canvas: &NodeRef) -> Html {
     match content {
+        // A figure can be many rows high, so it scrolls at its own size.
+        Content::Svg(picture) | Content::Png(picture) if picture.page_width.is_some() => html! {
+            <div class="share-preview is-figure" role="group" tabindex="0" aria-label={export::PREVIEW}>
+                <canvas ref={canvas} role="img" aria-label={picture.title.clone()}
+                    ~style={format!("width: {}px", px(picture.size.width))} />
+            </div>
+        },
         Content::Svg(picture) | Content::Png(picture) => html! {
             <canvas ref={canvas} class="share-preview" role="img" aria-label={picture.title.clone()} />
         },

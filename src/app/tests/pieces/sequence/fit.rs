@@ -49,9 +49,10 @@ fn a_growing_story_shrinks_before_it_scrolls() {
 }
 
 #[test]
-fn a_phone_keeps_its_scale() {
-    let [short, long] = [1, 9].map(|count| diagram(&puts(count), &stage(390, 411)));
-    assert_eq!(short.zoom, long.zoom);
+fn a_phone_shrinks_once_before_it_scrolls() {
+    let [short, long, longer] = [1, 3, 9].map(|count| diagram(&puts(count), &stage(390, 411)));
+    // The usual text is 12 px, and the least 11.
+    assert_eq!([short.zoom, long.zoom, longer.zoom], [1000, 917, 917]);
 }
 
 #[test]
