@@ -304,6 +304,7 @@ fn picture(
                         { shapes(Depth::Below) }
                         <TripLayer />
                         { shapes(Depth::Above) }
+                        <g>if has_buttons { { shapes(Depth::Buttons) } }</g>
                     </Follow>
                     <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                 } else {

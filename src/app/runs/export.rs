@@ -1,7 +1,9 @@
 //! Exports the run at the playhead.
 
 use crate::app::{ExportKind, ExportMsg, ExportPreview, ExportSettings, ExportedFile, NeededWidth};
-use crate::export::{Content, FORMATS, FigureFile, FigureStyle, Series, SlideStyle, figure};
+use crate::export::{
+    Content, FORMATS, FigureFile, FigureStyle, FigureWidth, Series, SlideStyle, figure,
+};
 use crate::projection::View;
 use crate::scene::HistoryFocus;
 use crate::text::page::export::file_name;
@@ -26,7 +28,12 @@ impl ExportSettings {
                 (settings.choice.format, settings.kind) = (STAGE_PNG, ExportKind::Single)
             }
             ExportMsg::OpenSeries(kind) => settings.kind = ExportKind::Series(kind),
-            ExportMsg::OpenFigure => settings.kind = ExportKind::Figure(FigureFile::Svg),
+            ExportMsg::OpenFigure => {
+                settings.kind = ExportKind::Figure(FigureFile::Svg);
+                if view.selection.stage.width < settings.width.length() {
+                    settings.width = FigureWidth::PHONE;
+                }
+            }
             ExportMsg::Choose(chosen) => settings = chosen,
         }
         let preview = settings.render(view, history, caption)?;

@@ -141,6 +141,7 @@ impl StoryEditor<'_> {
         else {
             return false;
         };
+        let old_view = own.reading.scenario.view();
         let (typed, played) = own.pause();
         let has_edition = own.edition == Some(self.run.document.history().root());
         if let Some((run, played)) = played {
@@ -156,6 +157,9 @@ impl StoryEditor<'_> {
             let replayed = typed_replay(Rc::clone(self.run.document.header()), run, played);
             own.edition =
                 self.reviser().show_replay(replayed).map(|()| self.run.document.history().root());
+        }
+        if let Some(view) = own.reading.scenario.view().filter(|it| Some(*it) != old_view) {
+            self.run.show_view(view);
         }
         self.run.apply(Edit::SetText(typed), self.outbox);
         own.stamp = Stamp::of(self.run.document.header(), self.run.document.history());

@@ -22,6 +22,8 @@ impl Default for FigureWidth {
 }
 
 impl FigureWidth {
+    pub const PHONE: Self = Self::Pixels(390);
+
     /// Returns the width in tenths of a CSS pixel, of which an inch has 960.
     pub fn length(self) -> i32 {
         match self {

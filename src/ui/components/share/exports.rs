@@ -26,7 +26,7 @@ const WIDTHS: [FigureWidth; 6] = [
     FigureWidth::Millimeters(120),
     FigureWidth::Millimeters(160),
     FigureWidth::Millimeters(240),
-    FigureWidth::Pixels(390),
+    FigureWidth::PHONE,
     FigureWidth::Pixels(720),
 ];
 
