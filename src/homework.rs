@@ -9,6 +9,7 @@ pub(crate) mod inbox;
 pub(crate) mod library;
 pub(crate) mod marking;
 pub(crate) mod practice;
+pub(crate) mod problem;
 pub(crate) mod receipt;
 pub(crate) mod revisions;
 mod roster;

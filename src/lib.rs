@@ -99,6 +99,7 @@ pub mod link;
 mod notation;
 #[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
 mod projection;
+mod question;
 mod run;
 pub mod scenario;
 #[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]

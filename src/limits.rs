@@ -27,6 +27,9 @@ pub(crate) const FILE_BYTES_MAX: u32 = 2 * SCENARIO_BYTES_MAX + 3;
 pub(crate) const LINK_PACKED_MAX: usize = 2 * SCENARIO_BYTES_MAX as usize;
 /// The maximum number of settings in a hand-written URL. Applying each setting costs one parse of a scenario.
 pub(crate) const LINK_SETTINGS_MAX: usize = 64;
+
+/// The most `Say:`, `Ask:`, `Answer:`, `Note:` and `View:` lines in a story.
+pub(crate) const TEACHER_LINES_MAX: u32 = 200;
 /// The maximum number of decimal places in an expectation's number, which is stored in millionths.
 pub(crate) const DECIMAL_PLACES_MAX: usize = 6;
 /// The maximum length of the name of a node, a client, a key or an operation, in bytes.

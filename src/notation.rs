@@ -3,8 +3,8 @@
 //! `tokens` cuts the text into statements, `parse` matches them against the table in `text::forms`, and `steps` has
 //! the compiler of scenario files check them. `print` goes the other way.
 
-mod figure;
 mod known;
+mod labeled;
 mod lines;
 mod parse;
 mod print;
@@ -18,11 +18,13 @@ mod tests;
 mod tokens;
 mod typed;
 
-pub(crate) use print::{Ending, line_of, print};
-pub(crate) use results::{StepResult, results};
-pub(crate) use typed::{ResultComments, TypedText, WaitingLine};
+pub(crate) use print::{Ending, line_of, print, setup_lines};
+pub(crate) use results::{LineResult, StepResult, results};
+pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students};
 
+use crate::limits::TEACHER_LINES_MAX;
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
+use crate::scenario::TeacherLine;
 use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
 use crate::scene::ValueKind;
 use crate::sim::history::History;
@@ -32,12 +34,13 @@ use crate::sort::Sorted;
 use crate::text::forms::Form;
 use crate::text::notation as words;
 use crate::time::SimTime;
-use figure::FigureLines;
 use known::Known;
+use labeled::LabeledLines;
 use parse::Parsed;
 use setup::{Places, Preamble};
 use std::rc::Rc;
 use steps::Composer;
+use tokens::Label;
 use tokens::Statement;
 
 /// The errors and warnings of a text, each with its line.
@@ -75,6 +78,8 @@ pub(crate) struct Reading {
     pub story: Story,
     /// The line number of each step, counted from 1.
     pub lines: Vec<usize>,
+    /// The teacher's lines, each with its line number.
+    pub teacher_lines: Vec<(usize, TeacherLine)>,
     /// The default key, for steps that don't name one.
     pub key: Rc<str>,
     pub values: ValueKind,
@@ -100,7 +105,7 @@ fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
         remarks.error(1, words::too_large(SCENARIO_BYTES_MAX));
         return Vec::new();
     }
-    let most = STEPS_MAX + LINK_SETTINGS_MAX;
+    let most = STEPS_MAX + LINK_SETTINGS_MAX + TEACHER_LINES_MAX as usize;
     let mut all = tokens::statements(text, most + 1, remarks);
     if let Some(last) = all.get(most) {
         remarks.error(last.line, words::too_many_steps(STEPS_MAX));
@@ -113,7 +118,7 @@ fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
 pub(crate) fn read(text: &str) -> Reading {
     let mut remarks = Remarks::default();
     let mut all = statements(text, &mut remarks);
-    let figure = FigureLines::take(&mut all, &mut remarks);
+    let mut labeled = LabeledLines::take(&mut all, true, &mut remarks);
     let (preamble, rest) = Preamble::take(all, &mut remarks);
     let cluster = preamble.cluster(&mut remarks);
     let mut known = Known::of(&cluster.setup().names.nodes, &preamble.clients());
@@ -123,16 +128,20 @@ pub(crate) fn read(text: &str) -> Reading {
     let (first_key, key) = keys_of(&parsed, places.first_key(), values);
     let scenario = preamble.finish(&cluster, known.clients(), &mut remarks);
     let mut scenario = places.apply(scenario, &first_key, &mut remarks);
-    scenario.set_figure(figure.view, figure.caption);
+    scenario.set_figure(None, labeled.caption.take());
     let mut composer = Composer::new(scenario, None, &key, values);
     composer.declares_carts = preamble.values() == Some(ValueKind::Carts);
-    composer.compose(&parsed, remarks)
+    let mut reading = composer.compose(&parsed, remarks);
+    labeled.place_in(&mut reading);
+    reading.keep_teacher_lines();
+    reading
 }
 
 /// Reads typed steps that continue a run. A line with a setting changes it from that point on.
 pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
     let mut remarks = Remarks::default();
-    let all = statements(text, &mut remarks);
+    let mut all = statements(text, &mut remarks);
+    let labeled = LabeledLines::take(&mut all, false, &mut remarks);
     let (names, mut scenario) = (sequel.world.names(), sequel.scenario.clone());
     let mut known = Known::of(&names.nodes, &names.clients);
     names.keys().for_each(|(key, _)| known.add_key(key));
@@ -147,13 +156,17 @@ pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
         let moved = scenario.with_position_of(old, new);
         scenario = scenario::parse(&moved.blank_text()).unwrap_or(scenario);
     }
-    Composer::new(scenario, Some(sequel), key, values).compose(&parsed, remarks)
+    let mut reading = Composer::new(scenario, Some(sequel), key, values).compose(&parsed, remarks);
+    labeled.place_in(&mut reading);
+    reading
 }
 
 /// Returns true if the text begins with a setup line, such as a system's name or a title.
 pub(crate) fn has_setup(text: &str) -> bool {
     let remarks = &mut Remarks::default();
-    Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
+    let mut all = statements(text, remarks);
+    LabeledLines::take(&mut all, true, remarks);
+    Preamble::take(all, remarks).0.is_only_for_start()
 }
 
 /// Returns true if the text has a title, a setting or a step. Returns false for a scenario file,
@@ -264,15 +277,21 @@ pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>
 
 /// Decodes the text in a link's `story=`. An address can't hold unescaped line breaks or spaces, so a semicolon may stand
 /// for a line break, and a plus sign for a space.
-pub(crate) fn from_link(value: &str) -> String {
+pub(crate) fn from_link(value: &str) -> Result<String, &'static str> {
     let text = if value.contains(' ') { value.to_owned() } else { value.replace('+', " ") };
     if text.contains('\n') {
-        return text;
+        return Ok(text);
     }
     let mut is_quoted = false;
     let pieces = text.split(|it| {
         is_quoted ^= matches!(it, '"' | '“' | '”');
         it == ';' && !is_quoted
     });
-    Vec::from_iter(pieces.map(str::trim)).join("\n")
+    let lines = Vec::from_iter(pieces.map(str::trim));
+    if lines.len() > 1
+        && lines.iter().any(|it| tokens::label_of(it).is_some_and(|it| it != Label::Title))
+    {
+        return Err(crate::text::question::SEMICOLONS_IN_LINK);
+    }
+    Ok(lines.join("\n"))
 }

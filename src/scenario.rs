@@ -8,6 +8,7 @@
 // `words` to match alternative spellings. `compile` resolves names to ids.
 
 mod afresh;
+mod audience;
 mod blank;
 mod compile;
 mod compiled;
@@ -48,6 +49,7 @@ pub(crate) use error::{did_you_mean, nearest_names, unknown};
 pub use expect::Finding;
 pub(crate) use expect::{Observed, OpIndex};
 pub(crate) use format::story::LecturePart;
+pub(crate) use format::{LineLabel, TeacherLine};
 pub(crate) use place::Place;
 pub use play::{CheckedExpectation, Played, play, play_at_most};
 pub(crate) use play::{LiveScript, Moment, Performance, Player, play_within};

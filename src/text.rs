@@ -10,6 +10,7 @@ pub(crate) mod notation;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
+pub(crate) mod question;
 pub(crate) mod run;
 pub mod serve;
 pub(crate) mod short_names;

@@ -3,6 +3,7 @@
 
 mod head;
 mod reprint;
+mod teacher_lines;
 
 pub(super) use reprint::reprint;
 
@@ -13,13 +14,14 @@ use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{
-    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, StepId, commands_of_step,
+    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, commands_of_step,
 };
 use crate::sort::Sorted;
 use crate::text::forms::{self, Context, Form, Line, Slot, Style};
 use crate::text::notation as words;
 use crate::time::{SimDuration, SimTime};
 use head::Detail;
+use teacher_lines::Owner;
 
 /// The most times that the printer replays its own text to check it. After that, it writes all remaining steps in full
 /// detail at once.
@@ -66,7 +68,7 @@ struct Printer<'a> {
 /// Lines of text, each with the index of the `Entry` that it prints, if any.
 type Lines = Vec<(String, Option<usize>)>;
 
-fn text_of(lines: &Lines) -> String {
+fn text_of<T>(lines: &[(String, T)]) -> String {
     lines.iter().map(|it| format!("{}\n", it.0)).collect()
 }
 
@@ -101,16 +103,26 @@ pub(crate) fn print(
     print_with_steps(scenario, run, played, ending).0
 }
 
-/// Prints a run, and also returns the step that each line belongs to.
+/// Prints the setup of `run`, without the title, the view and the caption. The first line has the settings.
+pub(crate) fn setup_lines(scenario: &Scenario, run: &History, played: &PlayedStory) -> Vec<String> {
+    let (printed, owners) = print_with_steps(scenario, run, played, Ending::ForEditing);
+    let setup = printed.text.lines().zip(owners).filter(|it| it.1 == Owner::Setup).map(|it| it.0);
+    setup
+        .filter(|it| !it.is_empty() && super::tokens::label_of(it).is_none())
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Prints a run, and also returns what each line stands for.
 fn print_with_steps(
     scenario: &Scenario,
     run: &History,
     played: &PlayedStory,
     ending: Ending,
-) -> (Printed, Vec<Option<StepId>>) {
+) -> (Printed, Vec<Owner>) {
     let mut printer = Printer::new(scenario, run, played);
     let mut replays = 0;
-    let (mut lines, mut reading, is_faithful) = loop {
+    let (mut lines, reading, is_faithful) = loop {
         let lines = printer.lines();
         let reading = read(&text_of(&lines));
         if printer.mend_head(&reading, &lines) || printer.mend_errors(&reading, &lines) {
@@ -127,6 +139,7 @@ fn print_with_steps(
     };
     // The first step will choose the key, so the workbench's cart needs no place.
     if ending == Ending::ForEditing
+        && scenario.lines().is_empty()
         && printer.entries.is_empty()
         && printer.detail == Detail::WithPlaces
     {
@@ -134,27 +147,35 @@ fn print_with_steps(
         lines = printer.lines();
     }
     let mut is_faithful = is_faithful && head::is_same(scenario.setup(), reading.scenario.setup());
-    if ending == Ending::AsPlayed {
-        if is_faithful && reading.story.play(2 * EVENTS_MAX).0.fingerprint() != run.fingerprint() {
-            let start = Start::Timed(
-                run.edge_world().now().since(printer.previous_start(printer.entries.len())),
-            );
-            lines.push((started(&start, &Line::new(Form::End).text()), None));
-            reading = read(&text_of(&lines));
-        }
+    let ends_as_played = ending == Ending::AsPlayed;
+    if ends_as_played
+        && is_faithful
+        && reading.story.play(2 * EVENTS_MAX).0.fingerprint() != run.fingerprint()
+    {
+        let start = Start::Timed(
+            run.edge_world().now().since(printer.previous_start(printer.entries.len())),
+        );
+        lines.push((started(&start, &Line::new(Form::End).text()), None));
+    }
+    let owner = |entry: Option<usize>| {
+        entry.map_or(Owner::Setup, |at| Owner::Step(printer.entries[at].step.id))
+    };
+    let mut lines = Vec::from_iter(lines.into_iter().map(|(line, entry)| (line, owner(entry))));
+    teacher_lines::insert(&mut lines, scenario.lines(), &played.story);
+    if ends_as_played {
+        let reading = read(&text_of(&lines));
         let (again, steps) = reading.story.play(2 * EVENTS_MAX);
         is_faithful &= again.fingerprint() == run.fingerprint();
-        for (line, result) in reading.lines.iter().zip(results(&again, &steps)) {
-            lines[line - 1]
-                .0
-                .extend(result.map(|it| words::comment(&it.text, it.skipped.as_deref())));
+        for result in
+            reading.line_results(&results(&again, &steps), &reading.review(&again, &steps))
+        {
+            lines[result.line - 1].0 += &result.comment();
         }
     }
     let omitted = printer.entries.iter().filter(|it| it.is_omitted);
     let omitted =
         omitted.map(|it| Context::of_origin(it.step).line(&it.step.command).text()).collect();
-    let steps = lines.iter().map(|it| it.1.map(|at| printer.entries[at].step.id)).collect();
-    (Printed { text: text_of(&lines), omitted, is_faithful }, steps)
+    (Printed { text: text_of(&lines), omitted, is_faithful }, lines.iter().map(|it| it.1).collect())
 }
 
 impl<'a> Printer<'a> {

@@ -1,6 +1,9 @@
 //! Summarizes each step's result in a few words, for display beside its line.
 
+use super::Reading;
 use crate::check::findings::Verdicts;
+use crate::question::{Review, Solver};
+use crate::scenario::{Problem, ProblemKind};
 use crate::scene::CardTone;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
@@ -47,4 +50,50 @@ pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepRes
         })
     };
     played.iter().map(result).collect()
+}
+
+/// What a line of a text led to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LineResult {
+    /// The line's number, counted from 1.
+    pub line: usize,
+    pub result: StepResult,
+}
+
+impl LineResult {
+    /// Returns the comment that `quorumscope story` prints after the line.
+    pub fn comment(&self) -> String {
+        words::comment(&self.result.text, self.result.skipped.as_deref())
+    }
+}
+
+impl Reading {
+    /// Answers the story's questions. `run` and `played` are what [`Self::play`] returned.
+    pub fn review(&self, run: &History, played: &PlayedStory) -> Review {
+        if self.scenario.lines().is_empty() {
+            return Review::default();
+        }
+        Solver { run, played, ledger: &Ledger::of(run.whole_trace()) }.review(self.scenario.lines())
+    }
+
+    /// Lists the results of the steps, and then the answers in `review`.
+    pub fn line_results(&self, steps: &[Option<StepResult>], review: &Review) -> Vec<LineResult> {
+        let steps =
+            self.lines.iter().zip(steps).filter_map(|(line, it)| Some((*line, it.clone()?)));
+        let answers = self.teacher_lines.iter().enumerate().filter_map(|(at, (line, _))| {
+            let text = review.answer_at(at)?.to_owned();
+            Some((*line, StepResult { text, tone: CardTone::Good, skipped: None }))
+        });
+        steps.chain(answers).map(|(line, result)| LineResult { line, result }).collect()
+    }
+
+    /// Lists the mistakes that `review` found in the teacher's lines. They don't keep the story from playing.
+    pub fn faults(&self, review: &Review) -> Vec<Problem> {
+        let lines = self.teacher_lines.iter().enumerate();
+        lines
+            .filter_map(|(at, (line, _))| {
+                Some(Problem::on_line(ProblemKind::Error, *line, review.fault_at(at)?))
+            })
+            .collect()
+    }
 }

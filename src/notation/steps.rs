@@ -117,7 +117,7 @@ impl<'a> Composer<'a> {
         }
         let story = self.story();
         let Self { scenario, lines, key, values, .. } = self;
-        Reading { scenario, story, lines, key, values, remarks }
+        Reading { scenario, story, lines, teacher_lines: Vec::new(), key, values, remarks }
     }
 
     fn story(&self) -> Story {

@@ -2,6 +2,7 @@
 
 use super::Remarks;
 use crate::limits::NODES_MAX;
+use crate::scenario::LineLabel;
 use crate::scenario::seen;
 use crate::sim::names::composed;
 use crate::text::forms::quoted;
@@ -84,12 +85,31 @@ pub(super) struct Statement {
 }
 
 /// A word that begins a line whose other words aren't interpreted as a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString)]
-#[strum(ascii_case_insensitive)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Label {
     Title,
-    View,
     Caption,
+    Line(LineLabel),
+}
+
+impl Label {
+    fn named(name: &str) -> Option<Self> {
+        Some(match name.trim().to_ascii_lowercase().as_str() {
+            "title" => Self::Title,
+            "caption" => Self::Caption,
+            "say" => Self::Line(LineLabel::Say),
+            "ask" => Self::Line(LineLabel::Ask),
+            "answer" => Self::Line(LineLabel::Answer),
+            "note" => Self::Line(LineLabel::Note),
+            "view" => Self::Line(LineLabel::View),
+            _ => return None,
+        })
+    }
+
+    /// Returns true if a `#` in the line begins a comment. The other lines have the teacher's own words.
+    pub fn has_comment(self) -> bool {
+        matches!(self, Self::Line(LineLabel::Answer | LineLabel::View))
+    }
 }
 
 /// Splits a text into statements. It stops soon after `most` statements.
@@ -167,9 +187,10 @@ fn after_number(text: &str) -> Option<&str> {
 
 fn labeled(text: &str) -> Option<(Label, String)> {
     let (name, rest) = text.split_once([':', '\u{ff1a}'])?;
-    let label = name.trim().parse().ok()?;
+    let label = Label::named(name)?;
     // In "view:1 starts as 0", the colon belongs to a key.
-    let is_key = label != Label::Title && rest.starts_with(char::is_numeric);
+    let is_key = !matches!(label, Label::Title | Label::Line(LineLabel::Answer))
+        && rest.starts_with(char::is_numeric);
     (!is_key).then(|| (label, rest.trim_matches(is_blank).to_owned()))
 }
 
@@ -191,12 +212,17 @@ pub(super) fn split_comment(line: &str) -> (&str, &str) {
     let text = without_markers(line);
     match tokens(text) {
         Ok((_, comment))
-            if !comment.is_empty() && labeled(text).is_none_or(|it| it.0 == Label::View) =>
+            if !comment.is_empty() && labeled(text).is_none_or(|it| it.0.has_comment()) =>
         {
             line.split_at(line[..line.len() - comment.len()].trim_end().len())
         }
         _ => (line, ""),
     }
+}
+
+/// Returns the label that a line begins with.
+pub(super) fn label_of(line: &str) -> Option<Label> {
+    labeled(without_markers(line)).map(|it| it.0)
 }
 
 /// Returns true if a line has more than a comment.

@@ -1,12 +1,12 @@
 //! The text that the user typed for a run, with its wording, its comments and the lines that can't be read.
 
 use super::print::{Printed, reprint};
-use super::tokens::{has_words, split_comment};
-use super::{Reading, StepResult, read, results};
-use crate::scenario::Scenario;
+use super::tokens::{Label, has_words, label_of, split_comment};
+use super::{LineResult, Reading, read, results};
+use crate::scenario::{LineLabel, Scenario};
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, STEPS_MAX};
-use crate::text::notation as words;
+
 use crate::text::page::story_text::sentence;
 use std::rc::Rc;
 
@@ -32,13 +32,14 @@ pub(crate) struct WaitingLine {
 pub(crate) struct ResultComments(Vec<String>);
 
 impl ResultComments {
-    /// Notes each comment in `text` that is its step's result.
-    pub fn find(&mut self, text: &str, reading: &Reading, results: &[Option<StepResult>]) {
+    /// Notes each comment in `text` that is its line's result.
+    pub fn find(&mut self, text: &str, results: &[LineResult]) {
         let lines = Vec::from_iter(text.split('\n'));
-        for (line, result) in reading.lines.iter().zip(results) {
-            let (Some(line), Some(result)) = (lines.get(line - 1), result) else { continue };
-            let comment = words::comment(&result.text, result.skipped.as_deref());
-            if line.ends_with(&comment) && !self.0.contains(&comment) {
+        for result in results {
+            let comment = result.comment();
+            if lines.get(result.line - 1).is_some_and(|it| it.ends_with(&comment))
+                && !self.0.contains(&comment)
+            {
                 self.0.push(comment);
             }
         }
@@ -70,7 +71,10 @@ impl TypedText {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let (mut reading, mut printed) = (read(&text), ResultComments::default());
         let (run, played) = reading.play();
-        printed.find(&text, &reading, &results(&run, &played));
+        printed.find(
+            &text,
+            &reading.line_results(&results(&run, &played), &reading.review(&run, &played)),
+        );
         Self::new(&text, &reading, &printed)
     }
 
@@ -79,4 +83,12 @@ impl TypedText {
     pub fn for_run(&self, scenario: &Scenario, run: &History, played: &PlayedStory) -> Printed {
         reprint(&self.text, scenario, run, played)
     }
+}
+
+/// Returns a story's text without its comments, its caption and its speaker notes.
+pub(crate) fn for_students(text: &str) -> String {
+    let is_private =
+        |line: &str| matches!(label_of(line), Some(Label::Caption | Label::Line(LineLabel::Note)));
+    let lines = text.split(['\n', '\r']).filter(|it| has_words(it) && !is_private(it));
+    lines.map(|it| format!("{}\n", split_comment(it).0)).collect()
 }

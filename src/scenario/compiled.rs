@@ -4,6 +4,7 @@ use super::compile::SoFar;
 use super::error::Problem;
 use super::expect::{Expected, OpIndex, Subject, Trial, Watched};
 use super::format;
+use super::format::TeacherLine;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::{Command, Invocation, Restoration};
@@ -58,6 +59,18 @@ impl Scenario {
     pub(crate) fn set_figure(&mut self, view: Option<StageView>, caption: Option<String>) {
         self.head.view = view.or(self.head.view);
         self.head.caption = caption.or(self.head.caption.take());
+    }
+
+    pub(crate) fn lines(&self) -> &[TeacherLine] {
+        self.head.lines.as_deref().unwrap_or_default()
+    }
+
+    /// Replaces the teacher's lines. The last `View:` among them picks the run's view.
+    pub(crate) fn set_lines(&mut self, lines: Vec<TeacherLine>) {
+        if let Some(view) = lines.iter().rev().find_map(TeacherLine::view) {
+            self.head.view = Some(view);
+        }
+        self.head.lines = if lines.is_empty() { None } else { Some(lines) };
     }
 
     /// Returns the cluster, network and seed, without the script.

@@ -19,6 +19,7 @@ mod request;
 mod ring;
 mod step;
 pub(super) mod story;
+mod teacher_line;
 mod traffic;
 mod update;
 mod value;
@@ -55,6 +56,7 @@ pub use request::{Condition, Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
 pub use story::Story;
+pub use teacher_line::{LineLabel, TeacherLine};
 pub use traffic::{Percent, Shop, Traffic};
 pub use update::{Increment, ItemUpdate};
 pub use value::{Clock, Value};
@@ -104,6 +106,8 @@ pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Le
     pub clients: Option<L>,
     /// The steps to run, in order.
     pub script: Option<S>,
+    /// The teacher's lines of a story, in order.
+    pub lines: Option<Vec<TeacherLine>>,
     /// A guided lesson that starts where the script ends.
     pub lesson: Option<T>,
 }

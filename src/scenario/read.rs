@@ -9,6 +9,8 @@ use super::wording;
 use super::words::{is_one_name, spelled_number};
 use super::written::{ReadError, Reason, WrittenValue};
 use crate::limits::SCRIPT_STEPS_MAX;
+use crate::limits::TEACHER_LINES_MAX;
+use crate::sort::Sorted;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
 /// The parts of a file that could be read.
@@ -65,7 +67,13 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         network: network.is_none() && is_there("network"),
         clients: clients.is_none() && is_there("clients"),
     };
-    let head = head.unwrap_or_default();
+    let mut head = head.unwrap_or_default();
+    if let Some(lines) = &mut head.lines {
+        if lines.len() > TEACHER_LINES_MAX as usize {
+            problems.too_many(&Place::Root.field("lines"), lines.len(), "lines", TEACHER_LINES_MAX);
+        }
+        lines.order_by_key(|it| it.after);
+    }
     let head = File {
         schema: head.schema,
         comment: head.comment,
@@ -80,6 +88,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         network,
         clients,
         script: None,
+        lines: head.lines,
         lesson: None,
     };
     Parts { head, steps, unread, lesson }

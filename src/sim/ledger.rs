@@ -3,6 +3,7 @@
 
 mod decision;
 mod frontier;
+mod holders;
 mod initial;
 mod notes;
 mod resolution;

@@ -49,6 +49,7 @@ pub(crate) mod places;
 pub(crate) mod practice;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod presenter;
+pub(crate) mod problem;
 pub(crate) mod put;
 pub(crate) mod quorum;
 pub(crate) mod quorum_centers;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 22] = [
+const LAYERS: [(&str, &[&str]); 23] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -21,7 +21,11 @@ const LAYERS: [(&str, &[&str]); 22] = [
     ("lesson", &["time", "limits", "stage_view", "dynamo", "sim", "check", "scenario"]),
     ("scene", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
-    ("notation", &["time", "limits", "dynamo", "sim", "check", "scenario", "scene", "text"]),
+    ("question", &["dynamo", "sim", "check", "scenario", "lesson", "text"]),
+    (
+        "notation",
+        &["time", "limits", "dynamo", "sim", "check", "scenario", "scene", "text", "question"],
+    ),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
     (
@@ -50,6 +54,8 @@ const LAYERS: [(&str, &[&str]); 22] = [
             "lesson",
             "scene",
             "text",
+            "question",
+            "notation",
             "projection",
             "export",
         ],
@@ -70,6 +76,7 @@ const LAYERS: [(&str, &[&str]); 22] = [
             "projection",
             "notation",
             "export",
+            "question",
             "homework",
         ],
     ),
@@ -89,6 +96,7 @@ const LAYERS: [(&str, &[&str]); 22] = [
             "projection",
             "notation",
             "export",
+            "question",
             "homework",
             "app",
         ],

@@ -81,7 +81,7 @@ pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
     if let Some((options, story)) = split_story(text) {
         let (options, story) = gather_options(options, story);
-        return read_story(&options, notation::from_link(story));
+        return read_story(&options, notation::from_link(story)?);
     }
     let text = &without_overrides_around_run(text);
     match link::read(text) {

@@ -5,10 +5,12 @@ use crate::app::examples::WORKBENCH;
 use crate::dynamo::policy::{NodeRules, Policy, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
+use crate::scenario::TeacherLine;
 use crate::scenario::format::File;
 use crate::scenario::{
     self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, json, letter_name,
 };
+use crate::scene::StageView;
 use crate::sim::history::History;
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
@@ -58,7 +60,7 @@ pub(in crate::app) struct Header {
 pub(in crate::app) enum Reader {
     ThisBrowser,
     Anyone,
-    /// A class that scans a code or reads an embedded figure. It doesn't get the typed text, whose comments may give
+    /// A class that scans a code or reads an embedded figure. It gets no speaker notes or comments, which may give
     /// answers away.
     Audience,
 }
@@ -137,7 +139,13 @@ impl Header {
     }
 
     /// Returns a copy of this header with the setup of `scenario`. The copy still counts as the same run.
-    pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
+    pub(in crate::app) fn with(&self, mut scenario: Scenario) -> Self {
+        scenario.set_lines(self.lines().to_vec());
+        self.with_scenario_and_lines(scenario)
+    }
+
+    /// Works like [`Self::with`], but also takes the teacher's lines from `scenario`.
+    pub(in crate::app) fn with_scenario_and_lines(&self, scenario: Scenario) -> Self {
         let mut header = Self {
             identity: Rc::clone(&self.identity),
             is_opened: self.is_opened,
@@ -152,6 +160,21 @@ impl Header {
         // The commands' clocks refer to these actors by number.
         header.setup.names.actors.clone_from(&self.setup.names.actors);
         header
+    }
+
+    /// Returns the teacher's lines.
+    pub(in crate::app) fn lines(&self) -> &[TeacherLine] {
+        // The default cluster has none, and its file isn't read until it's needed.
+        self.source.get().map_or(&[], Scenario::lines)
+    }
+
+    pub(in crate::app) fn with_lines(&self, lines: Vec<TeacherLine>) -> Self {
+        let mut scenario = self.scenario().clone();
+        if self.lines().iter().any(|it| it.view().is_some()) {
+            scenario.set_figure(Some(StageView::Sequence), None);
+        }
+        scenario.set_lines(lines);
+        Self { source: scenario.into(), ..self.clone() }
     }
 
     /// Returns the header with its typed text brought up to date with `run`. A run that leaves the browser needs this, or
@@ -216,7 +239,8 @@ impl Header {
             part: self.part.as_deref().filter(|_| reader == Reader::ThisBrowser),
             text: self.text.as_ref().filter(|_| reader != Reader::Audience).map(|it| &*it.text),
         });
-        log.file_with(self.scenario(), story)
+        let file = log.file_with(self.scenario(), story);
+        if reader == Reader::Audience { file.for_students() } else { file }
     }
 
     /// Returns [`Self::file`] as compact JSON.

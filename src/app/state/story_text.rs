@@ -2,6 +2,7 @@
 
 use super::header::Header;
 use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StepResult, TypedText};
+use crate::question::Review;
 use crate::scenario::ProblemKind;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
@@ -42,6 +43,8 @@ pub(in crate::app) struct StoryText {
     pub read: Rc<str>,
     pub reading: Reading,
     pub results: Vec<Option<StepResult>>,
+    /// The answers to the story's questions, and the mistakes in the teacher's lines.
+    review: Review,
     /// The run's steps that the editable text leaves out. Each is worded as in the Steps panel.
     pub omitted: Vec<String>,
     pub stamp: Stamp,
@@ -77,6 +80,13 @@ impl StoryText {
     /// Writes the run as text, in the user's own words where it has them. `story` holds the run's steps.
     pub fn of(header: &Rc<Header>, run: &History, story: &PlayedStory, lock: Option<Lock>) -> Self {
         let printed = match &header.text {
+            // The teacher's lines and comments may give a scene's ending away.
+            _ if lock == Some(Lock::Scene) => notation::print(
+                header.with_lines(Vec::new()).scenario(),
+                run,
+                story,
+                Ending::ForEditing,
+            ),
             Some(typed) => typed.for_run(header.scenario(), run, story),
             None => notation::print(header.scenario(), run, story, Ending::ForEditing),
         };
@@ -84,8 +94,9 @@ impl StoryText {
         let mut reading = notation::read(&text);
         // A scene must not give its results away, and the text of any other locked run may play differently.
         let played = lock.is_none().then(|| reading.play());
-        let results =
-            played.map(|(run, played)| notation::results(&run, &played)).unwrap_or_default();
+        let measured = played
+            .map(|(run, played)| (notation::results(&run, &played), reading.review(&run, &played)));
+        let (results, review) = measured.unwrap_or_default();
         let printed_results = ResultComments::default();
         let waiting = TypedText::new(&text, &reading, &printed_results).waiting.len();
         let has_waited = header.text.as_ref().is_some_and(|it| it.waiting.len() > waiting);
@@ -94,6 +105,7 @@ impl StoryText {
             text,
             reading,
             results,
+            review,
             omitted: printed.omitted,
             stamp: Stamp::of(header, run),
             edition: None,
@@ -110,31 +122,35 @@ impl StoryText {
             || reading.scenario.head() != self.reading.scenario.head();
         let played = is_new.then(|| reading.play());
         if let Some((run, played)) = &played {
-            self.results = notation::results(run, played);
+            (self.results, self.review) =
+                (notation::results(run, played), reading.review(run, played));
         }
-        self.printed_results.find(&self.text, &reading, &self.results);
+        self.printed_results.find(&self.text, &reading.line_results(&self.results, &self.review));
         let typed = TypedText::new(&self.text, &reading, &self.printed_results);
         (self.read, self.reading) = (Rc::clone(&self.text), reading);
         (typed, played)
     }
 
-    fn results_of(&self, line: usize) -> impl Iterator<Item = &StepResult> {
-        let own = self.reading.lines.iter().zip(&self.results).filter(move |it| *it.0 == line);
-        own.filter_map(|it| it.1.as_ref())
-    }
-
     pub fn panel(&self, lock: Option<Lock>) -> TextPanel {
         let error = self.reading.remarks.first_error();
+        let all_results = self.reading.line_results(&self.results, &self.review);
+        let faults = self.reading.faults(&self.review);
         let mut read = self.read.split('\n');
         let line = |(number, text): (usize, &str)| {
             // A line that has changed since the pause has no result yet.
             let is_current = read.next() == Some(text);
-            let results = Vec::from_iter(self.results_of(number).filter(|_| is_current));
+            let results = Vec::from_iter(
+                all_results
+                    .iter()
+                    .filter(|it| is_current && it.line == number)
+                    .map(|it| &it.result),
+            );
             let joined = Vec::from_iter(results.iter().map(|it| it.text.as_str())).join("; ");
             TextLine {
                 text: text.to_owned(),
                 result: results.last().map(|it| (joined, it.tone)),
-                is_bad: is_current && error.is_some_and(|it| it.line() == number),
+                is_bad: is_current
+                    && error.into_iter().chain(&faults).any(|it| it.line() == number),
             }
         };
         let warnings = self.reading.remarks.0.iter().filter(|it| it.kind() == ProblemKind::Warning);
@@ -147,13 +163,19 @@ impl StoryText {
             text: Rc::clone(&self.text),
             lines: (1..).zip(self.text.split('\n')).map(line).collect(),
             error: error.map(|it| words::error(it.line(), it.sentence())),
-            notes: warnings
+            notes: faults
+                .iter()
+                .filter(|_| error.is_none())
+                .chain(warnings)
                 .map(|it| words::on_line(it.line(), it.sentence()))
                 .chain(skipped)
                 .chain(omitted)
                 .collect(),
             lock,
-            is_blank: self.reading.lines.is_empty() && error.is_none() && lock.is_none(),
+            is_blank: self.reading.lines.is_empty()
+                && self.reading.teacher_lines.is_empty()
+                && error.is_none()
+                && lock.is_none(),
         }
     }
 }

@@ -174,7 +174,8 @@ impl StoryEditor<'_> {
         run: History,
         played: PlayedStory,
     ) -> Option<()> {
-        let mut header = self.run.document.header().with(reading.scenario.clone());
+        let mut header =
+            self.run.document.header().with_scenario_and_lines(reading.scenario.clone());
         (header.more_nodes, header.setup) = (None, reading.story.setup.clone());
         self.run.steps.open = None;
         self.reviser().show_replay(typed_replay(Rc::new(header), run, played))?;

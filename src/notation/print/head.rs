@@ -116,8 +116,11 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
     let is_usual = scenario::parse(WORKBENCH).is_ok_and(|it| it.title() == scenario.title());
     let title = Some(scenario.title()).filter(|it| !it.trim().is_empty() && !is_usual);
     // A story opens in the Sequence view.
-    let view =
-        scenario.view().filter(|it| *it != StageView::Sequence).map(|it| words::view(it.name()));
+    let has_view_lines = scenario.lines().iter().any(|it| it.view().is_some());
+    let view = scenario
+        .view()
+        .filter(|it| *it != StageView::Sequence && !has_view_lines)
+        .map(|it| words::view(it.name()));
     let labeled = [title.map(words::title), view, scenario.caption().map(words::caption)];
     labeled.into_iter().flatten().chain([first.join(", ")]).chain(others).collect()
 }

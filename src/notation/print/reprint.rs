@@ -1,13 +1,13 @@
 //! Brings a typed text up to date with its run. It prints both the text's own run and the current one, and carries the
 //! differences between those two prints over to the typed lines.
 
-use super::{Ending, Printed, Printer, head, line_of, print_with_steps};
-use crate::notation::tokens::{has_words, split_comment};
+use super::{Ending, Owner, Printed, Printer, head, line_of, print_with_steps};
+use crate::notation::tokens::{has_words, label_of, split_comment};
 use crate::notation::{Reading, read};
 use crate::scenario::Scenario;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::story::{EVENTS_MAX, PlayedStory, StepId, Story};
+use crate::sim::story::{EVENTS_MAX, PlayedStory, Story};
 use std::ops::Range;
 
 /// How much of the typed text is replaced by printed lines. Comments and waiting lines always stay.
@@ -27,10 +27,10 @@ struct Print<'a> {
 }
 
 impl<'a> Print<'a> {
-    fn of(printed: &'a Printed, owners: &[Option<StepId>]) -> Self {
+    fn of(printed: &'a Printed, owners: &[Owner]) -> Self {
         let mut print = Self { setup: Vec::new(), steps: Vec::new() };
         for (line, owner) in printed.text.lines().zip(owners).filter(|it| !it.0.is_empty()) {
-            if owner.is_some() { print.steps.push(line) } else { print.setup.push(line) }
+            if *owner == Owner::Setup { print.setup.push(line) } else { print.steps.push(line) }
         }
         print
     }
@@ -56,12 +56,16 @@ struct Typed<'a> {
 
 impl<'a> Typed<'a> {
     /// `owners` has the step of each line in the text's print.
-    fn of(text: &'a str, reading: &Reading, owners: &[Option<StepId>]) -> Self {
+    fn of(text: &'a str, reading: &Reading, owners: &[Owner]) -> Self {
         let mut lines = Vec::from_iter(text.lines());
         let bad = reading.remarks.first_error().map(|it| it.line().saturating_sub(1));
         let waiting = lines.split_off(bad.map_or(lines.len(), |it| it.min(lines.len())));
-        let source = |id: &StepId| reading.story.index_of(*id).map(|at| reading.lines[at] - 1);
-        let sources = Vec::from_iter(owners.iter().flatten().map(source));
+        let source = |owner: &Owner| match *owner {
+            Owner::Setup => None,
+            Owner::Step(id) => Some(reading.story.index_of(id).map(|at| reading.lines[at] - 1)),
+            Owner::Teacher(at) => Some(Some(reading.teacher_lines[at].0 - 1)),
+        };
+        let sources = Vec::from_iter(owners.iter().filter_map(source));
         // A key's first value may stand among the settings.
         let mut steps = reading.story.steps().iter().zip(&reading.lines);
         let first = steps.find(|it| !matches!(*it.0.command, Command::Seed(_)));
@@ -210,7 +214,9 @@ fn origins(old: &[&str], new: &[&str]) -> Vec<Option<usize>> {
         let start = unmoved[..at].iter().flatten().next_back().map_or(0, |it| it + 1);
         let end = unmoved[at..].iter().flatten().next().map_or(old.len(), |it| *it);
         let has_word = |word: &str| line.split_whitespace().any(|it| it == word);
-        claim(at, start..end, &|it| it.split_whitespace().any(has_word));
+        claim(at, start..end, &|it| {
+            label_of(it) == label_of(line) && it.split_whitespace().any(has_word)
+        });
     }
     origins
 }
@@ -226,6 +232,7 @@ fn plays_as(text: &str, lines: usize, scenario: &Scenario, run: &History) -> boo
     reading.story.truncate(reading.lines.partition_point(|it| *it <= lines));
     reading.remarks.first_error().is_none_or(|it| it.line() > lines)
         && head::is_same(scenario.setup(), reading.scenario.setup())
+        && reading.teacher_lines.iter().filter(|it| it.0 <= lines).count() == scenario.lines().len()
         && has_same_commands(run, &reading.story.play(2 * EVENTS_MAX).0)
 }
 
@@ -242,6 +249,7 @@ pub(in crate::notation) fn reprint(
     if head::is_same(scenario.setup(), reading.scenario.setup())
         && has_same_commands(run, &typed_run)
         && rows(&played.story) == rows(&reading.story)
+        && scenario.lines() == reading.scenario.lines()
     {
         return Printed { text: text.to_owned(), omitted: Vec::new(), is_faithful: true };
     }

@@ -106,23 +106,7 @@ impl<'a> Observed<'a> {
 
     /// Returns the nodes that store this write, in id order. Includes stand-ins and nodes that are down.
     pub fn holders(self, op: &OpRecord) -> Vec<NodeId> {
-        let holds = |record: &Record| {
-            if op.update().is_some() {
-                return op.is_in(record);
-            }
-            record.siblings.iter().any(|version| {
-                let written = op.written.as_ref();
-                version.standing().contains(&op.op)
-                    || written.is_some_and(|written| version.holds_of(written))
-            })
-        };
-        let hosts = self.world().hosts().iter().filter(|host| {
-            let store = host.node.store();
-            let own = store.own();
-            let hinted = store.hinted().map(|(_, key, record)| (key, record));
-            own.chain(hinted).any(|(key, record)| key == op.key && holds(record))
-        });
-        hosts.map(|host| host.node.id()).collect()
+        op.holders(self.world())
     }
 
     pub fn name(self, node: NodeId) -> String {

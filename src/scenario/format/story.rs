@@ -134,11 +134,22 @@ pub(crate) enum NamedEnds {
     Both,
 }
 
-/// Returns the digest of a file's setup and of `script`. Titles, comments and the view don't count.
+/// Returns the digest of a file's setup and of `script`. Titles, comments, the teacher's lines and the view don't count.
 pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a Step>) -> String {
     let script = Some(script.map(|step| Step { comment: None, ..step.clone() }).collect());
-    let (schema, comment, title, about, view, lesson) = Default::default();
-    let file: File = File { schema, comment, title, about, view, lesson, script, ..head.clone() };
+    let (schema, comment, title, about, caption, view, lines, lesson) = Default::default();
+    let file: File = File {
+        schema,
+        comment,
+        title,
+        about,
+        caption,
+        view,
+        lines,
+        lesson,
+        script,
+        ..head.clone()
+    };
     format!("{:016x}", hash_of(&json::or_panic(json::compact(&file))))
 }
 

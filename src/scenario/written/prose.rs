@@ -15,7 +15,8 @@ pub(super) fn is_prose(place: &Place<'_>) -> bool {
         Segment::Item(_) => None,
     }));
     match Vec::from_iter(names.iter().map(String::as_str))[..] {
-        ["title" | "about" | "comment"]
+        ["title" | "about" | "caption" | "comment"]
+        | ["lines", "text"]
         | ["lecture", "title" | "question" | "note"]
         | ["lesson", "question" | "point" | "table"]
         | ["lesson", "recap", "title" | "lines"]

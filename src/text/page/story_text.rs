@@ -22,7 +22,7 @@ pub(crate) const ADD: &str = "Add";
 
 /// The help for typing a run's steps as text. Each entry has a topic and valid example lines. `docs/using/stories.md` has
 /// the same table.
-pub(crate) const HELP: [(&str, &[&str]); 11] = [
+pub(crate) const HELP: [(&str, &[&str]); 12] = [
     (
         "Setup, before the first step",
         &[
@@ -103,6 +103,16 @@ pub(crate) const HELP: [(&str, &[&str]); 11] = [
             "Move A's clock by -2 s",
             "A's clock gains 4 s a day",
             "From now on: W = 3",
+        ],
+    ),
+    (
+        "Your own words, for a class",
+        &[
+            "Say: C missed the put.",
+            "Ask: What will Bob read?",
+            "Answer: what Bob reads",
+            "Note: Let them vote.",
+            "View: versions",
         ],
     ),
 ];

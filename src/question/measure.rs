@@ -1,0 +1,158 @@
+//! Reads what an `Answer:` line says to measure.
+
+use crate::scenario::format::QuorumWord;
+use crate::sim::command::{ClientOp, Invocation};
+
+/// What an `Answer:` line measures. Names are as the teacher typed them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Measure {
+    /// The values that a get returns.
+    Read(Subject),
+    /// The values that the node with this name stores.
+    Held(String),
+    /// Whether a request is acknowledged.
+    Success(Subject),
+    Replicas,
+    /// The replicas that answer a request.
+    Answerers(Subject),
+    Holders(Subject),
+    /// The nodes that keep a hint for the node with this name.
+    Hints(String),
+    Clock(Subject),
+    Order(Subject, Subject),
+    Siblings,
+    Quorum(QuorumWord),
+}
+
+/// A request, named by its client or by the value that it writes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Request(String, RequestKind),
+    Value(String),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(ascii_case_insensitive)]
+pub(crate) enum RequestKind {
+    #[strum(to_string = "get", serialize = "read")]
+    Get,
+    #[strum(to_string = "put", serialize = "write")]
+    Put,
+    #[strum(to_string = "merge")]
+    Merge,
+    #[strum(to_string = "delete")]
+    Delete,
+}
+
+impl RequestKind {
+    pub fn of(request: &Invocation) -> Self {
+        match &request.operation {
+            ClientOp::Merge(_) => Self::Merge,
+            operation if operation.is_read() => Self::Get,
+            operation if operation.written().is_some_and(|it| it.is_tombstone()) => Self::Delete,
+            _ => Self::Put,
+        }
+    }
+}
+
+type Build = fn(&[&str]) -> Measure;
+
+/// The wordings, in lower case. Each `*` stands for a name, and the first wording that fits counts.
+const FORMS: [(&str, Build); 20] = [
+    ("what * reads", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
+    ("what * gets", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
+    ("what * holds", |it| Measure::Held(unquoted(it[0]))),
+    ("whether * is saved", |it| Measure::Success(Subject::read(it[0]))),
+    ("whether * is acknowledged", |it| Measure::Success(Subject::read(it[0]))),
+    ("whether * succeeds", |it| Measure::Success(Subject::read(it[0]))),
+    ("replicas", |_| Measure::Replicas),
+    ("who answers *", |it| Measure::Answerers(Subject::read(it[0]))),
+    ("who holds a hint for *", |it| Measure::Hints(unquoted(it[0]))),
+    ("who holds *", |it| Measure::Holders(Subject::read(it[0]))),
+    ("clock of *", |it| Measure::Clock(Subject::read(it[0]))),
+    ("vector clock of *", |it| Measure::Clock(Subject::read(it[0]))),
+    ("how * and * compare", |it| Measure::Order(Subject::read(it[0]), Subject::read(it[1]))),
+    ("number of siblings", |_| Measure::Siblings),
+    ("smallest r", |_| Measure::Quorum(QuorumWord::SmallestR)),
+    ("smallest w", |_| Measure::Quorum(QuorumWord::SmallestW)),
+    ("how many may be down for puts", |_| Measure::Quorum(QuorumWord::SpareForPuts)),
+    ("how many may be down for writes", |_| Measure::Quorum(QuorumWord::SpareForPuts)),
+    ("how many may be down for gets", |_| Measure::Quorum(QuorumWord::SpareForGets)),
+    ("how many may be down for reads", |_| Measure::Quorum(QuorumWord::SpareForGets)),
+];
+
+impl Measure {
+    /// Reads an `Answer:` line's words. Also returns the key that they pick, if any.
+    pub(super) fn read(text: &str) -> Option<(Self, Option<String>)> {
+        let text = text.replace(['’', '‘'], "'").replace(['“', '”'], "\"");
+        let text = Vec::from_iter(text.split_whitespace()).join(" ");
+        let text = text.trim_end_matches(['.', '?']);
+        let text = fit("the *", text).map_or(text, |it| it[0]);
+        if let Some(names) = fit("replicas of *", text) {
+            return Some((Self::Replicas, Some(unquoted(names[0]))));
+        }
+        let with_key = text.rsplit_once(" for ").filter(|it| it.1.matches('"').count() % 2 == 0);
+        FORMS.iter().find_map(|(form, build)| {
+            if let Some((own, key)) = with_key
+                && let Some(names) = fit(form, own)
+            {
+                return Some((build(&names), Some(unquoted(key))));
+            }
+            Some((build(&fit(form, text)?), None))
+        })
+    }
+
+    /// Lists the requests that the measure names.
+    pub(super) fn subjects(&self) -> Vec<&Subject> {
+        match self {
+            Self::Read(it)
+            | Self::Success(it)
+            | Self::Answerers(it)
+            | Self::Holders(it)
+            | Self::Clock(it) => vec![it],
+            Self::Order(one, other) => vec![one, other],
+            Self::Held(_) | Self::Replicas | Self::Hints(_) | Self::Siblings | Self::Quorum(_) => {
+                Vec::new()
+            }
+        }
+    }
+}
+
+impl Subject {
+    fn read(text: &str) -> Self {
+        let request = text.rsplit_once("'s ").or_else(|| text.rsplit_once("' "));
+        match request.map(|(client, kind)| (client, kind.parse())) {
+            Some((client, Ok(kind))) => Self::Request(unquoted(client), kind),
+            _ => Self::Value(unquoted(text)),
+        }
+    }
+
+    /// Returns the words that name the request in a sentence.
+    pub(super) fn name(&self) -> String {
+        match self {
+            Self::Request(client, kind) => crate::text::question::request(client, kind.into()),
+            Self::Value(value) => value.clone(),
+        }
+    }
+}
+
+fn unquoted(name: &str) -> String {
+    name.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(name).to_owned()
+}
+
+/// Returns what each `*` of `form` stands for in `text`, or `None` if the other words differ.
+fn fit<'a>(form: &str, text: &'a str) -> Option<Vec<&'a str>> {
+    // Only ASCII letters change, so both texts have the same offsets.
+    let lower = text.to_ascii_lowercase();
+    let mut parts = form.split('*').peekable();
+    let mut at = parts.next().filter(|it| lower.starts_with(it))?.len();
+    let mut names = Vec::new();
+    while let Some(part) = parts.next() {
+        let rest = &lower[at..];
+        let length =
+            if parts.peek().is_some() { rest.find(part)? } else { rest.strip_suffix(part)?.len() };
+        names.push(&text[at..at + length]);
+        at += length + part.len();
+    }
+    if at == text.len() && !names.contains(&"") { Some(names) } else { None }
+}

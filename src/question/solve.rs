@@ -1,0 +1,282 @@
+//! Measures a story's run at the moment when a question's steps are over.
+
+use super::choices::{self, Reader};
+use super::measure::{Measure, Subject};
+use super::scope::{Scope, find_node};
+use super::{Blank, Choice, Solution};
+use crate::check::judge;
+use crate::dynamo::clock::Relation;
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::version::Version;
+use crate::lesson::Answer;
+use crate::scenario::format::{Clock, QuorumWord};
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::story::PlayedStory;
+use crate::sim::trace::place;
+use crate::sim::world::World;
+use crate::sort::Gather;
+use crate::text::question as words;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// Answers questions about a story that has been played.
+pub(crate) struct Solver<'a> {
+    pub run: &'a History,
+    pub played: &'a PlayedStory,
+    /// The ledger of the whole run.
+    pub ledger: &'a Ledger,
+}
+
+/// The moment at which one question is measured.
+struct Moment<'a> {
+    solver: &'a Solver<'a>,
+    world: Rc<World>,
+    /// How many steps have played.
+    steps: usize,
+    /// The key that the line picks.
+    picked: Option<&'a Rc<str>>,
+    scope: &'a Scope,
+}
+
+type Filled = (Choice, Blank);
+
+impl Solver<'_> {
+    /// Works out the answer that `text` describes. Also returns the steps that play before it's measured.
+    pub(super) fn solve(
+        &self,
+        text: &str,
+        scope: &Scope,
+    ) -> (Range<usize>, Result<Solution, String>) {
+        let mut steps = scope.own.clone();
+        let solution = self.solve_after(text, scope, &mut steps);
+        (steps, solution)
+    }
+
+    /// Extends `steps` if the answer names a request below the questions that follow.
+    fn solve_after(
+        &self,
+        text: &str,
+        scope: &Scope,
+        steps: &mut Range<usize>,
+    ) -> Result<Solution, String> {
+        let (measure, key) = Measure::read(text).ok_or_else(|| words::unknown_form(text))?;
+        let picked = key.map(|it| self.find_key(&it)).transpose()?;
+        for subject in measure.subjects() {
+            if self.find_step(subject, picked, scope)? >= steps.end {
+                steps.end = scope.shared.end;
+            }
+        }
+        let moment = Moment {
+            solver: self,
+            world: self.world_after(steps.end),
+            steps: steps.end,
+            picked,
+            scope,
+        };
+        let (right, blank) = moment.measure(&measure)?;
+        Ok(Solution { measure, right, blank })
+    }
+
+    /// Returns the world just before the step that follows the first `steps`.
+    pub(super) fn world_after(&self, steps: usize) -> Rc<World> {
+        match self.played.steps[steps..].iter().filter_map(|it| it.command).min() {
+            Some(next) => self.run.world_at(self.run.commands()[next].after),
+            None => Rc::clone(self.run.edge_world()),
+        }
+    }
+}
+
+impl Moment<'_> {
+    fn measure(&self, measure: &Measure) -> Result<Filled, String> {
+        let world = &*self.world;
+        Ok(match measure {
+            Measure::Read(get) => {
+                let get = self.finished(get)?;
+                let found = get.record.iter().flat_map(|it| it.values());
+                let values = if get.is_acknowledged() { Some(found.collect()) } else { None };
+                choices::of_values(
+                    values,
+                    &self.writes_to(world.names().key(get.key)),
+                    Reader::Client,
+                )
+            }
+            Measure::Held(node) => {
+                let (node, name) = (find_node(node, world)?, self.key_name()?);
+                let (store, key) =
+                    (world.hosts()[usize::from(node.0)].node.store(), self.key()?.id);
+                let copies = store.own().chain(store.hinted().map(|(_, key, copy)| (key, copy)));
+                let values = copies.filter(|it| it.0 == key).flat_map(|it| it.1.values()).collect();
+                choices::of_values(Some(values), &self.writes_to(name), Reader::Node)
+            }
+            Measure::Success(request) => {
+                let request = self.finished(request)?;
+                choices::of_success(request.is_acknowledged(), request.kind)
+            }
+            Measure::Replicas => {
+                let cluster = world.cluster();
+                self.nodes(cluster.view.ring.primaries(self.key()?, cluster.policy.quorum.n))
+            }
+            Measure::Answerers(request) => self.nodes(self.answerers(self.finished(request)?)),
+            Measure::Holders(write) => self.nodes(self.write(write)?.holders(world)),
+            Measure::Hints(node) => self.nodes(self.hint_holders(find_node(node, world)?)),
+            Measure::Clock(write) => self.clock(write)?,
+            Measure::Order(one, other) => {
+                choices::of_order(self.order(one, other)?, &one.name(), &other.name())
+            }
+            Measure::Siblings => {
+                let whole = judge::whole(world, self.key()?);
+                choices::of_number(whole.map_or(0, |it| it.values().count() as u64))
+            }
+            Measure::Quorum(word) => choices::of_number(quorum_number(*word, world)?.into()),
+        })
+    }
+
+    fn key_name(&self) -> Result<&Rc<str>, String> {
+        self.picked.map_or_else(|| self.solver.usual_key(self.scope), Ok)
+    }
+
+    fn key(&self) -> Result<Key, String> {
+        Ok(self.world.names().key_or_unused(self.key_name()?))
+    }
+
+    /// Lists the values that the steps so far have written to `key`, oldest first.
+    fn writes_to(&self, key: &Rc<str>) -> Vec<&crate::dynamo::value::Value> {
+        let steps = self.solver.played.story.steps();
+        let own = (0..self.steps).filter(|at| super::scope::key_of(&steps[*at]) == Some(key));
+        own.filter_map(|at| self.solver.written(at)).collect()
+    }
+
+    fn request(&self, subject: &Subject) -> Result<&OpRecord, String> {
+        let at = self.solver.find_step(subject, self.picked, self.scope)?;
+        self.solver.record(at).ok_or_else(|| words::skipped(&subject.name()))
+    }
+
+    fn finished(&self, subject: &Subject) -> Result<&OpRecord, String> {
+        let request = self.request(subject)?;
+        match request.completed_event {
+            Some(event) if event < self.world.trace_length() => Ok(request),
+            _ => Err(words::under_way(&subject.name())),
+        }
+    }
+
+    fn write(&self, subject: &Subject) -> Result<&OpRecord, String> {
+        let request = self.request(subject)?;
+        if request.is_write() { Ok(request) } else { Err(words::no_write(&subject.name())) }
+    }
+
+    fn nodes(&self, nodes: Vec<NodeId>) -> Filled {
+        let names = self.world.names();
+        let mut own = Vec::new();
+        for name in nodes.iter().map(|it| names.node(*it).to_string()) {
+            if !own.contains(&name) {
+                own.push(name);
+            }
+        }
+        let text = words::nodes(&own);
+        (
+            Choice { answer: Answer::Nodes(own.into_iter().gather()), text },
+            Blank::Nodes(self.node_names()),
+        )
+    }
+
+    /// Lists the nodes' names. A replacement may have its predecessor's name, which is listed once.
+    fn node_names(&self) -> Vec<String> {
+        let nodes = &self.world.names().nodes;
+        let first_uses = nodes.iter().enumerate().filter(|(at, name)| !nodes[..*at].contains(name));
+        first_uses.map(|it| it.1.to_string()).collect()
+    }
+
+    /// Lists the nodes whose answers have reached the coordinator by now, including those that came too late to count.
+    fn answerers(&self, request: &OpRecord) -> Vec<NodeId> {
+        let trace = self.solver.run.whole_trace();
+        let so_far = Ledger::of(&trace[..place(trace, self.world.trace_length())]);
+        let answered = so_far.get(request.op).map_or(&[][..], |it| &it.answered);
+        let nodes = self.world.hosts().iter().map(|it| it.node.id());
+        nodes.filter(|node| answered.iter().any(|it| it.holder == *node)).collect()
+    }
+
+    fn hint_holders(&self, target: NodeId) -> Vec<NodeId> {
+        let world = &*self.world;
+        let picked = self.picked.map(|it| world.names().key_or_unused(it).id);
+        let holders = world.hosts().iter().map(|it| &it.node).filter(|node| {
+            let copies = node.store().hinted().map(|(primary, key, _)| (primary, key));
+            let mut hints =
+                copies.chain(world.valid_hints(node, world.now()).map(|it| (it.target, it.key.id)));
+            hints.any(|(node, key)| node == target && picked.is_none_or(|it| it == key))
+        });
+        holders.map(|it| it.id()).collect()
+    }
+
+    /// Returns the version that a write made, if it has a vector clock.
+    fn version(&self, subject: &Subject) -> Result<&Version, String> {
+        let write = self.write(subject)?;
+        if !self.world.cluster().policy.has_clocks() {
+            return Err(words::NEEDS_CLOCKS.to_owned());
+        }
+        let version = write.written.as_deref().ok_or_else(|| words::no_version(&subject.name()))?;
+        if version.dot.is_some() { Ok(version) } else { Err(words::NEEDS_CLOCKS.to_owned()) }
+    }
+
+    fn clock(&self, subject: &Subject) -> Result<Filled, String> {
+        let version = self.version(subject)?;
+        if self.world.cluster().policy.versioning == Versioning::DottedVersionVector
+            && !version.is_contiguous()
+        {
+            return Err(words::has_gap(&subject.name()));
+        }
+        let entries = self.world.names().clock(&version.clock());
+        let clock: Clock =
+            entries.into_iter().map(|(actor, counter)| (actor.to_string(), counter)).gather();
+        // Every actor in the key's clocks gets a field, so that the fields don't tell which this clock has.
+        let (mut actors, key) = (self.node_names(), self.write(subject)?.key);
+        let writes = self
+            .solver
+            .ledger
+            .iter()
+            .filter(|it| it.key == key)
+            .filter_map(|it| it.written.as_ref());
+        let names = self.solver.run.edge_world().names();
+        for (actor, _) in writes.flat_map(|it| names.clock(&it.clock())) {
+            if !actors.contains(&actor.to_string()) {
+                actors.push(actor.to_string());
+            }
+        }
+        let answer = Answer::Clock(clock);
+        Ok((Choice { text: answer.to_string(), answer }, Blank::Clock(actors)))
+    }
+
+    fn order(&self, one: &Subject, other: &Subject) -> Result<Relation, String> {
+        let (first, second) = (self.version(one)?, self.version(other)?);
+        let (key, versioning) = (self.write(one)?.key, self.world.cluster().policy.versioning);
+        if key != self.write(other)?.key {
+            return Err(words::OTHER_KEYS.to_owned());
+        }
+        let relation = first.relation(second, versioning).ok_or(words::NEEDS_CLOCKS)?;
+        let is_truncated = || self.solver.ledger.iter().any(|it| it.key == key && it.is_truncated);
+        let is_true = match relation {
+            Relation::Before => second.has_seen(first),
+            Relation::After => first.has_seen(second),
+            Relation::Equal => first.origin == second.origin,
+            Relation::Concurrent if is_truncated() => return Err(words::TRUNCATED.to_owned()),
+            Relation::Concurrent => true,
+        };
+        if is_true { Ok(relation) } else { Err(words::false_order(&one.name(), &other.name())) }
+    }
+}
+
+/// Returns a number that follows from N, R and W, unless the rules make the textbook's sum wrong.
+fn quorum_number(word: QuorumWord, world: &World) -> Result<u8, String> {
+    let policy = &world.cluster().policy;
+    let is_about_failures = !matches!(word, QuorumWord::SmallestR | QuorumWord::SmallestW);
+    if policy.has_leaders() {
+        Err(words::HAS_LEADER.to_owned())
+    } else if policy.quorum.centers.ids().count() > 1 || policy.quorum.stored() == 0 {
+        Err(words::NOT_PLAIN_COUNTS.to_owned())
+    } else if is_about_failures && policy.uses_stand_ins() {
+        Err(words::NEEDS_STRICT.to_owned())
+    } else {
+        Ok(word.of(policy.quorum))
+    }
+}

@@ -1,0 +1,47 @@
+//! A teacher's story as a problem: how it's set, and what students read.
+
+use super::homework::counted;
+
+pub(crate) const NO_ANSWERS: &str = "this story has no question to mark; add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
+pub(crate) const UNTITLED: &str = "Problem";
+pub(crate) const OWN: &str = "Your own problems";
+pub(crate) const OWN_ABOUT: &str = "A story becomes a problem once it has an Ask: line with an Answer: line. The simulator works out what is right.";
+pub(crate) const ADD_SHOWN: &str = "Add the workbench's story";
+pub(crate) const TO_HOMEWORK: &str = "Add to homework";
+pub(crate) const COPY_LINK: &str = "Copy a link to it as a problem";
+pub(crate) const NOT_A_STORY: &str =
+    "a story can't say all that this run does; type the problem under Text";
+pub(crate) const DAMAGED: &str =
+    "This problem's link is damaged or cut off. Copy the whole link again.";
+pub(crate) const STATEMENT: &str = "What happens";
+pub(crate) const NO_NODE: &str = "No node";
+pub(crate) const CLOCK: &str = "Type each counter. An empty one counts as 0.";
+pub(crate) const NEXT: &str = "Next question";
+pub(crate) const FINISH: &str = "See what happens";
+pub(crate) const SKIP: &str = "Skip, for no mark";
+pub(crate) const WATCH: &str = "Watch the run, and ask why";
+pub(crate) const YOUR_ANSWER: &str = "Your answer: ";
+pub(crate) const RIGHT_ANSWER: &str = "Right answer: ";
+pub(crate) const NOT_ANSWERED: &str = "none";
+pub(crate) const RIGHT: &str = "Right";
+pub(crate) const WRONG: &str = "Wrong";
+
+pub(crate) fn title(own: &str) -> &str {
+    if own.trim().is_empty() { UNTITLED } else { own }
+}
+
+pub(crate) fn placement(key: &str, nodes: &str) -> String {
+    format!("The replicas of {key} are {nodes}.")
+}
+
+pub(crate) fn progress(number: usize, of: usize) -> String {
+    format!("Question {number} of {of}")
+}
+
+pub(crate) fn score(right: usize, of: usize) -> String {
+    format!("You got {right} of {} right.", counted(of, "question"))
+}
+
+pub(crate) fn not_opened(why: &str) -> String {
+    format!("Can't open this as a problem: {why}")
+}
