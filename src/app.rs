@@ -68,7 +68,7 @@ pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use lectures::state::{Bookmark, DemoPanel, DemoState, Slot};
+pub(crate) use lectures::state::{Bookmark, Contents, DemoPanel, DemoState, Slot};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::EarlierAttempt;
 #[cfg(target_arch = "wasm32")]
@@ -78,11 +78,11 @@ pub use lessons::{Listed, Offer};
 pub use model::Model;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
-    LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ReplayMsg,
-    ShopMsg, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
+    LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, ReplayMsg, ShopMsg, TimeMsg, ViewMsg,
+    VisitMsg, WhyMsg, WindowMove,
 };
 pub(crate) use msg::{ClocksMsg, LoadMsg, StepsMsg, TeachMsg, WaitMsg};
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use notes::SpeakerNotes;
 pub use open_run::Playhead;
 pub(crate) use own_history::HistoryMsg;
@@ -102,7 +102,6 @@ pub(crate) use state::export::{ExportKind, ExportMsg, ExportPreview, ExportSetti
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
-pub(crate) use teach::record::StepEdit;
 pub use update::{update, update_lazily};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use visit::WatchedVisit;
@@ -178,7 +177,7 @@ pub(crate) use {
     load::LoadPanel,
     other_system::other_systems,
     shop::ShopPanel,
-    state::steps::{NodeChoice, OpenStep, SetupPanel, StepField, StepList, StepRow},
+    state::steps::{LineRow, NodeChoice, OpenStep, SetupPanel, StepField, StepList, StepRow},
     state::story_text::{TextLine, TextPanel, TypedSteps},
     time_travel::announcement::announcement,
 };

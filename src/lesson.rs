@@ -36,6 +36,7 @@ mod views;
 mod why;
 
 pub use answer::{Answer, AnswerForm};
+#[cfg(any(test, not(target_arch = "wasm32")))]
 pub use check::check;
 pub use compile::parse;
 pub use predict::{Choice, Prediction};

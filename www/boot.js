@@ -23,6 +23,7 @@ const LINKED = {
   lecture: 'the lecture',
   practice: 'the practice questions',
   assignment: 'the assignment',
+  problem: 'the problem',
   homework: 'the homework form',
   marks: 'the marking page',
   receipt: 'the receipt',

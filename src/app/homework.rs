@@ -4,6 +4,7 @@
 mod checklist;
 mod kept_marking;
 mod paper;
+pub(crate) mod problem;
 mod received;
 pub(super) mod state;
 pub(super) mod task;
@@ -18,6 +19,8 @@ pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin
 pub(crate) use crate::homework::work::Binder;
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
 pub(crate) use crate::link::TeachingPage;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::{homework::problem::Given, lesson::Answer, question::Blank};
 pub(crate) use checklist::{Checklist, ChecklistItem, TaskStatus};
 pub(crate) use received::HandInReceipt;
 pub(super) use received::hand_in_link;
@@ -27,7 +30,7 @@ use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
 use crate::app::lessons::state::open::OpenLesson;
 use crate::app::outbox::Outbox;
-use crate::app::teach::desk::{Desk, Form};
+use crate::app::teach::desk::Desk;
 use crate::app::{Keep, LessonFile, Listed, Request, Tone};
 use crate::homework::library::LoadFailure;
 use crate::link::{TeachingLink, TeachingPage as Page};
@@ -44,7 +47,8 @@ pub(crate) enum HomeworkView<'a> {
     Checklist(Checklist<'a>),
     Marks(&'a Marking, Option<&'a Grading>),
     Receipt(HandInReceipt<'a>),
-    Teach(&'a Desk, &'a [Listed]),
+    Problem(problem::ProblemPage<'a>),
+    Teach(&'a Desk),
     Lecture {
         plan: &'a LecturePlan,
         listed: &'a [Listed],
@@ -65,9 +69,14 @@ impl Homework {
         let all = listed.iter().map(|one| &*one.name);
         match self.page {
             None
-            | Some(Page::Homework | Page::HandIn | Page::Teach | Page::Lecture | Page::Draft) => {
-                Vec::new()
-            }
+            | Some(
+                Page::Homework
+                | Page::Problem
+                | Page::HandIn
+                | Page::Teach
+                | Page::Lecture
+                | Page::Draft,
+            ) => Vec::new(),
             Some(Page::Assignment | Page::Print) => self.assignment.built_in().collect(),
             Some(Page::Revision) => all.collect(),
             // A receipt may name any lesson. That's a note in its row, not a failure.
@@ -94,6 +103,12 @@ impl Homework {
                 let row = self.marking.opened.map(|at| format!("&part={}", at + 1));
                 Page::Marks.link(&code) + &row.unwrap_or_default()
             }
+            Page::Problem => {
+                Page::Problem.link(&crate::link::pack(&self.problem.as_ref()?.problem.text))
+            }
+            Page::Assignment if self.is_subpage() => {
+                self.task_link(Task::Lesson(self.problem.as_ref()?.part?))?
+            }
             page => page.link(&self.assignment.code()),
         })
     }
@@ -105,12 +120,12 @@ impl Homework {
     ) -> Option<HomeworkView<'a>> {
         let page = self.page?;
         let Self { assignment, library, .. } = self;
-        let draft = match desk.open.as_ref().filter(|_| page == Page::Draft) {
-            // The lesson list shows this form.
-            Some((_, Form::Lesson(_))) => return None,
-            Some((_, Form::Lecture(plan))) => Some(plan),
-            None => None,
-        };
+        if matches!(page, Page::Problem | Page::Assignment)
+            && let Some(problem) = self.problem_page()
+        {
+            return Some(HomeworkView::Problem(problem));
+        }
+        let draft = desk.open.as_ref().filter(|_| page == Page::Draft).map(|it| &it.1);
         let listed = match catalog {
             Catalog::There(listed) => listed,
             Catalog::Failed => return Some(HomeworkView::Failed(lesson_words::LIST_FAILED.into())),
@@ -127,14 +142,14 @@ impl Homework {
         }
         Some(match page {
             Page::Homework => HomeworkView::Set(assignment, listed),
-            Page::Assignment => HomeworkView::Checklist(self.checklist()),
+            Page::Assignment | Page::Problem => HomeworkView::Checklist(self.checklist()),
             Page::Marks => HomeworkView::Marks(&self.marking, self.grading.as_ref()),
             Page::HandIn => {
                 HomeworkView::Receipt(HandInReceipt::of(self.received.as_ref()?, listed))
             }
             Page::Teach | Page::Lecture | Page::Draft => match draft {
                 Some(plan) => HomeworkView::Lecture { plan, listed, removed: desk.removed_part() },
-                None => HomeworkView::Teach(desk, listed),
+                None => HomeworkView::Teach(desk),
             },
             Page::Print => HomeworkView::Print(assignment, &self.paper),
             Page::Revision => {
@@ -158,13 +173,15 @@ impl Homework {
     pub(super) fn open(
         &mut self,
         TeachingLink { page, code, part }: &TeachingLink,
-    ) -> Result<Page, &'static str> {
+    ) -> Result<Page, String> {
+        self.problem = None;
         let is_optional = !matches!(page, Page::Assignment | Page::Print) && code.is_empty();
         match (page, Assignment::read(code)) {
+            (Page::Problem, _) => self.problem = Some(problem::OpenProblem::of_link(code)?),
             (Page::HandIn, _) => {
                 self.received = Submission::hand_in(&page.link(code));
                 if self.received.is_none() {
-                    return Err(words::DAMAGED_HAND_IN);
+                    return Err(words::DAMAGED_HAND_IN.to_owned());
                 }
             }
             (Page::Marks, Some(assignment)) => self.marking.set(Some(assignment)),
@@ -173,7 +190,7 @@ impl Homework {
                 self.paper = Paper::default();
             }
             (_, None) if is_optional => {}
-            (_, None) => return Err(words::DAMAGED_ASSIGNMENT),
+            (_, None) => return Err(words::DAMAGED_ASSIGNMENT.to_owned()),
         }
         if *page == Page::Marks {
             self.marking.opened = part.and_then(|row| row.checked_sub(1));
@@ -181,9 +198,10 @@ impl Homework {
         Ok(*page)
     }
 
-    /// Returns true if the open page was reached from the table of marks or from the Teach page.
+    /// Returns true if the open page was reached from the checklist, the table of marks or the Teach page.
     pub(super) fn is_subpage(&self) -> bool {
         self.page == Some(Page::Draft)
+            || self.page == Some(Page::Assignment) && self.problem.is_some()
             || self.page == Some(Page::Marks) && self.marking.opened.is_some()
     }
 
@@ -219,7 +237,11 @@ impl Homework {
             HomeworkMsg::TypeTitle(title) => self.assignment.title = title,
             HomeworkMsg::ToggleLesson(key) => self.toggle(&key, catalog),
             HomeworkMsg::AddOwnLesson(bytes) => {
-                if let Err(why) = self.assignment.add_own(&bytes) {
+                let text = crate::scenario::text_of(&bytes).map_err(|it| it.to_string());
+                outbox.notices.dismiss_errors();
+                if let Err(why) =
+                    text.and_then(|it| self.assignment.add_own(problem::parts_in(&it)?))
+                {
                     outbox.notify(Tone::Error, words::not_added(&why));
                 }
             }
@@ -228,6 +250,11 @@ impl Homework {
                 self.binder.set_student(&self.assignment, &name);
                 outbox.requests.push(Request::Keep(Keep::Homework));
             }
+            HomeworkMsg::Answer(number, said) => {
+                self.answer_problem(number, said);
+                outbox.requests.push(Request::Keep(Keep::Homework));
+            }
+            HomeworkMsg::CloseProblem => self.problem = None,
             HomeworkMsg::Recall(text) => self.binder.merge(&text),
             HomeworkMsg::RecallStudent(text) => self.binder.recall_present(&text),
             HomeworkMsg::ForgetStudent => self.binder.forget_present(),
@@ -265,6 +292,7 @@ impl Homework {
             | HomeworkMsg::MarkReceived
             | HomeworkMsg::ContinueReceived
             | HomeworkMsg::Teach(_)
+            | HomeworkMsg::WatchRun
             | HomeworkMsg::Work => {}
         }
     }

@@ -9,6 +9,7 @@ pub(crate) mod plan;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod poster;
 pub(super) mod progress;
+pub(super) mod screens;
 pub(super) mod state;
 pub(super) mod stored;
 mod what_if;

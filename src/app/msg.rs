@@ -7,7 +7,7 @@ mod compare;
 mod file;
 mod homework;
 mod lesson;
-mod record;
+
 mod replay;
 mod shop;
 mod teach;
@@ -24,7 +24,7 @@ pub use file::{BrowserFailure, FileMsg};
 pub(crate) use homework::HomeworkMsg;
 pub(crate) use lesson::StepsMsg;
 pub use lesson::{FirstMinuteMsg, LessonMsg, PracticeMsg};
-pub use record::{RecordField, RecordMsg};
+
 pub use replay::ReplayMsg;
 pub(crate) use shop::LoadMsg;
 pub use shop::ShopMsg;

@@ -44,7 +44,13 @@ impl SpeakerNotes {
         });
         Some(Self {
             title: slot.title.as_str().into(),
-            note: slot.note.clone().or(written),
+            note: model
+                .run
+                .mode
+                .demo()
+                .and_then(|it| it.screens.note())
+                .or_else(|| slot.note.clone())
+                .or(written),
             next: next.map(words::next_click),
         })
     }

@@ -112,7 +112,8 @@ impl OpenRun {
         // A lecture demo can be reopened, so it must not evict the user's inactive run.
         let scripted = self.mode.demo().map_or(0, |demo| demo.script.len());
         let history = self.document.history();
-        history.branches().count() > 1 || history.commands().len() > scripted
+        let has_own_lines = !self.mode.is_demo() && !self.document.header().lines().is_empty();
+        history.branches().count() > 1 || history.commands().len() > scripted || has_own_lines
     }
 
     /// Takes the stage from `left`, paused. The layout, the open panel and the speed belong to the page, so they stay.
@@ -171,7 +172,7 @@ impl OpenRun {
         let is_demo_asking = self.cues().demo_question().is_some() && !self.shows_own_history();
         self.selection.hides_verdict =
             self.mode.hides_verdict(self.document.world()) || is_demo_asking;
-        self.selection.withheld = self.mode.withheld();
+        self.selection.withheld = self.mode.withheld().or_else(|| self.cues().withheld());
     }
 
     /// Invalidates the cached lesson scene.

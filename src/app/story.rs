@@ -2,6 +2,7 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 mod actions;
+mod ask;
 pub(super) mod insert;
 mod nodes;
 mod open_step;
@@ -12,6 +13,7 @@ mod search;
 mod setup;
 mod setup_panel;
 mod sides;
+pub(super) mod teacher_lines;
 mod text;
 mod typed;
 
@@ -19,9 +21,12 @@ mod typed;
 pub(crate) use actions::ClockChoice;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use actions::Offered;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use ask::AskForm;
 pub(in crate::app) use replay::{Description, Original, Revised};
 pub(crate) use search::find;
 pub(in crate::app) use setup::overriding_step;
+pub(crate) use teacher_lines::LineEdit;
 pub(crate) use text::TextMsg;
 
 use super::{Msg, Panel};
@@ -41,6 +46,13 @@ pub(crate) enum StoryMsg {
     /// there, collapses it.
     Toggle(StepId),
     Edit(StepId, RowEdit),
+    /// Expands or collapses the row of the teacher's line with this index.
+    ToggleLine(usize),
+    EditLine(usize, LineEdit),
+    /// Chooses how many steps stand above the question that **Ask the class** adds.
+    PlaceQuestion(usize),
+    /// Adds a question, with the words of its `Answer:` line if it has one.
+    Ask(String, Option<String>),
     /// Moves the playhead to the end of this step, and opens **Add a step**.
     AddAfter(StepId),
     /// Removes the steps after the playhead.
@@ -126,6 +138,11 @@ impl StoryEditor<'_> {
             StoryMsg::AddAfter(id) => {
                 self.run.panel = self.seek_to_row(id).map_or(self.run.panel, |()| Panel::Network)
             }
+            StoryMsg::ToggleLine(at) if self.run.steps.open_line == Some(at) => {
+                self.run.steps.open_line = None
+            }
+            StoryMsg::ToggleLine(at) => _ = self.open_line(at),
+            StoryMsg::PlaceQuestion(after) => self.run.steps.question_place = Some(after),
             StoryMsg::Text(msg) => return self.update_text(msg),
             StoryMsg::SideBySide => {
                 if let Some(sides) = beside_last_edition(self.run) {
@@ -139,6 +156,10 @@ impl StoryEditor<'_> {
             StoryMsg::FastClock(client) => return self.set_fast_clock(client).is_some(),
             _ if !self.run.can_edit() => {}
             StoryMsg::Edit(id, edit) => return self.edit_step(id, edit).is_some(),
+            StoryMsg::EditLine(at, edit) => return self.edit_line(at, edit).is_some(),
+            StoryMsg::Ask(question, answer) => {
+                return self.ask(&question, answer.as_deref()).is_some();
+            }
             StoryMsg::RemoveLater => return self.remove_later_steps().is_some(),
             StoryMsg::OnlyFromNow => return self.apply_from_now().is_some(),
         }
@@ -167,6 +188,7 @@ impl StoryEditor<'_> {
         // The next action plays.
         self.run.playback.hold();
         self.run.selection.request = None;
+        self.run.steps.open_line = None;
         let list = self.run.outline().step_list();
         let op = list.rows.iter().find(|it| it.id == id)?.request;
         if let Some(request) = op.and_then(|op| {

@@ -1,6 +1,7 @@
-//! What a teacher sets: a title, lessons, and a number of practice questions of each kind.
+//! What a teacher sets: a title, lessons, stories with answers, and a number of practice questions of each kind.
 
 use super::inbox;
+use super::problem::StoryProblem;
 use crate::dynamo::hash::md5;
 use crate::lesson;
 use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
@@ -10,6 +11,7 @@ use crate::scene::PracticeKind;
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::page::homework as words;
+use crate::text::page::problem;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -33,6 +35,9 @@ pub(crate) struct SetLesson {
     /// The file of a teacher's own lesson. A student's submission leaves this out, because only the teacher's copy counts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) text: Option<String>,
+    /// Whether `text` is a story with answers, and not a lesson.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_story: bool,
 }
 
 impl Assignment {
@@ -80,8 +85,23 @@ impl Assignment {
     pub(crate) fn code(&self) -> String {
         match *self == Self::default() {
             true => String::new(),
-            false => link::pack(&json::or_panic(json::compact(self))),
+            false => link::pack(&json::or_panic(json::compact(&self.without_notes()))),
         }
+    }
+
+    /// Returns a copy whose lessons have no speaker notes. They keep their keys.
+    fn without_notes(&self) -> Self {
+        let mut copy = self.clone();
+        for text in
+            copy.lessons.iter_mut().filter(|it| !it.is_story).filter_map(|it| it.text.as_mut())
+        {
+            let Some(file) = scenario::fields_of(text) else { continue };
+            let bare = file.clone().for_students();
+            if bare != file {
+                *text = json::or_panic(json::compact(&bare));
+            }
+        }
+        copy
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -90,13 +110,22 @@ impl Assignment {
 
     /// Returns a phrase that says how many lessons and questions the assignment has.
     pub(crate) fn contents(&self) -> String {
-        words::contents(self.lessons.len(), self.practice().map(|(_, it)| usize::from(it)).sum())
+        let stories = self.lessons.iter().filter(|it| it.is_story).count();
+        words::contents(
+            self.lessons.len() - stories,
+            stories,
+            self.practice().map(|(_, it)| usize::from(it)).sum(),
+        )
     }
 
     /// Returns a copy without the files of the teacher's own lessons.
     pub(crate) fn outline(&self) -> Self {
-        let bare =
-            |it: &SetLesson| SetLesson { key: it.key.clone(), own: it.own.clone(), text: None };
+        let bare = |it: &SetLesson| SetLesson {
+            key: it.key.clone(),
+            own: it.own.clone(),
+            text: None,
+            is_story: it.is_story,
+        };
         let lessons = self.lessons.iter().map(bare).collect();
         Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
     }
@@ -104,7 +133,10 @@ impl Assignment {
     /// Returns true if `outline`, from a student's submission, describes this assignment. Unicode text-direction controls
     /// are ignored.
     pub(crate) fn has_outline(&self, outline: &Self) -> bool {
-        let title = |lesson: &SetLesson| lesson.own.as_deref().map(without_overrides);
+        // A story's title is only prose.
+        let title = |lesson: &SetLesson| {
+            lesson.own.as_deref().filter(|_| !lesson.is_story).map(without_overrides)
+        };
         let is_same = |(set, named): (&SetLesson, &SetLesson)| {
             title(set) == title(named) && (set.key == named.key || set.has_bare_key(&named.key))
         };
@@ -127,7 +159,9 @@ impl Assignment {
 
     /// Returns a short digest that identifies this assignment.
     pub(crate) fn id(&self) -> String {
-        digest(&json::or_panic(json::compact(&self.outline())))
+        let mut outline = self.outline();
+        outline.lessons.iter_mut().filter(|it| it.is_story).for_each(|it| it.own = None);
+        digest(&json::or_panic(json::compact(&outline)))
     }
 
     pub(crate) fn built_in(&self) -> impl Iterator<Item = &str> {
@@ -159,13 +193,19 @@ impl Assignment {
         self.lessons.order_by_key(place);
     }
 
-    /// Adds a lesson from a file, or says what's wrong with it.
-    pub(crate) fn add_own(&mut self, bytes: &[u8]) -> Result<(), String> {
-        let text = scenario::text_of(bytes).map_err(|problem| problem.to_string())?;
-        let lesson = SetLesson::of_own(&text).map_err(|problem| problem.to_string())?;
+    /// Adds a teacher's own lessons or stories. They replace those with the same key, and stories with the same title.
+    pub(crate) fn add_own(&mut self, new: Vec<SetLesson>) -> Result<(), String> {
+        let is_replaced =
+            |old: &SetLesson| new.iter().any(|it| it.key == old.key || it.is_new_edition_of(old));
         let mut longer = self.clone();
-        longer.lessons.retain(|other| other.key != lesson.key);
-        longer.lessons.push(lesson);
+        let mut at = longer.lessons.iter().position(is_replaced).unwrap_or(longer.lessons.len());
+        longer.lessons.retain(|it| !is_replaced(it));
+        for lesson in new {
+            if longer.lessons.iter().all(|it| it.key != lesson.key) {
+                longer.lessons.insert(at, lesson);
+                at += 1;
+            }
+        }
         *self = Self::read(&longer.code()).ok_or(words::TOO_LONG_FOR_A_LINK)?;
         Ok(())
     }
@@ -180,10 +220,28 @@ impl SetLesson {
         self.text.as_deref().is_some_and(|text| bare_key(text) == key)
     }
 
-    fn of_own(text: &str) -> Result<Self, scenario::Problem> {
+    /// Returns a story with answers as a part of an assignment. `heading` is its title unless it has one.
+    pub(crate) fn of_story(problem: &StoryProblem, heading: &str) -> Self {
+        let title = problem::title(if problem.title.is_empty() { heading } else { &problem.title });
+        Self {
+            key: problem.key(),
+            own: Some(title.to_owned()),
+            text: Some(problem.text.clone()),
+            is_story: true,
+        }
+    }
+
+    fn is_new_edition_of(&self, old: &Self) -> bool {
+        self.is_story
+            && old.is_story
+            && self.own == old.own
+            && self.own.as_deref() != Some(problem::UNTITLED)
+    }
+
+    pub(crate) fn of_own(text: &str) -> Result<Self, scenario::Problem> {
         let own = Some(lesson::parse(text)?.title().to_owned());
         let text = scenario::as_json(text)?.into_owned();
-        Ok(Self { key: own_key(&text), own, text: Some(text) })
+        Ok(Self { key: own_key(&text), own, text: Some(text), is_story: false })
     }
 }
 

@@ -1,6 +1,8 @@
 //! The teacher's copies of the lessons.
 
 use super::Assignment;
+use super::assignment::SetLesson;
+use super::problem::StoryProblem;
 use crate::lesson::{self, Lesson};
 use crate::text::page::lesson as words;
 use serde_json::Value;
@@ -11,6 +13,8 @@ use std::rc::Rc;
 pub(crate) struct Library {
     /// The loaded lessons, or why they failed to load, by the lesson's key.
     lessons: BTreeMap<String, Result<LessonCopy, LoadFailure>>,
+    /// The teacher's stories with answers, by key.
+    problems: BTreeMap<String, Rc<StoryProblem>>,
     /// The lessons being fetched.
     awaited: BTreeSet<String>,
 }
@@ -65,6 +69,10 @@ impl Library {
     /// Adds the teacher's own lessons, whose text is included in `assignment`.
     pub(crate) fn add_own(&mut self, assignment: &Assignment) {
         for lesson in assignment.lessons.iter().filter(|lesson| lesson.own.is_some()) {
+            if lesson.is_story {
+                self.add_problem(lesson);
+                continue;
+            }
             let key = format!("{OWN}{}", lesson.key);
             if self.get(&key).map(|copy| &copy.text) != lesson.text.as_ref() {
                 self.add(&key, lesson.text.as_deref());
@@ -72,9 +80,24 @@ impl Library {
         }
     }
 
+    fn add_problem(&mut self, set: &SetLesson) {
+        if self.problems.get(&set.key).map(|it| &it.text) == set.text.as_ref() {
+            return;
+        }
+        match set.text.as_deref().and_then(|text| StoryProblem::read(text).ok()) {
+            Some(problem) => self.problems.insert(set.key.clone(), Rc::new(problem)),
+            None => self.problems.remove(&set.key),
+        };
+    }
+
+    /// Returns an assignment's story with answers. It's there only after [`Self::add_own`].
+    pub(crate) fn problem(&self, set: &SetLesson) -> Option<&Rc<StoryProblem>> {
+        self.problems.get(&set.key).filter(|_| set.is_story)
+    }
+
     /// Returns the library's copy of an assignment's lesson. A teacher's own lesson is there only after
     /// [`Self::add_own`].
-    pub(crate) fn copy(&self, lesson: &super::assignment::SetLesson) -> Option<&LessonCopy> {
+    pub(crate) fn copy(&self, lesson: &SetLesson) -> Option<&LessonCopy> {
         match lesson.own {
             Some(_) => self.get(&format!("{OWN}{}", lesson.key)),
             None => self.get(&lesson.key),

@@ -8,6 +8,7 @@ pub(crate) use part::MarkedPart;
 
 use super::assignment::{SetLesson, digest};
 use super::inbox::{Content, Submission};
+use super::problem::StoryProblem;
 use super::roster::{Issuer, Sender};
 use super::work::{HandIn, same_name};
 use super::{Assignment, Library};
@@ -41,13 +42,20 @@ pub(crate) struct Marking {
     pile: Pile,
     /// The title and answer key of each lesson, as far as they've been computed. An entry is `None` if the teacher's copy
     /// of that lesson is missing.
-    keys: Vec<Option<(String, AnswerKey)>>,
+    keys: Vec<Option<(String, PartKey)>>,
     /// The marks of each file that has been marked so far.
     pub rows: Vec<MarkedRow>,
     /// The first file seen for each student and for each receipt, to detect duplicates.
     seen: BTreeMap<String, String>,
     /// The row whose work the page shows.
     pub opened: Option<usize>,
+}
+
+/// The right answers of one of the assignment's parts.
+#[derive(Debug)]
+enum PartKey {
+    Lesson(AnswerKey),
+    Problem(Rc<StoryProblem>),
 }
 
 #[derive(Debug, Default)]
@@ -119,9 +127,15 @@ impl Marking {
         if let Some(lesson) = self.assignment.lessons.get(self.keys.len()) {
             library.add_own(&self.assignment);
             let key = library.copy(lesson).map(|copy| {
-                (isolated(copy.lesson.title()), AnswerKey::of(Rc::clone(&copy.lesson)))
+                (
+                    isolated(copy.lesson.title()),
+                    PartKey::Lesson(AnswerKey::of(Rc::clone(&copy.lesson))),
+                )
             });
-            return self.keys.push(key);
+            let title = isolated(lesson.own.as_deref().unwrap_or_default());
+            let problem =
+                library.problem(lesson).map(|it| (title, PartKey::Problem(Rc::clone(it))));
+            return self.keys.push(problem.or(key));
         }
         let (file, sender) =
             (words::place(&submission.file, submission.line), submission.sender.clone());
@@ -228,7 +242,12 @@ impl Marking {
         let edition = revisions::edition(&lesson.key);
         let blank = Receipt { edition, written_edition: edition, ..Receipt::default() };
         let receipt = receipt.unwrap_or(&blank);
-        row.parts.push(Some(MarkedPart::of_lesson(lesson, title, key, receipt, &mut row.notes)));
+        row.parts.push(Some(match key {
+            PartKey::Lesson(key) => {
+                MarkedPart::of_lesson(lesson, title, key, receipt, &mut row.notes)
+            }
+            PartKey::Problem(problem) => MarkedPart::of_problem(title, problem, receipt),
+        }));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::assignment::digest;
 use crate::lesson::Answer;
-use crate::notation::{self, Reading};
+use crate::notation::{self, Ending, Reading};
 use crate::question::{Blank, Measure, Solution};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, Problem, TeacherLine};
@@ -128,7 +128,12 @@ impl StoryProblem {
             reading.scenario.head().cluster.as_ref().is_some_and(|it| it.tokens.is_some());
         Self {
             title: reading.scenario.title().to_owned(),
-            text: notation::for_students(text),
+            // Some remarks are comments without a #, and only printing drops those.
+            text: notation::for_students(&if reading.remarks.0.is_empty() {
+                text.to_owned()
+            } else {
+                notation::print(&reading.scenario, run, played, Ending::ForEditing).text
+            }),
             questions,
             settings,
             other_setup,

@@ -17,6 +17,8 @@ pub enum TeachingPage {
     Homework,
     /// A student's checklist.
     Assignment,
+    /// A story as a problem, for an exercise in class. The code is the story's text.
+    Problem,
     /// The page that shows one student's submitted work.
     HandIn,
     Marks,
@@ -26,7 +28,7 @@ pub enum TeachingPage {
     Teach,
     /// Plays the lecture encoded in the link, or the ready-made lecture if the link has none.
     Lecture,
-    /// The form for editing a lecture or lesson. The link's code is the number under which this browser stores the
+    /// The form for editing a lecture. The link's code is the number under which this browser stores the
     /// draft.
     Draft,
 }

@@ -15,64 +15,6 @@ pub enum LessonList {
         /// The lessons, in order.
         rows: Rc<[LessonRow]>,
     },
-    /// The lesson editor is open.
-    Recording(Rc<RecordingPanel>),
-}
-
-/// A lesson being created from a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordingPanel {
-    pub title: Rc<str>,
-    /// The question that the lesson answers.
-    pub question: Rc<str>,
-    pub steps: Vec<RecordedStep>,
-    /// Errors that prevent saving.
-    pub faults: Vec<Rc<str>>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordedStep {
-    /// A description of the action that the author recorded for this step.
-    pub deed: Rc<str>,
-    /// The kind of question this step supports, if any.
-    pub asks: Option<RecordedQuestion>,
-    /// The narration.
-    pub say: Rc<str>,
-    /// Whether the learner guesses before the step plays.
-    pub is_asking: bool,
-    /// The wording of the question.
-    pub ask: Rc<str>,
-    /// The right answer, computed from the run.
-    pub right: Rc<str>,
-    pub wrong_answers: Vec<RecordedAnswer>,
-    /// The wrong answer that the lesson's author chose to offer, identified by its `RecordedAnswer::value`.
-    pub wrong: Rc<str>,
-    /// The explanation shown for the wrong answer.
-    pub because: Rc<str>,
-    /// The `value` and the explanation of every wrong answer that the question offers.
-    pub(crate) options: Vec<(Rc<str>, Rc<str>)>,
-    pub(crate) can_add_option: bool,
-    /// Whether `ask` is a task for the learner.
-    pub(crate) is_task: bool,
-    /// The explanation of the result. `None` if nothing plays.
-    pub(crate) after: Option<Rc<str>>,
-    pub(crate) note: Rc<str>,
-}
-
-/// An entry in the editor's menu of wrong answers.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordedAnswer {
-    pub value: Rc<str>,
-    pub text: Rc<str>,
-}
-
-/// A kind of question about a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RecordedQuestion {
-    /// Whether a write succeeds.
-    Outcome,
-    /// What a read returns.
-    Values,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

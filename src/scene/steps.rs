@@ -42,6 +42,7 @@ pub(crate) enum Action {
     Promote,
     Follow,
     Place,
+    AskClass,
     Wait,
     Rule,
     StoreCarts,
@@ -77,7 +78,9 @@ impl Action {
             | A::Promote
             | A::Follow
             | A::Place => ActionGroup::Cluster,
-            A::Wait | A::Rule | A::StoreCarts | A::Shop | A::AddClient => ActionGroup::Other,
+            A::AskClass | A::Wait | A::Rule | A::StoreCarts | A::Shop | A::AddClient => {
+                ActionGroup::Other
+            }
         }
     }
 }

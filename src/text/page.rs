@@ -54,7 +54,7 @@ pub(crate) mod put;
 pub(crate) mod quorum;
 pub(crate) mod quorum_centers;
 pub(crate) mod ranges;
-pub mod recording;
+
 pub(crate) mod repair;
 mod requests;
 pub(crate) mod ring;

@@ -232,11 +232,18 @@ pub(crate) const WHERE: &str = "Where";
 pub(crate) const AT_THE_END: &str = "At the end";
 pub(crate) const ANSWER: &str = "Answer";
 pub(crate) const NO_ANSWER: &str = "None: discuss it";
-pub(crate) const QUESTION: &str = "Words";
+
 pub(crate) const ADD: &str = "Add the question";
 
-pub(crate) fn before(step: &str) -> String {
-    format!("Before {step}")
+pub(crate) const WORDS: &str = "Words";
+
+pub(crate) fn before(number: Option<usize>, step: &str) -> String {
+    number.map_or_else(|| format!("Before: {step}"), |number| format!("Before {number}: {step}"))
+}
+
+/// Names a teacher's line for Undo.
+pub(crate) fn line_name(label: &str) -> String {
+    format!("the “{label}:” line")
 }
 
 pub(crate) fn offer(answer: &str, result: &str) -> String {

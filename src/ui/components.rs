@@ -73,7 +73,9 @@ pub(crate) use caption::Caption;
 pub(crate) use client::{BarClient, ClientCard, ClientPad};
 pub(crate) use clock::VersionColors;
 pub(crate) use compare::{CompareButton, CompareCard};
-pub(crate) use demos::{BackToLesson, DemoCard, open_demo, previous_demo, resume_demo};
+pub(crate) use demos::{
+    BackToLesson, DemoCard, contents_button, contents_menu, open_demo, previous_demo, resume_demo,
+};
 pub(crate) use disk_restore::DiskRestore;
 pub(crate) use event_log::EventLog;
 pub(crate) use flight_list::FlightList;
@@ -107,7 +109,9 @@ pub(crate) use setup::{SETUP_TITLE, Setup};
 pub(crate) use share::{ShareDialog, Shared, link_copied};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{Exit, FoldButtons, Side};
-pub(crate) use steps::{ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps, StoryText};
+pub(crate) use steps::{
+    AskClass, ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps, StoryText,
+};
 pub(crate) use strip::{TrafficStrip, WatchButton};
 pub(crate) use system::{KnobList, PuzzleRules, RulesCard};
 pub(crate) use top_bar::{Editable, SHARE_BUTTON, TopBar, WorkbenchBar, brand};

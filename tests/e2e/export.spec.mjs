@@ -151,7 +151,7 @@ test('a GIF can be canceled by keyboard, and the browser decodes it to the last 
 
 test('one press shows the requests that the stage hides, as a figure that states its width', async ({ page }) => {
   const puts = Array.from({ length: 9 }, (_, at) => `Alice puts ${at}`).join('; ');
-  await open(page, { calm: true, fragment: `story=Caption: Nine puts; ${puts}` });
+  await open(page, { calm: true, fragment: `story=Caption: Nine puts%0A${puts.replaceAll(';', '%0A')}` });
   await expect(page.locator('.stage-picture').getByText('Show all', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Show all requests as a figure' }).click();
   await expect(page.getByTestId('share-dialog').getByRole('img', { name: 'Nine puts' })).toBeVisible();

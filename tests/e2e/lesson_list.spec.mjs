@@ -57,35 +57,6 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   await expect(page.getByTestId('chapter-time').nth(1)).toContainText(String(minutes));
 });
 
-test('a lesson is made of a run with menus, saved, and opened by its address', async ({ page }) => {
-  await open(page);
-  for (const button of ['put-0', 'get-1']) {
-    await page.getByTestId(button).click();
-    await page.keyboard.press('End');
-  }
-  await page.getByTestId('share').click();
-  await page.getByTestId('make-lesson').click();
-  const question = page.getByTestId('recording-question-1');
-  await expect(question).toBeHidden();
-  await page.getByTestId('recording-asks-1').selectOption('asks');
-  await expect(question).toContainText('milk');
-  await page.getByTestId('recording-wrong-1').selectOption('nothing');
-  await page.getByTestId('recording-try').click();
-  await expect(page.getByTestId('recording-faults').getByRole('listitem')).toHaveCount(1);
-  await axe(page);
-  await question.getByRole('textbox').last().fill('Alice has put milk there.');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('recording-save').click()]);
-  const { lesson } = JSON.parse(readFileSync(await download.path()));
-  expect(lesson.steps[1].others).toEqual([{ answer: [], because: 'Alice has put milk there.' }]);
-  await page.getByTestId('recording-try').click();
-  await expect(page.getByTestId('lesson')).toBeVisible();
-  const address = new URL(page.url());
-  await page.goto('about:blank');
-  await open(page, { fragment: decodeURIComponent(address.hash.slice(1)) });
-  await clickOnTo(page, 'asks');
-  await expect(page.getByTestId('answer')).toHaveCount(2);
-});
-
 test('the list opens on the lessons, keeps its place, and reaches the teachers in one click', async ({ page }) => {
   await open(page, { viewport: 'phone', fragment: 'lessons' });
   const rows = page.getByTestId('lesson-row');
@@ -95,5 +66,5 @@ test('the list opens on the lessons, keeps its place, and reaches the teachers i
   await page.goBack();
   await expect(rows.nth(15)).toBeInViewport();
   await page.getByTestId('to-teach').click();
-  await expect(page.getByTestId('record')).toBeInViewport();
+  await expect(page.getByTestId('new-lecture')).toBeInViewport();
 });

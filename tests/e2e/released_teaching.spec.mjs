@@ -12,11 +12,18 @@ const LINK = read('link.txt');
 const LECTURE = JSON.parse(read('lecture.json'));
 const { drafts } = JSON.parse(read('drafts.json'));
 
-/** Asserts that the form's fields have these values, which are listed by test ID. */
+/** Asserts that the lecture's form has these texts. A run's question is now a stop of its story, and its note a line. */
 async function formHolds(page, fields) {
-  for (const [id, values] of Object.entries(fields)) {
-    await expect.poll(() => page.getByTestId(id).evaluateAll((all) => all.map((field) => field.value)), id).toEqual(values);
-  }
+  const shown = (ids) => page.locator(ids.map((id) => `[data-testid=${id}]`).join()).evaluateAll((all) => all.map((it) => it.value ?? it.textContent));
+  const questions = () => page.locator('[data-testid=part-question], [data-testid=part-stop]').evaluateAll((all) => all.map((it) => (it.matches('li') ? it.textContent : it.value)));
+  await expect.poll(() => shown(['lecture-title'])).toEqual(fields['lecture-title']);
+  expect(await shown(['part-title'])).toEqual(fields['part-title']);
+  expect(await questions()).toEqual(fields['part-question']);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-lecture').click()]);
+  const saved = JSON.parse(readFileSync(await download.path(), 'utf8'));
+  const noteOf = ({ note, plays }) => note ?? plays.run?.lines.find(({ label }) => label === 'note')?.text ?? '';
+  expect(saved.lecture.map(noteOf)).toEqual(fields['part-note']);
+  return saved;
 }
 
 test("each part of a lecture's link opens with its question", async ({ page }) => {
@@ -37,9 +44,8 @@ for (const source of ['link', 'file']) {
     } else {
       await page.getByTestId('edit-file').setInputFiles(pathOf('lecture.json'));
     }
-    await formHolds(page, drafts.find(({ kind }) => kind === 'lecture').fields);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-lecture').click()]);
-    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(LECTURE);
+    const saved = await formHolds(page, drafts.find(({ kind }) => kind === 'lecture').fields);
+    expect(saved.lecture).toMatchObject(LECTURE.lecture.map((part) => (part.plays.run ? { plays: part.plays, title: part.title } : part)));
   });
 }
 
@@ -50,6 +56,14 @@ for (const file of ['drafts.json', '../../0.8.0/teaching/drafts.json']) {
       await page.addInitScript((text) => (localStorage['quorumscope.drafts'] ??= text), stored);
       await open(page, { fragment: 'teach' });
       await expect(page.getByTestId('draft')).toHaveCount(all.length);
+      if (kind === 'lesson') {
+        const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-lesson').click()]);
+        const saved = readFileSync(await download.path(), 'utf8');
+        for (const name of ['title', 'about', 'say', 'because', 'after', 'note']) {
+          for (const text of fields[`recording-${name}`]) expect(saved).toContain(text);
+        }
+        return;
+      }
       await page.evaluate((fragment) => window.location.assign(fragment), `#draft=${id}`);
       await formHolds(page, fields);
     });

@@ -15,16 +15,26 @@ async function click(page, times) {
   for (let done = 0; done < times; done += 1) await page.keyboard.press('PageDown');
 }
 
+/** Adds a question above the last request, with the first answer that the menu offers. */
+async function ask(page, words) {
+  await page.getByTestId('open-network').click();
+  await page.getByTestId('action-ask-class').click();
+  await page.getByTestId('ask-words').fill(words);
+  await axe(page);
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('line-result')).toHaveText('saved');
+}
+
 test('a lecture of two scenes and a run survives a reload, and a clicker plays its link', async ({ page, browser }) => {
   await open(page);
   await press(page, 'put-0');
   await finish(page);
+  await ask(page, MARKUP);
   await press(page, 'share');
   await page.getByTestId('add-to-lecture').click();
   for (const name of ['write-all', 'quorum']) await page.getByTestId('add-scene').selectOption(name);
-  await page.getByTestId('part-question').first().fill(MARKUP);
   await reload(page);
-  await expect(page.getByTestId('part-question').first()).toHaveValue(MARKUP);
+  await expect(page.getByTestId('part-stop')).toHaveText(MARKUP);
   await page.getByTestId('part-down').first().click();
   await page.getByTestId('part-question').last().fill('When?');
   await axe(page);
@@ -49,18 +59,18 @@ test('a lecture of two scenes and a run survives a reload, and a clicker plays i
   await axe(page);
   await page.getByTestId('edit-link').fill(link);
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('part-question').nth(1)).toHaveValue(MARKUP);
+  await expect(page.getByTestId('part-stop')).toHaveText(MARKUP);
 });
 
 test("a part's steps are edited in the workbench, and saved back after a reload", async ({ page }) => {
   await open(page, { calm: true });
   await press(page, 'put-0');
   await finish(page);
+  await ask(page, 'When?');
   await press(page, 'share');
   await page.getByTestId('add-to-lecture').click();
-  await page.getByTestId('part-question').fill('When?');
   await page.getByTestId('part-steps').click();
-  await page.locator('.step-row').click();
+  await page.getByTestId('step').locator('.step-row').click();
   await page.getByTestId('step-value').fill('figs');
   await page.keyboard.press('Enter');
   // Share left a link in the address, which a reload would open. It goes once the run is stored.
@@ -69,7 +79,7 @@ test("a part's steps are edited in the workbench, and saved back after a reload"
   await expect(page.getByTestId('edited-part')).toBeVisible();
   await axe(page);
   await page.getByTestId('save-to-part').click();
-  await expect(page.getByTestId('part-question')).toHaveValue('When?');
+  await expect(page.getByTestId('part-stop')).toHaveText('When?');
   await page.getByTestId('part-steps').click();
   await expect(page.getByTestId('step-words')).toContainText('figs');
 });

@@ -2,7 +2,7 @@
 
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
-    RecordMsg, Request, StepEdit, Tab, TeachMsg, TimeMsg, Tone, update,
+    Request, Tab, TimeMsg, Tone, update,
 };
 use crate::effort;
 use crate::scene::{AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal};
@@ -311,65 +311,6 @@ fn the_list_says_what_the_lessons_say() {
         let needs: Vec<&str> = one.needs.iter().map(|needed| &**needed).collect();
         assert_eq!(needs, told.needs(), "{name}");
     }
-}
-
-pub fn edit_step(model: &mut Model, at: usize, edit: StepEdit) {
-    update(model, TeachMsg::EditStep(at, edit));
-}
-
-pub fn record(model: &mut Model, msg: RecordMsg) -> Vec<Request> {
-    update(model, LessonMsg::Record(msg))
-}
-
-#[test]
-fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
-    let mut model = Model::new();
-    update(&mut model, Msg::Client(0, ClientMsg::Put));
-    update(&mut model, Msg::Client(1, ClientMsg::Put));
-    watch(&mut model);
-    update(&mut model, ClusterMsg::Crash(2));
-    update(&mut model, Msg::Client(1, ClientMsg::Get));
-    watch(&mut model);
-    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
-    record(&mut model, RecordMsg::Begin);
-    let Some(LessonList::Recording(panel)) = model.lesson_list() else { panic!("a recording") };
-    assert_eq!(panel.steps.len(), 3, "what was done at once is one step: {:?}", panel.steps);
-    record(&mut model, RecordMsg::SetAsking(2, true));
-    edit_step(&mut model, 2, StepEdit::Ask("What does Bob read?".to_owned()));
-    assert_eq!(record(&mut model, RecordMsg::Save), [], "a question needs an explanation");
-    let Some(LessonList::Recording(panel)) = model.lesson_list() else { panic!("a recording") };
-    assert_eq!(panel.faults.len(), 1, "{:?}", panel.faults);
-    edit_step(&mut model, 2, StepEdit::Wrong(0, "nothing".to_owned()));
-    edit_step(&mut model, 2, StepEdit::Because(0, "C was one of three.".to_owned()));
-    let requests = record(&mut model, RecordMsg::Save);
-    let [Request::SaveFile { text, .. }] = &*requests else { panic!("a file, not {requests:?}") };
-    assert_eq!(lesson::check(text, None), []);
-    let requests = record(&mut model, RecordMsg::Try);
-    let address = requests.iter().find_map(|request| match request {
-        Request::ShowAddress(address) => Some(address.clone()),
-        _ => None,
-    });
-    // After a preview, the editor resumes where it left off.
-    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
-    assert!(matches!(model.lesson_list(), Some(LessonList::Recording(_))));
-    let mut other = Model::new();
-    open(&mut other, &address.expect("a link to the lesson"));
-    while !matches!(card(&other).part, LessonPart::Asks(_)) {
-        onward(&mut other);
-    }
-    answer(&mut other, "nothing", true);
-    onward(&mut other);
-    assert!(!reveal(&other).is_same);
-    // Links carry the lesson's step and its receipt.
-    let requests = update(&mut other, FileMsg::Share);
-    let [Request::CopyLink(link)] = &*requests else { panic!("a link, not {requests:?}") };
-    let mut third = Model::new();
-    open(&mut third, link);
-    assert_eq!(card(&third).step, card(&other).step);
-    let requests = update(&mut other, LessonMsg::CopyReceipt);
-    let [Request::CopyLink(receipt)] = &*requests else { panic!("a link, not {requests:?}") };
-    open(&mut third, receipt);
-    assert_eq!(card(&third).step, 1);
 }
 
 #[test]

@@ -1,12 +1,11 @@
 //! Files choose the stage's view, and lessons offer only the moves and terms that they have introduced.
 
 use crate::app::{
-    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, RecordMsg, Tab,
-    ViewMsg, update,
+    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, Tab, ViewMsg, update,
 };
 use crate::lesson;
 use crate::scene::{LessonPart, NodeState, StageView};
-use crate::tests::it::app_lessons::{card, onward, open, puzzle, record, watch};
+use crate::tests::it::app_lessons::{card, onward, open, puzzle, watch};
 use crate::tests::scenarios::{files_of, read};
 use serde_json::{Value, json};
 
@@ -87,19 +86,6 @@ fn a_run_opens_in_its_view_and_is_saved_with_it() {
     assert_eq!(other.page_view(), Quorum, "only opening a run changes the view");
     open(&mut other, r#"{"version": 1}"#);
     assert_eq!(other.page_view(), Ring);
-}
-
-#[test]
-fn a_recorded_lesson_keeps_the_view() {
-    let mut model = Model::new();
-    update(&mut model, Msg::Client(0, ClientMsg::Put));
-    watch(&mut model);
-    update(&mut model, ViewMsg::ShowView(Quorum));
-    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
-    record(&mut model, RecordMsg::Begin);
-    record(&mut model, RecordMsg::Try);
-    assert!(model.is_in_lesson());
-    assert_eq!(model.page_view(), Quorum);
 }
 
 #[test]

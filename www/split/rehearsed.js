@@ -32,7 +32,7 @@ const REHEARSED_COMMANDS = ['z', 'y'];
 
 /** Matches a part of a link that opens another page, a teacher's own lecture or a view that isn't rehearsed. */
 const UNREHEARSED_PART =
-  /^(lessons?|practice|clocks|history|receipt|handin|homework|marks|revision|assignment|print|teach|draft|preview)(=|$)|^lecture=.|^view=(?!ring|sequence|quorum|versions)/i;
+  /^(lessons?|practice|clocks|history|receipt|handin|homework|marks|revision|assignment|problem|print|teach|draft|preview)(=|$)|^lecture=.|^view=(?!ring|sequence|quorum|versions)/i;
 
 /**
  * Returns a selector for each rehearsed control in a group.

@@ -79,7 +79,9 @@ impl Document {
 
     pub(in crate::app) fn has_steps(&self) -> bool {
         let kept = self.editions.first_story(&self.history);
-        !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
+        !self.history.commands().is_empty()
+            || !self.header.lines().is_empty()
+            || kept.is_some_and(|it| !it.played.steps.is_empty())
     }
 
     /// Returns the step that created the current network partition. Returns `None` if another partition is also in force,

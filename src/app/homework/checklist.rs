@@ -81,8 +81,18 @@ impl Homework {
         let Self { assignment, library, .. } = self;
         let work = self.work().cloned().unwrap_or_default();
         let lessons = assignment.lessons.iter().enumerate().filter_map(|(at, set)| {
-            let lesson = &library.copy(set)?.lesson;
             let done = work.lessons.get(&set.key);
+            if let Some(problem) = library.problem(set) {
+                let (done, of) = (done.map_or(0, |it| it.answers.len()), problem.questions.len());
+                return Some(ChecklistItem {
+                    title: set.own.clone()?,
+                    about: words::questions(of),
+                    done,
+                    of,
+                    task: Task::Lesson(at),
+                });
+            }
+            let lesson = &library.copy(set)?.lesson;
             Some(ChecklistItem {
                 title: lesson.title().to_owned(),
                 about: lesson.question().to_owned(),

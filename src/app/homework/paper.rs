@@ -10,9 +10,13 @@ use crate::homework::assignment::Assignment;
 use crate::homework::exercise;
 use crate::homework::library::Library;
 use crate::homework::practice::Exercise;
+use crate::homework::problem::{Given, Medium, Posed, StoryProblem};
 use crate::lesson::Act;
 use crate::projection::{Selection, View};
-use crate::scene::{AnswerForm, Extras, LessonCard, LessonPart, Scene, Size, StageView};
+use crate::question::Blank;
+use crate::scene::{AnswerForm, Extras, LessonCard, LessonPart, Scene, Size};
+use crate::sim::history::{History, Logged};
+use crate::text::forms::{Context, Style};
 use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
@@ -29,12 +33,17 @@ impl Paper {
     pub(super) fn work(&mut self, assignment: &Assignment, library: &Library) {
         let at = self.parts.len();
         if let Some(set) = assignment.lessons.get(at) {
-            let part = library.copy(set).map(|copy| {
+            let lesson = library.copy(set).map(|copy| {
                 let name = if set.own.is_some() { "" } else { &set.key };
-                let first = questions(name, &copy.text, None);
+                (copy.lesson.title(), questions(name, &copy.text, None))
+            });
+            let problem = library
+                .problem(set)
+                .map(|it| (set.own.as_deref().unwrap_or_default(), problem_questions(it)));
+            let part = problem.or(lesson).map(|(title, first)| {
                 let mut second = first.clone();
                 second.iter_mut().for_each(|question| question.options.reverse());
-                PaperPart { title: copy.lesson.title().to_owned(), versions: [first, second] }
+                PaperPart { title: title.to_owned(), versions: [first, second] }
             });
             self.parts.push(part.unwrap_or_default());
         } else if let Some((kind, count)) = assignment.practice().nth(at - assignment.lessons.len())
@@ -49,7 +58,29 @@ impl Paper {
     }
 }
 
-/// Plays a lesson's steps and returns its questions.
+/// Returns a story's questions. They have no picture, which could give an answer away.
+fn problem_questions(problem: &StoryProblem) -> Vec<PaperQuestion> {
+    let question = |(at, posed): (usize, &Posed)| {
+        let mut given = if at == 0 { problem.setup(0) } else { Vec::new() };
+        given.extend(problem.given(at, Medium::Paper).into_iter().map(|line| match line {
+            Given::Step { number, text, .. } => page::problem::step(number, &text),
+            Given::Say(words) => words,
+        }));
+        let (options, blank) = match &posed.solution.blank {
+            Blank::Choice(all) => (all.iter().map(|it| it.text.as_str().into()).collect(), ""),
+            Blank::Nodes(_) => (Vec::new(), words::NODES),
+            Blank::Clock(_) => (Vec::new(), words::CLOCK),
+            Blank::Number => (Vec::new(), words::NUMBER),
+        };
+        let (asks, answer) =
+            (posed.asks.as_str().into(), posed.solution.right.text.as_str().into());
+        PaperQuestion { given, asks, options, blank, answer, ..PaperQuestion::default() }
+    };
+    problem.questions.iter().enumerate().map(question).collect()
+}
+
+/// Plays a lesson's steps and returns its questions. A later picture or explanation could answer an earlier question, so
+/// those after the first list their steps instead.
 fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQuestion> {
     let Ok((mut open, document)) = OpenLesson::read(name, text) else { return Vec::new() };
     open.exercise = exercise;
@@ -57,49 +88,53 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
     let mut model = Model::new();
     model.close_lesson();
     model.show_opened(open, document, 1);
-    let mut questions = Vec::new();
-    let mut story = Vec::new();
-    let mut asked = Vec::new();
+    let (mut questions, mut story, mut listed) = (Vec::new(), Vec::new(), 0);
     let last = lesson.steps().iter().rposition(|step| matches!(step.act, Act::Ask(_)));
     for at in 0..last.map_or(0, |last| last + 1) {
         model.tutor().begin_at(narrow(at + 1));
         model.run.refresh();
         let Some(card) = step_card(&model) else { break };
-        story.extend(card.say.clone());
+        let (is_first, is_question) =
+            (questions.is_empty(), matches!(card.part, LessonPart::Asks(_)));
+        story.extend(card.say.clone().filter(|_| is_first || is_question));
         // Our own questions state what they need, and some ask for R or W.
-        if name.is_empty() && exercise.is_none() && matches!(card.part, LessonPart::Asks(_)) {
+        if name.is_empty() && exercise.is_none() && is_question {
             let system = model.system();
             story.push(
                 format!("({})", page::badge(system.preset, system.quorum, system.mode, 0)).into(),
             );
         }
-        let picture = matches!(card.part, LessonPart::Asks(_))
-            .then(|| picture(&model.run, model.extras(), &asked));
-        let first_command = model.document().history().done().len();
+        let picture = if is_first && is_question {
+            picture(&model.run, model.extras())
+        } else {
+            String::new()
+        };
         model.tutor().perform();
         model.player().skip_ahead();
         let Some(played) = step_card(&model) else { break };
         match (&card.part, &played.part) {
             (LessonPart::Asks(form), LessonPart::Reveals(reveal)) => {
-                asked.extend(first_command..model.document().history().done().len());
                 let (options, blank) = match form {
                     AnswerForm::Choice(all) => (all.iter().map(|it| it.text.clone()).collect(), ""),
                     AnswerForm::Nodes(_) => (Vec::new(), words::NODES),
                     AnswerForm::Clock(_) => (Vec::new(), words::CLOCK),
                     AnswerForm::Number(_) => (Vec::new(), words::NUMBER),
                 };
+                let run = model.document().history();
                 questions.push(PaperQuestion {
                     story: std::mem::take(&mut story).join(" "),
+                    given: if is_first { Vec::new() } else { steps_since(run, listed) },
                     asks: card.asks.clone().unwrap_or_default(),
-                    picture: picture.unwrap_or_default().into(),
+                    picture: picture.into(),
                     options,
                     blank,
                     answer: reveal.was.clone().unwrap_or_default(),
                     working: reveal.after.clone().unwrap_or_default(),
                 });
+                listed = run.done().len();
             }
-            (_, LessonPart::Tells { after, .. }) => story.extend(after.clone()),
-            (_, LessonPart::Acts(task)) => {
+            (_, LessonPart::Tells { after, .. }) if is_first => story.extend(after.clone()),
+            (_, LessonPart::Acts(task)) if is_first => {
                 story.extend(card.asks.as_deref().map(|task| words::done_for_you(task).into()));
                 story.extend(task.after.clone());
             }
@@ -109,34 +144,27 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
     questions
 }
 
-/// Draws the open question of `run`, and returns the picture as SVG. `asked` has the indices of the commands that earlier
-/// questions played. The picture avoids showing how those commands ended.
-fn picture(run: &OpenRun, extras: Extras, asked: &[usize]) -> String {
-    let mut selection = Selection { stage: STAGE, ..run.selection.clone() };
-    // The ring shows the same copies, but not how an earlier request ended.
-    if selection.view == StageView::Quorum && has_band_of(run, asked) {
-        selection.view = StageView::Ring;
-    }
+/// Words the commands that `run` has played after its first `listed`, without their results.
+fn steps_since(run: &History, listed: usize) -> Vec<String> {
+    let new = run.done().iter().skip(listed).filter(|it| it.command.message().is_none());
+    let line = |logged: &Logged| {
+        let world = run.world_at(logged.after);
+        Context::new(world.names(), Style::Exact)
+            .within(&world, &logged.command)
+            .line(&logged.command)
+            .text()
+    };
+    new.map(line).collect()
+}
+
+/// Draws the open question of `run`, and returns the picture as SVG.
+fn picture(run: &OpenRun, extras: Extras) -> String {
+    let selection = Selection { stage: STAGE, ..run.selection.clone() };
     let mut cache = run.cache.borrow_mut();
     cache.show(extras);
     let scene = cache.scene(&View { selection: &selection, ..run.view() });
     // The headline would go into the picture's title, and may tell the answer.
     export::svg(&Scene { headline: None, ..scene })
-}
-
-/// Returns true if the Quorum view still shows the request of one of these commands, as the key's last read or last
-/// write.
-fn has_band_of(run: &OpenRun, commands: &[usize]) -> bool {
-    let key = &run.selection.key;
-    let focus = run.focus();
-    let keeps_last = |is_read: bool| {
-        let last = run.document.history().done().iter().rposition(|logged| {
-            let request = logged.command.request();
-            request.is_some_and(|it| it.key == *key && it.operation.is_read() == is_read)
-        });
-        last.is_some_and(|at| commands.contains(&at)) && !focus.replaces_earlier(key, is_read)
-    };
-    keeps_last(false) || keeps_last(true)
 }
 
 fn step_card(model: &Model) -> Option<Rc<LessonCard>> {
@@ -149,12 +177,15 @@ mod tests {
     use super::questions;
 
     #[test]
-    fn a_picture_does_not_say_how_an_earlier_questions_put_ended() {
+    fn a_later_question_does_not_show_how_an_earlier_one_ended() {
         let all = questions("quorum", include_str!("../../../lessons/quorum.json"), None);
-        let picture = all[2].picture.to_lowercase();
-        assert!(picture.contains("eggs"), "the copies still show");
+        assert!(
+            !all[0].picture.is_empty()
+                && all[1..].iter().all(|it| it.picture.is_empty() && !it.given.is_empty())
+        );
+        let text = format!("{} {:?}", all[2].story, all[2].given).to_lowercase();
         for result in ["timed out", "gave up", "2 of 3"] {
-            assert!(!picture.contains(result), "{result}");
+            assert!(!text.contains(result), "{result}");
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The state of the pages for setting, doing, marking and printing homework.
 
+use super::problem::OpenProblem;
 use crate::homework::assignment::Assignment;
 use crate::homework::gradebook::{Choices, Gradebook};
 use crate::homework::library::Library;
@@ -23,6 +24,8 @@ pub(in crate::app) struct Homework {
     /// The hand-in that was opened as a link.
     pub(super) received: Option<HandIn>,
     pub(super) paper: Paper,
+    /// The teacher's story that a student is answering.
+    pub(super) problem: Option<OpenProblem>,
 }
 
 /// The gradebook that the teacher supplied, and what the teacher picked in it.
@@ -71,6 +74,8 @@ pub(crate) struct PaperPart {
 pub(crate) struct PaperQuestion {
     /// The text that says what has happened since the previous question.
     pub story: String,
+    /// The lines of a problem's statement that are new since the previous question.
+    pub given: Vec<String>,
     pub asks: Rc<str>,
     /// An SVG document.
     pub picture: Rc<str>,

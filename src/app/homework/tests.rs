@@ -2,7 +2,9 @@
 
 mod course;
 mod parts;
+mod problems;
 mod sharing;
+mod stops;
 mod teaching;
 
 use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};

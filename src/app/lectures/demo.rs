@@ -1,16 +1,39 @@
 //! Plays a demo: a run that opens on a question, and waits for the lecturer before each cue.
 
 use super::cues::own_cues;
+use super::screens::{Screens, place_after};
 use crate::app::lectures::state::{Bookmark, OpenDemo, Slot};
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
 use crate::app::time_travel::play::RunPlayer;
+use crate::scenario::{Scenario, TeacherLine};
 use crate::sim::history::Cursor;
+use crate::sim::history::History;
 use crate::sim::story::Stop;
 use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;
+
+/// Returns where a teacher's own run pauses, the label of each cue, and its screens. It opens on its first stop, so the steps
+/// above that have played already.
+fn own_script(scenario: &Scenario, run: &History) -> (Vec<Stop>, Vec<Rc<str>>, Screens) {
+    let lines = scenario.lines();
+    if !lines.iter().any(TeacherLine::is_stop) {
+        let (mut pauses, labels) = own_cues(run, &[]);
+        pauses.push(Stop::at_edge(run));
+        return (pauses, labels, Screens::default());
+    }
+    let played = scenario.story_of(run);
+    let stops = Vec::from_iter(
+        lines.iter().filter(|it| it.is_stop()).map(|it| place_after(it.after, run, &played)),
+    );
+    let (mut pauses, mut labels) = own_cues(run, &stops);
+    let first = pauses.partition_point(|it| *it < stops[0]);
+    pauses.push(Stop::at_edge(run));
+    let screens = Screens::of(lines, &pauses[first..], run, &played);
+    (pauses.split_off(first), labels.split_off(first), screens)
+}
 
 /// Plays the demo on the stage, cue by cue.
 pub(in crate::app) struct DemoPlayer<'a> {
@@ -30,23 +53,17 @@ impl DemoPlayer<'_> {
             let at = SimTime((ms - 1) * 1_000);
             Stop { at, cursor: Cursor(run.world_at_time(at).steps()) }
         };
-        let (mut stops, labels) = match slot.built_in() {
+        let (stops, labels, screens) = match slot.built_in() {
             Some(demo) => {
-                let stops = demo.cues_ms.iter().map(before).collect();
-                let labels = demo.labels.iter().map(|it| Rc::from(*it)).collect();
-                (stops, labels)
+                let stops = demo.cues_ms.iter().map(before).chain([Stop::at_edge(run)]).collect();
+                (stops, demo.labels.iter().map(|it| Rc::from(*it)).collect(), Screens::default())
             }
-            None => {
-                let (mut stops, mut labels) = own_cues(run);
-                let first = slot.setup_cues.min(stops.len().saturating_sub(1));
-                (stops.split_off(first), labels.split_off(first))
-            }
+            None => own_script(self.run.document.header().scenario(), run),
         };
         let question = match slot.built_in() {
             Some(_) => self.run.document.header().scenario().about(),
             None => words::OWN_QUESTION,
         };
-        stops.push(Stop::at_edge(run));
         let demo = OpenDemo {
             question: slot.question.clone().unwrap_or_else(|| question.into()),
             slot,
@@ -62,6 +79,7 @@ impl DemoPlayer<'_> {
             new_rule: None,
             until: None,
             changes: Vec::new(),
+            screens,
         };
         self.show_demo(demo, 0);
     }
@@ -88,6 +106,33 @@ impl DemoPlayer<'_> {
         }
     }
 
+    /// Shows the screen at index `at` of a teacher's story.
+    pub(in crate::app) fn show_screen(&mut self, at: usize) {
+        let Mode::Demo(demo) = &mut self.run.mode else { return };
+        let Some(screen) =
+            demo.screens.all.get(at).filter(|_| demo.is_on_script(self.run.document.history()))
+        else {
+            return;
+        };
+        let (stop, view) = (demo.stops[screen.cue], demo.screens.view());
+        demo.screens.shown = at;
+        let new_view = demo.screens.view().filter(|it| Some(*it) != view);
+        self.run.seek_to_stop(stop);
+        new_view.into_iter().for_each(|it| self.run.show_view(it));
+    }
+
+    /// Shows the screen that a link names. With a time, `step` counts screens. Without one, it counts the story's stops.
+    pub(in crate::app) fn show_linked_screen(&mut self, at: Option<SimTime>, step: Option<u32>) {
+        let Some(screens) = self.run.mode.demo().map(|it| &it.screens) else { return };
+        let screen = match (at, step) {
+            (None, Some(number)) => screens.of_stop(number as usize),
+            (Some(_), Some(number)) => (number as usize).checked_sub(1),
+            (Some(at), None) if at > self.run.document.time() => screens.all.len().checked_sub(1),
+            _ => None,
+        };
+        screen.into_iter().for_each(|it| self.show_screen(it));
+    }
+
     pub(in crate::app) fn play_cue(&mut self) {
         match self.run.mode.demo().and_then(|demo| demo.until) {
             Some(until) => {
@@ -100,7 +145,10 @@ impl DemoPlayer<'_> {
             None if self.play_what_if() => self.outbox.remember(),
             None => {
                 self.run.close_panels();
-                self.player().play();
+                match self.run.mode.demo().and_then(|it| it.next_screen(self.run.document.here())) {
+                    Some((at, _)) => self.show_screen(at),
+                    None => self.player().play(),
+                }
             }
         }
     }
@@ -118,14 +166,23 @@ impl DemoPlayer<'_> {
         }
         if is_on_script {
             self.run.editor.follow_script(self.run.document.history());
-            demo.has_ended |= demo.cue_at(self.run.document.here()).is_none();
+            let view = demo.screens.view();
+            demo.follow_playhead(self.run.document.here());
+            demo.screens
+                .view()
+                .filter(|it| Some(*it) != view)
+                .into_iter()
+                .for_each(|it| self.run.show_view(it));
         }
         let is_playing = is_on_script && !self.run.playback.is_paused();
         let playing = if is_playing { demo.cue_at(self.run.document.here()) } else { None };
         demo.until = playing.map(|cue| demo.stops[cue + 1]);
         if demo.is_as_written(self.run.document.history()) && self.run.visit.is_none() {
-            *bookmark =
-                Some(Bookmark { slot: Rc::clone(&demo.slot), at: self.run.document.time() });
+            *bookmark = Some(Bookmark {
+                slot: Rc::clone(&demo.slot),
+                at: self.run.document.time(),
+                screen: demo.screen_at(self.run.document.here()),
+            });
         }
         self.run.mode = Mode::Demo(demo);
     }

@@ -2,30 +2,23 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod check;
+mod lines;
 
-use super::cues::own_cues;
 use crate::app::examples::{LECTURE, meant_example};
-use crate::app::lectures::state::Slot;
+use crate::app::lectures::state::{Contents, Slot};
 use crate::app::runs::labels::distinct_label;
-use crate::app::state::run::played;
+
 use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
 use crate::scenario::{self, EmbeddedFile, json};
-use crate::sim::command::Command;
-use crate::sim::story::Stop;
+
 use crate::text::page::{lecture, teach as words};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use std::cell::OnceCell;
-use std::rc::Rc;
 
 /// The prepared runs that make up the built-in lecture, which `docs/using/class-plans.md` describes.
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
-
-/// How far a lecture's question may move when its run is edited, counted in cues (what one key press plays). The search for
-/// the new position needs this limit, because trying every cue takes quadratic time.
-const MOVE_MAX: usize = 32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
@@ -45,50 +38,15 @@ pub(crate) struct PlanPart {
     pub title: String,
     pub question: String,
     pub note: String,
-    /// How many cues have already played when this part of the lecture opens and shows its question. A cue is what one key
-    /// press plays.
+    /// How many cues of a run play before its question, in a file from before 0.9. Reading the file turns this, the question
+    /// and the note into the story's lines.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub question_after: Option<usize>,
-    #[serde(skip)]
-    cues: OnceCell<Cues>,
-}
-
-/// The cues of a teacher's run: the parts that each play on one key press. The teacher's question can go between them.
-#[derive(Clone, Debug, Default)]
-struct Cues {
-    labels: Vec<Rc<str>>,
-    /// The index of the first cue (what one key press plays) that comes after a write.
-    first_with_data: Option<usize>,
-    /// Whether some cue (what one key press plays) has several requests. The teacher's question can't go between those
-    /// requests.
-    has_overlap: bool,
+    question_after: Option<usize>,
 }
 
 fn title_in(file: &str) -> Option<String> {
     let scenario = scenario::parse(file).ok()?;
     Some(scenario.title().to_owned()).filter(|it| !it.trim().is_empty())
-}
-
-impl Cues {
-    fn of(source: &Source) -> Option<Self> {
-        let Source::Run(file) = source else { return None };
-        let run = played(&scenario::parse(file.get()).ok()?);
-        let (stops, labels) = own_cues(&run);
-        let first_with_data = run.commands().iter().find_map(|logged| {
-            let written = Stop::before(logged);
-            match &*logged.command {
-                Command::Seed(_) | Command::Fill(_) => stops.iter().position(|it| *it >= written),
-                Command::Invoke(request) if !request.operation.is_read() => {
-                    stops.iter().position(|it| *it > written)
-                }
-                _ => None,
-            }
-        });
-        let requests = run.commands().iter().filter(|it| it.command.request().is_some());
-        let cue_of = |logged| stops.partition_point(|it| *it <= Stop::before(logged));
-        let has_overlap = !requests.map(cue_of).is_sorted_by(|one, next| one < next);
-        Some(Self { labels, first_with_data, has_overlap })
-    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -131,68 +89,36 @@ impl TryFrom<WrittenSource> for Source {
 pub(crate) enum PartEdit {
     Title(String),
     Question(String),
-    QuestionAfter(usize),
+
     Note(String),
     SwapWithNext,
 }
 
 impl PlanPart {
-    /// Creates a part of a lecture. If the part plays a run, its question goes after the run's first write, so that the
-    /// part doesn't open on an empty cluster.
+    /// Creates a part of a lecture. A run without a stop gets a question after its first write, so that the part doesn't open
+    /// on an empty cluster.
     pub fn new(plays: Source, title: &str) -> Self {
-        let cues = Cues::of(&plays).unwrap_or_default();
-        Self {
+        let mut part = Self {
             plays,
             title: title.to_owned(),
             question: String::new(),
             note: String::new(),
-            question_after: cues.first_with_data,
-            cues: OnceCell::from(cues),
+            question_after: None,
+        };
+        if part.stops().is_empty() {
+            part.question_after = part.run_file().and_then(lines::first_cue_with_data);
+            part.move_texts_into_story();
         }
+        part
     }
 
-    /// Replaces this lecture part's run, and keeps its question at the matching cue (what one key press plays). The match
-    /// is the cue with the same label whose neighbors changed least. If the run got a new title, so does the part.
+    /// Replaces this lecture part's run. If the run got a new title, so does the part.
     pub fn replace_run(&mut self, file: Box<RawValue>) {
         let old_title = self.run_file().and_then(title_in);
         if let Some(title) = title_in(file.get()).filter(|it| Some(it) != old_title.as_ref()) {
             self.title = title;
         }
-        let (old, asked) = (self.cue_labels().to_vec(), self.asked_cue());
-        (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
-        let Some(asked) = asked.filter(|_| self.question_after.is_some()) else { return };
-        let new = self.cue_labels();
-        let edits = |one: &[Rc<str>], other: &[Rc<str>]| {
-            strsim::generic_levenshtein(&one.to_vec(), &other.to_vec())
-        };
-        let mismatch = |at: &usize| {
-            let around =
-                edits(&old[..asked], &new[..*at]) + edits(&old[asked + 1..], &new[at + 1..]);
-            (old[asked] != new[*at], around, at.abs_diff(asked))
-        };
-        let near = asked.saturating_sub(MOVE_MAX).min(new.len().saturating_sub(1))
-            ..new.len().min(asked + MOVE_MAX);
-        self.question_after = near.min_by_key(mismatch);
-    }
-
-    /// Returns the index of the cue (what one key press plays) that follows this lecture part's question. Returns `None` if
-    /// the part has no cues.
-    pub fn asked_cue(&self) -> Option<usize> {
-        let last = self.cue_labels().len().checked_sub(1)?;
-        Some(self.question_after.unwrap_or(0).min(last))
-    }
-
-    /// Returns a label for each cue (what one key press plays). It's empty unless this lecture part is a recorded run.
-    pub fn cue_labels(&self) -> &[Rc<str>] {
-        &self.cues().labels
-    }
-
-    pub fn has_overlapping_requests(&self) -> bool {
-        self.cues().has_overlap
-    }
-
-    fn cues(&self) -> &Cues {
-        self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default())
+        self.plays = Source::Run(file);
     }
 
     /// Returns the index in `LECTURE` of the built-in demo that this part plays, or `None` if it plays something else.
@@ -227,7 +153,7 @@ impl PlanPart {
                 scenario::fields_of(demo.example.text).and_then(|it| it.about).unwrap_or_default(),
                 demo.note,
             ),
-            (None, Source::Run(_)) => (lecture::OWN_QUESTION.to_owned(), ""),
+
             (None, _) => (String::new(), ""),
         }
     }
@@ -255,6 +181,13 @@ impl LecturePlan {
     }
 
     pub fn parse(text: &str) -> Result<Self, String> {
+        let mut plan = Self::parse_as_stored(text)?;
+        plan.move_texts_into_stories();
+        Ok(plan)
+    }
+
+    /// Reads a lecture, and leaves each run's file as it is.
+    pub(in crate::app) fn parse_as_stored(text: &str) -> Result<Self, String> {
         let plan: Self =
             scenario::read_as(text).map_err(|error| words::not_a_lecture(&error.to_string()))?;
         if plan.version != 1 {
@@ -265,6 +198,7 @@ impl LecturePlan {
                 meant_example(name).map_err(|why| words::in_part(number, &why))?;
             }
         }
+
         Ok(plan)
     }
 
@@ -301,7 +235,11 @@ impl LecturePlan {
             is_in_lecture: true,
             question: typed(&part.question),
             note: typed(&part.note),
-            setup_cues: part.question_after.unwrap_or(0),
+            contents: Some(Contents {
+                link: whole.clone(),
+                open: at,
+                parts: self.parts.iter().map(|it| (it.title().to_owned(), it.stops())).collect(),
+            }),
             previous: at.checked_sub(1).map(link),
             next: next.map(|_| link(at + 1)),
             next_title: next.map(|next| lecture::numbered(at + 1, next.title())),
@@ -324,7 +262,7 @@ impl LecturePlan {
         match (edit, self.parts.get_mut(at..)) {
             (PartEdit::Title(text), Some([part, ..])) => part.title = text,
             (PartEdit::Question(text), Some([part, ..])) => part.question = text,
-            (PartEdit::QuestionAfter(cues), Some([part, ..])) => part.question_after = Some(cues),
+
             (PartEdit::Note(text), Some([part, ..])) => part.note = text,
             (PartEdit::SwapWithNext, Some([part, next, ..])) => std::mem::swap(part, next),
             _ => {}

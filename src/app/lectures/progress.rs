@@ -1,8 +1,10 @@
 //! How far a demo has played, and what its card shows.
 
+use super::screens::{Screens, Shows};
 use crate::app::document::Document;
 use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo};
 use crate::app::visit::Visit;
+use crate::scene::Withheld;
 use crate::scene::{Focus, LectureCard, Omit};
 use crate::sim::command::Command;
 use crate::sim::story::{Stop, WhatIf};
@@ -30,17 +32,36 @@ impl Cues<'_> {
         self.written_demo().is_some_and(|demo| demo.slot.built_in().is_some())
     }
 
-    /// Returns the demo's opening question, or `None` once the demo's first part has played.
+    /// Returns the words that the demo waits on: a stop of a teacher's story, or a scene's opening question.
     pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
+        if let Some(screens) = self.waiting_screens() {
+            return screens.words();
+        }
         let demo = self.asking_demo()?;
         Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
     }
 
-    fn asking_demo(&self) -> Option<&OpenDemo> {
-        let has_question = |demo: &&OpenDemo| demo.varied.is_none() || demo.new_rule.is_some();
+    /// Returns the screens of a teacher's story, while it waits at one of them.
+    fn waiting_screens(&self) -> Option<&Screens> {
         self.scripted_demo()
-            .filter(|demo| demo.stops[0] == self.document.here())
-            .filter(has_question)
+            .filter(|it| it.screen_at(self.document.here()).is_some())
+            .map(|it| &it.screens)
+    }
+
+    pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
+        self.waiting_screens()?.withheld()
+    }
+
+    /// Returns the demo if it waits on a question.
+    fn asking_demo(&self) -> Option<&OpenDemo> {
+        let demo = self.scripted_demo()?;
+        let is_asking = if demo.screens.all.is_empty() {
+            demo.stops[0] == self.document.here()
+                && (demo.varied.is_none() || demo.new_rule.is_some())
+        } else {
+            self.waiting_screens().is_some_and(|it| it.words().is_some() && it.question().is_some())
+        };
+        if is_asking { Some(demo) } else { None }
     }
 
     /// Returns what the cluster's picture shows and omits in a lecture demo. While the opening question is up, the picture
@@ -48,7 +69,9 @@ impl Cues<'_> {
     pub(in crate::app) fn demo_focus(&self) -> Focus {
         let mut focus = Focus::default();
         focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
-        let stops = self.asking_demo().map(|demo| &demo.stops[..]);
+        let stops = self
+            .asking_demo()
+            .map(|demo| &demo.stops[demo.screens.current().map_or(0, |it| it.cue)..]);
         let Some([from, to, ..]) = stops else { return focus };
         let cue = self
             .document
@@ -101,7 +124,7 @@ impl Cues<'_> {
         visit: Option<&Visit>,
     ) -> Option<DemoPanel> {
         let way_back = self.way_back(bookmark);
-        let question = self.demo_question();
+        let question = self.demo_question().or_else(|| self.waiting_screens()?.answer());
         let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
         let unsaved = is_unsaved.then(|| words::NOT_SAVED.to_owned());
         let Some(demo) = self.demo else {
@@ -111,20 +134,24 @@ impl Cues<'_> {
                 slot,
                 state: DemoState::Left,
                 question,
+                asked: None,
                 remarks: Vec::from_iter(unsaved),
                 way_back,
             });
         };
-        let mut remarks = Vec::new();
         let here = visit.map_or_else(|| self.document.here(), Visit::place_before);
         let slot = Rc::clone(&demo.slot);
-        let cue = demo.cue_at(here);
+        let (cue, next) = (demo.cue_at(here), demo.next_screen(here));
         let state = match cue {
             // The replayed script would pass for the lecturer's own commands.
             _ if !self.is_scene_as_opened() => DemoState::Left,
             _ if self.has_what_if() => DemoState::Changed,
             _ if !demo.is_on_script(self.document.history()) => DemoState::Left,
             Some(_) if demo.until.is_some() && visit.is_none() => DemoState::Playing,
+            _ if matches!(next, Some((_, Shows::Answer(_)))) => {
+                DemoState::Waiting(words::SHOW_ANSWER.into())
+            }
+            _ if next.is_some() => DemoState::Waiting(words::RESUME.into()),
             // The cue's label names an action that has already happened.
             Some(cue) if self.document.has_acted_between(demo.stops[cue], here) => {
                 DemoState::Waiting(words::RESUME.into())
@@ -133,25 +160,7 @@ impl Cues<'_> {
             None => DemoState::Over,
         };
         let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
-        if let Some(varied) =
-            demo.varied.as_ref().filter(|_| demo.is_on_script(self.document.history()))
-        {
-            if let Some(rule) = &demo.new_rule {
-                remarks.extend(rule.overridden.clone());
-                remarks.extend(rule.earlier_change.clone().filter(|_| state != DemoState::Over));
-            }
-            for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
-                let remark =
-                    words::deviation(self.document.history().edge_world().names(), deviation);
-                if !remarks.contains(&remark) {
-                    remarks.push(remark);
-                }
-            }
-            remarks.extend(
-                (varied.recovery > SimDuration::ZERO)
-                    .then(|| log::recovered_after(varied.recovery)),
-            );
-        }
+        let mut remarks = self.remarks_on_changes(demo, begun, &state);
         if state == DemoState::Over {
             remarks.extend(demo.contrast.clone());
         }
@@ -161,7 +170,39 @@ impl Cues<'_> {
             DemoState::Over => slot.title.clone(),
             _ => slot.untitled.clone(),
         };
-        Some(DemoPanel { slot, title, state, question, remarks, way_back })
+        let is_under_way = matches!(state, DemoState::Waiting(_) | DemoState::Playing);
+        let asked = demo.screens.question().or_else(|| slot.question.clone());
+        let asked = asked
+            .filter(|it| Some(it) != question.as_ref() && (is_under_way || question.is_some()));
+        Some(DemoPanel { slot, title, state, question, asked, remarks, way_back })
+    }
+
+    /// Says what the lecturer's changes have done to the first `begun` cues of `demo`.
+    fn remarks_on_changes(&self, demo: &OpenDemo, begun: usize, state: &DemoState) -> Vec<String> {
+        let mut remarks = Vec::new();
+        let Some(varied) =
+            demo.varied.as_ref().filter(|_| demo.is_on_script(self.document.history()))
+        else {
+            return remarks;
+        };
+        if let Some(rule) = &demo.new_rule {
+            // The teacher's own question keeps the headline.
+            if !demo.screens.all.is_empty() {
+                remarks.push(rule.question.to_string());
+            }
+            remarks.extend(rule.overridden.clone());
+            remarks.extend(rule.earlier_change.clone().filter(|_| *state != DemoState::Over));
+        }
+        for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
+            let remark = words::deviation(self.document.history().edge_world().names(), deviation);
+            if !remarks.contains(&remark) {
+                remarks.push(remark);
+            }
+        }
+        if varied.recovery > SimDuration::ZERO {
+            remarks.push(log::recovered_after(varied.recovery));
+        }
+        remarks
     }
 
     /// Returns true if the lecturer has made a change that the demo is yet to be replayed with.
@@ -181,18 +222,25 @@ impl Cues<'_> {
         }
         // Undo can bring back a what-if of an earlier demo.
         let own = bookmark.cloned().filter(|it| it.slot == demo.slot);
-        let start = || Bookmark { slot: Rc::clone(&demo.slot), at: demo.written_stops[0].at };
+        let start =
+            || Bookmark { slot: Rc::clone(&demo.slot), at: demo.written_stops[0].at, screen: None };
         Some(own.unwrap_or_else(start))
     }
 
     /// Returns the demo's last pause point before the playhead. Returns `None` if the user has changed the demo's run.
     pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
         let demo = self.written_demo()?;
+        if !demo.screens.all.is_empty() {
+            let is_waiting = demo.screen_at(self.document.here()).is_some();
+            let screen = demo.screens.shown.checked_sub(is_waiting.into())?;
+            let at = demo.stops[demo.screens.all[screen].cue].at;
+            return Some(Bookmark { slot: Rc::clone(&demo.slot), at, screen: Some(screen) });
+        }
         let stop = match demo.stop_at(self.document.here()) {
             Some(stop) => &demo.stops[stop.checked_sub(1)?],
             None => demo.stops.iter().rfind(|stop| **stop < self.document.here())?,
         };
-        Some(Bookmark { slot: Rc::clone(&demo.slot), at: stop.at })
+        Some(Bookmark { slot: Rc::clone(&demo.slot), at: stop.at, screen: None })
     }
 
     /// Returns true if a lecture demo is playing one of its parts, or is waiting for the key press that starts one.

@@ -1,5 +1,6 @@
 //! The demo on the stage, and its place in a lecture.
 
+use super::screens::{Screens, Shows};
 use crate::app::examples::{LECTURE, LectureScene};
 use crate::app::lectures::stored::StoredChange;
 use crate::app::state::header::Header;
@@ -24,12 +25,31 @@ pub(crate) struct Slot {
     /// The question that the teacher typed for this part, if any.
     pub question: Option<Rc<str>>,
     pub note: Option<Rc<str>>,
-    /// How many cues (parts that one press plays) have already played when a teacher's run opens and shows its question.
-    pub setup_cues: usize,
+    /// The whole lecture, if this is a part of one.
+    pub contents: Option<Contents>,
     /// The link to the previous part, if there is one.
     pub previous: Option<String>,
     pub next: Option<String>,
     pub next_title: Option<String>,
+}
+
+/// A lecture's table of contents.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Contents {
+    /// The lecture's link.
+    pub(super) link: String,
+    /// The index of the open part.
+    pub open: usize,
+    /// Each part's title, with the words of its stops.
+    pub parts: Vec<(String, Vec<String>)>,
+}
+
+impl Contents {
+    /// Returns the link to a part, or to one of its stops. Both are given by index.
+    pub(crate) fn link(&self, part: usize, stop: Option<usize>) -> String {
+        let stop = stop.map(|it| format!("&step={}", it + 1)).unwrap_or_default();
+        format!("{}&part={}{stop}", self.link, part + 1)
+    }
 }
 
 impl Slot {
@@ -45,7 +65,7 @@ impl Slot {
             is_in_lecture: false,
             question: None,
             note: None,
-            setup_cues: 0,
+            contents: None,
             previous: number.checked_sub(1).and_then(link),
             next: link(number + 1),
             next_title: title(number + 1),
@@ -90,6 +110,7 @@ pub(in crate::app) struct OpenDemo {
     pub until: Option<Stop>,
     /// The changes that led to `varied`, for the browser's storage.
     pub changes: Vec<StoredChange>,
+    pub screens: Screens,
 }
 
 /// The texts that a demo shows after the lecturer has changed its rules.
@@ -121,6 +142,49 @@ impl OpenDemo {
 
     pub fn stop_at(&self, here: Stop) -> Option<usize> {
         self.stops.iter().rposition(|stop| stop.at == here.at && stop.cursor <= here.cursor)
+    }
+
+    /// Returns the index of the shown screen, if playback waits at its place.
+    pub fn screen_at(&self, here: Stop) -> Option<usize> {
+        let place = self.stops[self.screens.current()?.cue];
+        let pause = self
+            .stop_at(here)
+            .or_else(|| Some(self.stops.len() - 1).filter(|_| self.cue_at(here).is_none()))?;
+        if self.stops[pause] == place && self.until.is_none() {
+            Some(self.screens.shown)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the index and the kind of the next screen, if no step plays before it.
+    pub fn next_screen(&self, here: Stop) -> Option<(usize, Shows)> {
+        let shown = self.screen_at(here)?;
+        let [own, next, ..] = self.screens.all[shown..] else { return None };
+        if self.stops[own.cue] == self.stops[next.cue] {
+            Some((shown + 1, next.shows))
+        } else {
+            None
+        }
+    }
+
+    /// Picks the screen for the playhead at `here`, and notes whether the demo has ended.
+    pub fn follow_playhead(&mut self, here: Stop) {
+        let (cue, all) = (self.cue_at(here), &self.screens.all);
+        let Some(shown) = self.screens.current() else {
+            self.has_ended |= cue.is_none();
+            return;
+        };
+        let pause =
+            self.stop_at(here).or(if cue.is_none() { Some(self.stops.len() - 1) } else { None });
+        let screen = match pause.map(|it| self.stops[it]) {
+            Some(place) if place == self.stops[shown.cue] => Some(self.screens.shown),
+            Some(place) => all.iter().position(|it| self.stops[it.cue] == place),
+            None => all.iter().rposition(|it| self.stops[it.cue] <= here),
+        };
+        self.screens.shown = screen.unwrap_or(0);
+        // Going back to a question hides what follows again.
+        self.has_ended = cue.is_none() && self.screens.shown + 1 == all.len();
     }
 
     /// Returns the author's headline for the cue that ends at `here`, if the demo has played as written.
@@ -161,12 +225,15 @@ impl OpenDemo {
 pub(crate) struct Bookmark {
     pub slot: Rc<Slot>,
     pub at: SimTime,
+    /// The index of the screen, in a teacher's story. Several can have the same time.
+    pub screen: Option<usize>,
 }
 
 impl Bookmark {
     /// Returns a link that reopens the demo at the bookmarked time. It works even if the demo's branch or run is gone.
     pub(crate) fn link(&self) -> String {
-        format!("{}&at={}", self.slot.link, self.at.as_us())
+        let screen = self.screen.map(|it| format!("&step={}", it + 1)).unwrap_or_default();
+        format!("{}&at={}{screen}", self.slot.link, self.at.as_us())
     }
 }
 
@@ -176,8 +243,10 @@ pub(crate) struct DemoPanel {
     pub slot: Rc<Slot>,
     pub title: String,
     pub state: DemoState,
-    /// The demo's question. It's shown until the lecturer plays the first part of the demo.
+    /// The headline that takes the place of the run's own: a question, the teacher's words or an answer.
     pub question: Option<Rc<str>>,
+    /// The question that stays in view while its steps play, and beside its answer.
+    pub asked: Option<Rc<str>>,
     /// Sentences about the steps so far that couldn't be played as written. At the end, they also say what the
     /// lecturer's changes led to.
     pub remarks: Vec<String>,

@@ -21,6 +21,9 @@ pub(in crate::app) struct StoredChange {
     file: Rc<str>,
     /// How many of the run's first commands are the script's.
     scripted: usize,
+    /// The screen of a teacher's story that was shown.
+    #[serde(default)]
+    screen: usize,
 }
 
 impl StoredChange {
@@ -32,7 +35,7 @@ impl StoredChange {
             return None;
         }
         let file = document.file(None, Reader::Audience).into();
-        Some(Self { file, scripted: history.commands().len() - own })
+        Some(Self { file, scripted: history.commands().len() - own, screen: demo.screens.shown })
     }
 }
 
@@ -72,11 +75,12 @@ impl DemoPlayer<'_> {
         if let Mode::Demo(demo) = &mut self.run.mode {
             demo.has_ended = what_if.has_ended;
         }
-        Some(Bookmark { slot, at: SimTime(what_if.left_at_us) })
+        Some(Bookmark { slot, at: SimTime(what_if.left_at_us), screen: None })
     }
 
     fn add_commands(&mut self, change: &StoredChange) -> Option<()> {
         let history = played(&scenario::parse(&change.file).ok()?);
+        self.show_screen(change.screen);
         for logged in history.commands().get(change.scripted..)? {
             self.run.document.seek(Stop::before(logged));
             self.run.apply(Edit::Act(vec![Command::clone(&logged.command)]), self.outbox);

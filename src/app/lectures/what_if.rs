@@ -12,7 +12,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::limits::RUN_STEPS_MAX;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
-use crate::sim::story::{PlayedStory, Stop};
+use crate::sim::story::{PlayedStory, Stop, Story};
 use crate::sort::Gather;
 use crate::text::page::{contrast, lecture as words};
 use crate::time::SimTime;
@@ -28,6 +28,14 @@ fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Opt
     })?;
     let requests = run.commands().iter().filter(|it| it.command.request().is_some());
     requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
+}
+
+/// Adds the lecturer's commands `own` from `run` to `story`. A clock's setting has a cue of its own.
+fn add_what_ifs(story: &mut Story, run: &History, own: &[Logged], [cue, clock_cue]: [usize; 2]) {
+    for logged in own.chunks(1) {
+        let is_clock = matches!(*logged[0].command, Command::Skew(..));
+        story.add_what_ifs(if is_clock { clock_cue } else { cue }, run, logged);
+    }
 }
 
 fn is_rule(logged: &Logged) -> bool {
@@ -63,7 +71,9 @@ impl DemoPlayer<'_> {
     /// Plays the lecture's prepared run with the lecturer's changes. Returns false if there are no changes.
     pub(super) fn play_what_if(&mut self) -> bool {
         let has_changed = self.vary_demo();
-        if has_changed && !self.run.document.history().is_at_edge() {
+        // A teacher's story asks its question again first.
+        let is_asking = self.run.mode.demo().is_some_and(|it| it.screens.words().is_some());
+        if has_changed && !is_asking && !self.run.document.history().is_at_edge() {
             self.player().play();
         }
         has_changed
@@ -94,7 +104,9 @@ impl DemoPlayer<'_> {
         let mut own = demo.own_commands(self.run.document.history()).to_vec();
         let has_rule = own.iter().any(is_rule);
         let made_in = demo.cue_at(Stop::before(&own[0]));
-        let mut cue = made_in.unwrap_or(0);
+        let screen = demo.screen_for_change(has_rule || made_in.is_none());
+        let screen_cue = screen.map(|it| demo.screens.all[it].cue);
+        let mut cue = screen_cue.or(made_in).unwrap_or(0);
         let mut header = Rc::clone(self.run.document.header());
         if let Some(with_rules) = self.header_with_rules(&own) {
             header = with_rules;
@@ -112,20 +124,14 @@ impl DemoPlayer<'_> {
         story.setup = header.setup.clone();
         let replaced_before = story.replaced_clocks().len();
         // A clock that is set after the end may have drifted all along, so it's set as late as possible.
-        let clock_cue = made_in.unwrap_or(demo.stops.len().saturating_sub(2));
-        for logged in own.chunks(1) {
-            let is_clock = matches!(*logged[0].command, Command::Skew(..));
-            story.add_what_ifs(
-                if is_clock { clock_cue } else { cue },
-                self.run.document.history(),
-                logged,
-            );
-        }
+        let clock_cue = screen_cue.or(made_in).unwrap_or(demo.stops.len().saturating_sub(2));
+        add_what_ifs(&mut story, self.run.document.history(), &own, [cue, clock_cue]);
         let clocks = story.replaced_clocks();
         if story.setup == demo.written.setup && story.what_if_count() == 0 {
             self.run.load_history(Rc::clone(&demo.written), original, SimTime::ZERO);
             self.begin_demo(demo.slot);
             self.run.apply(Edit::RestoreStory, self.outbox);
+            screen.into_iter().for_each(|it| self.show_screen(it));
             return true;
         }
         let (history, varied) = story.play(RUN_STEPS_MAX);
@@ -134,12 +140,15 @@ impl DemoPlayer<'_> {
         let stamped = first_stamped(&history, &after, &clocks);
         let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
         let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
+        demo.screens.solve(&history, &varied);
         demo.script = history.commands().to_vec();
         demo.stops.clone_from(&varied.stops);
         (demo.varied, demo.has_ended, demo.until) = (Some(varied), false, None);
         self.run.load_history(header, history, SimTime::ZERO);
         self.show_demo(*demo, first);
-        if let Some(start) = earlier_start {
+        if let Some(screen) = screen {
+            self.show_screen(screen);
+        } else if let Some(start) = earlier_start {
             self.run.seek_to_stop(start);
         }
         true
@@ -147,6 +156,14 @@ impl DemoPlayer<'_> {
 }
 
 impl OpenDemo {
+    /// Returns the screen that a teacher's story replays to after a change. That's the question's own if its answer is shown,
+    /// or if the change `acts_on_past`.
+    fn screen_for_change(&self, acts_on_past: bool) -> Option<usize> {
+        let has_answered = self.screens.answer().is_some();
+        self.screens.current()?;
+        if acts_on_past || has_answered { self.screens.home() } else { Some(self.screens.shown) }
+    }
+
     /// Words how the run with the lecturer's changes differs from the original. `after` is how it ends.
     fn compare(
         &mut self,

@@ -11,7 +11,7 @@ use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Refusal;
 use crate::app::state::notices::Topic;
-use crate::app::teach::desk::Form;
+
 use crate::app::{LessonMsg, Model, PracticeMsg, Request, Tone};
 use crate::homework::library::LoadFailure;
 use crate::homework::practice::Exercise;
@@ -38,11 +38,6 @@ impl Model {
                 return Some(LessonList::Failed(failure.sentence(&awaited.name).into()));
             }
             return Some(LessonList::Coming);
-        }
-        if self.homework.page == Some(link::TeachingPage::Draft)
-            && let Some((_, Form::Lesson(recording))) = &self.desk.open
-        {
-            return Some(LessonList::Recording(Rc::new(recording.panel())));
         }
         Some(lessons.catalog.list(&lessons.progress))
     }
@@ -121,13 +116,10 @@ impl Model {
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => {
                 self.homework.library.fetched(&name, text.as_deref());
-                if self.desk.awaited.is_some() {
-                    self.teach(|teacher| teacher.edit_fetched(&name, text.as_deref()));
-                }
                 self.open_fetched(&name, text);
             }
             LessonMsg::GoFreely => self.continue_in_workbench(),
-            LessonMsg::Record(msg) => self.update_recording(msg),
+
             LessonMsg::Practice(msg) => self.update_practice(msg),
             LessonMsg::Homework(homework) => self.update_homework(homework),
             other => {

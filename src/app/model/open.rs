@@ -37,7 +37,7 @@ impl Model {
         }
     }
 
-    fn open_link(&mut self, read: Result<ReadLink, String>) {
+    pub(super) fn open_link(&mut self, read: Result<ReadLink, String>) {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.outbox.notices.dismiss_errors();
         }
@@ -259,6 +259,7 @@ impl Model {
             self.demo_player().seek_to_cue();
             self.run.editor.recall_carts(self.run.document.history(), self.run.document.time());
         }
+        self.demo_player().show_linked_screen(link.at, link.step);
         self.show_preview(&link);
         if replays_differently {
             self.outbox.notify(Tone::Warning, log::made_by_another_version());

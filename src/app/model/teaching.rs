@@ -6,11 +6,13 @@ use crate::app::homework::{Binder, HomeworkView, TaskStatus};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::teach::Teacher;
 use crate::app::teach::desk::Desk;
-use crate::app::teach::record::Recording;
-use crate::app::{Keep, Model, RecordMsg, Request, Tone};
+
+use crate::app::homework::problem::problem_link;
+use crate::app::runs::hand_written::read_story;
+use crate::app::{Keep, Model, Request, Tone};
 use crate::link::{Opens, PageLink, TeachingLink, TeachingPage as Page};
 use crate::scenario::LecturePart;
-use crate::text::page::teach;
+use crate::text::page::{homework, problem, teach};
 use std::rc::Rc;
 
 impl Model {
@@ -93,6 +95,12 @@ impl Model {
         match msg {
             HomeworkMsg::OpenTask(task) => self.open_task(task),
             HomeworkMsg::Teach(msg) => self.update_teach(msg),
+            HomeworkMsg::WatchRun => {
+                if let Some(text) = self.homework.answered_story() {
+                    self.show_workbench();
+                    self.open_link(read_story("", text));
+                }
+            }
             HomeworkMsg::MarkReceived => {
                 self.homework.mark_received();
                 self.show_page(Page::Marks);
@@ -128,7 +136,10 @@ impl Model {
     }
 
     pub(super) fn open_task(&mut self, task: Task) {
-        if let Some((open, document, step)) = self.homework.read_task(task, &mut self.outbox) {
+        if self.homework.open_problem(task) {
+            self.show_homework();
+        } else if let Some((open, document, step)) = self.homework.read_task(task, &mut self.outbox)
+        {
             self.close_lesson();
             self.show_opened(open, document, step);
         }
@@ -137,9 +148,8 @@ impl Model {
     /// Lets `act` work on the teacher's drafts. Then has them stored, and shows the page that it chose.
     pub(super) fn teach(&mut self, act: impl FnOnce(&mut Teacher<'_>)) {
         let demo = self.demo_panel();
-        let Self { desk, run, lessons, outbox, .. } = self;
-        let mut teacher =
-            Teacher { desk, run, demo, catalog: &lessons.catalog, outbox, page: None };
+        let Self { desk, run, outbox, .. } = self;
+        let mut teacher = Teacher { desk, run, demo, outbox, page: None };
         act(&mut teacher);
         let page = teacher.page;
         if self.desk.keep() {
@@ -160,22 +170,24 @@ impl Model {
                     self.outbox.remember();
                 }
             }
-            TeachMsg::UseInHomework => {
-                if let Some(text) = self.desk.lesson().and_then(Recording::checked) {
-                    self.show_page(Page::Homework);
-                    self.update_homework(HomeworkMsg::AddOwnLesson(text.into()));
-                }
-            }
+            TeachMsg::UseInHomework => match self.run.story_text() {
+                Some(text) => self.add_to_homework(text),
+                None => self.outbox.notify(Tone::Error, homework::not_added(problem::NOT_A_STORY)),
+            },
+            TeachMsg::ShareProblem => match problem_link(self.run.story_text()) {
+                Ok(link) => self.outbox.requests.push(Request::CopyLink(link)),
+                Err(why) => self.outbox.notify(Tone::Error, problem::not_opened(&why)),
+            },
             msg => self.teach(|teacher| teacher.update_teach(msg)),
         }
     }
 
-    pub(super) fn update_recording(&mut self, msg: RecordMsg) {
-        if msg != RecordMsg::Try {
-            self.teach(|teacher| teacher.update_recording(msg));
-        } else if let Some(text) = self.desk.lesson().and_then(Recording::checked) {
-            self.open_own_lesson(&text, 1, None);
-            self.homework.page = Some(Page::Draft);
+    /// Adds a story or course notes to the assignment, and shows its form unless they're refused.
+    fn add_to_homework(&mut self, text: String) {
+        self.outbox.notices.clear();
+        self.update_homework(HomeworkMsg::AddOwnLesson(text.into()));
+        if !self.outbox.notices.has_error() {
+            self.show_page(Page::Homework);
         }
     }
 

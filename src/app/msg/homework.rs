@@ -5,6 +5,7 @@ use crate::app::homework::state::Sheet;
 use crate::app::homework::task::Task;
 use crate::homework::gradebook::Choices;
 use crate::homework::inbox::Submission;
+use crate::lesson::Answer;
 use crate::scene::PracticeKind;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,11 +13,17 @@ pub(crate) enum HomeworkMsg {
     TypeTitle(String),
     /// Adds the built-in lesson with this name to the assignment, or removes the lesson with this key.
     ToggleLesson(String),
+    /// Adds a teacher's file: a story with answers, course notes or a lesson.
     AddOwnLesson(Vec<u8>),
     SetPractice(PracticeKind, u8),
     /// Starts or resumes this student's work. An empty name makes the page ask for the name again.
     SetStudent(String),
     OpenTask(Task),
+    /// Answers the open problem's question with this number, counted from 1. `None` skips it.
+    Answer(usize, Option<Answer>),
+    /// Opens the run of the problem that has been answered.
+    WatchRun,
+    CloseProblem,
     /// Merges the work that this or another tab has stored.
     Recall(String),
     /// Brings back who was working in this tab before a reload.

@@ -1,7 +1,7 @@
 //! Messages of lessons, practice and the first minute.
 
 use super::homework::HomeworkMsg;
-use super::record::RecordMsg;
+
 use crate::app::{LessonFile, Tab};
 use crate::scene::LessonPanel;
 use std::rc::Rc;
@@ -52,7 +52,6 @@ pub enum LessonMsg {
     /// Expands or collapses the timeline.
     ShowDiagram(bool),
     CopyReceipt,
-    Record(RecordMsg),
     Practice(PracticeMsg),
     /// A user action on homework.
     Homework(HomeworkMsg),

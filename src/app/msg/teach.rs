@@ -1,14 +1,13 @@
-//! Messages of the Teach page and of its two forms.
+//! Messages of the Teach page and of the lecture's form.
 
 use crate::app::lectures::plan::PartEdit;
-use crate::app::teach::record::StepEdit;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TeachMsg {
     NewLecture,
-    /// Opens a lecture or a lesson for editing, from the bytes of its file or link.
+    /// Opens a lecture for editing, from the bytes of its file or link.
     Edit(Vec<u8>),
-    /// Opens the lesson or lecture on the stage for editing.
+    /// Opens the lecture on the stage for editing.
     EditShown,
     Remove(u32),
     RemovePart(usize),
@@ -27,10 +26,10 @@ pub(crate) enum TeachMsg {
     },
     /// Adds what is on the stage to the latest lecture.
     AddShown,
-    EditStep(usize, StepEdit),
-    /// Extends a recorded lesson with the steps that the user has added to the run since then.
-    AppendSteps,
-    /// Adds the lesson in the form to the latest lecture.
-    UseInLecture,
+    /// Downloads the stored draft of a lesson with this number.
+    SaveLesson(u32),
+    /// Adds the story on the stage to the assignment.
     UseInHomework,
+    /// Copies a link that opens the story on the stage as a problem.
+    ShareProblem,
 }

@@ -7,7 +7,9 @@ use crate::app::mode::Mode;
 use crate::app::outbox::Outbox;
 use crate::app::state::header::Reader;
 use crate::app::story::Original;
+use crate::app::story::teacher_lines::follow;
 use crate::limits::CLIENTS_MAX;
+use crate::notation;
 use crate::scene::{Lock, StageView};
 use crate::sim::history::Logged;
 use crate::sim::story::{Author, PlayedStory, with_replies};
@@ -97,7 +99,21 @@ impl OpenRun {
             Rc::make_mut(&mut story).record(&run, run.commands().len(), Author::File);
         }
         let played = story.until_end_of(&run, &self.document.header().setup);
-        Some(Original { run, played, header: Rc::clone(self.document.header()) })
+        let mut header = Rc::clone(self.document.header());
+        // A long pause has just become a step.
+        if played.steps.len() != story.steps.len() && !header.lines().is_empty() {
+            header = Rc::new(header.with_lines(follow(
+                header.lines(),
+                [&story.story, &played.story],
+                None,
+            )));
+        }
+        Some(Original { run, played, header })
+    }
+
+    /// Returns how many steps stand above the teacher's line whose row is open.
+    pub(in crate::app) fn open_line_place(&self) -> Option<usize> {
+        Some(self.document.header().lines().get(self.steps.open_line?)?.after)
     }
 
     /// Counts the steps before the moment on screen. If the user has opened a skipped step at that very moment, the count
@@ -162,6 +178,16 @@ impl OpenRun {
             Mode::Lesson(_) | Mode::FirstMinute(_) => None,
             Mode::Workbench | Mode::Demo(_) => self.document.story_to_save(),
         }
+    }
+
+    /// Returns the run as a story's text, or `None` if a story can't say all that it does.
+    pub(in crate::app) fn story_text(&self) -> Option<String> {
+        let Original { run, played, header } = self.original()?;
+        let printed = match &header.text {
+            Some(typed) => typed.for_run(header.scenario(), &run, &played),
+            None => notation::print(header.scenario(), &run, &played, notation::Ending::ForEditing),
+        };
+        if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
     }
 
     /// Serializes the current branch as a scenario.

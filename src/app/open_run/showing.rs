@@ -122,7 +122,9 @@ impl OpenRun {
     /// run's own.
     pub(in crate::app) fn opening_view(&self) -> StageView {
         let demo = self.mode.demo().filter(|_| self.selection.is_large);
-        demo.and_then(|it| it.slot.built_in()?.projected_view)
+        let typed = self.mode.demo().and_then(|it| it.screens.view());
+        typed
+            .or_else(|| demo?.slot.built_in()?.projected_view)
             .unwrap_or_else(|| self.document.own_view())
     }
 

@@ -1,6 +1,7 @@
 //! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
 
 use crate::app::examples::WORKBENCH;
+use crate::app::homework::problem::{problem_link, story_in};
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::notation::{self, Remarks};
@@ -79,6 +80,24 @@ pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink
 /// # Errors
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
+    let bare = text.trim().trim_start_matches('#');
+    if let Some(own) = bare.strip_prefix("problem=1&").or_else(|| bare.strip_suffix("&problem=1")) {
+        return as_problem(read_plain_link(own)?);
+    }
+    read_plain_link(text)
+}
+
+/// Turns a link to a story into one that opens it as a problem.
+fn as_problem(read: ReadLink) -> Result<ReadLink, String> {
+    let text = match (read.story, &read.link.opens) {
+        (Some((text, _)), _) => Some(text),
+        (None, Opens::Run(file)) => story_in(file),
+        _ => None,
+    };
+    read_plain_link(&problem_link(text)?)
+}
+
+fn read_plain_link(text: &str) -> Result<ReadLink, String> {
     if let Some((options, story)) = split_story(text) {
         let (options, story) = gather_options(options, story);
         return read_story(&options, notation::from_link(story)?);

@@ -44,6 +44,9 @@ pub(in crate::app) struct Place {
     what_if: Option<StoredWhatIf>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     branches: Vec<StoredBranch>,
+    /// The screen at which a teacher's story waits in a lecture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    screen: Option<usize>,
 }
 
 impl Place {
@@ -61,6 +64,7 @@ impl Place {
             edited: run.document.editions().commands_at_edit(run.document.history()),
             branches: run.document.named_branches(),
             what_if,
+            screen: run.mode.demo().and_then(|it| it.screen_at(run.document.here())),
             scene: bookmark.and_then(|it| Some((it.slot.demo?, it.at.as_us()))),
         }
     }
@@ -87,7 +91,7 @@ impl Place {
     /// Returns the way back to the built-in scene that the run came from.
     fn bookmark(&self) -> Option<Bookmark> {
         let (scene, at_us) = self.scene?;
-        Some(Bookmark { slot: Rc::new(Slot::of_demo(scene)?), at: SimTime(at_us) })
+        Some(Bookmark { slot: Rc::new(Slot::of_demo(scene)?), at: SimTime(at_us), screen: None })
     }
 
     /// Plays the built-in scene that `stored` is a what-if of, and makes the lecturer's changes again. Returns `None` unless
@@ -131,6 +135,7 @@ impl Place {
         run.pause();
         run.document.run_on_to(SimTime(self.at_us));
         DemoPlayer { run, outbox }.seek_to_cue();
+        self.screen.into_iter().for_each(|it| DemoPlayer { run, outbox }.show_screen(it));
         // Up to 0.5.0, a client drafted a cart even for a key that holds text. That becomes the text to put.
         for draft in self.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
             if ValueKind::of_key(run.document.history(), &draft.key) == Some(ValueKind::Numbers) {

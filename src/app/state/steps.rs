@@ -33,6 +33,9 @@ pub(crate) struct StepList {
     pub unlisted: [usize; 2],
     pub lock: Option<Lock>,
     pub open: Option<Rc<OpenStep>>,
+    pub lines: Rc<[Rc<LineRow>]>,
+    /// The index of the teacher's line whose row is expanded.
+    pub open_line: Option<usize>,
     /// The typed lines that don't play yet: the first bad one, and those below it.
     pub waiting: Option<Rc<[WaitingLine]>>,
 }
@@ -60,6 +63,20 @@ pub(crate) struct StepRow {
     pub(in crate::app) after: Option<Cursor>,
     /// Where the step ends, or `None` if it lasts to the run's end.
     pub(in crate::app) end: Option<Stop>,
+}
+
+/// A teacher's line in the list of steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LineRow {
+    /// Its index among the teacher's lines.
+    pub index: usize,
+    /// How many steps stand above it.
+    pub after: usize,
+    pub label: &'static str,
+    pub text: String,
+    /// The answer, for an `Answer:` line.
+    pub result: Option<String>,
+    pub fault: Option<String>,
 }
 
 /// What the user can change about the step whose row is expanded in the list of steps.
@@ -155,6 +172,7 @@ pub(in crate::app) struct Rows {
     /// can't be edited, if any.
     pub made_at: (Progress, usize, Option<Lock>),
     pub rows: Rc<[Rc<StepRow>]>,
+    pub lines: Rc<[Rc<LineRow>]>,
     pub unlisted: [usize; 2],
     pub open: Option<Rc<OpenStep>>,
 }
@@ -172,6 +190,10 @@ pub(in crate::app) struct KnownSetup {
 #[derive(Debug, Default)]
 pub(in crate::app) struct Steps {
     pub open: Option<StepId>,
+    /// The index of the teacher's line whose row is expanded.
+    pub open_line: Option<usize>,
+    /// The place that the teacher has chosen under **Ask the class**.
+    pub question_place: Option<usize>,
     /// The point at which a newly inserted step ends. `None` unless such a step is playing.
     pub until: Option<Stop>,
     /// The moment of the run for which the clients' carts were last worked out.

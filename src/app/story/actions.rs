@@ -101,7 +101,9 @@ impl Offered {
             Action::Restore if world.hosts().iter().all(|it| it.health != Health::Down) => {
                 Self::Choices(Vec::new())
             }
-            Action::Restore
+            Action::AskClass if !run.can_edit() => Self::Choices(Vec::new()),
+            Action::AskClass
+            | Action::Restore
             | Action::Clock
             | Action::Partition
             | Action::Link

@@ -77,11 +77,13 @@ impl Outline<'_> {
             .and_then(|it| event_of(run, it));
         // Any other step about a message follows that message, wherever it is in the list.
         let is_movable = step.target().is_none() || matches!(**command, Command::Deliver(_));
+        let has_line = |after: usize| original.header.lines().iter().any(|it| it.after == after);
         Some(OpenStep {
             id,
             fields: fields(command, names, &nodes),
             timing: step.timing().filter(|_| at > 0),
-            can_move: [at > 0, at + 1 < steps.len()].map(|it| it && is_movable),
+            can_move: [at > 0 || has_line(0), at + 1 < steps.len() || has_line(at + 1)]
+                .map(|it| it && is_movable),
             is_setting: logged.is_some()
                 && matches!(**command, Command::Set(_) | Command::Network(_)),
             note: wait.and_then(|at| lapses_of_wait(run, at)).and_then(log::lapsed),

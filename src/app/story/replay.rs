@@ -1,6 +1,7 @@
 //! Replays an edited story as a new branch, and compares it with the run as it was.
 
 use super::overriding_step;
+use super::teacher_lines::follow;
 use crate::app::Tone;
 use crate::app::document::editions::Summary;
 use crate::app::document::{Edit, Replayed};
@@ -16,6 +17,7 @@ use crate::check::findings::lost_requests;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::Policy;
 use crate::projection::systems;
+use crate::scenario::TeacherLine;
 use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
@@ -59,6 +61,8 @@ pub(in crate::app) struct Description {
     pub shown: Option<StepId>,
     /// True if the page doesn't report how the replay differs from the old run, such as when a step is added at the end.
     pub is_unspoken: bool,
+    /// The teacher's lines after the edit. With `None`, they follow their steps.
+    pub lines: Option<Vec<TeacherLine>>,
 }
 
 impl Description {
@@ -72,6 +76,7 @@ impl Description {
             from_now: None,
             shown: None,
             is_unspoken: false,
+            lines: None,
         }
     }
 
@@ -87,10 +92,21 @@ impl Original {
     }
 
     /// Plays the edited story, and compares it with this run. Returns `None` if nothing changed or the replay is too long.
-    fn replay(&self, revised: Revised, outbox: &mut Outbox) -> Option<Replayed> {
-        let Revised { mut story, header, description } = revised;
+    /// `open` is the place of the teacher's line whose row is open.
+    fn replay(
+        &self,
+        revised: Revised,
+        open: Option<usize>,
+        outbox: &mut Outbox,
+    ) -> Option<Replayed> {
+        let Revised { mut story, mut header, mut description } = revised;
+        let followed = || follow(self.header.lines(), [&self.played.story, &story], open);
+        let lines = description.lines.take().unwrap_or_else(followed);
+        if header.lines() != lines {
+            header = Rc::new(header.with_lines(lines));
+        }
         (story.preset, story.setup) = (header.preset, header.setup.clone());
-        if story == self.played.story {
+        if story == self.played.story && header.lines() == self.header.lines() {
             return None;
         }
         let (run, played) = story.play(2 * EVENTS_MAX.max(self.run.edge().0));
@@ -120,7 +136,7 @@ impl Reviser<'_> {
     ) -> Option<()> {
         let scroll = self.run.scroll.and_then(|it| it.offset(self.run.document.history()));
         let scroll = scroll.filter(|_| revised.description.message.is_some());
-        let replayed = original.replay(revised, self.outbox)?;
+        let replayed = original.replay(revised, self.run.open_line_place(), self.outbox)?;
         self.show_replay(replayed)?;
         // A changed arrow stays in sight.
         self.run.scroll = scroll
@@ -140,6 +156,7 @@ impl Reviser<'_> {
         self.outbox.notices.withdraw(Topic::Time);
         self.run.scroll = None;
         self.run.steps.open = open;
+        (self.run.steps.open_line, self.run.steps.question_place) = (None, None);
         Some(())
     }
 }

@@ -1,5 +1,6 @@
 //! Turns an edit of a row in the list of steps into an edited story.
 
+use super::teacher_lines::step_past_lines;
 use crate::app::Tone;
 use crate::app::actions::faults::{read_offset_us, read_rate};
 use crate::app::forms::list;
@@ -31,8 +32,12 @@ impl Original {
                 description = Description::new(words::edit_of(words::REMOVAL, &name));
             }
             RowEdit::Move(direction) => {
-                story.shift(id, direction)?;
                 description = Description::new(words::edit_of(words::MOVE, &name));
+                description.lines =
+                    step_past_lines(self.header.lines(), story.index_of(id)?, direction);
+                if description.lines.is_none() {
+                    story.shift(id, direction)?;
+                }
             }
             RowEdit::Retime(timing) => story.retime(id, timing)?,
             RowEdit::TypeStart(text) => {
@@ -53,7 +58,9 @@ impl Original {
     pub(super) fn truncated(&self, count: usize) -> Revised {
         let mut story = self.played.story.clone();
         story.truncate(count);
-        let description = Description::new(words::edit_of(words::REMOVAL, words::LATER_STEPS));
+        let mut description = Description::new(words::edit_of(words::REMOVAL, words::LATER_STEPS));
+        description.lines =
+            Some(self.header.lines().iter().filter(|it| it.after <= count).cloned().collect());
         self.revised(story, description)
     }
 }

@@ -189,7 +189,8 @@ impl Outline<'_> {
             };
             let rows =
                 self.rows(listed, hides_future).into_iter().enumerate().map(shared).collect();
-            Rows { made_at: (progress, first, lock), rows, unlisted, open: None }
+            let lines = self.line_rows(&self.run.document.story()).into();
+            Rows { made_at: (progress, first, lock), rows, lines, unlisted, open: None }
         });
         known.open.take_if(|it| Some(it.id) != self.run.steps.open);
         if known.open.is_none() {
@@ -203,6 +204,8 @@ impl Outline<'_> {
             unlisted: known.unlisted,
             lock,
             open: known.open.clone(),
+            lines: Rc::clone(&known.lines),
+            open_line: self.run.steps.open_line,
             waiting: self.run.document.header().text.as_ref().map(|it| Rc::clone(&it.waiting)),
         }
     }

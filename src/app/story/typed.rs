@@ -6,6 +6,7 @@ use crate::app::document::Edit;
 use crate::app::state::story_text::TypedSteps;
 use crate::app::story::{Outline, Revised, StoryEditor};
 use crate::notation::{self, Reading, Sequel, TypedText};
+use crate::scenario::TeacherLine;
 use crate::sim::command::Command;
 use crate::sim::story::{Start, Step};
 use crate::text::page::{steps, story_text as words};
@@ -48,7 +49,12 @@ impl StoryEditor<'_> {
         let has_other_key =
             |it: &Step| it.command.request().is_some_and(|it| it.key != reading.key);
         let setup = self.run.outline().is_whole_story(&text).then(|| words::NEW_SETUP.to_owned());
-        let rows = reading.story.steps().iter().map(|it| notation::line_of(it, has_other_key(it)));
+        let mut rows = Vec::from_iter(
+            reading.story.steps().iter().map(|it| notation::line_of(it, has_other_key(it))),
+        );
+        for (_, line) in reading.teacher_lines.iter().rev() {
+            rows.insert(line.after.min(reading.lines.len()), line.to_string());
+        }
         let is_nearly_read = notation::has_step(&text);
         let typed =
             TypedSteps::new(text, setup.into_iter().chain(rows).collect(), &reading.remarks);
@@ -64,7 +70,12 @@ impl StoryEditor<'_> {
         let has_new_client = reading.scenario.setup().names.clients.len()
             > self.run.document.world().clients().len();
         match (reading.story.steps(), self.run.lock()) {
-            ([only], _) if !self.run.adds_steps() && !has_new_client && only.target().is_none() => {
+            ([only], _)
+                if reading.teacher_lines.is_empty()
+                    && !self.run.adds_steps()
+                    && !has_new_client
+                    && only.target().is_none() =>
+            {
                 self.act_typed(only)?
             }
             (_, Some(lock)) => {
@@ -76,6 +87,7 @@ impl StoryEditor<'_> {
                 self.show_reading(&reading, run, played)?;
                 self.run.apply(Edit::SetText(TypedText::read(&text)), self.outbox);
             }
+            ([], _) => self.insert_lines(&reading, &rows.join("; "))?,
             _ => self.insert_typed(&reading, rows.join("; "))?,
         }
         self.run.steps.typed = TypedSteps { added: rows, ..TypedSteps::default() };
@@ -95,12 +107,32 @@ impl StoryEditor<'_> {
         self.commander().act(command).then_some(())
     }
 
+    /// Adds typed lines of the teacher's that come without a step. They go below the lines at the playhead.
+    fn insert_lines(&mut self, reading: &Reading, name: &str) -> Option<()> {
+        let original = self.run.original()?;
+        let at = self
+            .run
+            .open_line_place()
+            .unwrap_or_else(|| self.run.steps_before_playhead(&original.played));
+        let lines = with_typed_lines(original.header.lines(), at, reading, true);
+        let last = lines.iter().rposition(|it| it.after == at);
+        self.replace_lines(&original, lines, words::addition(name), last)
+    }
+
     fn insert_typed(&mut self, reading: &Reading, name: String) -> Option<()> {
         let (original, new) = (self.run.original()?, reading.story.steps());
         let (mut story, at) =
             (original.played.story.clone(), self.run.steps_before_playhead(&original.played));
         let mut description = Description::new(words::addition(&name));
         description.is_unspoken = at == story.steps().len();
+        if let Some((_, first)) = reading.teacher_lines.first() {
+            let is_below = description.is_unspoken
+                || first.after == 0
+                || self.run.open_line_place() == Some(at);
+            let lines = with_typed_lines(original.header.lines(), at, reading, is_below);
+            self.check_line_count(&lines)?;
+            description.lines = Some(lines);
+        }
         let ids = story.insert_all(at, new.to_vec());
         // A message's step is watched from its request.
         let request = new
@@ -142,4 +174,25 @@ impl StoryEditor<'_> {
         self.run.play_until_command(next);
         Some(())
     }
+}
+
+/// Returns `lines` with those of `typed`, whose steps go in after `at` others. If `is_below`, the typed text follows the
+/// lines that are at that place already.
+fn with_typed_lines(
+    lines: &[TeacherLine],
+    at: usize,
+    typed: &Reading,
+    is_below: bool,
+) -> Vec<TeacherLine> {
+    let (above, below) =
+        lines.split_at(lines.partition_point(|it| it.after < at + usize::from(is_below)));
+    let moved =
+        |line: &TeacherLine, by: usize| TeacherLine { after: line.after + by, ..line.clone() };
+    let new = typed.teacher_lines.iter().map(|(_, line)| moved(line, at));
+    above
+        .iter()
+        .cloned()
+        .chain(new)
+        .chain(below.iter().map(|it| moved(it, typed.lines.len())))
+        .collect()
 }

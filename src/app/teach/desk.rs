@@ -1,14 +1,15 @@
-//! The teacher's drafts of lectures and lessons. Opening one never replaces another.
+//! The teacher's drafts. Opening one never replaces another.
 
-use super::record::Recording;
 use crate::app::lectures::plan::LecturePlan;
 use crate::scenario::{self, json};
+use crate::text::page::teach as words;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum DraftKind {
     Lecture,
+    /// A lesson from the form that releases before 0.9 had. It can be saved as a file.
     Lesson,
 }
 
@@ -23,31 +24,38 @@ pub(crate) struct StoredDraft {
     muted: Vec<usize>,
 }
 
-#[derive(Debug)]
-pub(in crate::app) enum Form {
-    Lecture(LecturePlan),
-    Lesson(Box<Recording>),
-}
-
-impl Form {
-    fn read(draft: &StoredDraft) -> Option<Self> {
-        Some(match draft.kind {
-            DraftKind::Lecture => Self::Lecture(LecturePlan::parse(&draft.text).ok()?),
-            DraftKind::Lesson => Self::Lesson(Recording::open(
-                scenario::fields_of(&draft.text)?,
-                draft.muted.clone(),
-            )?),
-        })
+impl StoredDraft {
+    fn of(id: u32, plan: &LecturePlan) -> Self {
+        Self {
+            id,
+            kind: DraftKind::Lecture,
+            title: plan.title.clone(),
+            text: plan.text(),
+            muted: Vec::new(),
+        }
     }
 
-    fn stored(&self, id: u32) -> StoredDraft {
-        let (kind, title, text, muted) = match self {
-            Self::Lecture(plan) => (DraftKind::Lecture, &*plan.title, plan.text(), Vec::new()),
-            Self::Lesson(lesson) => {
-                (DraftKind::Lesson, lesson.title(), lesson.draft(), lesson.muted.clone())
+    fn lecture(&self) -> Option<LecturePlan> {
+        LecturePlan::parse(&self.text).ok().filter(|_| self.kind == DraftKind::Lecture)
+    }
+
+    /// Returns a lesson's draft as a file. A question that was switched off isn't asked, and its texts become a comment.
+    pub(super) fn lesson_file(&self) -> String {
+        let Some(mut file) = scenario::fields_of(&self.text) else { return self.text.clone() };
+        for (at, step) in file.lesson.iter_mut().flat_map(|it| &mut it.steps).enumerate() {
+            if self.muted.contains(&at) {
+                step.measure = None;
+                let reasons = step.others.take().into_iter().flatten().map(|it| it.because);
+                let texts = Vec::from_iter(
+                    step.comment.take().into_iter().chain(step.ask.take()).chain(reasons),
+                );
+                step.comment = Some(words::unasked(&texts));
             }
-        };
-        StoredDraft { id, kind, title: title.to_owned(), text, muted }
+            for text in [&mut step.say, &mut step.ask, &mut step.after, &mut step.note] {
+                text.take_if(|it| it.trim().is_empty());
+            }
+        }
+        scenario::written_for_people(&file)
     }
 }
 
@@ -55,15 +63,13 @@ impl Form {
 pub(crate) struct Desk {
     /// The stored drafts, with the most recently opened one first.
     pub drafts: Vec<StoredDraft>,
-    /// The open draft's number and form.
-    pub(in crate::app) open: Option<(u32, Form)>,
+    /// The open draft's number and lecture.
+    pub(in crate::app) open: Option<(u32, LecturePlan)>,
     /// A draft as it was before the last removal, kept for undo. What was removed is either the whole draft or one of its
     /// parts.
     pub removed: Option<StoredDraft>,
     /// The index of the part that was removed last.
     removed_at: usize,
-    /// The built-in lesson that is being fetched for editing.
-    pub(in crate::app) awaited: Option<String>,
     /// The drafts as last read from the browser's storage, still serialized.
     recalled: String,
 }
@@ -101,22 +107,30 @@ impl Desk {
             .drafts
             .iter()
             .find(|draft| draft.id == id)
-            .and_then(Form::read)
-            .map(|form| (id, form));
+            .and_then(StoredDraft::lecture)
+            .map(|plan| (id, plan));
         self.open.is_some()
     }
 
-    pub(super) fn resume_latest(&mut self, kind: DraftKind) -> bool {
+    /// Opens a stored lecture without converting its parts, so that a run which an earlier release opened finds its own.
+    pub(super) fn resume_as_stored(&mut self, id: u32) -> Option<&mut LecturePlan> {
+        let draft = self.drafts.iter().find(|draft| draft.id == id);
+        self.open =
+            draft.and_then(|it| LecturePlan::parse_as_stored(&it.text).ok()).map(|plan| (id, plan));
+        self.lecture()
+    }
+
+    pub(super) fn resume_latest(&mut self) -> bool {
         self.drafts
             .iter()
-            .find(|draft| draft.kind == kind)
+            .find(|draft| draft.kind == DraftKind::Lecture)
             .map(|draft| draft.id)
             .is_some_and(|id| self.resume(id))
     }
 
-    /// Opens a form as a new draft. If an equal draft is already stored, reuses that one.
-    pub(super) fn begin(&mut self, form: Form) {
-        let text = form.stored(0).text;
+    /// Opens a lecture as a new draft. If an equal draft is already stored, reuses that one.
+    pub(super) fn begin(&mut self, plan: LecturePlan) {
+        let text = plan.text();
         let unused = self
             .drafts
             .iter()
@@ -127,13 +141,13 @@ impl Desk {
             .saturating_add(1);
         self.open = Some((
             self.drafts.iter().find(|draft| draft.text == text).map_or(unused, |it| it.id),
-            form,
+            plan,
         ));
     }
 
-    /// Saves the open form's contents as its draft. Returns true if that changed the drafts.
+    /// Saves the open lecture as its draft. Returns true if that changed the drafts.
     pub(in crate::app) fn keep(&mut self) -> bool {
-        let draft = self.open.as_ref().map(|(id, form)| form.stored(*id));
+        let draft = self.open.as_ref().map(|(id, plan)| StoredDraft::of(*id, plan));
         let Some(draft) = draft.filter(|it| Some(it) != self.drafts.first()) else { return false };
         // Bringing a part back would undo what was typed since.
         let before = self.current().cloned();
@@ -168,15 +182,14 @@ impl Desk {
 
     pub(super) fn restore(&mut self) {
         if let Some(draft) = self.removed.take() {
-            self.open = Form::read(&draft).map(|form| (draft.id, form));
+            self.open = draft.lecture().map(|plan| (draft.id, plan));
+            if self.open.is_none() {
+                self.put_first(draft);
+            }
         }
     }
 
     pub(in crate::app) fn lecture(&mut self) -> Option<&mut LecturePlan> {
-        if let (_, Form::Lecture(plan)) = self.open.as_mut()? { Some(plan) } else { None }
-    }
-
-    pub(in crate::app) fn lesson(&mut self) -> Option<&mut Recording> {
-        if let (_, Form::Lesson(lesson)) = self.open.as_mut()? { Some(lesson) } else { None }
+        Some(&mut self.open.as_mut()?.1)
     }
 }

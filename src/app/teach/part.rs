@@ -8,7 +8,7 @@ use crate::checked::narrow;
 use crate::link::TeachingPage;
 use crate::scenario::{LecturePart, json};
 use crate::sim::summary::hash_of;
-use crate::text::page::{lecture, recording, teach as words};
+use crate::text::page::teach as words;
 use serde_json::value::RawValue;
 use std::rc::Rc;
 
@@ -48,21 +48,19 @@ impl Teacher<'_> {
     /// Saves the run to the lecture's part that it was opened from. Returns `None` if nothing was saved.
     pub(in crate::app) fn save_to_part(&mut self) -> Option<()> {
         let part = self.run.document.header().part.clone()?;
-        if self.run.document.history().commands().is_empty() {
-            self.outbox.notify(Tone::Information, recording::NOTHING_DONE);
+        if !self.run.document.has_steps() {
+            self.outbox.notify(Tone::Information, words::NOTHING_DONE);
             return None;
         }
         let file =
             RawValue::from_string(json::or_panic(json::compact(&self.whole_file()?))).ok()?;
-        let plan = self.desk.resume(part.draft).then(|| self.desk.lecture()).flatten();
+        let plan = self.desk.resume_as_stored(part.draft);
         let notice = match plan.and_then(|plan| Some((plan.find_part(&part)?, plan))) {
             Some((at, plan)) => {
-                let part = &mut plan.parts[at];
-                part.replace_run(file);
-                let cue = part.asked_cue().map(|it| lecture::numbered(it, &part.cue_labels()[it]));
+                plan.parts[at].replace_run(file);
                 self.outbox.notices.clear();
                 self.show_page(TeachingPage::Draft);
-                let saved = words::saved_to_part(at + 1, cue.as_deref());
+                let saved = words::saved_to_part(at + 1);
                 match self.run.document.header().text.as_ref().and_then(|it| it.waiting.first()) {
                     Some(line) => (Tone::Warning, words::part_stops(&saved, &line.text)),
                     None => (Tone::Information, saved),
@@ -73,6 +71,7 @@ impl Teacher<'_> {
                 (Tone::Warning, words::PART_IS_GONE.to_owned())
             }
         };
+        self.desk.lecture()?.move_texts_into_stories();
         self.outbox.notify(notice.0, notice.1);
         Some(())
     }

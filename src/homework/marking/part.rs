@@ -1,8 +1,9 @@
-//! Marks one lesson, or the practice questions of one kind. Each question and each puzzle is worth one mark.
+//! Marks one lesson, one problem, or the practice questions of one kind. Each question and each puzzle is worth one mark.
 
 use crate::homework::answer_key::AnswerKey;
 use crate::homework::assignment::SetLesson;
 use crate::homework::exercise;
+use crate::homework::problem::StoryProblem;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::homework::work::Answers;
@@ -55,6 +56,15 @@ impl MarkedPart {
             ..receipt.clone()
         });
         Self { title: title.to_owned(), questions, is_solved, receipt }
+    }
+
+    pub(super) fn of_problem(title: &str, problem: &StoryProblem, receipt: &Receipt) -> Self {
+        let rows = problem
+            .questions
+            .iter()
+            .zip(1..)
+            .map(|(it, number)| it.row(number, receipt.answers.get(&number)));
+        Self { title: title.to_owned(), questions: rows.collect(), is_solved: None, receipt: None }
     }
 
     pub(super) fn of_practice(

@@ -55,7 +55,7 @@ fn no_mutation_panics_and_what_is_read_prints() {
             }
             text += &(own.join(if below(8) == 0 { "" } else { " " }) + "\n");
         }
-        reads_like_story(&from_link(&text));
+        reads_like_story(&from_link(&text).unwrap_or_default());
         let mut reading = read(&text);
         assert!(reading.remarks.0.iter().all(|it| it.line() >= 1), "{text}");
         let (run, played) = reading.play();

@@ -23,6 +23,9 @@ pub(crate) const fn group(group: ActionGroup) -> &'static str {
 /// Returns an action's title, and further search words for it.
 pub(crate) const fn entry(action: Action) -> (&'static str, &'static str) {
     match action {
+        Action::AskClass => {
+            ("Ask the class", "question quiz guess predict teacher students homework")
+        }
         Action::Put => ("Put", "write save set store update insert"),
         Action::Get => ("Get", "read fetch load query select"),
         Action::Delete => ("Delete the key", "tombstone erase remove"),
@@ -80,6 +83,7 @@ pub(crate) const fn unavailable(action: Action) -> &'static str {
         Action::Merge => "No client has read siblings. Get them first.",
         Action::Restart | Action::Restore | Action::Replace => "No node is down.",
         Action::Resume => "No node is paused.",
+        Action::AskClass => "This needs a run whose steps can be edited.",
         Action::Kill | Action::Pause | Action::CleanUp => "No node is running.",
         Action::Heal => "The network isn't split.",
         Action::Split => "The network is split already, or has only one node.",

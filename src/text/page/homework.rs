@@ -12,12 +12,12 @@ pub(crate) const SET_ABOUT: &str =
 pub(crate) const TITLE: &str = "Title";
 pub(crate) const TITLE_EXAMPLE: &str = "Week 3: quorums";
 pub(crate) const LESSONS: &str = "Lessons";
-pub(crate) const ADD_OWN: &str = "Add your own lesson…";
+pub(crate) const ADD_OWN: &str = "Add a story, notes or a lesson…";
 pub(crate) const PRACTICE: &str = "Practice questions";
 pub(crate) const PRACTICE_ABOUT: &str = "Each student's name picks their questions.";
 pub(crate) const LINK: &str = "Link for your students";
 pub(crate) const NOTHING_SET: &str = "Tick a lesson or add a question, and the link appears here.";
-pub(crate) const KEEP_LINK: &str = "Keep this link for marking. Any change makes a new assignment.";
+pub(crate) const KEEP_LINK: &str = "Keep this link for marking. Other steps, questions or parts make a new assignment.";
 pub(crate) const COPY: &str = "Copy link";
 pub(crate) const TRY: &str = "Try it as a student";
 pub(crate) const HONESTY: &str =
@@ -82,7 +82,7 @@ pub(crate) fn continue_as(student: &str) -> String {
 }
 
 pub(crate) fn not_added(why: &str) -> String {
-    format!("Can't add this lesson: {why}")
+    format!("Can't add this to the homework: {why}")
 }
 
 /// Returns an assignment's title, or a default if it's blank.
@@ -106,10 +106,10 @@ pub(crate) fn questions(count: usize) -> String {
     counted(count, "question")
 }
 
-pub(crate) fn contents(lessons: usize, practice: usize) -> String {
-    let parts = [(lessons, "lesson"), (practice, "practice question")];
+pub(crate) fn contents(lessons: usize, problems: usize, practice: usize) -> String {
+    let parts = [(lessons, "lesson"), (problems, "problem"), (practice, "practice question")];
     let parts = parts.iter().filter(|(count, _)| *count > 0);
-    parts.map(|(count, noun)| counted(*count, noun)).collect::<Vec<_>>().join(" and ")
+    crate::text::log::list(&Vec::from_iter(parts.map(|(count, noun)| counted(*count, noun))))
 }
 
 pub(crate) fn progress(done: usize, of: usize) -> String {

@@ -158,6 +158,8 @@ pub(crate) const BACK: &str = "Back to the scene";
 pub(crate) const BACK_TO_LESSON: &str = "Back to the lesson";
 pub const SKIP: &str = "Skip ahead";
 pub(crate) const RESUME: &str = "Continue";
+pub(crate) const SHOW_ANSWER: &str = "Show the answer";
+pub(crate) const CONTENTS: &str = "Parts and stops";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.
 pub fn numbered(number: usize, title: &str) -> String {

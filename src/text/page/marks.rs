@@ -113,7 +113,8 @@ pub(crate) mod notes {
         "Unreadable: part of this document is cut off or damaged. Save it again.";
     pub(crate) const OTHER_FORMAT: &str = "Unreadable: PDFs and old or locked Office files aren't read. Ask for the file under Hand in.";
     pub(crate) const SEVERAL: &str = "The file has several attempts. Only the first is marked.";
-    pub(crate) const NEEDS_COPY: &str = "A lesson that isn't built in is marked only against your copy. Give the assignment's link.";
+    pub(crate) const NEEDS_COPY: &str =
+        "Your own lesson or problem is marked only against your copy. Give the assignment's link.";
     pub(crate) const OTHER_COPY: &str = "Not marked: the receipt's lesson differs from your copy.";
     pub(crate) const ONLY_RECEIPTS: &str = "Receipts cover only part of the assignment.";
 

@@ -45,3 +45,12 @@ pub(crate) fn score(right: usize, of: usize) -> String {
 pub(crate) fn not_opened(why: &str) -> String {
     format!("Can't open this as a problem: {why}")
 }
+
+pub(crate) fn step(number: usize, text: &str) -> String {
+    format!("Step {number}: {text}")
+}
+
+/// Joins the setup's lines into one paragraph.
+pub(crate) fn setup(lines: &[String]) -> String {
+    Vec::from_iter(lines.iter().map(|it| format!("{}.", it.trim_end_matches('.')))).join(" ")
+}

@@ -5,7 +5,7 @@ use crate::limits::LECTURE_PARTS_MAX;
 
 pub(crate) const TEACH: &str = "Teach";
 pub(crate) const ABOUT: &str =
-    "Build a lecture, write a lesson, and set and mark homework. Nobody needs an account.";
+    "Write a story, give it as a lecture, and set it as homework. Nobody needs an account.";
 pub(crate) const TO_TEACH: &str = "All teaching tools";
 pub(crate) const LECTURE: &str = "Lecture";
 pub(crate) const LECTURE_ABOUT: &str =
@@ -14,11 +14,10 @@ pub(crate) const NEW_LECTURE: &str = "Build a lecture";
 pub(crate) const READY_MADE: &str = "Quorums and their price";
 pub(crate) const PLAY_READY_MADE: &str = "Play ours";
 pub(crate) const EDIT_READY_MADE: &str = "Edit ours";
-pub(crate) const EDIT_BUILT_IN: &str = "Edit one of ours…";
 pub(crate) const DRAFTS: &str = "Your drafts";
 pub(crate) const DRAFTS_ABOUT: &str =
     "This browser keeps them as you type. To edit one from elsewhere, give its link or file.";
-pub(crate) const PASTE: &str = "A lecture's or lesson's link";
+pub(crate) const PASTE: &str = "A lecture's link";
 pub(crate) const OPEN_FILE: &str = "Open a file…";
 pub(crate) const EDIT: &str = "Edit";
 pub(crate) const REMOVE: &str = "Remove";
@@ -26,19 +25,15 @@ pub(crate) const RESTORE: &str = "Undo the removal";
 pub(crate) const UNTITLED: &str = "Untitled";
 
 pub(crate) const ADD_SHOWN: &str = "Add to your lecture";
-pub(crate) const EDIT_LESSON: &str = "Edit this lesson";
 pub(crate) const EDIT_LECTURE: &str = "Edit this lecture";
 
 pub(crate) const FORM: &str = "Your lecture";
 pub(crate) const FORM_ABOUT: &str =
-    "Each part opens on its question. Speaker notes show in a second window.";
+    "Each part opens on its first stop. Speaker notes show in a second window.";
 pub(crate) const LESSON: &str = "Lesson";
 pub(crate) const OWN_RUN: &str = "Your run";
 pub(crate) const OWN_LESSON: &str = "Your lesson";
 pub(crate) const QUESTION: &str = "Question for the class";
-pub(crate) const QUESTION_PLACE: &str = "Open and ask before";
-pub(crate) const OVERLAP: &str = "Requests that overlap play together. To ask between two, press Edit the steps, open the later one, \
-    and let it start “when all is quiet”.";
 pub(crate) const NOTE: &str = "Speaker note";
 pub(crate) const UP: &str = "Up";
 pub(crate) const DOWN: &str = "Down";
@@ -59,8 +54,7 @@ pub(crate) const ONE_SOURCE: &str =
     "\"plays\" needs exactly one of scene, lesson, run and own_lesson";
 pub(crate) const NEWER: &str =
     "This lecture isn't in format version 1. Open it in a newer Quorumscope.";
-pub(crate) const NOT_EDITABLE: &str =
-    "That isn't a lecture or a lesson. Give its whole link, or the file that you saved.";
+pub(crate) const NOT_EDITABLE: &str = "That isn't a lecture. Give its whole link, or the file that you saved. A lesson is edited as JSON.";
 pub(crate) const NO_DRAFT: &str =
     "This browser doesn't have that draft. Give its link or file below.";
 pub(crate) const NOT_STORED: &str =
@@ -108,11 +102,23 @@ pub(crate) const EDITED_PART: &str = "From your lecture: ";
 pub(crate) const PART_IS_GONE: &str =
     "That part was removed or changed meanwhile, so your run is now the last part.";
 
-pub(crate) fn saved_to_part(number: usize, cue: Option<&str>) -> String {
-    let place = cue.map(|it| format!(" It asks before “{it}”.")).unwrap_or_default();
-    format!("Saved the steps to part {number}.{place} The lecture has a new link.")
+pub(crate) fn saved_to_part(number: usize) -> String {
+    format!("Saved the steps to part {number}. The lecture has a new link.")
 }
 
 pub(crate) fn part_stops(saved: &str, line: &str) -> String {
     format!("{saved} The part stops before “{line}” until you correct that line.")
+}
+
+pub(crate) const NOTHING_DONE: &str = "Your run is empty. Try a put in the workbench, or type a line such as “Say: This is the ring.”";
+pub(crate) const SAVE: &str = "Save as a file";
+pub(crate) const LESSON_FILE: &str = "lesson.json";
+pub(crate) const STOPS_ABOUT: &str =
+    "Its questions and notes are lines among its steps: Say:, Ask:, Answer: and Note:.";
+pub(crate) const STUDENTS_LINK: &str = "Link for your students";
+pub(crate) const STUDENTS_LINK_ABOUT: &str = "It has none of your speaker notes or comments.";
+
+/// The comment that keeps the texts of a question that was switched off in a lesson's draft.
+pub(crate) fn unasked(texts: &[String]) -> String {
+    format!("A question that was switched off: {}", texts.join(" / "))
 }

@@ -13,6 +13,7 @@ use crate::ui::components::{
     PuzzleRules, QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitCard, WaitingList,
     WhyCard, part_name,
 };
+use crate::ui::components::{contents_button, contents_menu};
 use crate::ui::stage::overflow_style;
 use std::rc::Rc;
 
@@ -63,6 +64,7 @@ impl App {
                         </p>
                         { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
+                        { self.lecture_contents() }
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
                     { self.model.run().lesson_table().map_or_else(|| self.page_view(scene, Some(lesson)), |rows| table(&rows)) }
@@ -182,6 +184,13 @@ impl App {
             },
             LessonPanel::Key | LessonPanel::Diagram => Html::default(),
         }
+    }
+
+    /// Renders the way to a lecture's other parts, if the lesson is one of them.
+    fn lecture_contents(&self) -> Html {
+        let Some(slot) = self.model.lesson_slot() else { return Html::default() };
+        let Some(contents) = &slot.contents else { return Html::default() };
+        html! { <div key="contents">{ contents_button(&slot.untitled) }{ contents_menu(contents, &self.callbacks.link) }</div> }
     }
 }
 

@@ -2,9 +2,11 @@
 
 use super::icons::{Icon, icon};
 use crate::app::examples::LECTURE;
-use crate::app::{Bookmark, DemoPanel, DemoState, FileMsg, LessonMsg, Msg, Slot, Tab, TimeMsg};
+use crate::app::{
+    Bookmark, Contents, DemoPanel, DemoState, FileMsg, LessonMsg, Msg, Slot, Tab, TimeMsg,
+};
 use crate::text::page::lecture as words;
-use crate::ui::link::use_link;
+use crate::ui::link::{AppLink, use_link};
 use crate::ui::{browser, menu};
 use yew::prelude::*;
 
@@ -66,7 +68,7 @@ pub(crate) struct DemoCardProps {
 #[component]
 pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let link = use_link();
-    let DemoPanel { slot, title, state, question, remarks, way_back } = &props.panel;
+    let DemoPanel { slot, title, state, asked, remarks, way_back, .. } = &props.panel;
     let opens = |address: Option<String>| link.reads(move |_| address.as_deref().map(open_demo));
     let (bookmark, cue) = (way_back.clone(), link.sends(TimeMsg::Cue));
     let back = link.reads(move |_| bookmark.as_ref().map(resume_demo));
@@ -79,17 +81,15 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
         DemoState::Over => (Icon::Restart, words::AGAIN, opens(Some(slot.link.clone()))),
     };
     let is_over = *state == DemoState::Over;
-    // A teacher's question may be about the last cue, so it stays in view.
-    let asked = slot.question.as_deref().filter(|it| {
-        question.as_deref() != Some(it)
-            && matches!(state, DemoState::Waiting(_) | DemoState::Playing)
-    });
     let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
     let lines = remarks.iter().map(String::as_str).chain(end);
     html! {
         <section class="demo-card" aria-labelledby="demo-title" data-testid="scene"
             data-scene={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
-            <h2 id="demo-title" class="demo-title" dir="auto">{ title }</h2>
+            <h2 id="demo-title" class="demo-title" dir="auto">
+                if slot.contents.is_some() { { contents_button(title) } } else { { title } }
+            </h2>
+            { for slot.contents.as_ref().map(|it| contents_menu(it, &link)) }
             <button class={classes!("button", (!is_over && *state != DemoState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
@@ -100,10 +100,45 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
                     onclick={opens(slot.next.clone())}>{ if slot.is_in_lecture { words::NEXT_PART } else { words::NEXT } }</button>
             }
             <div class="demo-remarks" aria-live="polite" data-testid="scene-remarks">
-                { asked.map(|asked| html! { <p dir="auto">{ asked }</p> }) }
+                { asked.clone().map(|asked| html! { <p dir="auto">{ asked }</p> }) }
                 { for lines.map(|line| html! { <p>{ line }</p> }) }
             </div>
         </section>
+    }
+}
+
+const CONTENTS: &str = "lecture-contents";
+
+pub(crate) fn contents_button(title: &str) -> Html {
+    html! {
+        <button class="contents-button opener" popovertarget={CONTENTS} title={words::CONTENTS} data-testid="open-contents">{ title }</button>
+    }
+}
+
+/// Renders the lecture's parts and their stops. Each is one press away.
+pub(crate) fn contents_menu(contents: &Contents, link: &AppLink) -> Html {
+    let item = |part: usize, stop: Option<usize>, text: String| {
+        let (address, opened) = (contents.link(part, None), contents.link(part, stop));
+        let onclick = link.reads(move |_| {
+            browser::set_fragment(&address);
+            Some(FileMsg::OpenText(opened.clone()).into())
+        });
+        html! {
+            <button class={classes!("menu-item", stop.map(|_| "is-stop"))} dir="auto" popovertarget={CONTENTS} popovertargetaction="hide"
+                aria-current={(part == contents.open && stop.is_none()).then_some("true")}
+                data-testid={if stop.is_some() { "contents-stop" } else { "contents-part" }} {onclick}>{ text }</button>
+        }
+    };
+    let items = contents.parts.iter().enumerate().flat_map(|(part, (title, stops))| {
+        let stops =
+            stops.iter().enumerate().map(move |(stop, text)| item(part, Some(stop), text.clone()));
+        [item(part, None, words::numbered(part, title))].into_iter().chain(stops)
+    });
+    html! {
+        <div id={CONTENTS} popover="auto" class="menu menu-contents" data-testid={CONTENTS} onkeydown={|event| menu::on_key(&event)}>
+            <h2 class="menu-title">{ words::CONTENTS }</h2>
+            { for items }
+        </div>
     }
 }
 

@@ -6,6 +6,7 @@ mod gradebook;
 mod lecture;
 mod marks;
 mod paper;
+mod problem;
 mod set;
 mod teach;
 
@@ -31,7 +32,8 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         HomeworkView::NeedsReload(sentence) => ("failed", reload_offer(sentence)),
         HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
-        HomeworkView::Teach(desk, listed) => ("teach", teach::tools(desk, listed, link)),
+        HomeworkView::Teach(desk) => ("teach", teach::tools(desk, link)),
+        HomeworkView::Problem(page) => ("problem", problem::page(page, link)),
         HomeworkView::Lecture { plan, listed, removed } => {
             ("lecture", lecture::form(plan, listed, *removed, link))
         }
@@ -77,7 +79,7 @@ pub(crate) struct TextFieldProps {
 #[component]
 pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     html! {
-        <label class="recording-field">
+        <label class="form-field">
             <span>{ props.label }</span>
             <textarea class="field" dir="auto" value={&props.value} placeholder={&props.placeholder} data-testid={props.name}
                 oninput={props.on_type.reform(|event: InputEvent| browser::prose_of(&event))} />
@@ -141,6 +143,17 @@ pub(super) fn page_link(page: TeachingPage, code: &str, label: &str) -> Html {
 
 /// Renders `address` in a read-only field, with a button that copies it. The browser's address bar doesn't change.
 fn link_field(label: &'static str, address: String, is_primary: bool, link: &AppLink) -> Html {
+    named_link_field(label, "homework-link", address, is_primary, link)
+}
+
+/// Works like [`link_field`], with `name` as the test ID.
+fn named_link_field(
+    label: &'static str,
+    name: &'static str,
+    address: String,
+    is_primary: bool,
+    link: &AppLink,
+) -> Html {
     let (link, copied) = (link.clone(), address.clone());
     let onclick = move |_| {
         let (link, promise) = (link.clone(), browser::copy(&copied));
@@ -160,7 +173,7 @@ fn link_field(label: &'static str, address: String, is_primary: bool, link: &App
     html! {
         <>
             <div class="homework-link">
-                <input class="field" readonly=true aria-label={label} value={address} data-testid="homework-link" {onfocus} />
+                <input class="field" readonly=true aria-label={label} value={address} data-testid={name} {onfocus} />
                 <button class={classes!("button", is_primary.then_some("is-primary"))} {onclick}>{ words::COPY }</button>
             </div>
             if browser::is_local_file() {

@@ -8,7 +8,7 @@ mod list;
 mod practice;
 mod progress;
 mod puzzle;
-mod record;
+
 mod reveal;
 mod review;
 

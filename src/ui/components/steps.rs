@@ -1,9 +1,12 @@
 //! The list of steps, which is the side column's default panel.
 
+mod ask;
 mod editor;
+mod line;
 mod row;
 mod text;
 
+pub(crate) use ask::AskClass;
 pub(super) use editor::typed;
 pub(crate) use text::{StoryText, help};
 
@@ -15,6 +18,7 @@ use crate::scene::Lock;
 use crate::text::page::{labels, setup, steps as words, story_text, teach};
 use crate::ui::browser;
 use crate::ui::link::use_link;
+use line::Line;
 use row::Row;
 use std::ops::Range;
 use std::rc::Rc;
@@ -37,10 +41,14 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     let link = use_link();
     let rows = use_node_ref();
     let open = list.open.as_ref().and_then(|open| list.rows.iter().position(|it| it.id == open.id));
-    use_effect_with(
-        (rows.clone(), open.or(list.begun.checked_sub(1)), open.is_some()),
-        |(rows, at, _)| _ = keep_in_sight(rows, *at),
-    );
+    let step = open
+        .or(list.begun.checked_sub(1))
+        .map(|at| at + list.lines.iter().filter(|it| it.after <= at).count());
+    let line = list.lines.iter().enumerate().find(|it| Some(it.1.index) == list.open_line);
+    let line = line.map(|(above, line)| above + line.after.min(list.rows.len()));
+    use_effect_with((rows.clone(), line.or(step), open.or(line).is_some()), |(rows, at, _)| {
+        _ = keep_in_sight(rows, *at)
+    });
     use_effect_with(on_point.clone(), |on_point| {
         let on_point = on_point.clone();
         move || on_point.emit(None)
@@ -66,19 +74,16 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     });
     let open_text =
         link.sends(TextMsg::Open).reform(|_: MouseEvent| browser::after_event(text::focus_end));
-    let waiting = list.waiting.as_deref().unwrap_or_default();
-    let waiting_rows = waiting.iter().enumerate().map(|(at, line)| {
-        html! {
-            <li key={format!("waiting-{at}")} class="step is-waiting" data-testid="waiting-line">
-                <button class="step-row" onclick={open_text.clone()}>
-                    <span class="step-words" translate="no">{ line.text.clone() }</span>{ " " }
-                    <span class="step-result">{ story_text::WAITS }</span>
-                    { for line.error.clone().map(|error| html! { <span class="step-remark">{ " " }{ error }</span> }) }
-                </button>
-            </li>
-        }
-    });
-    let items = Vec::from_iter(list.rows.iter().enumerate().map(row).chain(waiting_rows));
+    let waiting_rows = waiting_rows(list, &open_text);
+    let mut items = Vec::from_iter(list.rows.iter().enumerate().map(row));
+    for line in list.lines.iter().rev() {
+        let is_open = list.open_line == Some(line.index);
+        items.insert(
+            line.after.min(list.rows.len()),
+            html! { <Line key={format!("line-{}", line.index)} line={line.clone()} {is_open} /> },
+        );
+    }
+    items.extend(waiting_rows);
     html! {
         <section class="steps" aria-labelledby={STEPS_TITLE} data-testid="steps" data-lock={list.lock.map(<&str>::from)}>
             <div class="panel-head">
@@ -94,7 +99,7 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
                 <span hidden={list.rows.is_empty()}>{ setup.summary[1].clone() }</span>
             </button>
             { unlisted(0) }
-            <ol ref={rows} class="step-rows" hidden={list.rows.is_empty() && waiting.is_empty()}>{ for items }</ol>
+            <ol ref={rows} class="step-rows" hidden={items.is_empty()}>{ for items }</ol>
             { unlisted(1) }
             <p class="steps-note" hidden={list.lock.is_none()} data-testid="steps-lock">{ list.lock.map(words::lock) }</p>
             <button id="open-network" class="button steps-add" data-testid="open-network" onclick={on_panel.reform(|_| Panel::Network)}>
@@ -103,6 +108,22 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
             <button class="plain-button" hidden={!has_later} data-testid="remove-later" onclick={remove_later}>{ words::REMOVE_LATER }</button>
         </section>
     }
+}
+
+/// Renders the typed lines that don't play yet. A press opens the text.
+fn waiting_rows(list: &StepList, open_text: &Callback<MouseEvent>) -> Vec<Html> {
+    let rows = list.waiting.as_deref().unwrap_or_default().iter().enumerate().map(|(at, line)| {
+        html! {
+            <li key={format!("waiting-{at}")} class="step is-waiting" data-testid="waiting-line">
+                <button class="step-row" onclick={open_text.clone()}>
+                    <span class="step-words" translate="no">{ line.text.clone() }</span>{ " " }
+                    <span class="step-result">{ story_text::WAITS }</span>
+                    { for line.error.clone().map(|error| html! { <span class="step-remark">{ " " }{ error }</span> }) }
+                </button>
+            </li>
+        }
+    });
+    rows.collect()
 }
 
 /// Scrolls the row at index `at` into view, within the list and, if needed, within the page's right column. It avoids

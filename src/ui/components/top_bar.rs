@@ -5,9 +5,9 @@ use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
 use super::undo::Undo;
 use super::view_switch::{ViewSwitch, ViewSwitchProps};
-use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, RecordMsg, Tab, TeachMsg};
+use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, Tab, TeachMsg};
 use crate::scene::BranchPanel;
-use crate::text::page::{self, export, labels, lesson, link_code, recording, teach, workbench};
+use crate::text::page::{self, export, labels, lesson, link_code, teach, workbench};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::screen::{Screen, ViewsPlace};
 use crate::ui::settings::Settings;
@@ -35,7 +35,7 @@ pub(crate) enum Editable {
     Run,
     Lecture,
     Lesson,
-    /// Nothing can be edited in homework, because the lesson's form would show the answers.
+    /// A student's homework goes into no lecture.
     Nothing,
 }
 
@@ -224,11 +224,13 @@ fn share_menu(editable: Editable, link: &AppLink) -> Html {
             { item("embed", export::EMBED, FileMsg::Embed.into()) }
             if editable != Editable::Nothing {
                 { item("add-to-lecture", teach::ADD_SHOWN, TeachMsg::AddShown.into()) }
-                { match editable {
-                    Editable::Lesson => item("edit-shown", teach::EDIT_LESSON, TeachMsg::EditShown.into()),
-                    Editable::Lecture => item("edit-shown", teach::EDIT_LECTURE, TeachMsg::EditShown.into()),
-                    _ => item("make-lesson", recording::BEGIN, LessonMsg::Record(RecordMsg::Begin).into()),
-                } }
+                if editable == Editable::Lecture {
+                    { item("edit-shown", teach::EDIT_LECTURE, TeachMsg::EditShown.into()) }
+                }
+                if editable == Editable::Run {
+                    { item("add-to-homework", page::problem::TO_HOMEWORK, TeachMsg::UseInHomework.into()) }
+                    { item("share-problem", page::problem::COPY_LINK, TeachMsg::ShareProblem.into()) }
+                }
             }
         </div>
     }

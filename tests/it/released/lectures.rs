@@ -25,7 +25,17 @@ fn assert_plays(model: &Model, part: &Value) {
         assert_eq!(LECTURE[scene.number].example.name, name);
         assert_eq!(scene.watch.as_deref(), part["question"].as_str());
     } else if let Some(run) = plays.get("run") {
-        assert_eq!(model.saved_run(), opened(&run.to_string()).saved_run());
+        let mut saved: Value = serde_json::from_str(&model.saved_run()).expect("a file");
+        saved.as_object_mut().expect("an object").remove("lines");
+        assert_eq!(
+            saved,
+            serde_json::from_str::<Value>(&opened(&run.to_string()).saved_run()).expect("a file")
+        );
+        assert_eq!(model.run().cues().demo_question().as_deref(), part["question"].as_str());
+        assert_eq!(
+            crate::app::SpeakerNotes::of(model).and_then(|it| it.note).as_deref(),
+            part["note"].as_str()
+        );
     } else {
         let alone = match plays["lesson"].as_str() {
             Some(name) => format!("lesson={name}"),
@@ -62,4 +72,10 @@ fn an_own_run_opens_where_its_question_is() {
         assert!(scene.stage.nodes.iter().any(|node| !node.holds.is_empty()), "Alice has put");
         assert!(scene.now.as_us() <= 38_150, "Bob's get is still to come");
     }
+}
+
+#[test]
+fn a_runs_question_and_note_become_its_lines() {
+    let file = "0.8.0/teaching/lecture.json";
+    assert_plays(&opened(&read(file)), &read_json(file)["lecture"][0]);
 }

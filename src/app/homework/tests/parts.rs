@@ -3,8 +3,7 @@
 use super::Browser;
 use crate::app::lectures::plan::{LecturePlan, PartEdit, Source};
 use crate::app::story::{RowEdit, StoryMsg, TextMsg};
-use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Tab, TeachMsg, TimeMsg, Tone};
-use crate::sim::story::Timing;
+use crate::app::{ClusterMsg, FileMsg, LessonMsg, Tab, TeachMsg, TimeMsg, Tone};
 
 /// Returns a teacher's browser with a lecture of three parts: a run, a built-in demo, and the same run again.
 fn with_a_lecture() -> Browser {
@@ -13,11 +12,7 @@ fn with_a_lecture() -> Browser {
     teacher.send(TeachMsg::AddDemo("quorum".to_owned()));
     teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
     teacher.send(TeachMsg::AddShown);
-    let texts =
-        [PartEdit::Title, PartEdit::Question, PartEdit::Note].map(|it| it("mine".to_owned()));
-    for edit in texts.into_iter().chain([PartEdit::QuestionAfter(2)]) {
-        teacher.send(TeachMsg::EditPart(2, edit));
-    }
+    teacher.send(TeachMsg::EditPart(2, PartEdit::Title("mine".to_owned())));
     teacher
 }
 
@@ -48,8 +43,7 @@ fn a_part_keeps_its_texts_and_its_place_through_an_edit_and_a_reload() {
     teacher.send(TeachMsg::SaveToPart);
     let after = plan(&mut teacher);
     let part = &after.parts[2];
-    assert_eq!([&part.title, &part.question, &part.note], ["mine"; 3]);
-    assert_eq!(part.cue_labels()[part.question_after.unwrap()], before.parts[2].cue_labels()[2]);
+    assert_eq!((&*part.title, part.stops()), ("mine", before.parts[2].stops()));
     assert_eq!((after.parts.len(), file(&after, 0)), (3, file(&before, 0)));
     assert!(file(&after, 2).contains("figs") && teacher.model.document().edited_part().is_none());
 
@@ -125,47 +119,6 @@ fn a_change_in_class_says_that_it_is_not_saved() {
     assert!(says_so(&hall));
 }
 
-/// Returns a teacher's browser, with a lecture that plays these requests. A request paired with `true` waits for the
-/// earlier ones to finish.
-fn with_requests(requests: &[(ClientMsg, bool)]) -> Browser {
-    let mut teacher = Browser::at("preset=dynamo");
-    for (request, waits) in requests {
-        if *waits {
-            teacher.send(TimeMsg::JumpToEnd);
-        }
-        teacher.send(Msg::Client(u16::from(!waits), request.clone()));
-    }
-    teacher.send(TeachMsg::AddShown);
-    teacher
-}
-
-#[test]
-fn a_question_stays_before_its_step_when_a_like_one_is_added() {
-    use ClientMsg::{Get, Put};
-    let mut teacher = with_requests(&[(Put, true), (Put, true), (Get, true)]);
-    teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(2)));
-    teacher.send(TeachMsg::EditSteps(0));
-    let first = teacher.model.run().outline().step_list().rows[0].id;
-    teacher.send(StoryMsg::AddAfter(first));
-    teacher.send(Msg::Client(0, Get));
-    teacher.send(TeachMsg::SaveToPart);
-    let part = plan(&mut teacher).parts.remove(0);
-    assert_eq!(part.cue_labels()[1], part.cue_labels()[3]);
-    assert_eq!((part.question_after, part.has_overlapping_requests()), (Some(3), false));
-}
-
-#[test]
-fn overlapping_requests_are_pointed_out_until_they_are_apart() {
-    let mut teacher = with_requests(&[(ClientMsg::Put, true), (ClientMsg::Get, false)]);
-    assert!(plan(&mut teacher).parts[0].has_overlapping_requests());
-    teacher.send(TeachMsg::EditSteps(0));
-    let second = teacher.model.run().outline().step_list().rows[1].id;
-    teacher.send(StoryMsg::Edit(second, RowEdit::Retime(Timing::WhenQuiet)));
-    teacher.send(TeachMsg::SaveToPart);
-    let part = plan(&mut teacher).parts.remove(0);
-    assert_eq!((part.cue_labels().len(), part.has_overlapping_requests()), (2, false));
-}
-
 #[test]
 fn runs_with_the_same_ends_get_different_titles() {
     let mut teacher = Browser::with_a_run();
@@ -190,4 +143,19 @@ fn a_removal_is_undone_where_the_part_was() {
         teacher.send(TeachMsg::Restore);
         assert_eq!((teacher.model.desk.removed_part(), plan(&mut teacher).parts.len()), (None, 3));
     }
+}
+
+#[test]
+fn a_run_that_an_earlier_release_was_editing_is_saved_to_its_part() {
+    let stored: serde_json::Value =
+        serde_json::from_str(&super::read("tests/released/0.8.0/teaching/drafts.json")).unwrap();
+    let mut teacher = Browser::at(stored["edited_part"].as_str().unwrap());
+    teacher.drafts = stored["stored"].as_str().unwrap().to_owned();
+    teacher.send(TeachMsg::SaveToPart);
+    let plan = plan(&mut teacher);
+    assert_eq!(
+        (plan.parts.len(), plan.parts[0].stops()),
+        (2, vec!["What will <b>Alice</b> read?".to_owned()])
+    );
+    assert!(file(&plan, 0).contains("Let them vote."));
 }

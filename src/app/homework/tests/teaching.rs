@@ -1,15 +1,12 @@
-//! Builds lectures and lessons through the model.
+//! Builds lectures through the model.
 
-use super::{Browser, HomeworkMsg, HomeworkView, read};
+use super::Browser;
 use crate::app::lectures::plan::PartEdit;
 use crate::app::lectures::state::DemoState;
-use crate::app::{
-    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, RecordMsg, StepEdit, Tab, TeachMsg, TimeMsg,
-    Tone,
-};
-use crate::effort;
+use crate::app::{ClientMsg, FileMsg, LessonMsg, Msg, Tab, TeachMsg, TimeMsg, Tone};
+
+use crate::app::story::StoryMsg;
 use crate::link;
-use crate::scenario;
 
 impl Browser {
     fn act(&mut self, actions: impl IntoIterator<Item = Msg>) {
@@ -33,74 +30,15 @@ impl Browser {
     pub(super) fn hall(&mut self) -> Self {
         Self::at(&self.model.desk.lecture().unwrap().link().unwrap())
     }
-
-    fn lesson_file(&mut self) -> String {
-        let form = self.model.desk.lesson().expect("the form");
-        form.checked().unwrap_or_else(|| panic!("{:?}", form.panel().faults))
-    }
-}
-
-#[test]
-fn every_built_in_lesson_reopens_with_nothing_lost() {
-    for entry in effort::thinned(
-        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons")).unwrap(),
-        15,
-    ) {
-        let name = entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
-        let mut teacher = Browser::at("teach");
-        teacher.send(TeachMsg::Edit(link::to_lesson(&name, 1).into()));
-        teacher.send(TeachMsg::EditStep(0, StepEdit::Note("Mine.".into())));
-        let mut expected = scenario::fields_of(&read(&format!("lessons/{name}.json"))).unwrap();
-        expected.lesson.as_mut().unwrap().steps[0].note = Some("Mine.".into());
-        let form = teacher.model.desk.lesson().expect(&name);
-        assert!(
-            form.panel().steps.iter().flat_map(|it| &it.options).all(|it| !it.0.is_empty()),
-            "{name}"
-        );
-        assert_eq!(scenario::fields_of(&form.draft()), Some(expected), "{name}");
-    }
-}
-
-#[test]
-fn a_question_with_five_options_survives_a_reload_and_reaches_paper() {
-    let mut teacher = Browser::with_a_run();
-    teacher.send(LessonMsg::Record(RecordMsg::Begin));
-    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, true)));
-    for option in 0..5 {
-        teacher.send(TeachMsg::EditStep(2, StepEdit::Because(option, "No.".into())));
-        teacher.send(TeachMsg::EditStep(2, StepEdit::AddOption));
-    }
-    teacher.send(TeachMsg::EditStep(2, StepEdit::After("Mine.".into())));
-    teacher.act([ClusterMsg::Crash(0).into()]);
-    teacher.send(LessonMsg::Record(RecordMsg::Begin));
-    let file = teacher.lesson_file();
-    assert!(file.contains("kill") && teacher.model.desk().drafts.len() == 1);
-
-    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, false)));
-    teacher.reload();
-    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, true)));
-    assert_eq!(teacher.lesson_file(), file);
-
-    teacher.send(TeachMsg::UseInHomework);
-    let mut printer = Browser::at(&teacher.address.replace("homework=", "print="));
-    printer.send(HomeworkMsg::Work);
-    let Some(HomeworkView::Print(_, paper)) = printer.model.homework() else { panic!("no paper") };
-    let question = &paper.parts[0].versions[0][0];
-    assert_eq!((question.options.len(), &*question.working), (5, "Mine."));
-    assert_eq!(
-        question.story.matches(char::is_numeric).collect::<String>(),
-        "312",
-        "{}",
-        question.story
-    );
 }
 
 #[test]
 fn an_own_run_plays_cue_by_cue_as_it_was_recorded() {
     let mut teacher = Browser::with_a_run();
     let recorded = teacher.model.history().fingerprint_when_over();
+    teacher.send(StoryMsg::PlaceQuestion(0));
+    teacher.send(StoryMsg::Ask("Well?".to_owned(), None));
     teacher.send(TeachMsg::AddShown);
-    teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(0)));
     teacher.send(TeachMsg::AddLesson { name: "ring".into(), title: String::new() });
     teacher.send(TeachMsg::EditPart(0, PartEdit::SwapWithNext));
     let mut hall = Browser::at(&teacher.model.desk.lecture().unwrap().link().unwrap());
@@ -193,14 +131,16 @@ fn an_own_run_opens_where_the_teacher_placed_its_question() {
     let mut teacher = Browser::with_a_run();
     teacher.send(TeachMsg::AddShown);
     assert_eq!(teacher.hall().model.history().done().len(), 1, "the first put is over");
-    for (place, done) in [(0, 0), (2, 2), (99, 2)] {
-        teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(place)));
+    for (place, done) in [(0, 0), (2, 2), (99, 3)] {
+        let mut teacher = Browser::with_a_run();
+        teacher.send(StoryMsg::PlaceQuestion(place));
+        teacher.send(StoryMsg::Ask("Well?".to_owned(), None));
+        teacher.send(TeachMsg::AddShown);
         teacher.reload();
         let hall = teacher.hall();
         assert_eq!(hall.model.history().done().len(), done);
         assert!(hall.model.run().cues().demo_question().is_some());
     }
-    assert_eq!(teacher.model.desk.lecture().unwrap().parts[0].cue_labels().len(), 3);
 }
 
 #[test]

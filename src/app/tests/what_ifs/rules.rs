@@ -3,7 +3,6 @@
 use super::super::lecture::{after_cues, demo_named, open};
 use super::super::live::{ALICE, BOB, click, request, workbench};
 use crate::app::examples::LECTURE;
-use crate::app::lectures::plan::PartEdit;
 use crate::app::lectures::state::DemoState;
 use crate::app::{ClientMsg, ClusterMsg, Model, Msg, TeachMsg, TimeMsg, update};
 use crate::check::why::{Answer, Change, Inquiry, Question};
@@ -111,9 +110,8 @@ fn lecture_about_a_stale_read(between: Option<ClusterMsg>) -> Model {
     request(&mut model, ALICE, via(0, ClientMsg::Put));
     click(&mut model, ClusterMsg::restart(2));
     request(&mut model, BOB, via(2, ClientMsg::Get));
+    update(&mut model, crate::app::story::StoryMsg::Ask("What does Bob read?".to_owned(), None));
     update(&mut model, TeachMsg::AddShown);
-    let last = model.desk.lecture().unwrap().parts[0].cue_labels().len() - 1;
-    update(&mut model, TeachMsg::EditPart(0, PartEdit::QuestionAfter(last)));
     let mut hall = Model::new();
     open(&mut hall, model.desk.lecture().unwrap().link().unwrap());
     hall

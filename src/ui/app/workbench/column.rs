@@ -15,11 +15,11 @@ use crate::scene::{Action, Knob, NodeState, Scene, StageView};
 use crate::text::page;
 use crate::ui::app::App;
 use crate::ui::components::{
-    Actions, BarForm, ChangeOffers, Classics, ClockForm, CompareButton, CompareCard, Delays,
-    DiskRestore, EditedPart, Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector,
-    NetworkPresets, NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard,
-    RepairCard, ReplayOn, ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side, Steps,
-    StoryText, WaitingList, WatchButton, WhyCard, own_history_button,
+    Actions, AskClass, BarForm, ChangeOffers, Classics, ClockForm, CompareButton, CompareCard,
+    Delays, DiskRestore, EditedPart, Exit, KeysCard, KnobList, LinkRules, LoadCard,
+    MessageInspector, NetworkPresets, NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard,
+    PlacesCard, RepairCard, ReplayOn, ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side,
+    Steps, StoryText, WaitingList, WatchButton, WhyCard, own_history_button,
 };
 use crate::ui::folds::Fold;
 use strum::{IntoStaticStr, VariantArray};
@@ -186,6 +186,7 @@ impl App {
                 let down = scene.stage.nodes.iter().filter(|it| it.state == NodeState::Down);
                 down.map(|node| html! { <div key={node.id}><b translate="no">{ node.name.clone() }</b><DiskRestore node={node.id} /></div> }).collect()
             }
+            Action::AskClass => html! { <AskClass form={self.model.run().outline().ask_form()} /> },
             Action::Clock => html! { <ClockForm clocks={ClockChoice::all(self.model.run())} /> },
             Action::Partition => {
                 html! { <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()} on_draft={&callbacks.on_partition_draft} /> }

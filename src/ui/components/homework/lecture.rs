@@ -1,13 +1,13 @@
 //! The form that builds a lecture.
 
 use super::teach::{lessons, picker};
-use super::{TextField, button, link_field, save, tool_head};
+use super::{TextField, button, link_field, named_link_field, save, tool_head};
 use crate::app::examples::LECTURE;
 use crate::app::lectures::plan::{LecturePlan, PartEdit, PlanPart};
 use crate::app::{Listed, TeachMsg};
-use crate::text::page::{homework, lecture, recording, teach as words};
+use crate::text::page::{homework, lecture, teach as words};
 use crate::ui::browser;
-use crate::ui::components::choice::{Choice, SelectOption};
+use crate::ui::components::choice::SelectOption;
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
@@ -83,34 +83,20 @@ fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
                     { button("part-remove", words::REMOVE, TeachMsg::RemovePart(at).into(), link) }
                 </div>
             </div>
-            { part.is_own_run().then(|| field(homework::TITLE, "part-title", &part.title, part.title(), PartEdit::Title)) }
-            { field(words::QUESTION, "part-question", &part.question, &question, PartEdit::Question) }
-            { question_place(at, part, link) }
-            if part.has_overlapping_requests() { <p class="muted" data-testid="part-overlap">{ words::OVERLAP }</p> }
-            { field(words::NOTE, "part-note", &part.note, note, PartEdit::Note) }
+            if part.is_own_run() {
+                { field(homework::TITLE, "part-title", &part.title, part.title(), PartEdit::Title) }
+                <ul class="part-stops">{ for part.stops().into_iter().map(|it| html! { <li dir="auto" data-testid="part-stop">{ it }</li> }) }</ul>
+                <p class="muted">{ words::STOPS_ABOUT }</p>
+            } else {
+                { field(words::QUESTION, "part-question", &part.question, &question, PartEdit::Question) }
+                { field(words::NOTE, "part-note", &part.note, note, PartEdit::Note) }
+            }
         </section>
     }
 }
 
-fn question_place(at: usize, part: &PlanPart, link: &AppLink) -> Html {
-    let labels = part.cue_labels();
-    if labels.len() < 2 {
-        return Html::default();
-    }
-    let options = Vec::from_iter(labels.iter().enumerate().map(|(cue, label)| SelectOption {
-        value: cue.to_string().into(),
-        text: lecture::numbered(cue, label).into(),
-    }));
-    let chosen = part.asked_cue().unwrap_or(0).to_string();
-    let on_choose = link.reads(move |cue: String| {
-        Some(TeachMsg::EditPart(at, PartEdit::QuestionAfter(cue.parse().ok()?)).into())
-    });
-    html! {
-        <label class="recording-field">
-            <span>{ words::QUESTION_PLACE }</span>
-            <Choice label={words::QUESTION_PLACE} name="part-question-place" {options} {chosen} {on_choose} />
-        </label>
-    }
+fn students_link(plan: &LecturePlan) -> String {
+    plan.for_students().link().ok().and_then(|it| browser::whole_link(&it)).unwrap_or_default()
 }
 
 fn result(plan: &LecturePlan, link: &AppLink) -> Html {
@@ -124,8 +110,13 @@ fn result(plan: &LecturePlan, link: &AppLink) -> Html {
                 <p class="muted">{ words::LINK_ABOUT }</p>
                 <div class="row">
                     <a class="button is-primary" href={format!("#{fragment}")} data-testid="play-lecture">{ words::PLAY }</a>
-                    <button class="button" data-testid="save-lecture" onclick={move |_| save(&name, &text, &sender)}>{ recording::SAVE }</button>
+                    <button class="button" data-testid="save-lecture" onclick={move |_| save(&name, &text, &sender)}>{ words::SAVE }</button>
                 </div>
+                <details data-testid="students-link">
+                    <summary>{ words::STUDENTS_LINK }</summary>
+                    <p class="muted">{ words::STUDENTS_LINK_ABOUT }</p>
+                    { named_link_field(words::STUDENTS_LINK, "students-link-field", students_link(plan), false, link) }
+                </details>
             </>
         },
     };

@@ -35,7 +35,7 @@ pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink
             <div class="marks-input">
                 <DropZone />
                 <div class="card">
-                    <label class="recording-field">{ words::ASSIGNMENT }
+                    <label class="form-field">{ words::ASSIGNMENT }
                         <input class="field" placeholder={words::ASSIGNMENT_HINT} data-testid="marks-assignment"
                             value={given.unwrap_or_default()} {onchange} />
                     </label>

@@ -80,8 +80,11 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
         .enumerate()
         .map(|(at, text)| html! { <p>{ words::option(at, text) }</p> });
     html! {
-        <section class="paper-question" data-testid="paper-question">
+        <section class={classes!("paper-question", question.picture.is_empty().then_some("is-plain"))} data-testid="paper-question">
             <div>
+                if !question.given.is_empty() {
+                    <div class="paper-given">{ for question.given.iter().map(|line| html! { <p dir="auto">{ line }</p> }) }</div>
+                }
                 if question.story.is_empty() {
                     <p dir="auto">{ number }{ asks }</p>
                 } else {

@@ -1,9 +1,9 @@
 //! The form that sets an assignment.
 
 use super::files::{FileButton, sends_files};
-use super::{link_field, page_link, tool_head};
-use crate::app::Listed;
+use super::{button, link_field, page_link, tool_head};
 use crate::app::homework::{Assignment, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage};
+use crate::app::{Listed, TeachMsg};
 use crate::scene::PracticeKind;
 use crate::text::page::{self, homework as words, practice};
 use crate::ui::browser;
@@ -37,16 +37,23 @@ pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -
         <>
             { tool_head(words::SET, words::SET_ABOUT) }
             <div class="set-parts">
-                <label class="recording-field">{ words::TITLE }
+                <label class="form-field">{ words::TITLE }
                     <input class="field" maxlength="100" dir="auto" placeholder={words::TITLE_EXAMPLE} data-testid="set-title"
                         value={assignment.title.clone()} {oninput} />
                 </label>
                 <section class="card">
+                    <h3>{ page::problem::OWN }</h3>
+                    <p class="muted">{ page::problem::OWN_ABOUT }</p>
+                    <div class="set-chapter">{ for own }</div>
+                    <div class="row">
+                        { button("set-shown", page::problem::ADD_SHOWN, TeachMsg::UseInHomework.into(), link) }
+                        <FileButton name="set-own" label={words::ADD_OWN} {on_files} />
+                    </div>
+                </section>
+                <section class="card">
                     <h3>{ words::LESSONS }</h3>
                     <div class="set-chapters">{ for listed.chunk_by(|_, next| next.chapter.is_none()).map(chapter) }</div>
-                    <div class="set-chapter">{ for own }</div>
-                    <div class="row"><FileButton name="set-own" label={words::ADD_OWN} {on_files} /></div>
-                </section>
+                    </section>
                 <section class="card">
                     <h3>{ words::PRACTICE }</h3>
                     <p class="muted">{ words::PRACTICE_ABOUT }</p>

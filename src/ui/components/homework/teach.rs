@@ -4,17 +4,15 @@ use super::files::{FileButton, sends_files};
 use super::{button, head, page_link};
 use crate::app::homework::TeachingPage;
 use crate::app::teach::desk::{Desk, DraftKind, StoredDraft};
-use crate::app::{LessonMsg, Listed, RecordMsg, TeachMsg};
-use crate::text::page::{self, homework, recording, teach as words};
+use crate::app::{Listed, TeachMsg};
+use crate::text::page::{self, homework, teach as words};
 use crate::ui::browser;
 use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-pub(super) fn tools(desk: &Desk, listed: &[Listed], link: &AppLink) -> Html {
+pub(super) fn tools(desk: &Desk, link: &AppLink) -> Html {
     let ready_made = TeachingPage::Lecture.name();
-    let on_lesson =
-        link.reads(|name: String| Some(TeachMsg::Edit(page::lesson::address(&name).into()).into()));
     let card = |title: &str, about: &str, controls: Html| {
         html! { <section class="card"><h3>{ title }</h3><p>{ about }</p><div class="row">{ controls }</div></section> }
     };
@@ -26,12 +24,6 @@ pub(super) fn tools(desk: &Desk, listed: &[Listed], link: &AppLink) -> Html {
                     { button("new-lecture", words::NEW_LECTURE, TeachMsg::NewLecture.into(), link) }
                     <a class="button" href={format!("#{ready_made}&present=1")} data-testid="play-ours">{ words::PLAY_READY_MADE }</a>
                     { button("edit-ours", words::EDIT_READY_MADE, TeachMsg::Edit(ready_made.into()).into(), link) }
-                </>
-            }) }
-            { card(words::LESSON, recording::BEGIN_MEANING, html! {
-                <>
-                    { button("record", recording::BEGIN, LessonMsg::Record(RecordMsg::Begin).into(), link) }
-                    { picker("edit-lesson", words::EDIT_BUILT_IN, lessons(listed), on_lesson) }
                 </>
             }) }
             { card(homework::HOMEWORK, homework::ENTRY, html! {
@@ -73,7 +65,11 @@ fn drafts(desk: &Desk, link: &AppLink) -> Html {
         html! {
             <div class="homework-bar" role="group" aria-label={title.to_owned()} data-testid="draft">
                 <span><b dir="auto">{ title }</b>{ " · " }{ kind }</span>
-                { page_link(TeachingPage::Draft, &draft.id.to_string(), words::EDIT) }
+                if draft.kind == DraftKind::Lecture {
+                    { page_link(TeachingPage::Draft, &draft.id.to_string(), words::EDIT) }
+                } else {
+                    { button("save-lesson", words::SAVE, TeachMsg::SaveLesson(draft.id).into(), link) }
+                }
                 { button("remove-draft", words::REMOVE, TeachMsg::Remove(draft.id).into(), link) }
             </div>
         }

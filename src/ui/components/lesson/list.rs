@@ -1,11 +1,11 @@
 //! The list of lessons, as stops on a path, grouped into chapters.
 
 use super::practice;
-use super::record::recording;
+
 use crate::app::LessonMsg;
 use crate::app::homework::TeachingPage;
 use crate::scene::{LessonList, LessonProgress, LessonRow};
-use crate::text::page::{lesson as words, lesson_list as list_words, recording as recording_words};
+use crate::text::page::{lesson as words, lesson_list as list_words};
 use crate::ui::browser::{self, address_of};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{guide, homework};
@@ -29,7 +29,7 @@ pub(crate) struct LessonsProps {
 #[component]
 pub(crate) fn Lessons(props: &LessonsProps) -> Html {
     let link = use_link();
-    let is_recording = matches!(props.list, LessonList::Recording(_));
+
     let (list, has_rows) = (use_node_ref(), matches!(props.list, LessonList::There { .. }));
     use_effect_with((list.clone(), has_rows), |(list, has_rows)| {
         let place =
@@ -47,15 +47,13 @@ pub(crate) fn Lessons(props: &LessonsProps) -> Html {
     });
     // The key keeps the list's scroll position from carrying over to the editor.
     html! {
-        <main ref={list} {onscroll} key={u8::from(is_recording)} class={classes!("lessons", is_recording.then_some("is-editor"))} data-testid="lessons">
+        <main ref={list} {onscroll} class="lessons" data-testid="lessons">
             <div class="lessons-head">
-                <h2 class="lessons-title">{ if is_recording { recording_words::HEADING } else { words::LESSONS } }</h2>
+                <h2 class="lessons-title">{ words::LESSONS }</h2>
                 if has_rows {
                     { jump(PRACTICE, crate::text::page::practice::PRACTICE) }{ homework::teach_link(crate::text::page::teach::TEACH) }
-                } else if is_recording {
-                    { homework::teach_link(crate::text::page::teach::TO_TEACH) }
                 }
-                <p class="lessons-about" hidden={is_recording}>{ words::ABOUT }</p>
+                <p class="lessons-about">{ words::ABOUT }</p>
             </div>
             { content(props, &link) }
         </main>
@@ -88,7 +86,6 @@ fn content(props: &LessonsProps, link: &AppLink) -> Html {
                 <div id={PRACTICE} class="after-lessons" tabindex="-1">{ practice::entry() }</div>
             </>
         },
-        LessonList::Recording(panel) => recording(panel, link),
     }
 }
 

@@ -75,7 +75,7 @@ pub(super) fn Editor(EditorProps { step, children }: &EditorProps) -> Html {
     }
 }
 
-fn labelled(label: &'static str, control: Html) -> Html {
+pub(super) fn labelled(label: &'static str, control: Html) -> Html {
     html! { <label class="step-field"><span>{ label }</span>{ control }</label> }
 }
 

@@ -1,0 +1,169 @@
+//! A student's way through a teacher's story: one question at a time, and then the results.
+
+use super::state::Homework;
+use super::task::Task;
+use crate::app::FileKind;
+use crate::homework::assignment::SetLesson;
+use crate::homework::problem::{Given, Medium, StoryProblem};
+use crate::homework::work::Answers;
+use crate::lesson::Answer;
+use crate::link::{self, TeachingPage};
+use crate::notation::{self, Ending};
+use crate::question::Blank;
+use crate::scenario::{self, Problem};
+use crate::scene::ReviewRow;
+use crate::text::page::problem as words;
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(in crate::app) struct OpenProblem {
+    pub problem: Rc<StoryProblem>,
+    /// Its index among the assignment's parts. `None` if it was opened from its own link.
+    pub part: Option<usize>,
+    /// The answers that no assignment records.
+    answers: Answers,
+}
+
+pub(crate) struct ProblemPage<'a> {
+    pub title: &'a str,
+    /// The student whose answers are recorded. `None` outside an assignment.
+    pub student: Option<&'a str>,
+    pub setup: Vec<String>,
+    pub given: Vec<Given>,
+    pub stage: ProblemStage<'a>,
+}
+
+pub(crate) enum ProblemStage<'a> {
+    Asks {
+        /// Counted from 1.
+        number: usize,
+        of: usize,
+        words: &'a str,
+        blank: &'a Blank,
+    },
+    Results(Vec<ReviewRow>),
+}
+
+fn first_mistakes(mistakes: &[Problem]) -> String {
+    Vec::from_iter(mistakes.iter().take(3).map(ToString::to_string)).join(" · ")
+}
+
+/// Returns a saved run as a story's text, or `None` if a story can't say all that it does.
+pub(in crate::app) fn story_in(file: &str) -> Option<String> {
+    let scenario = scenario::parse(file).ok()?;
+    let run = crate::app::state::run::played(&scenario);
+    let printed = notation::print(&scenario, &run, &scenario.story_of(&run), Ending::ForEditing);
+    if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
+}
+
+/// Returns the link that opens the story `text` as a problem.
+pub(in crate::app) fn problem_link(text: Option<String>) -> Result<String, String> {
+    let problem =
+        StoryProblem::check(&text.ok_or(words::NOT_A_STORY)?).map_err(|it| first_mistakes(&it))?;
+    Ok(TeachingPage::Problem.link(&link::pack(&problem.text)))
+}
+
+/// Reads a file that a teacher adds to an assignment.
+pub(crate) fn parts_in(text: &str) -> Result<Vec<SetLesson>, String> {
+    let story = |text: &str| {
+        let problem = StoryProblem::check(text).map_err(|it| first_mistakes(&it))?;
+        Ok(vec![SetLesson::of_story(&problem, "")])
+    };
+    match FileKind::of(text) {
+        FileKind::Story => story(text),
+        FileKind::Scenario if scenario::has_field(text, "lines") => {
+            story(&story_in(text).ok_or(words::NOT_A_STORY)?)
+        }
+        _ => Ok(vec![SetLesson::of_own(text).map_err(|it| it.to_string())?]),
+    }
+}
+
+impl OpenProblem {
+    /// Reads the problem in a link's `code`.
+    pub(super) fn of_link(code: &str) -> Result<Self, String> {
+        let text = link::unpack(code).map_err(|_| words::DAMAGED)?;
+        let problem =
+            StoryProblem::read(&text).map_err(|it| words::not_opened(&first_mistakes(&it)))?;
+        Ok(Self { problem: Rc::new(problem), part: None, answers: Answers::new() })
+    }
+}
+
+impl Homework {
+    /// Opens `task` if it's a story. Returns false if it's a lesson or a practice question.
+    pub(in crate::app) fn open_problem(&mut self, task: Task) -> bool {
+        let Task::Lesson(at) = task else { return false };
+        let problem = self.assignment.lessons.get(at).and_then(|it| self.library.problem(it));
+        self.problem = problem.map(|it| OpenProblem {
+            problem: Rc::clone(it),
+            part: Some(at),
+            answers: Answers::new(),
+        });
+        self.problem.is_some()
+    }
+
+    fn answers<'a>(&'a self, open: &'a OpenProblem) -> Option<&'a Answers> {
+        let Some(at) = open.part else { return Some(&open.answers) };
+        Some(
+            &self
+                .binder
+                .work(&self.assignment)?
+                .lessons
+                .get(&self.assignment.lessons.get(at)?.key)?
+                .answers,
+        )
+    }
+
+    pub(super) fn problem_page(&self) -> Option<ProblemPage<'_>> {
+        let open = self.problem.as_ref()?;
+        let (problem, answers) = (&*open.problem, self.answers(open)?);
+        let of = problem.questions.len();
+        let next = (0..of).find(|at| !answers.contains_key(&(at + 1)));
+        let stage = match next.map(|at| (at + 1, &problem.questions[at])) {
+            Some((number, it)) => {
+                ProblemStage::Asks { number, of, words: &it.asks, blank: &it.solution.blank }
+            }
+            None => {
+                let said = |number: usize| answers.get(&number).and_then(Option::as_ref);
+                ProblemStage::Results(
+                    problem
+                        .questions
+                        .iter()
+                        .zip(1..)
+                        .map(|(it, number)| it.row(number, said(number)))
+                        .collect(),
+                )
+            }
+        };
+        let set = open.part.and_then(|at| self.assignment.lessons.get(at));
+        Some(ProblemPage {
+            title: words::title(set.and_then(|it| it.own.as_deref()).unwrap_or(&problem.title)),
+            student: set.and_then(|_| self.binder.work(&self.assignment)).map(|it| &*it.student),
+            setup: problem.setup(next.unwrap_or(of)),
+            given: problem.given(next.unwrap_or(of - 1), Medium::Screen),
+            stage,
+        })
+    }
+
+    /// Records the answer to the open problem's question `number`, unless it has one. `None` skips the question.
+    pub(super) fn answer_problem(&mut self, number: usize, said: Option<Answer>) -> Option<()> {
+        let open = self.problem.as_mut()?;
+        let answers = match open.part {
+            Some(at) => {
+                &mut self
+                    .binder
+                    .work_mut(&self.assignment)?
+                    .lesson(&self.assignment.lessons.get(at)?.key)
+                    .answers
+            }
+            None => &mut open.answers,
+        };
+        answers.entry(number).or_insert(said);
+        Some(())
+    }
+
+    /// Returns the open problem's story, once all its questions are answered.
+    pub(in crate::app) fn answered_story(&self) -> Option<String> {
+        let ProblemStage::Results(_) = self.problem_page()?.stage else { return None };
+        Some(self.problem.as_ref()?.problem.text.clone())
+    }
+}

@@ -1,0 +1,168 @@
+//! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
+
+use crate::question::{Measure, Review, Solver};
+use crate::scenario::{LineLabel, TeacherLine};
+use crate::scene::{StageView, Withheld};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::story::{PlayedStory, Stop};
+use crate::text::question as words;
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::app) enum Shows {
+    /// The run's own headline, after a cue has played.
+    Result,
+    /// The words of the `Say:` or `Ask:` with this index among the teacher's lines.
+    Stop(usize),
+    /// The answer to the `Ask:` with this index.
+    Answer(usize),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::app) struct Screen {
+    /// The index of the demo's pause at which it's shown.
+    pub cue: usize,
+    pub shows: Shows,
+    view: Option<StageView>,
+}
+
+/// A story's screens in order, and the one that is shown. A story without a stop has none.
+#[derive(Debug, Default)]
+pub(in crate::app) struct Screens {
+    pub all: Vec<Screen>,
+    pub shown: usize,
+    lines: Vec<TeacherLine>,
+    review: Review,
+}
+
+/// Returns where `run` is just before the step that follows the first `steps`.
+pub(super) fn place_after(steps: usize, run: &History, played: &PlayedStory) -> Stop {
+    let next = played.steps.iter().skip(steps).filter_map(|it| it.command).min();
+    next.map_or_else(|| Stop::at_edge(run), |it| Stop::before(&run.commands()[it]))
+}
+
+impl Screens {
+    /// `pauses` has where the demo waits: before each cue from the first stop on, and at the end.
+    pub fn of(lines: &[TeacherLine], pauses: &[Stop], run: &History, played: &PlayedStory) -> Self {
+        let mut screens = Self { lines: lines.to_vec(), ..Self::default() };
+        screens.solve(run, played);
+        let cue_of = |steps: usize| {
+            pauses.partition_point(|it| *it <= place_after(steps, run, played)).saturating_sub(1)
+        };
+        let has_views = lines.iter().any(|it| it.view().is_some());
+        let mut view = if has_views { Some(StageView::Sequence) } else { None };
+        let mut lines =
+            lines.iter().enumerate().map(|(at, line)| (cue_of(line.after), at, line)).peekable();
+        let answers = Vec::from_iter(
+            screens.review.questions.iter().map(|it| (cue_of(it.steps.end), it.ask)),
+        );
+        let mut asked = Vec::new();
+        for cue in 0..pauses.len() {
+            let first = screens.all.len();
+            let mut reveal = |all: &mut Vec<Screen>, new: Option<usize>, view| {
+                asked.extend(new);
+                let is_due = |ask: &mut usize| answers.contains(&(cue, *ask));
+                all.extend(asked.extract_if(.., is_due).map(|ask| Screen {
+                    cue,
+                    shows: Shows::Answer(ask),
+                    view,
+                }));
+            };
+            reveal(&mut screens.all, None, view);
+            if cue > 0 && screens.all.len() == first {
+                screens.all.push(Screen { cue, shows: Shows::Result, view });
+            }
+            while let Some((_, at, line)) = lines.next_if(|it| it.0 <= cue) {
+                view = line.view().or(view);
+                if line.is_stop() {
+                    screens.all.push(Screen { cue, shows: Shows::Stop(at), view });
+                    reveal(&mut screens.all, Some(at), view);
+                }
+            }
+            // A view below the last stop here is in place before the next step plays.
+            screens.all[first..].iter_mut().rev().take(1).for_each(|it| it.view = view);
+        }
+        screens
+    }
+
+    /// Works the answers out for `run`, which may have the lecturer's changes.
+    pub fn solve(&mut self, run: &History, played: &PlayedStory) {
+        if !self.lines.is_empty() {
+            self.review =
+                Solver { run, played, ledger: &Ledger::of(run.whole_trace()) }.review(&self.lines);
+        }
+    }
+
+    pub fn current(&self) -> Option<Screen> {
+        self.all.get(self.shown).copied()
+    }
+
+    pub fn view(&self) -> Option<StageView> {
+        self.current()?.view
+    }
+
+    /// Returns the index of the screen of the stop that the shown one belongs to.
+    pub fn home(&self) -> Option<usize> {
+        match self.current()?.shows {
+            Shows::Answer(ask) => self.all.iter().position(|it| it.shows == Shows::Stop(ask)),
+            _ => self.all[..=self.shown].iter().rposition(|it| matches!(it.shows, Shows::Stop(_))),
+        }
+    }
+
+    fn home_line(&self) -> Option<usize> {
+        if let Shows::Stop(line) = self.all[self.home()?].shows { Some(line) } else { None }
+    }
+
+    /// Returns the index of the screen of the story's stop with this number, counted from 1.
+    pub fn of_stop(&self, number: usize) -> Option<usize> {
+        let mut stops =
+            self.all.iter().enumerate().filter(|it| matches!(it.1.shows, Shows::Stop(_)));
+        Some(stops.nth(number.checked_sub(1)?)?.0)
+    }
+
+    /// Returns the teacher's words, if a stop is shown.
+    pub fn words(&self) -> Option<Rc<str>> {
+        let Shows::Stop(line) = self.current()?.shows else { return None };
+        Some(self.lines[line].text.as_str().into())
+    }
+
+    /// Returns the question that the shown screen belongs to.
+    pub fn question(&self) -> Option<Rc<str>> {
+        let line = &self.lines[self.home_line()?];
+        if line.label == LineLabel::Ask { Some(line.text.as_str().into()) } else { None }
+    }
+
+    /// Returns the headline that gives an answer, if one is shown.
+    pub fn answer(&self) -> Option<Rc<str>> {
+        let Shows::Answer(ask) = self.current()?.shows else { return None };
+        let headline = match &self.review.questions.iter().find(|it| it.ask == ask)?.solution {
+            Ok(solution) => words::revealed(&solution.right.text),
+            Err(cause) => words::not_revealed(cause),
+        };
+        Some(headline.into())
+    }
+
+    /// Returns what the picture must leave out, because the shown question asks for it.
+    pub fn withheld(&self) -> Option<Withheld> {
+        let Shows::Stop(ask) = self.current()?.shows else { return None };
+        match self.review.questions.iter().find(|it| it.ask == ask)?.solution.as_ref().ok()?.measure
+        {
+            Measure::Replicas => Some(Withheld::Replicas),
+            Measure::Order(..) => Some(Withheld::Order),
+            _ => None,
+        }
+    }
+
+    /// Returns the speaker notes of the shown screen's stop. The first stop also has those above it.
+    pub fn note(&self) -> Option<Rc<str>> {
+        let stop = self.home_line()?;
+        let above = if self.home() == Some(0) { &self.lines[..stop] } else { &[] };
+        let lines =
+            above.iter().chain(self.lines[stop + 1..].iter().take_while(|it| !it.is_stop()));
+        let notes = Vec::from_iter(
+            lines.filter(|it| it.label == LineLabel::Note).map(|it| it.text.as_str()),
+        );
+        if notes.is_empty() { None } else { Some(notes.join("\n").into()) }
+    }
+}

@@ -1,0 +1,64 @@
+//! **Ask the class**: a form that adds a question, with a menu of the answers that fit its place.
+
+use super::{Outline, StoryEditor};
+use crate::question::{Offer, Solver};
+use crate::scenario::{LineLabel, TeacherLine};
+use crate::sim::story::PlayedStory;
+use crate::text::page::story_text;
+use crate::text::question as words;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AskForm {
+    /// Each place for the question: its label, and how many steps stand above it.
+    pub places: Vec<(String, usize)>,
+    pub place: usize,
+    pub offers: Vec<Offer>,
+}
+
+impl Outline<'_> {
+    /// Returns how many steps stand above the new question. Unless the teacher chose, it goes at the playhead. At the run's
+    /// end it goes before the last request, so that there is something to guess.
+    fn question_place(&self, story: &PlayedStory) -> usize {
+        let (steps, done) = (story.story.steps(), self.run.steps_before_playhead(story));
+        match self.run.steps.question_place {
+            Some(chosen) => chosen.min(steps.len()),
+            None if done < steps.len() => done,
+            None => steps.iter().rposition(|it| it.command.request().is_some()).unwrap_or(done),
+        }
+    }
+
+    pub(crate) fn ask_form(&self) -> AskForm {
+        let (story, run) = (self.run.document.story(), self.run.document.history());
+        let rows = self.step_list().rows;
+        let steps =
+            story.story.steps().iter().enumerate().filter(|(_, step)| step.target().is_none());
+        let places = steps.filter_map(|(at, step)| {
+            let row = rows.iter().find(|it| it.id == step.id)?;
+            let phrase = [&*row.phrase.before, &row.phrase.subject, &row.phrase.after].concat();
+            Some((words::before(row.number, &phrase), at))
+        });
+        let places = places.chain([(words::AT_THE_END.to_owned(), story.steps.len())]).collect();
+        let (place, mut cache) = (self.question_place(&story), self.run.cache.borrow_mut());
+        let solver = Solver { run, played: &story, ledger: cache.ledger(run) };
+        AskForm { places, place, offers: solver.menu(self.run.document.header().lines(), place) }
+    }
+}
+
+impl StoryEditor<'_> {
+    /// Adds an `Ask:` line at the form's place, and an `Answer:` line unless `answer` is `None`.
+    pub(super) fn ask(&mut self, question: &str, answer: Option<&str>) -> Option<()> {
+        let (original, listed) = (self.run.original()?, self.run.document.story());
+        let place = self.run.outline().question_place(&listed);
+        let ask = [TeacherLine::new(place, LineLabel::Ask, question)];
+        let mut new =
+            super::teacher_lines::follow(&ask, [&listed.story, &original.played.story], None);
+        let after = new[0].after;
+        new.extend(answer.map(|it| TeacherLine::new(after, LineLabel::Answer, it)));
+        let mut lines = original.header.lines().to_vec();
+        let at = lines.partition_point(|it| it.after <= after);
+        lines.splice(at..at, new);
+        self.replace_lines(&original, lines, story_text::addition(&ask[0].to_string()), None)?;
+        self.run.panel = crate::app::Panel::Home;
+        Some(())
+    }
+}

@@ -1,0 +1,78 @@
+// A teacher's own questions: in a lecture by clicker, and as a problem on a phone.
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
+import { press } from './runs.mjs';
+
+const STORY = `Title: Siblings
+nodes Sx, Sy, Sz
+Alice puts D1 via Sx
+Bob gets
+Say: Both have seen <b>D1</b>.
+Alice puts D2 via Sy
+Ask: Which vector does Sz give Bob's version?
+Answer: the clock of D3
+Note: Let them vote first.
+Bob puts D3 via Sz
+Ask: What will Carol see?
+Answer: what Carol reads
+Carol gets
+Ask: Who has D3?
+Answer: who holds D3`;
+const fragment = `story=${STORY.replaceAll('\n', '%0A')}`;
+
+test('a clicker shows each question before its answer, and any stop is one press away', async ({ page }) => {
+  await open(page, { fragment, calm: true });
+  await expect(page.getByTestId('line-result').first()).toHaveText('Sx:1 Sz:1');
+  await axe(page);
+  await press(page, 'share');
+  await page.getByTestId('add-to-lecture').click();
+  await page.getByTestId('play-lecture').click();
+  const headline = page.locator('.caption-text');
+  await expect(headline).toHaveText('Both have seen <b>D1</b>.');
+  await page.getByTestId('open-contents').click();
+  await axe(page);
+  await page.getByTestId('contents-stop').nth(1).click();
+  await expect(headline).toContainText('Which vector');
+  expect(await page.locator('body').ariaSnapshot()).not.toMatch(/Sz:\s?1|vote first|Carol see/);
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(headline).toHaveText(/Sx:1\sSz:1/);
+  await page.keyboard.press('PageUp');
+  await expect(headline).toContainText('Which vector');
+});
+
+test('a story is set, answered on a phone by keyboard, and marked', async ({ page, browser }) => {
+  await open(page, { fragment, calm: true });
+  await press(page, 'share');
+  await page.getByTestId('add-to-homework').click();
+  await axe(page);
+  const link = await page.getByTestId('homework-link').inputValue();
+
+  const phone = await browser.newPage();
+  await open(phone, { fragment: link.split('#')[1], viewport: 'phone', calm: true });
+  await phone.getByTestId('student-name').fill('Fay');
+  await phone.keyboard.press('Enter');
+  await phone.getByTestId('task').getByRole('button').press('Enter');
+  await axe(phone);
+  for (const actor of ['Sx', 'Sz']) await phone.getByLabel(actor, { exact: true }).fill('1');
+  await phone.keyboard.press('Enter');
+  await expect(phone.getByTestId('problem-asks')).toBeFocused();
+  for (const choice of [/D2.*D3/, /^Sx$/]) {
+    await phone.getByTestId('answer').filter({ hasText: choice }).press('Space');
+    await axe(phone);
+    await phone.getByTestId('problem-next').press('Enter');
+  }
+  await expect(phone.locator('[data-right=true]')).toHaveCount(2);
+  await axe(phone);
+  await phone.getByTestId('to-checklist').press('Enter');
+  const handIn = await phone.getByTestId('homework-link').inputValue();
+  await phone.getByTestId('task').getByRole('button').press('Enter');
+  await phone.getByTestId('problem-watch').press('Enter');
+  await expect(phone.getByTestId('ask-why')).toBeEnabled();
+  await phone.close();
+
+  await page.getByTestId('to-marks').click();
+  await page.evaluate((address) => window.location.assign(address), `#${handIn.split('#')[1]}`);
+  await page.getByTestId('receipt-mark').click();
+  await expect(page.getByTestId('marks-row')).toContainText(/Fay.*2/);
+});
