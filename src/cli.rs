@@ -8,6 +8,7 @@ mod history;
 mod link;
 mod marks;
 mod needs;
+mod notes;
 mod output;
 mod risks;
 mod run;
@@ -90,6 +91,8 @@ enum CliCommand {
     },
     #[command(about = program::EXPORT)]
     Export(export::Options),
+    #[command(about = program::notes::ABOUT)]
+    Notes(notes::Options),
     #[command(about = program::LINK)]
     Link {
         #[arg(help = program::FILE)]
@@ -136,6 +139,7 @@ pub fn main() -> ExitCode {
         CliCommand::Scale(options) => scale::scale(&options),
         CliCommand::History { file, json } => history::history(&file, json),
         CliCommand::Export(options) => export::export(&options),
+        CliCommand::Notes(options) => notes::notes(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Marks(options) => return marks::marks(&options),
         CliCommand::Posters => CommandOutput::default().with_json(&Poster::all()),

@@ -20,13 +20,13 @@ pub(crate) use csv::cell as csv_cell;
 pub(crate) use figure::{FigureFile, FigureStyle, FigureWidth};
 pub use palette::{Color, Look};
 pub use picture::{Element, Paint, Picture};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use png::Resvg;
 pub use qr::{QrPicture, qr};
-pub(crate) use series::{Encoded, Rasterizer, Recording, Refusal, Series, SeriesKind};
+pub(crate) use series::{Encoded, Rasterizer, Recording, Refusal, Series, SeriesKind, Step};
 pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
-pub(crate) use zip::CRC;
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) use {png::Resvg, series::Step};
+pub(crate) use zip::{CRC, pack as pack_zip};
 
 use crate::projection::View;
 use crate::scene::Scene;

@@ -97,6 +97,7 @@ mod lesson;
 mod limits;
 pub mod link;
 mod notation;
+mod notes;
 #[cfg_attr(not(target_arch = "wasm32"), allow(unused_imports, reason = "`ui` uses them"))]
 mod projection;
 mod question;

@@ -92,6 +92,10 @@ pub(crate) const LESSON_CELL_LETTERS_MAX: usize = 80;
 /// The maximum number of options in a multiple-choice question.
 pub(crate) const OPTIONS_MAX: usize = 5;
 
+/// The maximum size of course notes, in bytes.
+pub(crate) const NOTES_BYTES_MAX: u32 = SCENARIO_BYTES_MAX;
+pub(crate) const NOTES_STORIES_MAX: usize = 250;
+
 /// The maximum number of parts (scenes, lessons and runs) in a lecture.
 pub(crate) const LECTURE_PARTS_MAX: usize = 64;
 

@@ -7,6 +7,7 @@ pub(crate) mod history;
 pub(crate) mod link;
 pub mod log;
 pub(crate) mod notation;
+pub(crate) mod notes;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;

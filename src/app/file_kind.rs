@@ -2,6 +2,7 @@
 
 use crate::link;
 use crate::notation;
+use crate::notes;
 use crate::scenario;
 
 /// The parts of a link whose value can have several lines.
@@ -14,6 +15,8 @@ pub(crate) enum FileKind {
     Link,
     /// A setup and steps, typed line by line.
     Story,
+    /// Markdown with a code block marked `story`.
+    Notes,
     Lesson,
     Lecture,
     /// Anything else, so that the scenario's parser says what's wrong with it.
@@ -26,7 +29,9 @@ impl FileKind {
         // A story can start like a link too, as with the line `values = carts`.
         let has_own_lines =
             || text.trim().contains('\n') && !TEXT_PARTS.iter().any(|part| text.contains(part));
-        if (!starts_like_link || has_own_lines()) && notation::reads_like_story(text) {
+        if notes::has_story(text) {
+            Self::Notes
+        } else if (!starts_like_link || has_own_lines()) && notation::reads_like_story(text) {
             Self::Story
         } else if starts_like_link {
             Self::Link
@@ -53,6 +58,9 @@ mod tests {
             ("Kill B", FileKind::Story),
             ("values = carts\nKill B", FileKind::Story),
             ("# History & clocks\nKill B", FileKind::Story),
+            ("# Week 4\n```story\nKill B\n```", FileKind::Notes),
+            ("```text\nKill B\n```", FileKind::Story),
+            (r#"{"version": 1, "about": "```story"}"#, FileKind::Scenario),
             (r#"{"version": 1, "lesson": {}}"#, FileKind::Lesson),
             (r#"{"version": 1, "lecture": []}"#, FileKind::Lecture),
             (r#"{"version": 1, "lesson": null}"#, FileKind::Scenario),

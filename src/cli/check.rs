@@ -1,7 +1,9 @@
-//! `quorumscope check`: reports every problem in files and links. It plays lessons but not plain scenarios.
+//! `quorumscope check`: reports every problem in files and links. It plays lessons and stories, but not plain scenarios.
 
 use super::source::{Source, Why};
 use super::{CommandOutput, FAULT};
+use crate::export::FigureWidth;
+use crate::notes::Notes;
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::program;
 use serde::Serialize;
@@ -53,9 +55,15 @@ pub(super) fn check(
 }
 
 fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
-    match Source::read_quietly(argument) {
-        Ok(source) => {
-            let problems = source.problems(seed);
+    let read = Source::read_text(argument).and_then(|source| {
+        if source.is_notes() {
+            return Ok((problems_of_notes(&source.text), source));
+        }
+        let source = source.converted()?;
+        Ok((source.problems(seed), source))
+    });
+    match read {
+        Ok((problems, source)) => {
             let left_out = source.link.into_iter().flat_map(|read| read.link.left_out);
             let left_out =
                 left_out.map(|part| FoundProblem::whole(false, program::left_out(&part)));
@@ -72,6 +80,19 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
             FileReport { file: refusal.name, problems }
         }
     }
+}
+
+/// Lists the errors of course notes, or else their warnings. A figure that doesn't fit is a warning, since `--width` may help.
+fn problems_of_notes(text: &str) -> Vec<Problem> {
+    let notes = match Notes::check(text) {
+        Ok(notes) => notes,
+        Err(errors) => return errors,
+    };
+    let crowded = notes.figures(FigureWidth::default()).err().unwrap_or_default();
+    let warning = |it: &Problem| Problem::on_line(ProblemKind::Warning, it.line(), it.sentence());
+    let mut all = Vec::from_iter(notes.warnings.iter().chain(&crowded).map(warning));
+    all.sort_by_key(Problem::line);
+    all
 }
 
 impl FoundProblem {

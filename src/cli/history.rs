@@ -10,7 +10,11 @@ use serde_json::{Value, json};
 const FIELDS: [&str; 4] = ["linearizable", "sequential", "causal", "pram"];
 
 pub(super) fn history(file: &str, json: bool) -> CommandOutput {
-    let read = Source::read_text(file).and_then(|Source { name, text, .. }| {
+    let read = Source::read_text(file).and_then(|source| {
+        if source.is_notes() {
+            return Err(source.not_one_run());
+        }
+        let Source { name, text, .. } = source;
         notation::read(&text)
             .map_err(|error| LoadError { name, why: Why::Unread(error.to_string()) })
     });

@@ -30,8 +30,14 @@ fn written(
     at: Option<SimTime>,
     base: Option<&str>,
 ) -> Result<CommandOutput, LoadError> {
-    let source = Source::read(file)?;
-    let plain = if source.is_lecture() { to_lecture(&source, at)? } else { to_run(&source, at)? };
+    let source = Source::read_text(file)?;
+    let plain = if source.is_notes() {
+        with_time(source.notes_link()?, at)
+    } else if source.is_lecture() {
+        with_time(source.lecture_link()?, at)
+    } else {
+        to_run(&source.converted()?, at)?
+    };
     let fragment = utf8_percent_encode(&plain, ENCODED);
     let output = match base {
         Some(base) => {
@@ -44,6 +50,7 @@ fn written(
 }
 
 fn to_run(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
+    source.warn(source.story.as_deref().unwrap_or_default());
     let scenario = source.scenario()?;
     // Use the page's memory limit so that the fingerprints match.
     let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
@@ -54,12 +61,11 @@ fn to_run(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
     Ok(link::write(&without_spaces(&json), at, Some(fingerprint)))
 }
 
-fn to_lecture(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
-    let link = source.lecture_link()?;
-    Ok(match at {
+fn with_time(link: String, at: Option<SimTime>) -> String {
+    match at {
         Some(at) => format!("{link}&at={}", at.as_us()),
         None => link,
-    })
+    }
 }
 
 /// Removes whitespace outside of JSON strings.

@@ -1,13 +1,14 @@
-//! Loads a scenario, a story or a lecture from a file, standard input or a link.
+//! Loads a scenario, a story, a lecture or course notes from a file, standard input or a link.
 
 use super::needs;
 use crate::app::examples::meant_example;
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::{FileKind, ReadLink, decode_fragment, read_link};
 use crate::lesson;
-use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
+use crate::limits::{FILE_BYTES_MAX, LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
 use crate::notation;
+use crate::notes::{self, Notes};
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
 use crate::sim::names::contained;
 use crate::text::program;
@@ -26,6 +27,10 @@ pub(super) struct Source {
     /// The warnings from a story (steps written as plain text), or `None` if the input wasn't one. For a story, `text`
     /// holds the scenario made from it.
     pub story: Option<Vec<Problem>>,
+    /// The story as it was typed, if the input was one.
+    typed: Option<String>,
+    /// Whether the file begins with UTF-8's byte order mark, which `text` lacks.
+    pub has_byte_order_mark: bool,
 }
 
 /// A failure to load a scenario.
@@ -58,25 +63,66 @@ impl Source {
     /// warnings.
     pub fn read(argument: &str) -> Result<Self, LoadError> {
         let source = Self::read_quietly(argument)?;
-        for warning in source.story.iter().flatten() {
-            let line = format!("{}: {}", source.name, program::warning(&warning.to_string()));
+        source.warn(source.story.as_deref().unwrap_or_default());
+        Ok(source)
+    }
+
+    /// Prints `problems` as warnings.
+    pub fn warn(&self, problems: &[Problem]) {
+        for warning in problems {
+            let line = format!("{}: {}", self.name, program::warning(&warning.to_string()));
             // There is nowhere left to report an error.
             let _ = writeln!(io::stderr(), "{}", contained(&line));
         }
-        Ok(source)
     }
 
     /// Reads the source like [`Self::read_text`]. If the text is a story (steps written as plain text), plays it and
     /// converts it to a scenario. Doesn't print the story's warnings.
     pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
-        let source = Self::read_text(argument)?;
-        if source.link.is_some() || FileKind::of(&source.text) != FileKind::Story {
-            return Ok(source);
+        Self::read_text(argument)?.converted()
+    }
+
+    /// Converts a story to a scenario. Refuses course notes, unless they're one story block and nothing else.
+    pub fn converted(self) -> Result<Self, LoadError> {
+        let typed = match FileKind::of(&self.text) {
+            _ if self.link.is_some() => return Ok(self),
+            FileKind::Story => self.text.clone(),
+            FileKind::Notes => notes::only_story(&self.text).ok_or_else(|| self.not_one_run())?,
+            _ => return Ok(self),
+        };
+        let (text, warnings) = notation::to_file(&typed).map_err(|it| self.mistakes(it))?;
+        Ok(Self { text, story: Some(warnings), typed: Some(typed), ..self })
+    }
+
+    pub fn is_notes(&self) -> bool {
+        self.link.is_none() && notes::has_story(&self.text)
+    }
+
+    /// Returns the error for a command that can't take course notes.
+    pub fn not_one_run(&self) -> LoadError {
+        self.refusal(program::notes::NOT_ONE_RUN.to_owned())
+    }
+
+    pub fn mistakes(&self, problems: Vec<Problem>) -> LoadError {
+        LoadError { name: self.name.clone(), why: Why::Faults(problems) }
+    }
+
+    /// Lists the mistakes in a story's teacher's lines. If `tries_seeds`, an answer that depends on the seed is one.
+    pub fn teacher_faults(&self, tries_seeds: bool) -> Vec<Problem> {
+        let Some(typed) = &self.typed else { return Vec::new() };
+        let mut reading = notation::read(typed);
+        let review = notes::review(&mut reading, tries_seeds);
+        reading.faults(&review)
+    }
+
+    /// Returns the link that opens course notes as a lecture, or all their errors.
+    pub fn notes_link(&self) -> Result<String, LoadError> {
+        let notes = Notes::read(&self.text).map_err(|it| self.mistakes(it))?;
+        self.warn(&notes.warnings);
+        if notes.stories.len() > LECTURE_PARTS_MAX {
+            return Err(self.refusal(program::notes::too_many_parts(LECTURE_PARTS_MAX)));
         }
-        match notation::to_file(&source.text) {
-            Ok((text, warnings)) => Ok(Self { text, story: Some(warnings), ..source }),
-            Err(errors) => Err(LoadError { name: source.name, why: Why::Faults(errors) }),
-        }
+        LecturePlan::of_notes(&notes).link().map_err(|why| self.refusal(why))
     }
 
     /// Reads a file, a link, or standard input for `-`. An existing file takes precedence over a link.
@@ -139,7 +185,7 @@ impl Source {
     /// Returns all problems in line order. Also plays a lesson, using `seed` if given.
     pub fn problems(&self, seed: Option<u64>) -> Vec<Problem> {
         if let Some(warnings) = &self.story {
-            return warnings.clone();
+            return in_order([warnings.clone(), self.teacher_faults(true)].concat());
         }
         if self.is_lecture() {
             return in_order(LecturePlan::check(&self.text, needs::LISTED, seed));
@@ -161,7 +207,15 @@ impl Source {
         if text.len() > SCENARIO_BYTES_MAX as usize {
             return Err(too_large());
         }
-        Ok(Self { name: name.to_owned(), text, link: None, story: None })
+        let has_byte_order_mark = bytes.starts_with("\u{feff}".as_bytes());
+        Ok(Self {
+            name: name.to_owned(),
+            text,
+            link: None,
+            story: None,
+            typed: None,
+            has_byte_order_mark,
+        })
     }
 
     fn of_link(argument: &str) -> Result<Self, LoadError> {
@@ -179,6 +233,7 @@ impl Source {
             });
         }
         let story = remarks.map(|it| it.0.clone());
+        let typed = read.story.as_ref().map(|it| it.0.clone());
         let text = match &read.link.opens {
             Opens::Run(run) => run.clone(),
             Opens::Example(name) => meant_example(name).map_err(refuse)?.text.to_owned(),
@@ -195,7 +250,14 @@ impl Source {
                 return Err(refuse(LinkFault::NoRun.to_string()));
             }
         };
-        Ok(Self { name: name.to_owned(), text, link: Some(read), story })
+        Ok(Self {
+            name: name.to_owned(),
+            text,
+            link: Some(read),
+            story,
+            typed,
+            has_byte_order_mark: false,
+        })
     }
 }
 

@@ -14,6 +14,7 @@ pub(super) fn story(file: &str) -> CommandOutput {
 fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
     let scenario = source.scenario()?;
+    source.warn(&source.teacher_faults(false));
     let played = scenario::play(&scenario);
     let story = scenario.story_of(&played.history);
     let printed = notation::print(&scenario, &played.history, &story, Ending::AsPlayed);

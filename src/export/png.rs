@@ -35,6 +35,20 @@ impl Resvg {
         Ok(Self(FontdbResolver::new(|| with_system_fonts(font))))
     }
 
+    /// Paints on every core. Each file has `comment` as plain text.
+    pub fn commented_pngs(&self, pictures: &[Picture], comment: &str) -> Encoded<Vec<Vec<u8>>> {
+        let job = |it: &Picture| Job {
+            comment: Some(comment.to_owned()),
+            ..self.prepare(it, it.png_size())
+        };
+        self.encode_all(&Vec::from_iter(pictures.iter().map(job)), Compression::Balanced)
+    }
+
+    fn encode_all(&self, jobs: &[Job], compression: Compression) -> Encoded<Vec<Vec<u8>>> {
+        let files = jobs.par_iter().map(|job| self.encode(job, compression));
+        files.collect::<Result<_, _>>().map_err(|error| error as _)
+    }
+
     fn parse(&self, svg: &str) -> Result<Tree, resvg::usvg::Error> {
         let style_sheet = Some(format!("text {{ font-family: {FAMILY} }}"));
         let options = Options { style_sheet, ..Options::default() };
@@ -50,6 +64,7 @@ impl Resvg {
             size,
             scale,
             is_figure: picture.page_width.is_some(),
+            comment: None,
         }
     }
 
@@ -79,6 +94,9 @@ impl Resvg {
                 unit: png::Unit::Meter,
             }));
         }
+        if let Some(comment) = &job.comment {
+            encoder.add_text_chunk("Comment".to_owned(), comment.clone())?;
+        }
         let mut writer = encoder.write_header()?;
         writer.write_image_data(pixels.data())?;
         writer.finish()?;
@@ -93,6 +111,7 @@ struct Job {
     /// The PNG's pixels per CSS pixel.
     scale: f32,
     is_figure: bool,
+    comment: Option<String>,
 }
 
 impl Rasterizer for Resvg {
@@ -106,8 +125,7 @@ impl Rasterizer for Resvg {
     /// Paints on every core. It compresses lightly, because the zip compresses again.
     fn pngs(&self, pictures: &[Picture]) -> Encoded<Vec<Vec<u8>>> {
         let jobs = Vec::from_iter(pictures.iter().map(|it| self.prepare(it, it.png_size())));
-        let files = jobs.par_iter().map(|job| self.encode(job, Compression::Fast));
-        files.collect::<Result<_, _>>().map_err(|error| error as _)
+        self.encode_all(&jobs, Compression::Fast)
     }
 
     fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {

@@ -12,7 +12,7 @@ pub(crate) static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 /// has the invalid month 0.
 const MODIFIED: i64 = 946_684_800;
 
-pub(super) fn pack(files: &[(String, Vec<u8>)]) -> Encoded {
+pub(crate) fn pack(files: &[(String, Vec<u8>)]) -> Encoded {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for (name, bytes) in files {
         // rawzip writes a file's size after its data, which streaming readers accept only if that is deflated.

@@ -1,6 +1,8 @@
 //! Help text and messages for the command-line program.
 
 #[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod notes;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod output;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod story;
@@ -21,7 +23,8 @@ pub const RUN_JSON: &str = "Print the full results as one JSON object";
 pub const UNTIL: &str = "Stop at this simulated time, such as 250ms";
 pub const CHECK: &str =
     "Report every error in scenario files, and play lessons through to test them";
-pub const FILES: &str = "Scenario files, stories, links to runs, or - for standard input";
+pub const FILES: &str =
+    "Scenario files, stories, course notes, links to runs, or - for standard input";
 pub const CHECK_JSON: &str = "Print the problems as a JSON list, with one object per file";
 pub const STRICT: &str = "Exit with code 1 if there are warnings but no errors";
 pub const SEED: &str = "Play lessons with this random seed instead of their own";

@@ -18,6 +18,7 @@ mod log_causes;
 mod marks;
 mod mistakes;
 mod mixed_classes;
+mod notes;
 mod output;
 mod output_file;
 #[path = "../shared/packed.rs"]

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 23] = [
+const LAYERS: [(&str, &[&str]); 24] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -61,6 +61,22 @@ const LAYERS: [(&str, &[&str]); 23] = [
         ],
     ),
     (
+        "notes",
+        &[
+            "time",
+            "limits",
+            "link",
+            "sim",
+            "scenario",
+            "text",
+            "question",
+            "notation",
+            "projection",
+            "export",
+            "homework",
+        ],
+    ),
+    (
         "app",
         &[
             "time",
@@ -78,6 +94,7 @@ const LAYERS: [(&str, &[&str]); 23] = [
             "export",
             "question",
             "homework",
+            "notes",
         ],
     ),
     (
@@ -98,6 +115,7 @@ const LAYERS: [(&str, &[&str]); 23] = [
             "export",
             "question",
             "homework",
+            "notes",
             "app",
         ],
     ),

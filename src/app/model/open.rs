@@ -89,7 +89,9 @@ impl Model {
         match text {
             Ok(text) => match FileKind::of(&text) {
                 FileKind::Link => self.open_text(&text),
-                FileKind::Story => self.open_link(read_story("", text.into_owned())),
+                FileKind::Story | FileKind::Notes => {
+                    self.open_link(read_story("", text.into_owned()))
+                }
                 FileKind::Lesson | FileKind::Lecture | FileKind::Scenario => {
                     self.open_run(&text, &PageLink::to(Opens::Run(String::new())));
                 }
@@ -147,7 +149,7 @@ impl Model {
         match FileKind::of(run) {
             FileKind::Lesson => self.open_own_lesson(run, link.step.unwrap_or(1), None),
             FileKind::Lecture => self.open_lecture(LecturePlan::parse(run), 1, link),
-            FileKind::Scenario | FileKind::Link | FileKind::Story => {
+            FileKind::Scenario | FileKind::Link | FileKind::Story | FileKind::Notes => {
                 self.open_scenario(run, link, None)
             }
         }

@@ -1,0 +1,45 @@
+//! Times `quorumscope notes --answers` on the example's stories: `cargo bench -p benches --bench notes`.
+//!
+//! The command runs as a child process of this program. It fails if 20 stories take a second, or 200 over 15 times as long.
+
+use std::path::Path;
+use std::process::{Command, ExitCode};
+use std::time::{Duration, Instant};
+
+const EXAMPLE: &str = include_str!("../examples/week4.md");
+const FEW: usize = 20;
+const MANY: usize = 200;
+const FEW_MAX: Duration = Duration::from_secs(1);
+const RATIO_MAX: f64 = 15.0;
+
+fn main() -> ExitCode {
+    if std::env::args().any(|it| it == "--answers") {
+        return quorumscope::cli::main();
+    }
+    let [few, many] = [FEW, MANY].map(time);
+    let ratio = many.div_duration_f64(few);
+    println!("notes with {FEW} stories: {few:.1?}; {MANY}: {many:.1?}; {ratio:.1} times as long");
+    ExitCode::from(u8::from(few >= FEW_MAX || ratio > RATIO_MAX))
+}
+
+/// Times the publishing of `stories` stories into an empty folder. Returns the fastest of five runs, to leave out the
+/// machine's own pauses.
+fn time(stories: usize) -> Duration {
+    let notes = String::from_iter(EXAMPLE.split_inclusive("\n```\n").cycle().take(stories));
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(folder.join("timed-notes.md"), notes).expect("a file");
+    let mut command = Command::new(std::env::current_exe().expect("this program's path"));
+    command.current_dir(folder).args(["notes", "timed-notes.md", "-o", "timed-notes/out.md"]);
+    command.args(["--answers", "--base", "https://example.org/"]);
+    let once = |_| {
+        let start = Instant::now();
+        let ended = command.output().expect("a process");
+        let time = start.elapsed();
+        assert!(ended.status.success(), "{ended:?}");
+        let output = folder.join("timed-notes");
+        assert_eq!(std::fs::read_dir(&output).expect("a folder").count(), stories + 1);
+        std::fs::remove_dir_all(output).expect("a removable folder");
+        time
+    };
+    (0..5).map(once).min().expect("five times")
+}

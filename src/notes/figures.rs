@@ -1,0 +1,117 @@
+//! Names and draws the figures of course notes.
+
+use super::{NotedStory, Notes};
+use crate::export::{FigureStyle, FigureWidth, Picture, Step, figure, pack_zip};
+use crate::projection::{Selection, View};
+use crate::scenario::{self, Problem, Scenario};
+use crate::sim::names::composed;
+use crate::text::notes as words;
+use crate::time::SimTime;
+use std::collections::BTreeMap;
+
+/// The words in every picture file of course notes. The program replaces no picture without them, so never reword them.
+pub(crate) const MARKER: &str = "Made by quorumscope notes, which may replace this file.";
+
+/// The longest part of a file name. Two of them stay well below the 255 bytes that file systems allow.
+const SLUG_BYTES_MAX: usize = 60;
+/// The stem of a story without a title, a caption or a heading.
+const UNNAMED: &str = "figure";
+
+/// The stems that are taken, each with the last number that was added to it.
+#[derive(Default)]
+pub(super) struct Stems(BTreeMap<String, usize>);
+
+impl Stems {
+    /// Returns a new stem, made of the first of `names` that has a letter or a digit.
+    pub fn pick(&mut self, names: &[&str]) -> String {
+        let own = names.iter().map(|it| slug(it)).find(|it| !it.is_empty());
+        let own = own.unwrap_or_else(|| UNNAMED.to_owned());
+        let (mut stem, mut number) = (own.clone(), self.0.get(&own).copied().unwrap_or(1));
+        while self.0.contains_key(&stem) || is_device(&stem) {
+            number += 1;
+            stem = format!("{own}-{number}");
+        }
+        self.0.insert(stem.clone(), 1);
+        self.0.insert(own, number);
+        stem
+    }
+}
+
+/// Returns the letters and digits of `name` in lower case, with a hyphen between words. That's safe in a path and in a link.
+pub(super) fn slug(name: &str) -> String {
+    let lower = composed(name).to_lowercase().replace(['\'', '’'], "");
+    let mut slug = String::new();
+    for word in lower.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()) {
+        if slug.is_empty() {
+            slug.extend(word.char_indices().take_while(|it| it.0 < SLUG_BYTES_MAX).map(|it| it.1));
+        } else if slug.len() + word.len() < SLUG_BYTES_MAX {
+            slug = format!("{slug}-{word}");
+        } else {
+            break;
+        }
+    }
+    slug
+}
+
+/// Returns true if Windows reserves the name for a device.
+fn is_device(stem: &str) -> bool {
+    let is_port = stem.len() == 4 && stem.ends_with(|it: char| it.is_ascii_digit());
+    ["con", "prn", "aux", "nul"].contains(&stem)
+        || is_port && (stem.starts_with("com") || stem.starts_with("lpt"))
+}
+
+/// Returns the picture as an SVG file that has the marker.
+pub(crate) fn marked_svg(picture: &Picture) -> Vec<u8> {
+    format!("{}<!-- {MARKER} -->\n", picture.svg()).into_bytes()
+}
+
+impl Notes {
+    /// Draws every story, including those with answers. Returns each picture with its file's stem.
+    pub fn figures(&self, width: FigureWidth) -> Result<Vec<(String, Picture)>, Vec<Problem>> {
+        let (mut figures, mut errors) = (Vec::new(), Vec::new());
+        for story in &self.stories {
+            match story.scenario().and_then(|it| story.draw(&it, width)) {
+                Ok((picture, _)) => figures.push((story.stem.clone(), picture)),
+                Err(error) => errors.push(error),
+            }
+        }
+        if errors.is_empty() { Ok(figures) } else { Err(errors) }
+    }
+
+    /// Returns a zip of [`Self::figures`] as SVG files, or else the first mistake.
+    pub fn figures_zip(&self, width: FigureWidth) -> Result<Vec<u8>, String> {
+        let figures = self.figures(width).map_err(|errors| errors[0].to_string())?;
+        let files = figures.iter().map(|(stem, it)| (format!("{stem}.svg"), marked_svg(it)));
+        pack_zip(&Vec::from_iter(files)).map_err(|error| error.to_string())
+    }
+}
+
+impl NotedStory {
+    pub(super) fn scenario(&self) -> Result<Scenario, Problem> {
+        scenario::parse(&self.file).map_err(|it| self.block.error(it.sentence()))
+    }
+
+    /// Draws the story's end, for the key of its last request. Also returns the time of that end.
+    pub(super) fn draw(
+        &self,
+        scenario: &Scenario,
+        width: FigureWidth,
+    ) -> Result<(Picture, SimTime), Problem> {
+        let mut history = scenario::play(scenario).history;
+        let time = history.edge_world().now();
+        history.seek_time(time);
+        let world = history.edge_world();
+        let last_key = Step::all(&history, time).iter().rev().find_map(|it| it.key);
+        let key = last_key.map(|it| world.names().key(it)).or(world.first_key());
+        let (key, view) = (key.cloned().unwrap_or_default(), scenario.view().unwrap_or_default());
+        let selection = Selection::of_key(&history, key, view);
+        let style = FigureStyle { width, caption: scenario.caption(), ..FigureStyle::default() };
+        match figure::draw(&View { history: &history, time, selection: &selection }, &style) {
+            Ok(picture) => Ok((picture, time)),
+            Err(refusal) => {
+                let needed = refusal.wider.map(|it| it.0.to_string());
+                Err(self.block.error(words::too_narrow(&width.to_string(), needed.as_deref())))
+            }
+        }
+    }
+}

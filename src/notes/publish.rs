@@ -1,0 +1,134 @@
+//! Writes course notes again, with each story replaced by its figure or by its problem. Every other byte stays.
+
+mod markdown;
+
+use super::figures::slug;
+use super::{NotedStory, Notes};
+use crate::export::{FigureWidth, Picture};
+use crate::homework::problem::{Given, Medium, StoryProblem};
+use crate::link;
+use crate::scenario::format::File;
+use crate::scenario::{self, Problem, json};
+use crate::text::notes as words;
+use crate::time::SimTime;
+use markdown::{address, escaped, splice};
+
+/// What the published notes include, and how their pictures are named.
+pub(crate) struct Edition<'a> {
+    /// Whether stories with an `Answer:` get their answers and their figures.
+    pub has_answers: bool,
+    /// The page's address, for links to live runs.
+    pub base: Option<&'a str>,
+    pub width: FigureWidth,
+    /// The output's name without its extension. It begins each picture's name, so that several notes can share a folder.
+    pub name: &'a str,
+    /// The pictures' extension.
+    pub extension: &'a str,
+}
+
+#[derive(Default)]
+pub(crate) struct Published {
+    pub markdown: String,
+    /// The pictures that `markdown` shows, each with its file's stem.
+    pub pictures: Vec<(String, Picture)>,
+    /// The stems of the pictures that only the edition with answers has.
+    pub withheld: Vec<String>,
+}
+
+/// Publishes `notes`, which were read from `text`. Fails with every figure that doesn't fit the width.
+pub(crate) fn publish(
+    text: &str,
+    notes: &Notes,
+    edition: &Edition<'_>,
+) -> Result<Published, Vec<Problem>> {
+    let (mut published, mut errors, mut replaced) = (Published::default(), Vec::new(), Vec::new());
+    for story in &notes.stories {
+        match edition.paragraphs(story, &mut published) {
+            Ok(paragraphs) => replaced.push((story.block.range.clone(), paragraphs.join("\n\n"))),
+            Err(found) => errors.extend(found),
+        }
+    }
+    published.markdown = splice(text, &replaced);
+    if errors.is_empty() { Ok(published) } else { Err(errors) }
+}
+
+impl Edition<'_> {
+    /// Returns the Markdown that replaces a story, and adds its picture to `published`.
+    fn paragraphs(
+        &self,
+        story: &NotedStory,
+        published: &mut Published,
+    ) -> Result<Vec<String>, Vec<Problem>> {
+        let stem = format!("{}-{}", slug(self.name), story.stem).trim_start_matches('-').to_owned();
+        let mut all = Vec::new();
+        if story.has_answers {
+            let problem = StoryProblem::read(&story.text)
+                .map_err(|found| Vec::from_iter(found.iter().map(|it| story.block.placed(it))))?;
+            all = self.statement(&problem);
+            if !self.has_answers {
+                let fragment = || format!("problem={}", link::pack(&problem.text));
+                let link = self.base.map(|base| address(base, &fragment()));
+                all.extend(link.map(|it| format!("[{}]({it})", words::ANSWER_ONLINE)));
+                published.withheld.push(stem);
+                return Ok(all);
+            }
+        }
+        let (paragraph, picture) = self.figure(story, &stem).map_err(|it| vec![it])?;
+        all.push(paragraph);
+        published.pictures.push((stem, picture));
+        Ok(all)
+    }
+
+    /// Draws a story, and returns the paragraph that shows it.
+    fn figure(&self, story: &NotedStory, stem: &str) -> Result<(String, Picture), Problem> {
+        let scenario = story.scenario()?;
+        let (picture, end) = story.draw(&scenario, self.width)?;
+        let mut paragraph = format!("![{}]({stem}.{})", escaped(&picture.title), self.extension);
+        if let Some(base) = self.base {
+            paragraph = format!("[{paragraph}]({})", address(base, &live_run(story, end)?));
+        }
+        // pandoc would repeat the alternative text below a picture that has a paragraph to itself.
+        if let Some(caption) = scenario.caption().map(escaped).filter(|it| !it.is_empty()) {
+            paragraph += &format!("\\\n*{caption}*");
+        }
+        Ok((paragraph, picture))
+    }
+
+    /// Returns the paragraphs of a problem: its setup, and then each question below its steps.
+    fn statement(&self, problem: &StoryProblem) -> Vec<String> {
+        let title = Some(escaped(&problem.title)).filter(|it| !it.is_empty());
+        let mut all = Vec::from_iter(title.map(|it| format!("**{it}**")));
+        let setup = Vec::from_iter(problem.setup(0).iter().map(|it| escaped(it)));
+        all.push(format!("{} {}", words::SETUP, setup.join("\\\n")));
+        for (at, question) in problem.questions.iter().enumerate() {
+            let is_step = |it: &Given| matches!(it, Given::Step { .. });
+            let given = problem.given(at, Medium::Paper);
+            for lines in given.chunk_by(|one, next| is_step(one) && is_step(next)) {
+                all.push(Vec::from_iter(lines.iter().map(line_of)).join("\n"));
+            }
+            all.push(format!("**{}** {}", words::question(at + 1), escaped(&question.asks)));
+            if self.has_answers {
+                all.push(format!(
+                    "**{}** {}",
+                    words::ANSWER,
+                    escaped(&question.solution.right.text)
+                ));
+            }
+        }
+        all
+    }
+}
+
+fn line_of(given: &Given) -> String {
+    match given {
+        Given::Step { number, text, .. } => format!("{number}. {}", escaped(text)),
+        Given::Say(text) => escaped(text),
+    }
+}
+
+/// Returns the link that opens the story at the time `end`, without its notes and comments.
+fn live_run(story: &NotedStory, end: SimTime) -> Result<String, Problem> {
+    let file =
+        scenario::read_as::<File>(&story.file).and_then(|it| json::compact(&it.for_students()));
+    Ok(link::write_shortest(&file.map_err(|it| story.block.error(it.sentence()))?, end))
+}

@@ -1,0 +1,42 @@
+//! The mistakes in course notes, and the words that their published edition adds.
+
+pub(crate) const NO_STORY: &str =
+    "these notes have no story; put one between a line “```story” and a line “```”";
+pub(crate) const UNCLOSED: &str =
+    "this story's block isn't closed; repeat its fence, such as “```”, below its last line";
+pub(crate) const EMPTY: &str =
+    "this story is empty; write a step such as “Alice puts 1”, or remove the block";
+pub(crate) const INSIDE_HTML: &str =
+    "a story here is part of the HTML, so it stays as text; add an empty line above its fence";
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use published::{ANSWER, ANSWER_ONLINE, SETUP, question};
+
+pub(crate) fn misspelled(language: &str) -> String {
+    format!("this block is marked “{language}”, so it stays as text; did you mean “story”?")
+}
+
+pub(crate) fn too_large(bytes_most: u32) -> String {
+    format!("these notes exceed the limit of {bytes_most} bytes; split them into several files")
+}
+
+pub(crate) fn too_many_stories(most: usize) -> String {
+    format!("notes can have {most} stories; move this one and the rest to another file")
+}
+
+pub(crate) fn too_narrow(width: &str, needed: Option<&str>) -> String {
+    let cure = "pick another “View:”, or shorten the story";
+    let wider = needed.map(|it| format!("make figures {it} wide, ")).unwrap_or_default();
+    format!("at {width}, this figure's text would be too small to read; {wider}{cure}")
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+mod published {
+    pub(crate) const SETUP: &str = "Setup:";
+    pub(crate) const ANSWER: &str = "Answer:";
+    pub(crate) const ANSWER_ONLINE: &str = "Answer in the simulator";
+
+    pub(crate) fn question(number: usize) -> String {
+        format!("Question {number}.")
+    }
+}
