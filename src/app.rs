@@ -123,6 +123,11 @@ pub enum Request {
         name: String,
         text: String,
     },
+    /// Downloads a file that isn't text.
+    SaveBytes {
+        name: String,
+        bytes: Vec<u8>,
+    },
     /// Applies a theme without saving it.
     ShowTheme(Theme),
     /// Stores the serialized run so that it survives a reload.

@@ -19,12 +19,12 @@ pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin
 pub(crate) use crate::homework::work::Binder;
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
 pub(crate) use crate::link::TeachingPage;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use crate::{homework::problem::Given, lesson::Answer, question::Blank};
 pub(crate) use checklist::{Checklist, ChecklistItem, TaskStatus};
 pub(crate) use received::HandInReceipt;
 pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {crate::homework::problem::Given, crate::lesson::Answer, crate::question::Blank};
 
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
@@ -54,6 +54,8 @@ pub(crate) enum HomeworkView<'a> {
         listed: &'a [Listed],
         /// The index of the part that was removed from the lecture, if any.
         removed: Option<usize>,
+        /// Whether new notes have just replaced the lecture.
+        is_updated: bool,
     },
     Print(&'a Assignment, &'a Paper),
     /// The revision sheet: each lesson with its closing sentence.
@@ -83,6 +85,12 @@ impl Homework {
             Some(Page::Marks) => all
                 .filter(|name| self.marking.assignment.built_in().any(|it| it == *name))
                 .collect(),
+        }
+    }
+
+    pub(super) fn name_if_untitled(&mut self, title: &str) {
+        if self.assignment.title.is_empty() {
+            title.clone_into(&mut self.assignment.title);
         }
     }
 
@@ -148,7 +156,12 @@ impl Homework {
                 HomeworkView::Receipt(HandInReceipt::of(self.received.as_ref()?, listed))
             }
             Page::Teach | Page::Lecture | Page::Draft => match draft {
-                Some(plan) => HomeworkView::Lecture { plan, listed, removed: desk.removed_part() },
+                Some(plan) => HomeworkView::Lecture {
+                    plan,
+                    listed,
+                    removed: desk.removed_part(),
+                    is_updated: desk.is_updated(),
+                },
                 None => HomeworkView::Teach(desk),
             },
             Page::Print => HomeworkView::Print(assignment, &self.paper),

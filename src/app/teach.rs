@@ -1,7 +1,11 @@
 //! Handles the messages of the Teach page and of the lecture's form.
 
 pub(crate) mod desk;
+mod notes;
 mod part;
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use notes::open_named;
 
 use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::lectures::state::DemoPanel;
@@ -28,6 +32,7 @@ impl Msg {
     pub(crate) fn uses_drafts(&self) -> bool {
         match self {
             Self::Lesson(LessonMsg::Homework(HomeworkMsg::Teach(_))) => true,
+            Self::File(FileMsg::OpenFile(_)) => true,
             Self::File(FileMsg::OpenText(text)) => {
                 let opens = link::read(text).map(|link| link.opens);
                 matches!(
@@ -91,6 +96,8 @@ impl Teacher<'_> {
             TeachMsg::AddDemo(name) => self.add_part(Source::Demo(name), ""),
             TeachMsg::AddLesson { name, title } => self.add_part(Source::Lesson(name), &title),
             TeachMsg::AddShown => self.add_shown(),
+            TeachMsg::OpenNotes(file) => self.open_notes(file),
+            TeachMsg::SaveFigures => self.save_figures(),
             TeachMsg::SaveLesson(id) => {
                 let file = desk.drafts.iter().find(|it| it.id == id).map(StoredDraft::lesson_file);
                 self.outbox.requests.extend(
@@ -104,6 +111,7 @@ impl Teacher<'_> {
             TeachMsg::EditSteps(_)
             | TeachMsg::SaveToPart
             | TeachMsg::UseInHomework
+            | TeachMsg::NotesToHomework
             | TeachMsg::ShareProblem => {}
         }
     }

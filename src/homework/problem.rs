@@ -115,6 +115,8 @@ impl StoryProblem {
     ) -> Self {
         let mut other_setup = notation::setup_lines(&reading.scenario, run, played);
         let mut settings = Vec::from_iter(other_setup.remove(0).split(", ").map(str::to_owned));
+        // A ring exercise has this rule anyway.
+        settings.retain(|it| it != "boundary = own");
         // Students can't be expected to know a system's default.
         let mode =
             reading.story.setup.policy.effective_mode().map(|it| page::quorum_mode(it).to_owned());

@@ -212,7 +212,8 @@ impl Moment<'_> {
     /// Returns the version that a write made, if it has a vector clock.
     fn version(&self, subject: &Subject) -> Result<&Version, String> {
         let write = self.write(subject)?;
-        if !self.world.cluster().policy.has_clocks() {
+        let policy = &self.world.cluster().policy;
+        if !policy.has_clocks() || policy.has_leaders() {
             return Err(words::NEEDS_CLOCKS.to_owned());
         }
         let version = write.written.as_deref().ok_or_else(|| words::no_version(&subject.name()))?;
@@ -249,11 +250,12 @@ impl Moment<'_> {
 
     fn order(&self, one: &Subject, other: &Subject) -> Result<Relation, String> {
         let (first, second) = (self.version(one)?, self.version(other)?);
-        let (key, versioning) = (self.write(one)?.key, self.world.cluster().policy.versioning);
+        let key = self.write(one)?.key;
         if key != self.write(other)?.key {
             return Err(words::OTHER_KEYS.to_owned());
         }
-        let relation = first.relation(second, versioning).ok_or(words::NEEDS_CLOCKS)?;
+        // Students compare plain vectors, even if the system also keeps dots.
+        let relation = first.clock().relation(&second.clock());
         let is_truncated = || self.solver.ledger.iter().any(|it| it.key == key && it.is_truncated);
         let is_true = match relation {
             Relation::Before => second.has_seen(first),

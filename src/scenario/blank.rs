@@ -106,15 +106,8 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
     let seed = changes.seed.or(head.seed);
     let shape = |it: &Cluster| (it.data_centers.is_some(), lists_tokens(it));
     let is_reshaped = head.cluster.as_ref().is_some_and(|old| shape(old) != shape(&cluster));
-    let mut file = File {
-        cluster: Some(cluster),
-        network,
-        clients,
-        seed,
-        script: None,
-        lines: None,
-        ..head.clone()
-    };
+    let (cluster, script, lines) = (Some(cluster), None, None);
+    let mut file = File { cluster, network, clients, seed, script, lines, ..head.clone() };
     if !scenario.is_blank() || is_reshaped {
         // These words applied to the old script, racks or tokens.
         (file.title, file.about, file.caption) = (None, None, None);

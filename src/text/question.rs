@@ -195,7 +195,7 @@ pub(crate) fn no_version(name: &str) -> String {
 
 pub(crate) fn has_gap(name: &str) -> String {
     format!(
-        "{name} has a dot that no plain vector can show; let its client get first, or ask how two writes compare"
+        "{name} has a dot that no plain vector can show; let its client get first, or use another node"
     )
 }
 

@@ -92,7 +92,7 @@ pub(crate) enum PageMsg {
     Blank(Option<Blank>),
     FileChosen(File),
     /// A file's contents, or `None` if reading failed.
-    FileRead(Option<Vec<u8>>),
+    FileRead(String, Option<Vec<u8>>),
     /// Whether copying the link succeeded.
     Copied(bool),
     /// The debounce timer for storing the run fired.
@@ -249,7 +249,7 @@ impl Component for App {
             }
             PageMsg::Blank(blank) => self.blank = blank,
             PageMsg::FileChosen(file) => self.read(file, context),
-            PageMsg::FileRead(bytes) => self.opened(bytes, context),
+            PageMsg::FileRead(name, bytes) => self.opened(name, bytes, context),
             PageMsg::Copied(is_copied) => self.copied(is_copied, context),
             PageMsg::Remember => self.remember(context),
             PageMsg::Reopen(text) => self.reopen(&text, context),

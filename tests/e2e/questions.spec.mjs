@@ -1,4 +1,6 @@
 // A teacher's own questions: in a lecture by clicker, and as a problem on a phone.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
@@ -75,4 +77,15 @@ test('a story is set, answered on a phone by keyboard, and marked', async ({ pag
   await page.evaluate((address) => window.location.assign(address), `#${handIn.split('#')[1]}`);
   await page.getByTestId('receipt-mark').click();
   await expect(page.getByTestId('marks-row')).toContainText(/Fay.*2/);
+});
+
+test('course notes open as a lecture, with their figures and their homework', async ({ page }) => {
+  await open(page, { calm: true });
+  await page.locator('#open-field').setInputFiles(fileURLToPath(new URL('../../examples/week4.md', import.meta.url)));
+  await expect(page.getByTestId('lecture-notes')).toContainText('week4.md');
+  await axe(page);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-figures').click()]);
+  expect(readFileSync(await download.path(), 'latin1')).toContain('.svg');
+  await page.getByTestId('notes-to-homework').click();
+  await expect(page.getByTestId('homework-link')).toHaveValue(/#assignment=/);
 });

@@ -9,6 +9,7 @@ use crate::homework::work::Answers;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::notation::{self, Ending};
+use crate::notes::Notes;
 use crate::question::Blank;
 use crate::scenario::{self, Problem};
 use crate::scene::ReviewRow;
@@ -44,7 +45,7 @@ pub(crate) enum ProblemStage<'a> {
     Results(Vec<ReviewRow>),
 }
 
-fn first_mistakes(mistakes: &[Problem]) -> String {
+pub(in crate::app) fn first_mistakes(mistakes: &[Problem]) -> String {
     Vec::from_iter(mistakes.iter().take(3).map(ToString::to_string)).join(" · ")
 }
 
@@ -71,10 +72,23 @@ pub(crate) fn parts_in(text: &str) -> Result<Vec<SetLesson>, String> {
     };
     match FileKind::of(text) {
         FileKind::Story => story(text),
+        FileKind::Notes => problems_in_notes(text).map_err(|it| first_mistakes(&it)),
         FileKind::Scenario if scenario::has_field(text, "lines") => {
             story(&story_in(text).ok_or(words::NOT_A_STORY)?)
         }
         _ => Ok(vec![SetLesson::of_own(text).map_err(|it| it.to_string())?]),
+    }
+}
+
+fn problems_in_notes(text: &str) -> Result<Vec<SetLesson>, Vec<Problem>> {
+    let mut problems = Vec::new();
+    for story in Notes::check(text)?.stories.iter().filter(|it| it.has_answers) {
+        problems.push(SetLesson::of_story(&StoryProblem::read(&story.text)?, &story.title));
+    }
+    if problems.is_empty() {
+        Err(vec![Problem::without_place(words::NO_ANSWERS)])
+    } else {
+        Ok(problems)
     }
 }
 

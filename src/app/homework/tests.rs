@@ -1,6 +1,7 @@
 //! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
 
 mod course;
+mod notes;
 mod parts;
 mod problems;
 mod sharing;
@@ -329,8 +330,17 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
     let Some(HomeworkView::Print(_, paper)) = teacher.model.homework() else { panic!("no paper") };
     let counts: Vec<usize> = paper.parts.iter().map(|part| part.versions[1].len()).collect();
     assert_eq!(counts, [4, 2, 2, 2, 2, 2, 2, 2]);
+    let pictures = paper
+        .parts
+        .iter()
+        .map(|part| part.versions[1].iter().filter(|it| it.picture.contains("<svg")).count());
+    assert_eq!(
+        Vec::from_iter(pictures),
+        [1, 2, 2, 2, 2, 2, 2, 2],
+        "a lesson's later pictures would give answers away"
+    );
     for question in paper.parts.iter().flat_map(|part| part.versions.iter().flatten()) {
-        assert!(question.picture.contains("<svg") && !question.working.is_empty(), "{question:?}");
+        assert!(!question.working.is_empty(), "{question:?}");
         assert!(question.options.contains(&question.answer) || !question.blank.is_empty());
         assert!(!question.answer.is_empty() && !question.working.contains('…'), "{question:?}");
     }

@@ -1,8 +1,9 @@
 //! Makes a lecture of course notes.
 
-use super::plan::{LecturePlan, PlanPart};
+use super::plan::{LecturePlan, PlanPart, Source};
+use crate::checked::ExpectOrDefault;
 use crate::notes::Notes;
-use crate::scenario::{self, json};
+use serde_json::value::RawValue;
 
 impl LecturePlan {
     /// Returns a lecture with a part for each story.
@@ -10,17 +11,9 @@ impl LecturePlan {
         let mut plan = Self::default();
         plan.title.clone_from(&notes.title);
         for story in &notes.stories {
-            plan.parts.push(PlanPart::of_story(&story.file, &story.title));
+            let file = RawValue::from_string(story.file.clone()).ok().expect_or_default();
+            plan.parts.push(PlanPart::plain(Source::Run(file), &story.title));
         }
         plan
-    }
-}
-
-impl PlanPart {
-    /// Returns a part that plays `file`, which we wrote from a story.
-    fn of_story(file: &str, title: &str) -> Self {
-        let title = json::or_panic(json::compact(&title));
-        let part = format!(r#"{{"plays": {{"run": {file}}}, "title": {title}}}"#);
-        json::or_panic(scenario::read_as(&part))
     }
 }

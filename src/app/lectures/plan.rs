@@ -28,6 +28,15 @@ pub(crate) struct LecturePlan {
     pub title: String,
     #[serde(rename = "lecture")]
     pub parts: Vec<PlanPart>,
+    /// The course notes that the lecture was made of. Only its draft keeps them.
+    #[serde(skip)]
+    pub notes: Option<NotesFile>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct NotesFile {
+    pub name: String,
+    pub text: String,
 }
 
 #[serde_with::apply(String => #[serde(default, skip_serializing_if = "String::is_empty")])]
@@ -95,16 +104,21 @@ pub(crate) enum PartEdit {
 }
 
 impl PlanPart {
-    /// Creates a part of a lecture. A run without a stop gets a question after its first write, so that the part doesn't open
-    /// on an empty cluster.
-    pub fn new(plays: Source, title: &str) -> Self {
-        let mut part = Self {
+    /// Creates a part that plays `plays` just as it is.
+    pub(super) fn plain(plays: Source, title: &str) -> Self {
+        Self {
             plays,
             title: title.to_owned(),
             question: String::new(),
             note: String::new(),
             question_after: None,
-        };
+        }
+    }
+
+    /// Creates a part of a lecture. A run without a stop gets a question after its first write, so that the part doesn't open
+    /// on an empty cluster.
+    pub fn new(plays: Source, title: &str) -> Self {
+        let mut part = Self::plain(plays, title);
         if part.stops().is_empty() {
             part.question_after = part.run_file().and_then(lines::first_cue_with_data);
             part.move_texts_into_story();
@@ -161,7 +175,7 @@ impl PlanPart {
 
 impl Default for LecturePlan {
     fn default() -> Self {
-        Self { version: 1, title: String::new(), parts: Vec::new() }
+        Self { version: 1, title: String::new(), parts: Vec::new(), notes: None }
     }
 }
 

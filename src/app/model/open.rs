@@ -3,7 +3,7 @@
 use crate::app::document::Edit;
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::homework::hand_in_link;
-use crate::app::lectures::plan::{LecturePlan, Source};
+use crate::app::lectures::plan::{LecturePlan, NotesFile, Source};
 use crate::app::lectures::state::Slot;
 use crate::app::mode::Mode;
 use crate::app::runs::hand_written::{ReadLink, read_link, read_story};
@@ -12,7 +12,7 @@ use crate::app::runs::place::{Place, split_stored};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::Opening;
-use crate::app::{FileKind, Model, Msg, Panel, Request, Tone};
+use crate::app::{FileKind, Model, Msg, Panel, Request, TeachMsg, Tone};
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
 use crate::scenario::{self, Player};
@@ -89,9 +89,11 @@ impl Model {
         match text {
             Ok(text) => match FileKind::of(&text) {
                 FileKind::Link => self.open_text(&text),
-                FileKind::Story | FileKind::Notes => {
-                    self.open_link(read_story("", text.into_owned()))
-                }
+                FileKind::Story => self.open_link(read_story("", text.into_owned())),
+                FileKind::Notes => self.update_teach(TeachMsg::OpenNotes(NotesFile {
+                    name: String::new(),
+                    text: text.into_owned(),
+                })),
                 FileKind::Lesson | FileKind::Lecture | FileKind::Scenario => {
                     self.open_run(&text, &PageLink::to(Opens::Run(String::new())));
                 }

@@ -160,7 +160,7 @@ impl Model {
         }
     }
 
-    fn update_teach(&mut self, msg: TeachMsg) {
+    pub(super) fn update_teach(&mut self, msg: TeachMsg) {
         match msg {
             TeachMsg::EditSteps(at) => self.edit_steps_of(at),
             TeachMsg::SaveToPart => {
@@ -174,6 +174,18 @@ impl Model {
                 Some(text) => self.add_to_homework(text),
                 None => self.outbox.notify(Tone::Error, homework::not_added(problem::NOT_A_STORY)),
             },
+            TeachMsg::NotesToHomework => {
+                if let Some(plan) = self.desk.lecture().cloned()
+                    && let Some(notes) = plan.notes
+                {
+                    self.homework.name_if_untitled(&plan.title);
+                    self.add_to_homework(notes.text);
+                }
+            }
+            TeachMsg::OpenNotes(_) => {
+                self.leave_first_minute();
+                self.teach(|teacher| teacher.update_teach(msg));
+            }
             TeachMsg::ShareProblem => match problem_link(self.run.story_text()) {
                 Ok(link) => self.outbox.requests.push(Request::CopyLink(link)),
                 Err(why) => self.outbox.notify(Tone::Error, problem::not_opened(&why)),

@@ -1,12 +1,17 @@
 //! Messages of the Teach page and of the lecture's form.
 
-use crate::app::lectures::plan::PartEdit;
+use crate::app::lectures::plan::{NotesFile, PartEdit};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TeachMsg {
     NewLecture,
     /// Opens a lecture for editing, from the bytes of its file or link.
     Edit(Vec<u8>),
+    OpenNotes(NotesFile),
+    /// Downloads the figures of the notes that the open lecture was made of.
+    SaveFigures,
+    /// Adds the questions of those notes to the assignment.
+    NotesToHomework,
     /// Opens the lecture on the stage for editing.
     EditShown,
     Remove(u32),

@@ -1,6 +1,6 @@
 //! The teacher's drafts. Opening one never replaces another.
 
-use crate::app::lectures::plan::LecturePlan;
+use crate::app::lectures::plan::{LecturePlan, NotesFile};
 use crate::scenario::{self, json};
 use crate::text::page::teach as words;
 use serde::{Deserialize, Serialize};
@@ -22,6 +22,8 @@ pub(crate) struct StoredDraft {
     text: String,
     /// The indexes of a lesson's steps whose questions are switched off.
     muted: Vec<usize>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    notes: Option<NotesFile>,
 }
 
 impl StoredDraft {
@@ -32,11 +34,22 @@ impl StoredDraft {
             title: plan.title.clone(),
             text: plan.text(),
             muted: Vec::new(),
+            notes: plan.notes.clone(),
         }
     }
 
     fn lecture(&self) -> Option<LecturePlan> {
-        LecturePlan::parse(&self.text).ok().filter(|_| self.kind == DraftKind::Lecture)
+        let mut plan = self.as_stored()?;
+        plan.move_texts_into_stories();
+        Some(plan)
+    }
+
+    fn as_stored(&self) -> Option<LecturePlan> {
+        let mut plan = LecturePlan::parse_as_stored(&self.text)
+            .ok()
+            .filter(|_| self.kind == DraftKind::Lecture)?;
+        plan.notes.clone_from(&self.notes);
+        Some(plan)
     }
 
     /// Returns a lesson's draft as a file. A question that was switched off isn't asked, and its texts become a comment.
@@ -68,8 +81,8 @@ pub(crate) struct Desk {
     /// A draft as it was before the last removal, kept for undo. What was removed is either the whole draft or one of its
     /// parts.
     pub removed: Option<StoredDraft>,
-    /// The index of the part that was removed last.
-    removed_at: usize,
+    /// The index of the part that was removed last. `None` if new notes replaced all parts.
+    removed_at: Option<usize>,
     /// The drafts as last read from the browser's storage, still serialized.
     recalled: String,
 }
@@ -115,8 +128,7 @@ impl Desk {
     /// Opens a stored lecture without converting its parts, so that a run which an earlier release opened finds its own.
     pub(super) fn resume_as_stored(&mut self, id: u32) -> Option<&mut LecturePlan> {
         let draft = self.drafts.iter().find(|draft| draft.id == id);
-        self.open =
-            draft.and_then(|it| LecturePlan::parse_as_stored(&it.text).ok()).map(|plan| (id, plan));
+        self.open = draft.and_then(StoredDraft::as_stored).map(|plan| (id, plan));
         self.lecture()
     }
 
@@ -168,7 +180,7 @@ impl Desk {
     }
 
     pub(super) fn remove_part(&mut self, at: usize) {
-        (self.removed, self.removed_at) = (self.current().cloned(), at);
+        (self.removed, self.removed_at) = (self.current().cloned(), Some(at));
         if let Some(plan) = self.lecture().filter(|plan| at < plan.parts.len()) {
             plan.parts.remove(at);
         }
@@ -177,7 +189,36 @@ impl Desk {
     /// Returns the former index of the part that was last removed from the open lecture. Returns `None` unless that removal
     /// can still be undone.
     pub(in crate::app) fn removed_part(&self) -> Option<usize> {
-        (self.removed.as_ref()?.id == self.open.as_ref()?.0).then_some(self.removed_at)
+        self.removed_at.filter(|_| self.can_restore_open())
+    }
+
+    /// Returns true if new notes have just replaced the open lecture, and that can still be undone.
+    pub(in crate::app) fn is_updated(&self) -> bool {
+        self.removed_at.is_none() && self.can_restore_open()
+    }
+
+    fn can_restore_open(&self) -> bool {
+        self.removed
+            .as_ref()
+            .zip(self.open.as_ref())
+            .is_some_and(|(removed, open)| removed.id == open.0)
+    }
+
+    /// Opens a lecture that was made of notes. It replaces the draft that came from a file of the same name.
+    pub(super) fn begin_or_update(&mut self, plan: LecturePlan) {
+        let name = |notes: &Option<NotesFile>| {
+            notes.as_ref().map(|it| it.name.clone()).filter(|it| !it.is_empty())
+        };
+        let old = self
+            .drafts
+            .iter()
+            .find(|it| name(&it.notes).is_some() && name(&it.notes) == name(&plan.notes));
+        let Some(old) = old.cloned() else { return self.begin(plan) };
+        let (id, is_new) = (old.id, old != StoredDraft::of(old.id, &plan));
+        if is_new {
+            (self.removed, self.removed_at) = (Some(old), None);
+        }
+        self.open = Some((id, plan));
     }
 
     pub(super) fn restore(&mut self) {

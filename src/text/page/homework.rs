@@ -17,7 +17,8 @@ pub(crate) const PRACTICE: &str = "Practice questions";
 pub(crate) const PRACTICE_ABOUT: &str = "Each student's name picks their questions.";
 pub(crate) const LINK: &str = "Link for your students";
 pub(crate) const NOTHING_SET: &str = "Tick a lesson or add a question, and the link appears here.";
-pub(crate) const KEEP_LINK: &str = "Keep this link for marking. Other steps, questions or parts make a new assignment.";
+pub(crate) const KEEP_LINK: &str =
+    "Keep this link for marking. Other steps, questions or parts make a new assignment.";
 pub(crate) const COPY: &str = "Copy link";
 pub(crate) const TRY: &str = "Try it as a student";
 pub(crate) const HONESTY: &str =

@@ -122,3 +122,24 @@ pub(crate) const STUDENTS_LINK_ABOUT: &str = "It has none of your speaker notes 
 pub(crate) fn unasked(texts: &[String]) -> String {
     format!("A question that was switched off: {}", texts.join(" / "))
 }
+
+pub(crate) const NOTES: &str = "Course notes";
+pub(crate) const NOTES_ABOUT: &str =
+    "Open a Markdown file whose story blocks become a lecture, figures and homework.";
+pub(crate) const FIGURES: &str = "Figures";
+pub(crate) const SAVE_FIGURES: &str = "Save the figures as a zip";
+pub(crate) const NOTES_TO_HOMEWORK: &str = "Set the questions as homework";
+pub(crate) const UNDO_UPDATE: &str = "Undo the update";
+
+pub(crate) fn from_notes(name: &str, is_updated: bool) -> String {
+    let name = if name.is_empty() { "your notes" } else { name };
+    if is_updated {
+        format!("Updated from {name}. The lecture has a new link.")
+    } else {
+        format!("Made of {name}. After a change, open that file again.")
+    }
+}
+
+pub(crate) fn no_figures(why: &str) -> String {
+    format!("Can't draw the figures: {why}")
+}

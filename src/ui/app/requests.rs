@@ -2,6 +2,7 @@
 
 use super::{App, PageMsg, RUN, SHOWS_TEXT, present};
 use crate::app::story::TextMsg;
+use crate::app::teach::open_named;
 use crate::app::{
     self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Msg, Request, Snapshot, Tab,
 };
@@ -94,11 +95,8 @@ impl App {
             Request::ShowEmbed(fragment) => {
                 self.shared = browser::whole_link(&fragment).map(Shared::Embed)
             }
-            Request::SaveFile { name, text } => {
-                if !browser::save_file(&name, &text) {
-                    self.apply(FileMsg::BrowserFailed(BrowserFailure::File), context);
-                }
-            }
+            Request::SaveFile { name, text } => self.download(&name, text.as_bytes(), context),
+            Request::SaveBytes { name, bytes } => self.download(&name, &bytes, context),
             // Don't store a theme that came from a link, since the user didn't choose it.
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
             Request::Remember(text) => self.store(Some(&self.model.snapshot()), &text, context),
@@ -141,17 +139,26 @@ impl App {
     pub(super) fn read(&mut self, file: File, context: &Context<Self>) {
         let file = gloo_file::File::from(file);
         if file.size() > FILE_LARGEST_BYTES {
-            return self.opened(None, context);
+            return self.opened(file.name(), None, context);
         }
         context.link().send_future(async move {
-            PageMsg::FileRead(gloo_file::futures::read_as_bytes(&file).await.ok())
+            PageMsg::FileRead(file.name(), gloo_file::futures::read_as_bytes(&file).await.ok())
         });
     }
 
     /// Opens a file's contents, or reports a read error for `None`.
-    pub(super) fn opened(&mut self, bytes: Option<Vec<u8>>, context: &Context<Self>) {
-        let failed = FileMsg::BrowserFailed(BrowserFailure::File);
-        self.apply(bytes.map_or(failed, FileMsg::OpenFile), context);
+    pub(super) fn opened(&mut self, name: String, bytes: Option<Vec<u8>>, context: &Context<Self>) {
+        match bytes {
+            Some(bytes) => self
+                .apply(open_named(name, bytes, |bytes| FileMsg::OpenFile(bytes).into()), context),
+            None => self.apply(FileMsg::BrowserFailed(BrowserFailure::File), context),
+        }
+    }
+
+    fn download(&mut self, name: &str, bytes: &[u8], context: &Context<Self>) {
+        if !browser::save_file(name, bytes) {
+            self.apply(FileMsg::BrowserFailed(BrowserFailure::File), context);
+        }
     }
 
     /// Schedules a debounced save of the run.

@@ -34,8 +34,8 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
         HomeworkView::Teach(desk) => ("teach", teach::tools(desk, link)),
         HomeworkView::Problem(page) => ("problem", problem::page(page, link)),
-        HomeworkView::Lecture { plan, listed, removed } => {
-            ("lecture", lecture::form(plan, listed, *removed, link))
+        HomeworkView::Lecture { plan, listed, removed, is_updated } => {
+            ("lecture", lecture::form(plan, listed, *removed, *is_updated, link))
         }
         HomeworkView::Receipt(receipt) => ("receipt", checklist::receipt(receipt, link)),
         HomeworkView::Marks(marking, grading) => {

@@ -18,11 +18,11 @@ Ask: Which nodes store k?
 Answer: the replicas of k
 Say: Now E fails. # SAID
 Kill E
-Ask: Who stands in?
-Answer: who holds a hint for E
-Note: SECRET note
 Ask: Is it saved?
 Answer: whether Alice's put is saved
+Note: SECRET note
+Ask: Who stands in?
+Answer: who holds a hint for E
 Alice puts k = 1 via D # SECRET comment";
 
 const STALE: &str = "Title: Five replicas
@@ -56,7 +56,7 @@ Alice merges via C";
 
 /// The answers that a textbook gives, in a hand-in's notation.
 const RIGHT: [&str; 3] = [
-    r#"[{"nodes": ["A", "D", "E"]}, {"nodes": ["B"]}, {"is": true}]"#,
+    r#"[{"nodes": ["A", "D", "E"]}, {"is": true}, {"nodes": ["B"]}]"#,
     r#"[{"number": 4}, {"values": ["0"]}]"#,
     r#"[{"clock": {"A": 1, "B": 1}}, {"relation": "concurrent"}, {"clock": {"A": 2, "B": 1, "C": 1}}]"#,
 ];

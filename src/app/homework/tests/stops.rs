@@ -52,7 +52,7 @@ impl Browser {
     }
 
     /// Presses the clicker's Next, and waits for what it plays.
-    fn next(&mut self) -> String {
+    pub(super) fn next(&mut self) -> String {
         self.send(TimeMsg::Cue);
         if self.model.is_moving() {
             self.send(TimeMsg::Cue);
@@ -60,7 +60,7 @@ impl Browser {
         self.headline()
     }
 
-    fn headline(&self) -> String {
+    pub(super) fn headline(&self) -> String {
         self.model.demo_panel().unwrap().question.as_deref().unwrap_or_default().to_owned()
     }
 }

@@ -134,15 +134,15 @@ fn a_higher_w_holds_for_the_puts_before_the_question() {
     play_to_end(&mut model);
     assert!(is_stale(&model));
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
-    assert!(
-        model.run().cues().demo_question().is_some_and(|it| it.contains('3')) && !model.is_moving()
-    );
+    assert!(model.run().cues().demo_question() == question && !model.is_moving());
     let rule = model.run.mode.demo().unwrap().new_rule.as_ref().unwrap();
-    assert!(rule.earlier_change.is_some() && rule.overridden.is_none());
+    assert!(
+        rule.question.contains('3') && rule.earlier_change.is_some() && rule.overridden.is_none()
+    );
     assert_eq!(
         model.demo_panel().unwrap().remarks.len(),
-        2,
-        "it isn't saved, and a result changed"
+        3,
+        "the change is named, it isn't saved, and a result changed"
     );
     play_to_end(&mut model);
     assert_eq!(answers(&model)[1], Answer::Outcome(Some(Outcome::Unknown)));

@@ -3,7 +3,7 @@
 use super::teach::{lessons, picker};
 use super::{TextField, button, link_field, named_link_field, save, tool_head};
 use crate::app::examples::LECTURE;
-use crate::app::lectures::plan::{LecturePlan, PartEdit, PlanPart};
+use crate::app::lectures::plan::{LecturePlan, NotesFile, PartEdit, PlanPart};
 use crate::app::{Listed, TeachMsg};
 use crate::text::page::{homework, lecture, teach as words};
 use crate::ui::browser;
@@ -15,6 +15,7 @@ pub(super) fn form(
     plan: &LecturePlan,
     listed: &[Listed],
     removed: Option<usize>,
+    is_updated: bool,
     link: &AppLink,
 ) -> Html {
     let demos = LECTURE
@@ -41,6 +42,7 @@ pub(super) fn form(
             <div class="set-parts">
                 <TextField label={homework::TITLE} name="lecture-title" value={plan.title.clone()}
                     on_type={link.reads(|title| Some(TeachMsg::TypeTitle(title).into()))} />
+                <>{ for plan.notes.as_ref().map(|it| notes(it, is_updated, link)) }</>
                 <>{ for parts }</>
                 { restore(count) }
                 <section class="card">
@@ -54,6 +56,20 @@ pub(super) fn form(
             </div>
             { result(plan, link) }
         </>
+    }
+}
+
+/// Renders what else the lecture's course notes give.
+fn notes(file: &NotesFile, is_updated: bool, link: &AppLink) -> Html {
+    html! {
+        <section class="card" data-testid="lecture-notes">
+            <p role="status">{ words::from_notes(&file.name, is_updated) }</p>
+            <div class="row">
+                { button("save-figures", words::SAVE_FIGURES, TeachMsg::SaveFigures.into(), link) }
+                { button("notes-to-homework", words::NOTES_TO_HOMEWORK, TeachMsg::NotesToHomework.into(), link) }
+                if is_updated { { button("undo-update", words::UNDO_UPDATE, TeachMsg::Restore.into(), link) } }
+            </div>
+        </section>
     }
 }
 

@@ -4,7 +4,8 @@ use super::files::{FileButton, sends_files};
 use super::{button, head, page_link};
 use crate::app::homework::TeachingPage;
 use crate::app::teach::desk::{Desk, DraftKind, StoredDraft};
-use crate::app::{Listed, TeachMsg};
+use crate::app::teach::open_named;
+use crate::app::{Listed, Msg, TeachMsg};
 use crate::text::page::{self, homework, teach as words};
 use crate::ui::browser;
 use crate::ui::components::choice::{Choice, SelectOption};
@@ -19,6 +20,7 @@ pub(super) fn tools(desk: &Desk, link: &AppLink) -> Html {
     html! {
         <>
             { head(words::TEACH, words::ABOUT) }
+            { card(words::NOTES, words::NOTES_ABOUT, html! { <FileButton name="open-notes" label={words::OPEN_FILE} on_files={sends_files(open_file, link)} /> }) }
             { card(words::LECTURE, words::LECTURE_ABOUT, html! {
                 <>
                     { button("new-lecture", words::NEW_LECTURE, TeachMsg::NewLecture.into(), link) }
@@ -36,6 +38,10 @@ pub(super) fn tools(desk: &Desk, link: &AppLink) -> Html {
             { drafts(desk, link) }
         </>
     }
+}
+
+fn open_file(name: String, bytes: Vec<u8>) -> Msg {
+    open_named(name, bytes, |bytes| TeachMsg::Edit(bytes).into())
 }
 
 pub(super) fn lessons(listed: &[Listed]) -> Vec<SelectOption> {
@@ -89,7 +95,7 @@ fn drafts(desk: &Desk, link: &AppLink) -> Html {
                 <button class="button">{ words::EDIT }</button>
             </form>
             <div class="row">
-                <FileButton name="edit-file" label={words::OPEN_FILE} on_files={sends_files(|_, bytes| TeachMsg::Edit(bytes).into(), link)} />
+                <FileButton name="edit-file" label={words::OPEN_FILE} on_files={sends_files(open_file, link)} />
                 { desk.removed.as_ref().map(|_| button("restore", words::RESTORE, TeachMsg::Restore.into(), link)) }
             </div>
         </section>

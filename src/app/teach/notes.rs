@@ -1,0 +1,58 @@
+//! Opens course notes as a lecture, and offers their figures.
+
+use super::Teacher;
+use crate::app::homework::problem::first_mistakes;
+use crate::app::lectures::plan::{LecturePlan, NotesFile};
+use crate::app::{FileKind, Msg, Request, TeachMsg, Tone};
+use crate::export::FigureWidth;
+use crate::link::TeachingPage;
+use crate::notes::Notes;
+use crate::scenario;
+use crate::text::log;
+use crate::text::page::{homework, teach as words};
+
+/// Returns the message that opens a file that the user chose. `other` opens anything but course notes.
+pub(crate) fn open_named(name: String, bytes: Vec<u8>, other: fn(Vec<u8>) -> Msg) -> Msg {
+    match scenario::text_of(&bytes) {
+        Ok(text) if FileKind::of(&text) == FileKind::Notes => {
+            TeachMsg::OpenNotes(NotesFile { name, text: text.into_owned() }).into()
+        }
+        _ => other(bytes),
+    }
+}
+
+impl Teacher<'_> {
+    /// Makes a lecture of `file`. It takes the place of the lecture from a file of the same name.
+    pub(super) fn open_notes(&mut self, file: NotesFile) {
+        self.outbox.notices.clear();
+        let notes = match Notes::read(&file.text) {
+            Ok(notes) => notes,
+            Err(mistakes) => {
+                return self
+                    .outbox
+                    .notify(Tone::Error, log::not_opened(&first_mistakes(&mistakes)));
+            }
+        };
+        let mut plan = LecturePlan::of_notes(&notes);
+        plan.notes = Some(file);
+        self.desk.begin_or_update(plan);
+        self.show_page(TeachingPage::Draft);
+        if !notes.warnings.is_empty() {
+            self.outbox.notify(Tone::Warning, first_mistakes(&notes.warnings));
+        }
+    }
+
+    pub(super) fn save_figures(&mut self) {
+        let Some(LecturePlan { title, notes: Some(file), .. }) = self.desk.lecture() else {
+            return;
+        };
+        let notes = Notes::read(&file.text).map_err(|it| first_mistakes(&it));
+        match notes.and_then(|it| it.figures_zip(FigureWidth::default())) {
+            Ok(bytes) => self.outbox.requests.push(Request::SaveBytes {
+                name: homework::file_name(words::FIGURES, title, "zip"),
+                bytes,
+            }),
+            Err(why) => self.outbox.notify(Tone::Error, words::no_figures(&why)),
+        }
+    }
+}
