@@ -125,6 +125,7 @@ impl StoryProblem {
             reading.story.steps().iter().filter_map(|it| it.command.request()).map(|it| &*it.key),
         );
         keys.dedup();
+        let names_keys = keys.iter().any(|it| *it != reading.values.usual_key());
         let asks_replicas = questions.iter().any(|it| it.solution.measure == Measure::Replicas);
         let has_own_ring =
             reading.scenario.head().cluster.as_ref().is_some_and(|it| it.tokens.is_some());
@@ -143,7 +144,7 @@ impl StoryProblem {
                 .story
                 .steps()
                 .iter()
-                .map(|it| notation::line_of(it, keys.iter().any(|it| *it != "x" && *it != "cart")))
+                .map(|it| notation::line_of(it, names_keys))
                 .collect(),
             lines: reading.scenario.lines().to_vec(),
             placements: if asks_replicas || has_own_ring {

@@ -1,6 +1,5 @@
 // A teacher's own questions: in a lecture by clicker, and as a problem on a phone.
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
@@ -81,7 +80,10 @@ test('a story is set, answered on a phone by keyboard, and marked', async ({ pag
 
 test('course notes open as a lecture, with their figures and their homework', async ({ page }) => {
   await open(page, { calm: true });
-  await page.locator('#open-field').setInputFiles(fileURLToPath(new URL('../../examples/week4.md', import.meta.url)));
+  // The names of entities are in the page's last part.
+  const text = readFileSync(new URL('../../examples/week4.md', import.meta.url), 'utf8').replace('Week 4', 'Caf&eacute;');
+  await page.locator('#open-field').setInputFiles({ name: 'week4.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
+  await expect(page.getByTestId('lecture-title')).toHaveValue(/^Café/);
   await expect(page.getByTestId('lecture-notes')).toContainText('week4.md');
   await axe(page);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-figures').click()]);

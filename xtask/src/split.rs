@@ -3,6 +3,7 @@
 //! See docs/contributing/performance.md.
 
 mod binaryen;
+mod entities;
 mod page;
 mod posters;
 
@@ -14,6 +15,7 @@ use crate::server::Site;
 use crate::{browser, e2e, workspace};
 use anyhow::Result;
 use binaryen::Binaryen;
+use entities::Entities;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -72,6 +74,9 @@ impl Splitter {
         // The instances of a generic function compress better as neighbors. `-g` keeps the names.
         let sort = ["--reorder-functions-by-name", "-g", "whole.wasm", "-o", "whole.wasm"];
         self.binaryen.run("wasm-opt", &self.folder, &sort)?;
+        let mut whole = fs::read(self.folder.join("whole.wasm"))?;
+        let entities = Entities::take(&mut whole)?;
+        fs::write(self.folder.join("whole.wasm"), whole)?;
         println!("Rehearsing the workbench in Chromium.");
         let two_parts = ["whole.wasm", "workbench.wasm", "beyond-workbench.wasm"];
         self.split_by("workbench_rehearsal.mjs", &served, two_parts)?;
@@ -79,7 +84,11 @@ impl Splitter {
         println!("Rehearsing first visits.");
         self.split_by("rehearsal.mjs", &served, ["whole.wasm", "first.wasm", "rest.wasm"])?;
         println!("Rehearsing the lessons' first steps.");
-        let served = page::install_first(&dist, &self.optimized("first.wasm")?)?;
+        // A second round saves 2 KB, which is worth its time only in the part that every new visitor waits for.
+        self.optimized("first.wasm", &[])?;
+        let last_round =
+            ["--skip-pass=reorder-functions", "--strip-producers", "--strip-target-features"];
+        let served = page::install_first(&dist, &self.optimized("first.wasm", &last_round)?)?;
         self.split_by(
             "lesson_rehearsal.mjs",
             &served,
@@ -87,13 +96,13 @@ impl Splitter {
         )?;
         page::install_rest(
             &dist,
-            &self.optimized("lesson.wasm")?,
-            &self.optimized("second.wasm")?,
+            &self.optimized("lesson.wasm", &[])?,
+            &entities.added_to(&self.optimized("second.wasm", &[])?),
         )?;
         page::install_two_parts(
             &dist,
-            &self.optimized("workbench.wasm")?,
-            &self.optimized("beyond-workbench.wasm")?,
+            &self.optimized("workbench.wasm", &[])?,
+            &entities.added_to(&self.optimized("beyond-workbench.wasm", &[])?),
         )?;
         page::minify(&dist, &self.node)?;
         page::add_pictures(&dist, &self.folder)
@@ -143,10 +152,14 @@ impl Splitter {
         }
     }
 
-    fn optimized(&self, part: &str) -> Result<Vec<u8>> {
+    fn optimized(&self, part: &str, options: &[&str]) -> Result<Vec<u8>> {
         // Large functions compress better if they aren't inlined.
         let limit = "--one-caller-inline-max-function-size=20";
-        self.binaryen.run("wasm-opt", &self.folder, &["-Os", limit, part, "-o", part])?;
+        self.binaryen.run(
+            "wasm-opt",
+            &self.folder,
+            &[&["-Os", limit, part, "-o", part], options].concat(),
+        )?;
         Ok(fs::read(self.folder.join(part))?)
     }
 

@@ -40,6 +40,11 @@ fn every_lesson_and_kind_of_question_keeps_its_marks() {
 }
 
 #[test]
+fn homework_with_a_story_keeps_its_marks() {
+    hold_marks("0.9.0/homework", &["--assignment", "0.9.0/homework/assignment.txt"]);
+}
+
+#[test]
 fn homework_with_a_recorded_lesson_keeps_its_marks() {
     hold_marks("0.8.0/homework", &["--assignment", "0.8.0/homework/assignment.txt"]);
 }

@@ -60,6 +60,12 @@ fn Question(props: &QuestionProps) -> Html {
         Some(HomeworkMsg::Answer(number, said).into())
     });
     let (answer, submit) = (Option::clone(&said), give.clone());
+    // The rest of a double click was meant for the previous question.
+    let skip = move |event: MouseEvent| {
+        if event.detail() < 2 {
+            give.emit(None);
+        }
+    };
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if answer.is_some() {
@@ -74,7 +80,7 @@ fn Question(props: &QuestionProps) -> Html {
             <button class="button is-primary" disabled={said.is_none()} data-testid="problem-next">
                 { if number < props.of { words::NEXT } else { words::FINISH } }
             </button>
-            <button type="button" class="plain-button" data-testid="problem-skip" onclick={give.reform(|_| None)}>{ words::SKIP }</button>
+            <button type="button" class="plain-button" data-testid="problem-skip" onclick={skip}>{ words::SKIP }</button>
         </form>
     }
 }
