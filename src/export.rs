@@ -23,7 +23,9 @@ pub use picture::{Element, Paint, Picture};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use png::Resvg;
 pub use qr::{QrPicture, qr};
-pub(crate) use series::{Encoded, Rasterizer, Recording, Refusal, Series, SeriesKind, Step};
+pub(crate) use series::{
+    Encoded, ExportedStep, Rasterizer, Recording, Refusal, Series, SeriesKind,
+};
 pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
 pub(crate) use zip::{CRC, pack as pack_zip};

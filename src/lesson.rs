@@ -62,7 +62,7 @@ pub struct Lesson {
     scenario: Scenario,
     question: String,
     needs: Vec<String>,
-    steps: Vec<Step>,
+    steps: Vec<NarratedStep>,
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
@@ -74,7 +74,7 @@ pub struct Lesson {
 }
 
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct NarratedStep {
     /// The narration.
     pub say: Option<Text>,
     /// The view that this step switches to.
@@ -228,7 +228,7 @@ impl Lesson {
         &self.scenario
     }
 
-    pub fn steps(&self) -> &[Step] {
+    pub fn steps(&self) -> &[NarratedStep] {
         &self.steps
     }
 
@@ -248,7 +248,7 @@ impl Lesson {
     }
 }
 
-impl Step {
+impl NarratedStep {
     /// Returns the script that this step plays automatically, if any.
     pub fn script(&self) -> Option<&Script> {
         match &self.act {

@@ -28,7 +28,7 @@ use crate::scenario::TeacherLine;
 use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
 use crate::scene::ValueKind;
 use crate::sim::history::History;
-use crate::sim::story::{EVENTS_MAX, PlayedStory, STEPS_MAX, Step, StepId, Story};
+use crate::sim::story::{EVENTS_MAX, PlayedStory, RecordedStep, STEPS_MAX, StepId, Story};
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::forms::Form;
@@ -91,7 +91,7 @@ pub(crate) struct Sequel<'a> {
     pub scenario: &'a Scenario,
     pub world: &'a World,
     /// The steps that the run already has before the typed ones.
-    pub earlier: &'a [Step],
+    pub earlier: &'a [RecordedStep],
     pub next_id: StepId,
     pub key: &'a str,
     pub values: ValueKind,

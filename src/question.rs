@@ -15,7 +15,7 @@ pub(crate) use solve::Solver;
 
 use crate::lesson::Answer;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::{Start, Step};
+use crate::sim::story::{RecordedStep, Start};
 use crate::text::question as words;
 use scope::Scope;
 use std::ops::Range;
@@ -115,9 +115,9 @@ impl Solver<'_> {
 }
 
 /// Says what is wrong with a line by itself, or with its place above the step `next`.
-fn fault_of(line: &TeacherLine, next: Option<&Step>) -> Option<String> {
+fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
     let is_under_way =
-        |step: &Step| step.target().is_some() || matches!(step.start, Start::Timed(_));
+        |step: &RecordedStep| step.target().is_some() || matches!(step.start, Start::Timed(_));
     if line.is_stop() && line.text.is_empty() {
         Some(words::no_words(line.label.into()))
     } else if line.is_stop() && line.after > 0 && next.is_some_and(is_under_way) {

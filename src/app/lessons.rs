@@ -35,7 +35,7 @@ use super::{LessonMsg, Request};
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::homework::library::LoadFailure;
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 use crate::sim::history::History;
 use catalog::Catalog;
 use state::open::{OpenLesson, Part, ScriptState};
@@ -79,7 +79,8 @@ impl Mode {
     /// that time, an action in the run could change or reveal the right answer.
     pub(super) fn awaits_first_answer(&self) -> bool {
         self.lesson().is_some_and(|open| {
-            let is_asking = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
+            let is_asking =
+                matches!(open.part(), Part::Step(NarratedStep { act: Act::Ask(_), .. }));
             open.is_unattempted && is_asking && matches!(open.script_state, ScriptState::Ready)
         })
     }

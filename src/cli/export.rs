@@ -6,8 +6,8 @@ use super::CommandOutput;
 use super::output::OutputFile;
 use super::source::Source;
 use crate::export::{
-    Content, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part, Picture, Recording,
-    Refusal, Resvg, Series, SeriesKind, SlideStyle, Step, figure,
+    Content, ExportedStep, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part,
+    Picture, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, figure,
 };
 use crate::projection::{Selection, View};
 use crate::scenario::{self, Scenario, parse_time};
@@ -133,8 +133,8 @@ fn render(
     let end = history.edge_world().now();
     let link = source.link.as_ref().map(|read| &read.link);
     let (time, skipped) = if let Some(StepRange { first, last }) = options.steps {
-        let steps = Step::all(&history, end);
-        let chosen = steps.get(first - 1..last.min(steps.len())).and_then(<[Step]>::last);
+        let steps = ExportedStep::all(&history, end);
+        let chosen = steps.get(first - 1..last.min(steps.len())).and_then(<[ExportedStep]>::last);
         let step = chosen.ok_or_else(|| program::no_such_step(first, steps.len()))?;
         history.seek(step.end);
         (step.ends_at, first - 1)
@@ -143,7 +143,7 @@ fn render(
         history.seek_time(time);
         (time, 0)
     };
-    let done = Step::all(&history, time);
+    let done = ExportedStep::all(&history, time);
     let (steps, world) = (done.get(skipped..).unwrap_or_default(), history.edge_world());
     let last_key = done.iter().rev().find_map(|it| it.key);
     let usual_key = last_key.map(|key| world.names().key(key)).or(world.first_key());
@@ -168,7 +168,7 @@ fn render(
             record(if options.key.is_some() { series.of_key(&selection) } else { series })
         }
         Target::Single(format) => {
-            let event = |step: &Step| step.event(&history);
+            let event = |step: &ExportedStep| step.event(&history);
             // A single step names a moment, so its diagram keeps what led there.
             let is_range = skipped > 0 && steps.len() > 1;
             let part = Part {

@@ -44,7 +44,7 @@ struct Report {
     /// The answer in one sentence.
     lead: Option<Rc<str>>,
     setting: Option<Rc<str>>,
-    explanation: Vec<Step>,
+    explanation: Vec<ReportedStep>,
     changes: Vec<Change>,
     delay: Option<Delay>,
     #[serde(skip)]
@@ -74,7 +74,7 @@ struct ReportedFinding {
 }
 
 #[derive(Debug, Serialize)]
-struct Step {
+struct ReportedStep {
     kind: &'static str,
     places: Vec<Rc<str>>,
     text: Rc<str>,
@@ -197,7 +197,7 @@ impl Report {
         (self.question, self.lead, self.setting) =
             (Some(panel.asked.text), panel.lead, panel.setting);
         self.explanation.extend(panel.light.causes.into_iter().zip(steps).map(|(cause, step)| {
-            Step {
+            ReportedStep {
                 kind: step.fact.kind(),
                 places: step.places.iter().map(|end| Rc::clone(names.endpoint(*end))).collect(),
                 text: cause.text,

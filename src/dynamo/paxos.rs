@@ -73,11 +73,11 @@ pub struct PaxosMessage {
     pub(crate) op: OpId,
     pub(crate) key: Key,
     pub(crate) ballot: Ballot,
-    pub(crate) step: Step,
+    pub(crate) step: PaxosStep,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum PaxosStep {
     Prepare,
     /// A replica's answer to a prepare. `Ok` is a promise, with its past proposals. `Err` is a higher ballot that it has
     /// already promised.
@@ -96,24 +96,24 @@ pub(crate) enum Step {
 impl PaxosMessage {
     pub(crate) const fn kind(&self) -> MessageKind {
         match self.step {
-            Step::Prepare => MessageKind::Prepare,
-            Step::Prepared(_) => MessageKind::PrepareReply,
-            Step::Read { .. } => MessageKind::Get,
-            Step::Copy(_) => MessageKind::GetReply,
-            Step::Propose(_) => MessageKind::Propose,
-            Step::Proposed(_) => MessageKind::ProposeReply,
+            PaxosStep::Prepare => MessageKind::Prepare,
+            PaxosStep::Prepared(_) => MessageKind::PrepareReply,
+            PaxosStep::Read { .. } => MessageKind::Get,
+            PaxosStep::Copy(_) => MessageKind::GetReply,
+            PaxosStep::Propose(_) => MessageKind::Propose,
+            PaxosStep::Proposed(_) => MessageKind::ProposeReply,
         }
     }
 
     pub(crate) const fn record(&self) -> Option<&Rc<Record>> {
         match &self.step {
-            Step::Copy(record) | Step::Propose(record) => record.as_ref(),
+            PaxosStep::Copy(record) | PaxosStep::Propose(record) => record.as_ref(),
             _ => None,
         }
     }
 
     pub(crate) const fn is_rejection(&self) -> bool {
-        matches!(self.step, Step::Prepared(Err(_)) | Step::Proposed(Err(_)))
+        matches!(self.step, PaxosStep::Prepared(Err(_)) | PaxosStep::Proposed(Err(_)))
     }
 }
 

@@ -5,7 +5,7 @@ mod rounds;
 mod shots;
 
 pub(crate) use recording::Recording;
-pub(crate) use shots::Step;
+pub(crate) use shots::ExportedStep;
 
 use super::stage::Slide;
 use super::{Picture, SlideStyle};
@@ -104,7 +104,7 @@ impl Series {
         skipped: usize,
         style: SlideStyle,
     ) -> Result<Self, Refusal> {
-        let steps = Step::all(view.history, view.time);
+        let steps = ExportedStep::all(view.history, view.time);
         let has_run = style.history.typed.is_none();
         let steps =
             steps.get(skipped..).filter(|it| has_run && !it.is_empty()).ok_or(Refusal::NoSteps)?;

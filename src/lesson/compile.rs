@@ -7,7 +7,7 @@ use super::keys::StepKeys;
 use super::stop::Stop;
 use super::table;
 use super::text::Text;
-use super::{Act, Lesson, Look, Other, OtherSource, Puzzle, Question, Step, Task};
+use super::{Act, Lesson, Look, NarratedStep, Other, OtherSource, Puzzle, Question, Task};
 use super::{Press, Recap};
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
@@ -57,7 +57,7 @@ pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem
 struct LessonBody {
     question: String,
     needs: Vec<String>,
-    steps: Vec<Step>,
+    steps: Vec<NarratedStep>,
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     table: Option<table::Table>,
@@ -114,7 +114,7 @@ fn step(
     given: &LessonStep,
     number: usize,
     place: &Place<'_>,
-) -> Option<Step> {
+) -> Option<NarratedStep> {
     check_field_combinations(scope, given, place);
     let setup = given.setup.as_deref().map(|steps| written(scope, steps, &place.field("setup")));
     let mut brief = |text: &Option<String>, name| {
@@ -160,7 +160,7 @@ fn step(
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
-    let step = Step {
+    let step = NarratedStep {
         say,
         view: given.view,
         chart: given.chart,
@@ -230,7 +230,7 @@ fn task(
 /// Compiles a list of steps that must not be empty.
 pub(super) fn written(
     scope: &mut Scope<'_>,
-    steps: &[crate::scenario::format::Step],
+    steps: &[crate::scenario::format::ScenarioStep],
     place: &Place<'_>,
 ) -> Script {
     require_non_empty(scope, steps, place);

@@ -3,7 +3,7 @@
 use super::answer::{Answer, Measure};
 use super::estimate::Estimate;
 use super::text::listed;
-use super::{Act, Lesson, Question, Step};
+use super::{Act, Lesson, NarratedStep, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Copies;
 use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
@@ -59,7 +59,7 @@ impl Lesson {
     }
 }
 
-impl Step {
+impl NarratedStep {
     /// Links the step's texts and its question to a state of the Keys view. Each describes the view either before the step
     /// plays, or after.
     pub(super) fn reading_its_keys(mut self) -> Self {

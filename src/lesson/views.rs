@@ -2,7 +2,7 @@
 
 use super::answer::Measure;
 use super::consistency::HistoryMeasure;
-use super::{Act, Lesson, Look, Question, Step};
+use super::{Act, Lesson, Look, NarratedStep, Question};
 use crate::check::consistency::{Consistency, Judged, LADDER};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scenario::Script;
@@ -30,8 +30,9 @@ impl Lesson {
             .rev()
             .find_map(|step| named_view(step.view, step.chart));
         let held = named.or(self.scenario.view());
-        let looked_at =
-            |step: &Step| step.look.contains(&Look::Versions).then_some(StageView::Versions);
+        let looked_at = |step: &NarratedStep| {
+            step.look.contains(&Look::Versions).then_some(StageView::Versions)
+        };
         let view = match self.steps.get(part) {
             Some(step) => step.view.or(looked_at(step)).or(held),
             None => {
@@ -103,7 +104,7 @@ impl Lesson {
 
     /// Returns true if step `part` asks how the 99th-percentile latency of puts changed, and plays no script.
     pub(crate) fn asks_tail(&self, part: usize) -> bool {
-        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
+        matches!(self.steps.get(part), Some(NarratedStep { act: Act::Ask(question), .. })
         if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
     }
 
@@ -128,12 +129,12 @@ impl Lesson {
     /// Returns true if the step at index `part` asks for the causal order of two existing versions, without playing
     /// anything first.
     pub(crate) fn asks_order(&self, part: usize) -> bool {
-        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), setup: None, .. })
+        matches!(self.steps.get(part), Some(NarratedStep { act: Act::Ask(question), setup: None, .. })
             if matches!(question.measure, Measure::Relation(..)) && question.script.is_empty())
     }
 }
 
-impl Step {
+impl NarratedStep {
     /// Returns the two operations that the step compares: those whose order it asks for, or else the two that it
     /// highlights. Returns `None` until both have begun.
     pub(crate) fn compared(&self, operations: &[OpId]) -> Option<[OpId; 2]> {

@@ -26,7 +26,7 @@ pub(super) struct Parsed {
     pub later: SimDuration,
     /// The sentence pattern that the line matched, or `None` for a step written in JSON.
     pub form: Option<Form>,
-    pub json: Option<Box<scenario::format::Step>>,
+    pub json: Option<Box<scenario::format::ScenarioStep>>,
     pub details: Vec<Form>,
     pub client: Option<String>,
     pub key: Option<String>,
@@ -224,7 +224,7 @@ impl<'a> Parser<'a> {
         request.or(other)
     }
 
-    fn json(&mut self, step: scenario::format::Step) {
+    fn json(&mut self, step: scenario::format::ScenarioStep) {
         let whole = serde_json::to_value(&step.action).unwrap_or_default();
         let fields = whole.as_object().and_then(|it| it.values().next());
         let field = |name| Some(fields?.get(name)?.as_str()?.to_owned());

@@ -14,7 +14,7 @@ use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{
-    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, commands_of_step,
+    EVENTS_MAX, LONG_GAP, PlayedStory, RecordedStep, STEPS_MAX, Start, commands_of_step,
 };
 use crate::sort::Sorted;
 use crate::text::forms::{self, Context, Form, Line, Slot, Style};
@@ -45,7 +45,7 @@ pub(crate) struct Printed {
 }
 
 struct Entry<'a> {
-    step: &'a Step,
+    step: &'a RecordedStep,
     /// The index of the step's last command in the run, or `None` if the step was skipped.
     command: Option<usize>,
     /// Whether a put is printed with its whole cart, rather than with what it adds or removes.
@@ -88,7 +88,7 @@ fn started(start: &Start, line: &str) -> String {
 }
 
 /// Formats a typed step as one line, to show how it was understood.
-pub(crate) fn line_of(step: &Step, names_keys: bool) -> String {
+pub(crate) fn line_of(step: &RecordedStep, names_keys: bool) -> String {
     let line = Context { names_keys, ..Context::of_origin(step) }.line(&step.command);
     started(&step.start, &line.text()).trim_start().to_owned()
 }

@@ -7,7 +7,7 @@ use crate::scenario::{Problem, ProblemKind};
 use crate::scene::CardTone;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
-use crate::sim::story::{PlayedStep, PlayedStory, Step};
+use crate::sim::story::{PlayedStep, PlayedStory, RecordedStep};
 use crate::text::notation as words;
 use crate::text::page::steps;
 use crate::text::why::Wording;
@@ -24,11 +24,11 @@ pub(crate) struct StepResult {
 /// was skipped.
 pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepResult>> {
     let (ledger, world) = (Ledger::of(run.whole_trace()), run.edge_world());
-    let is_request = |it: &(&Step, &PlayedStep)| it.0.command.request().is_some();
+    let is_request = |it: &(&RecordedStep, &PlayedStep)| it.0.command.request().is_some();
     let requests = Vec::from_iter(played.iter().filter(is_request).filter_map(|it| it.1.op));
     let judged = Verdicts::default().judge(run, &ledger, world, &requests);
     let wording = Wording::new(world, &ledger);
-    let result = |(step, own): (&Step, &PlayedStep)| {
+    let result = |(step, own): (&RecordedStep, &PlayedStep)| {
         if let (None, Some(blocker)) = (own.command, own.blocker) {
             let reason =
                 steps::skipped(blocker, played.story.preset, &step.origin.names, world.names());

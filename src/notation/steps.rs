@@ -15,7 +15,7 @@ use crate::scene::ValueKind;
 use crate::sim::command::{Area, Command};
 use crate::sim::fill;
 use crate::sim::story::{
-    Basis, CartChange, EVENTS_MAX, LONG_GAP, Origin, STEPS_MAX, Start, Step, StepId, Story,
+    Basis, CartChange, EVENTS_MAX, LONG_GAP, Origin, RecordedStep, STEPS_MAX, Start, StepId, Story,
 };
 use crate::sim::world::World;
 use crate::sort::Sorted;
@@ -37,7 +37,7 @@ pub(super) struct Composer<'a> {
     values: ValueKind,
     /// Whether the setup says that the values are carts, even if their items are numbers.
     pub declares_carts: bool,
-    steps: Vec<Step>,
+    steps: Vec<RecordedStep>,
     lines: Vec<usize>,
     /// The steps that the compiler counts as operations.
     operations: Vec<StepId>,
@@ -129,7 +129,7 @@ impl<'a> Composer<'a> {
         story
     }
 
-    fn all_steps(&self) -> impl DoubleEndedIterator<Item = &Step> {
+    fn all_steps(&self) -> impl DoubleEndedIterator<Item = &RecordedStep> {
         self.sequel.map_or(&[][..], |it| it.earlier).iter().chain(&self.steps)
     }
 
@@ -173,7 +173,12 @@ impl<'a> Composer<'a> {
         {
             return Err(words::WAITS_TOO_LONG.to_owned());
         }
-        self.steps.push(Step { id: self.next_id(), command: Rc::new(command), origin, start });
+        self.steps.push(RecordedStep {
+            id: self.next_id(),
+            command: Rc::new(command),
+            origin,
+            start,
+        });
         self.lines.push(line);
         Ok(())
     }
@@ -217,7 +222,7 @@ impl<'a> Composer<'a> {
         Ok(self.compiler.names().node(node).to_string())
     }
 
-    fn written(&self, parsed: &Parsed, form: Form) -> Result<format::Step, String> {
+    fn written(&self, parsed: &Parsed, form: Form) -> Result<format::ScenarioStep, String> {
         let names =
             |all: &Vec<Who>| all.iter().map(|it| self.name_of(it, parsed.key.as_deref())).collect();
         let writer = Writer {
@@ -233,7 +238,12 @@ impl<'a> Composer<'a> {
             values: self.values,
             seeds: self.all_steps().filter(|it| matches!(*it.command, Command::Seed(_))).count(),
         };
-        Ok(format::Step { comment: None, at: None, after: None, action: writer.action(form)? })
+        Ok(format::ScenarioStep {
+            comment: None,
+            at: None,
+            after: None,
+            action: writer.action(form)?,
+        })
     }
 
     /// Returns how far ahead the steps so far have set the clock that a line names, in microseconds.
@@ -335,7 +345,7 @@ impl<'a> Composer<'a> {
             }
             (Some(form), _) => self.written(parsed, form)?,
             (None, Some(step)) if step.at.is_none() && step.after.is_none() => {
-                format::Step::clone(step)
+                format::ScenarioStep::clone(step)
             }
             (None, _) => return Err(words::NO_TIMES_IN_JSON.to_owned()),
         };

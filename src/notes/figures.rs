@@ -1,7 +1,7 @@
 //! Names and draws the figures of course notes.
 
 use super::{NotedStory, Notes};
-use crate::export::{FigureStyle, FigureWidth, Picture, Step, figure, pack_zip};
+use crate::export::{ExportedStep, FigureStyle, FigureWidth, Picture, figure, pack_zip};
 use crate::projection::{Selection, View};
 use crate::scenario::{self, Problem, Scenario};
 use crate::sim::names::composed;
@@ -101,7 +101,7 @@ impl NotedStory {
         let time = history.edge_world().now();
         history.seek_time(time);
         let world = history.edge_world();
-        let last_key = Step::all(&history, time).iter().rev().find_map(|it| it.key);
+        let last_key = ExportedStep::all(&history, time).iter().rev().find_map(|it| it.key);
         let key = last_key.map(|it| world.names().key(it)).or(world.first_key());
         let (key, view) = (key.cloned().unwrap_or_default(), scenario.view().unwrap_or_default());
         let selection = Selection::of_key(&history, key, view);

@@ -7,7 +7,7 @@ use crate::dynamo::value::Value;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
-use crate::sim::story::Step;
+use crate::sim::story::RecordedStep;
 use crate::sim::world::World;
 use crate::sort::Gather;
 use crate::text::question as words;
@@ -39,7 +39,7 @@ impl Scope {
     }
 }
 
-pub(super) fn key_of(step: &Step) -> Option<&Rc<str>> {
+pub(super) fn key_of(step: &RecordedStep) -> Option<&Rc<str>> {
     match &*step.command {
         Command::Seed(seed) => Some(&seed.key),
         command => command.request().map(|it| &it.key),
@@ -126,7 +126,7 @@ impl Solver<'_> {
                 let client = find_name(client, &clients)
                     .ok_or_else(|| words::no_client(client, &clients))?;
                 let fits = |at: &usize| {
-                    let Step { command, origin, .. } = &steps[*at];
+                    let RecordedStep { command, origin, .. } = &steps[*at];
                     command.request().is_some_and(|it| {
                         RequestKind::of(it) == *kind && origin.names.client(it.client) == client
                     })

@@ -1,6 +1,6 @@
 //! Removes from a file what only its author should read.
 
-use super::format::{Action, File, LineLabel, Step};
+use super::format::{Action, File, LineLabel, ScenarioStep};
 
 impl File {
     /// Returns the file without its speaker notes, its comments and its typed text, which has both.
@@ -19,7 +19,7 @@ impl File {
     }
 }
 
-fn remove_comments(script: &mut Option<Vec<Step>>) {
+fn remove_comments(script: &mut Option<Vec<ScenarioStep>>) {
     for step in script.iter_mut().flatten() {
         step.comment = None;
         if let Action::Story(story) = &mut step.action {

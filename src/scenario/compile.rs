@@ -38,7 +38,7 @@ pub(crate) use stepwise::{StepCompiler, read_field, read_step};
 
 use super::compiled::Scenario;
 use super::error::Problems;
-use super::format::Step;
+use super::format::ScenarioStep;
 use super::place::Place;
 use super::read::{LessonParts, Parts};
 use crate::limits::{KEYS_MAX, WATCHES_MAX};
@@ -56,7 +56,7 @@ pub(super) fn compile<T>(
     let mut setup = cluster::setup(&head, problems);
     let has_sound_setup = problems.len() == before;
     let told = lesson.as_ref().map(LessonParts::scripts).unwrap_or_default();
-    let all: Vec<&Step> = steps.iter().flatten().chain(told).collect();
+    let all: Vec<&ScenarioStep> = steps.iter().flatten().chain(told).collect();
     let knows_all = steps.iter().all(Result::is_ok)
         && lesson.as_ref().is_none_or(|lesson| lesson.steps.iter().all(Result::is_ok));
     let mut scope = Scope::new(&all, knows_all, unread, &setup, has_sound_setup, problems);

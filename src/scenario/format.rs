@@ -54,7 +54,7 @@ pub(crate) use network::Network;
 pub use network::{Conditions, Exponential, Latency};
 pub use request::{Condition, Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
-pub use step::{Action, Idle, RunUntil, Step, Until};
+pub use step::{Action, Idle, RunUntil, ScenarioStep, Until};
 pub use story::Story;
 pub use teacher_line::{LineLabel, TeacherLine};
 pub use traffic::{Percent, Shop, Traffic};
@@ -77,7 +77,7 @@ use serde::{Deserialize, Serialize};
     )
 )]
 #[non_exhaustive]
-pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Lesson> {
+pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<ScenarioStep>, T = Lesson> {
     /// The path or URL of the JSON Schema, for editors.
     #[serde(rename = "$schema")]
     pub schema: Option<String>,

@@ -3,7 +3,7 @@
 
 use super::document::{Document, WrittenText, fields, is_named, items};
 use super::error::{Problem, ProblemKind, Problems};
-use super::format::{Cluster, File, Lesson, LessonStep, Network, Puzzle, Step};
+use super::format::{Cluster, File, Lesson, LessonStep, Network, Puzzle, ScenarioStep};
 use super::place::{Place, Segment};
 use super::wording;
 use super::words::{is_one_name, spelled_number};
@@ -18,7 +18,7 @@ pub(super) struct Parts<'a> {
     /// The file without its script.
     pub head: File,
     /// The steps. An unreadable step is kept as raw JSON.
-    pub steps: Vec<Result<Step, &'a str>>,
+    pub steps: Vec<Result<ScenarioStep, &'a str>>,
     /// The parts that failed to parse and fell back to defaults.
     pub unread: Unread,
     pub lesson: Option<LessonParts<'a>>,
@@ -104,7 +104,7 @@ pub(crate) fn read_as<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
 }
 
 /// Reads a document that is a single step.
-pub(super) fn read_step(document: Document<'_>, problems: &mut Problems) -> Option<Step> {
+pub(super) fn read_step(document: Document<'_>, problems: &mut Problems) -> Option<ScenarioStep> {
     FileReader { document, problems }.value(document.text(), &Place::Root)
 }
 
@@ -118,7 +118,7 @@ pub(super) fn read_part<T: DeserializeOwned>(text: &str, place: &Place<'_>) -> R
 
 impl LessonParts<'_> {
     /// Collects the script steps from the lesson's steps and puzzle.
-    pub(super) fn scripts(&self) -> Vec<&Step> {
+    pub(super) fn scripts(&self) -> Vec<&ScenarioStep> {
         let steps = self.steps.iter().flatten();
         let told = steps.flat_map(|step| {
             let others = step.others.iter().flatten().filter_map(|other| other.changed.as_ref());

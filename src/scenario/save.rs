@@ -11,7 +11,7 @@ pub(crate) use step::action_under;
 
 use super::compiled::Scenario;
 use super::format::story::digest;
-use super::format::{Action, File, RunUntil, Step, Story, Until};
+use super::format::{Action, File, RunUntil, ScenarioStep, Story, Until};
 use super::json;
 use super::story::StoryToSave;
 use crate::sim::command::Command;
@@ -55,7 +55,12 @@ fn digest_of(file: &File) -> String {
 
 fn with_story(mut file: File, story: Story) -> File {
     let action = Action::Story(Box::new(Story { digest: digest_of(&file), ..story }));
-    file.script.get_or_insert_default().push(Step { comment: None, at: None, after: None, action });
+    file.script.get_or_insert_default().push(ScenarioStep {
+        comment: None,
+        at: None,
+        after: None,
+        action,
+    });
     file
 }
 
@@ -103,7 +108,7 @@ impl CommandLog {
     fn file(&self, scenario: &Scenario) -> File {
         let step_at = |at: u64, action| {
             let at = Some(SimDuration::from_us(at));
-            Step { comment: None, at, after: None, action }
+            ScenarioStep { comment: None, at, after: None, action }
         };
         // A replacement node can reuse a name, so write each step with the names in effect at that time.
         let nodes = scenario.setup.names.nodes.clone();
@@ -125,7 +130,7 @@ impl CommandLog {
         if end > 0 {
             let time = Some(SimDuration::from_us(end));
             let until = RunUntil::Until(Until { time, ..Until::default() });
-            script.push(Step {
+            script.push(ScenarioStep {
                 comment: None,
                 at: None,
                 after: None,

@@ -49,7 +49,7 @@ pub(crate) const EVENTS_MAX: u64 = 200_000;
 pub(crate) struct Story {
     pub preset: &'static str,
     pub setup: Setup,
-    steps: Vec<Step>,
+    steps: Vec<RecordedStep>,
     end: End,
     /// The cues, if this is a lecture scene. A cue is the part that one press plays. Empty otherwise.
     cues: Cues,
@@ -61,7 +61,7 @@ pub(crate) struct Story {
 pub(crate) struct StepId(pub usize);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Step {
+pub(crate) struct RecordedStep {
     pub id: StepId,
     /// The step's command. Its node and client IDs refer to `origin.names`.
     pub command: Rc<Command>,
@@ -191,13 +191,13 @@ impl Story {
     pub fn of_steps(
         preset: &'static str,
         setup: &Setup,
-        steps: Vec<Step>,
+        steps: Vec<RecordedStep>,
         next_id: StepId,
     ) -> Self {
         Self { steps, next_id, ..Self::empty(preset, setup) }
     }
 
-    pub fn steps(&self) -> &[Step] {
+    pub fn steps(&self) -> &[RecordedStep] {
         &self.steps
     }
 
@@ -216,7 +216,7 @@ impl Story {
     }
 }
 
-impl Step {
+impl RecordedStep {
     /// Returns the message that the step acts on.
     pub fn target(&self) -> Option<&Target> {
         if let Basis::Message(target) = &self.origin.basis { Some(target) } else { None }
@@ -244,7 +244,7 @@ impl PlayedStory {
     }
 
     /// Returns the step that became the run's command at `index`.
-    pub fn step_of_command(&self, index: usize) -> Option<&Step> {
+    pub fn step_of_command(&self, index: usize) -> Option<&RecordedStep> {
         self.iter().find(|it| it.1.command == Some(index)).map(|it| it.0)
     }
 
@@ -253,7 +253,7 @@ impl PlayedStory {
     }
 
     /// Lists each step together with what happened when it was played.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&Step, &PlayedStep)> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&RecordedStep, &PlayedStep)> {
         self.story.steps.iter().zip(&self.steps)
     }
 }

@@ -13,7 +13,7 @@ use super::command::{Command, Restoration};
 use super::flight::{Flight, MessageName};
 use super::history::History;
 use super::ledger::Ledger;
-use super::story::{Basis, Step, StepId, Target};
+use super::story::{Basis, RecordedStep, StepId, Target};
 use super::traffic::visit_of;
 use super::world::World;
 use crate::dynamo::ids::{NodeId, OpId};
@@ -84,11 +84,11 @@ impl Translator {
 
     /// Returns the rules that convert the step's settings to the target preset, such as from Dynamo to Riak. Returns `None`
     /// if the step was recorded with the same preset, where every setting fits.
-    fn rules(&self, step: &Step) -> Option<Rules> {
+    fn rules(&self, step: &RecordedStep) -> Option<Rules> {
         (step.origin.preset != self.preset).then(|| Rules::new(step.origin.preset, self.preset))
     }
 
-    pub fn has_same_rules(&self, step: &Step, now: &Policy) -> bool {
+    pub fn has_same_rules(&self, step: &RecordedStep, now: &Policy) -> bool {
         let then = &*step.origin.policy;
         let shape = |it: &Policy| (it.versioning, it.topology, it.coordinator, it.quorum.n);
         step.origin.preset == self.preset && shape(then) == shape(now)
@@ -98,7 +98,7 @@ impl Translator {
     /// Returns an error if the whole step doesn't apply, and adds to `incompatibilities` if parts don't.
     pub fn translate(
         &mut self,
-        step: &Step,
+        step: &RecordedStep,
         mut command: Command,
         (other, now): (&History, SimTime),
         incompatibilities: &mut Vec<Incompatibility>,
@@ -168,7 +168,7 @@ impl Translator {
     /// step set in that run.
     fn settings(
         &self,
-        step: &Step,
+        step: &RecordedStep,
         after: &Policy,
         world: &World,
         incompatibilities: &mut Vec<Incompatibility>,

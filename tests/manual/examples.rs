@@ -3,7 +3,7 @@
 use super::pages::{check, exists};
 use crate::app::{FileMsg, Model, update};
 use crate::link::{self, Opens};
-use crate::scenario::format::{Clock, Latency, Mistake, Prediction, Step, Value};
+use crate::scenario::format::{Clock, Latency, Mistake, Prediction, ScenarioStep, Value};
 use serde::de::DeserializeOwned;
 
 #[test]
@@ -19,7 +19,7 @@ fn is_scenario_part(json: &str) -> bool {
     fn is<T: DeserializeOwned>(json: &str) -> bool {
         serde_json::from_str::<T>(json).is_ok()
     }
-    [is::<Step>, is::<Prediction>, is::<Latency>, is::<Value>, is::<Clock>, is::<Mistake>]
+    [is::<ScenarioStep>, is::<Prediction>, is::<Latency>, is::<Value>, is::<Clock>, is::<Mistake>]
         .iter()
         .any(|is| is(json))
 }

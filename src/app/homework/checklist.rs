@@ -11,7 +11,7 @@ use crate::checked::narrow;
 use crate::homework::assignment::Assignment;
 use crate::homework::exercise;
 use crate::homework::work::{Answers, Attempt, HandIn, Work};
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 use crate::scene::{Onward, PracticeKind};
 use crate::sim::world::World;
 use crate::text::page::homework as words;
@@ -58,7 +58,7 @@ struct TaskLesson<'a> {
     step: usize,
 }
 
-fn is_question(step: &Step) -> bool {
+fn is_question(step: &NarratedStep) -> bool {
     matches!(step.act, Act::Ask(_))
 }
 

@@ -9,7 +9,7 @@ use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::homework::spoken::spoken;
-use crate::lesson::{Act, Missing, Press, Step, Text};
+use crate::lesson::{Act, Missing, NarratedStep, Press, Text};
 use crate::scenario::Moment;
 use crate::scenario::format::MoveWord;
 use crate::scene::{
@@ -167,7 +167,12 @@ impl OpenLesson {
     }
 
     /// Returns the answer form, or the result once the learner has answered.
-    fn question_part(&self, step: &Step, moment: &Moment<'_>, is_asking_why: bool) -> LessonPart {
+    fn question_part(
+        &self,
+        step: &NarratedStep,
+        moment: &Moment<'_>,
+        is_asking_why: bool,
+    ) -> LessonPart {
         let Some(Quiz { prediction, draft, hands: votes, .. }) = self.phase.quiz() else {
             return LessonPart::Tells { after: None, is_over: false };
         };
@@ -246,7 +251,7 @@ impl Lessons {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
         let next = self.next(open);
-        let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
+        let asks = |step: &&NarratedStep| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
         let has_puzzle = open.lesson.puzzle().is_some() && !is_retired;
@@ -286,7 +291,7 @@ fn menu_moves(pad: &Pad, allowed: &[MoveWord], values: ValueKind) -> Rc<str> {
 }
 
 /// Returns the text that follows a step's script.
-fn explanation(open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> Option<Rc<str>> {
+fn explanation(open: &OpenLesson, step: &NarratedStep, moment: &Moment<'_>) -> Option<Rc<str>> {
     if open.is_off_script() {
         return Some(words::OFF_SCRIPT.into());
     }

@@ -3,7 +3,7 @@
 use super::state::hold::Hold;
 use super::state::open::{Detour, OpenLesson, Part, ScriptState};
 use crate::app::mode::Mode;
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 
 impl Mode {
     /// Notes that the learner made a move.
@@ -35,7 +35,7 @@ impl OpenLesson {
             return;
         };
         let has_other_answer = || {
-            let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else {
+            let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part() else {
                 return false;
             };
             let own = self.lesson.begin(self.at);

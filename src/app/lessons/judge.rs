@@ -2,7 +2,7 @@
 
 use crate::app::lessons::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::lessons::step::Tutor;
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 
 impl Tutor<'_> {
     /// Starts the script of the current lesson part, at the run's latest moment.
@@ -46,10 +46,10 @@ impl Tutor<'_> {
         }
         open.judged = Some((now, is_quiet));
         match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) => {
+            Part::Step(NarratedStep { act: Act::Ask(_), .. }) => {
                 open.update_prediction(self.run.document.history(), self.run.document.time())
             }
-            Part::Step(Step { act: Act::You(_), .. }) if is_quiet => open.judge_task(
+            Part::Step(NarratedStep { act: Act::You(_), .. }) if is_quiet => open.judge_task(
                 self.run.document.history(),
                 self.run.document.time(),
                 &mut self.run.selection,

@@ -4,7 +4,7 @@ use super::state::offer::{Offer, bit, rule_bit};
 use super::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::mode::Mode;
 use crate::dynamo::policy::Knob;
-use crate::lesson::{Act, Rule, Step};
+use crate::lesson::{Act, NarratedStep, Rule};
 use crate::scenario::format::{MoveWord, ShowWord};
 use crate::scene::{Chart, StageView};
 use crate::sim::world::World;
@@ -29,7 +29,7 @@ impl Mode {
     /// lesson step's question, or the next step's.
     pub(in crate::app) fn hides_verdict(&self, world: &World) -> bool {
         self.lesson().is_some_and(|open| {
-            let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
+            let asks = matches!(open.part(), Part::Step(NarratedStep { act: Act::Ask(_), .. }));
             // Keys and traffic are worth watching while they move, and the learner has answered by then.
             let has_shop = world.shop().is_some();
             let shows_moves = (has_shop || open.lesson.view(open.at) == StageView::Keys)
@@ -44,7 +44,7 @@ impl OpenLesson {
     pub(super) fn allowed_moves(&self) -> Option<&[MoveWord]> {
         match self.part() {
             Part::Puzzle(puzzle) => Some(&puzzle.allow),
-            Part::Step(Step { act: Act::You(task), .. }) => task.allow.as_deref(),
+            Part::Step(NarratedStep { act: Act::You(task), .. }) => task.allow.as_deref(),
             Part::Step(_) | Part::End => None,
         }
     }

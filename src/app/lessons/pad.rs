@@ -5,7 +5,7 @@ use crate::app::mode::Mode;
 use crate::app::state::editor::Editor;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::value::Value;
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 use crate::scenario::Script;
 use crate::scenario::format::MoveWord;
 use crate::scene::conditions::seat_number;
@@ -52,7 +52,7 @@ impl OpenLesson {
                 .chain(&puzzle.near_misses)
                 .flat_map(Script::commands)
                 .collect(),
-            Part::Step(Step { act: Act::You(task), .. }) => task.show.commands(),
+            Part::Step(NarratedStep { act: Act::You(task), .. }) => task.show.commands(),
             Part::Step(_) | Part::End => return None,
         };
         let requests: Vec<&Invocation> = commands.iter().filter_map(Command::request).collect();

@@ -2,7 +2,7 @@
 
 use super::state::open::{OpenLesson, Part};
 use crate::dynamo::policy::Policy;
-use crate::lesson::{Act, LessonRun, Look, Step, move_of};
+use crate::lesson::{Act, LessonRun, Look, NarratedStep, move_of};
 use crate::scenario::format::MoveWord;
 use crate::scene::LessonPanel;
 use crate::sim::command::Command;
@@ -14,13 +14,13 @@ impl OpenLesson {
     /// it plays the lesson's solution on `trial`, a disposable copy of the run.
     pub(super) fn choose_panels(&mut self, mut trial: LessonRun) {
         let world = std::rc::Rc::clone(trial.history.world());
-        let looks = |step: &Step| -> Vec<LessonPanel> {
+        let looks = |step: &NarratedStep| -> Vec<LessonPanel> {
             step.look.iter().copied().filter_map(panel).collect()
         };
         let before = trial.history.done().len();
         // The author's own solution shows which controls a learner needs.
         let (solution, allowed, looked_at) = match self.part() {
-            Part::Step(step @ Step { act: Act::You(task), .. }) => {
+            Part::Step(step @ NarratedStep { act: Act::You(task), .. }) => {
                 (Some(&task.show), &[][..], looks(step))
             }
             Part::Step(step) => (None, &[][..], looks(step)),

@@ -7,7 +7,7 @@ use super::state::phase::{Phase, Quiz};
 use crate::app::mode::Mode;
 use crate::app::{LessonMsg, Request};
 use crate::checked::narrow;
-use crate::lesson::{Act, LessonRun, Step};
+use crate::lesson::{Act, LessonRun, NarratedStep};
 use crate::link;
 use crate::scenario::Moment;
 use crate::sim::history::History;
@@ -24,7 +24,7 @@ impl OpenLesson {
             && self.receipt.is_none()
             && !is_in_lecture;
         self.phase = match self.part() {
-            Part::Step(Step { act: Act::You(_), .. }) => {
+            Part::Step(NarratedStep { act: Act::You(_), .. }) => {
                 Phase::Task { is_shown: false, has_missed: false }
             }
             // `predict` opens a question, once its run is on the stage.
@@ -88,7 +88,7 @@ impl OpenLesson {
 
     /// Computes the answers to the step's question, from the moment at which the step's script would start.
     pub(super) fn predict(&mut self, history: &History, time: SimTime) {
-        let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else { return };
+        let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part() else { return };
         let mut prediction = self.lesson.predict(question, &self.described_moment(history, time));
         if self.exercise.is_some() {
             prediction.unshuffle();

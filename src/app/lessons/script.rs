@@ -5,7 +5,7 @@ use super::state::phase::Phase;
 use crate::app::document::{Document, Edit};
 use crate::app::mode::Mode;
 use crate::app::state::playback::PlaybackState;
-use crate::lesson::{Act, Step};
+use crate::lesson::{Act, NarratedStep};
 use crate::projection::Selection;
 use crate::sim::history::History;
 use crate::time::SimTime;
@@ -55,7 +55,7 @@ impl OpenLesson {
     /// Marks the step's script as over. If the step asks a question, records the learner's answer and the actual result.
     pub(super) fn end_script(&mut self, history: &History, time: SimTime) {
         self.described = Some(self.snapshot(history, time));
-        if let Part::Step(Step { act: Act::Ask(question), .. }) = self.part()
+        if let Part::Step(NarratedStep { act: Act::Ask(question), .. }) = self.part()
             && let Some(quiz) = self.phase.quiz()
         {
             let said = quiz.said(history.world());
@@ -74,7 +74,7 @@ impl OpenLesson {
         time: SimTime,
         selection: &mut Selection,
     ) {
-        let Part::Step(Step { act: Act::You(task), .. }) = self.part() else { return };
+        let Part::Step(NarratedStep { act: Act::You(task), .. }) = self.part() else { return };
         if self.lesson.is_done(task, &self.moment(history, time)) {
             self.script_state = ScriptState::Over;
             selection.keys = self.lesson.keys(self.at, true);

@@ -10,7 +10,7 @@ use crate::app::story::{Description, Original, Revised, RowEdit};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
 use crate::sim::command::ClientOp;
-use crate::sim::story::{Revision, Step, StepId, Timing};
+use crate::sim::story::{RecordedStep, Revision, StepId, Timing};
 use crate::text::log;
 use crate::text::page::{setup as words, steps};
 
@@ -67,7 +67,7 @@ impl Original {
 
 /// Converts the user's edit in the list of steps into a revision of `step`. If the typed text is invalid, warns the
 /// user and returns `None`.
-fn revision(step: &Step, edit: RowEdit, outbox: &mut Outbox) -> Option<Revision> {
+fn revision(step: &RecordedStep, edit: RowEdit, outbox: &mut Outbox) -> Option<Revision> {
     Some(match edit {
         RowEdit::TypeValue(text) => Revision::Value(read_value(step, text.trim(), outbox)?),
         RowEdit::ChooseNode(name) => Revision::Node(name),
@@ -86,7 +86,7 @@ fn revision(step: &Step, edit: RowEdit, outbox: &mut Outbox) -> Option<Revision>
 
 /// Parses a new value for a put step, with commas between a cart's items. If it's empty or too long, warns the user
 /// and returns `None`.
-fn read_value(step: &Step, text: &str, outbox: &mut Outbox) -> Option<Value> {
+fn read_value(step: &RecordedStep, text: &str, outbox: &mut Outbox) -> Option<Value> {
     let ClientOp::Put { value, .. } = &step.command.request()?.operation else {
         return None;
     };

@@ -12,7 +12,7 @@ use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
-use crate::sim::story::{Blocker, PlayedStory, STEPS_MAX, Step, StepId, Stop, step_from};
+use crate::sim::story::{Blocker, PlayedStory, RecordedStep, STEPS_MAX, StepId, Stop, step_from};
 use crate::sim::world::World;
 use crate::text::forms::{Context, Phrase, Style};
 use crate::text::page::steps as words;
@@ -61,7 +61,7 @@ impl Known<'_> {
                     number: logged.command.is_numbered().then_some(number),
                     is_during: logged.at < busy_until,
                     request: request.map(|it| it.op.0),
-                    cart: words::cart(step.and_then(Step::cart_change), &logged.command),
+                    cart: words::cart(step.and_then(RecordedStep::cart_change), &logged.command),
                     events: event(logged)..next.map_or(u32::MAX, event),
                     after: Some(logged.after),
                     end: next.map(Stop::before),
@@ -81,7 +81,7 @@ impl Known<'_> {
         &self,
         logged: &Logged,
         names: &Names,
-        step: Option<&Step>,
+        step: Option<&RecordedStep>,
         tried: &[NodeId],
     ) -> Phrase {
         let command = &*logged.command;
@@ -100,7 +100,7 @@ impl Known<'_> {
         words::row(&context, command, tried)
     }
 
-    fn skipped_row(&self, step: &Step, blocker: Blocker) -> StepRow {
+    fn skipped_row(&self, step: &RecordedStep, blocker: Blocker) -> StepRow {
         let (names, preset) = (&step.origin.names, self.story.story.preset);
         let context = Context { names_keys: self.names_keys, ..Context::of_origin(step) };
         let reason = words::skipped(blocker, preset, names, self.run.edge_world().names());

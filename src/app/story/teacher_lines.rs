@@ -6,7 +6,7 @@ use crate::app::state::steps::LineRow;
 use crate::limits::TEACHER_LINES_MAX;
 use crate::question::Solver;
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::{Direction, PlayedStory, Step, Stop, Story};
+use crate::sim::story::{Direction, PlayedStory, RecordedStep, Stop, Story};
 use crate::text::page::{setup as words, story_text};
 use crate::text::question;
 use std::ops::Range;
@@ -28,7 +28,7 @@ pub(in crate::app) fn follow(
     [old, new]: [&Story; 2],
     open: Option<usize>,
 ) -> Vec<TeacherLine> {
-    let kept = |step: &Step| new.index_of(step.id);
+    let kept = |step: &RecordedStep| new.index_of(step.id);
     // Steps that swap places stay between the same lines.
     if old.steps().len() == new.steps().len() && old.steps().iter().all(|it| kept(it).is_some()) {
         return lines.to_vec();
@@ -65,7 +65,7 @@ fn move_group(
     lines: &mut [TeacherLine],
     at: usize,
     direction: Direction,
-    steps: &[Step],
+    steps: &[RecordedStep],
 ) -> Option<usize> {
     let (own, after) = (group(lines, at), lines[at].after);
     let is_beside = |other: &usize| lines.get(*other).is_some_and(|it| it.after == after);

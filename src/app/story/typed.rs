@@ -8,7 +8,7 @@ use crate::app::story::{Outline, Revised, StoryEditor};
 use crate::notation::{self, Reading, Sequel, TypedText};
 use crate::scenario::TeacherLine;
 use crate::sim::command::Command;
-use crate::sim::story::{Start, Step};
+use crate::sim::story::{RecordedStep, Start};
 use crate::text::page::{steps, story_text as words};
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ impl StoryEditor<'_> {
         self.run.finish_step();
         let reading = self.run.outline().read_steps(&text);
         let has_other_key =
-            |it: &Step| it.command.request().is_some_and(|it| it.key != reading.key);
+            |it: &RecordedStep| it.command.request().is_some_and(|it| it.key != reading.key);
         let setup = self.run.outline().is_whole_story(&text).then(|| words::NEW_SETUP.to_owned());
         let mut rows = Vec::from_iter(
             reading.story.steps().iter().map(|it| notation::line_of(it, has_other_key(it))),
@@ -95,7 +95,7 @@ impl StoryEditor<'_> {
     }
 
     /// Applies a step that the user typed, as an ordinary command. This is the fallback for runs without a list of steps.
-    fn act_typed(&mut self, step: &Step) -> Option<()> {
+    fn act_typed(&mut self, step: &RecordedStep) -> Option<()> {
         let mut command = Command::clone(&step.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
             change.apply(

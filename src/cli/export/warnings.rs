@@ -1,14 +1,14 @@
 //! Finds the options that an export ignores, or that can't mean what was typed, and what a still leaves out.
 
 use super::{Options, StepRange, Target};
-use crate::export::{Format, Look, SeriesKind, Step};
+use crate::export::{ExportedStep, Format, Look, SeriesKind};
 use crate::projection::View;
 use crate::scenario::did_you_mean;
 use crate::scene::StageView;
 use crate::text::program::output as words;
 
 /// Returns the warnings about an export's options. `steps` are the steps chosen for the export.
-pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<String> {
+pub(super) fn of(options: &Options, view: &View<'_>, steps: &[ExportedStep]) -> Vec<String> {
     let (name, has_stage) = (options.to.name(), has_stage(options.to));
     let is_picture = !matches!(options.to, Target::Single(format) if !is_picture(format));
     let is_figure = matches!(options.to, Target::Figure(_));
@@ -33,7 +33,7 @@ pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<Stri
 pub(super) fn left_out(
     options: &Options,
     view: &View<'_>,
-    (skipped, steps): (usize, &[Step]),
+    (skipped, steps): (usize, &[ExportedStep]),
     [earlier, later]: [usize; 2],
 ) -> Vec<String> {
     if !has_stage(options.to) || view.selection.view != StageView::Sequence {
@@ -41,9 +41,9 @@ pub(super) fn left_out(
     }
     let (names, name) = (view.history.edge_world().names(), &view.selection.key);
     let Some(key) = names.find_key(name).map(|it| it.id) else { return Vec::new() };
-    let own = |steps: &[Step]| steps.iter().filter(|it| it.key == Some(key)).count();
+    let own = |steps: &[ExportedStep]| steps.iter().filter(|it| it.key == Some(key)).count();
     // The diagram also counts the requests before `--steps`, which nobody asked for.
-    let unasked = Step::all(view.history, view.time).get(..skipped).map_or(0, own);
+    let unasked = ExportedStep::all(view.history, view.time).get(..skipped).map_or(0, own);
     let hidden = earlier.saturating_sub(unasked) + later;
     let mut others = steps.iter().filter_map(|it| it.key).filter(|it| *it != key);
     let other = others.next().map(|it| words::other_keys(name, names.key(it), others.count() + 1));
@@ -59,7 +59,12 @@ fn is_picture(format: &Format) -> bool {
     !format.name.starts_with("log.")
 }
 
-fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) -> Option<String> {
+fn ignored_start(
+    to: Target,
+    range: StepRange,
+    view: &View<'_>,
+    steps: &[ExportedStep],
+) -> Option<String> {
     let (first, last) = (range.first, range.first + steps.len() - 1);
     match to {
         _ if first == 1 => None,
@@ -69,7 +74,7 @@ fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) 
         Target::Single(format) => Some(words::from_first_step(format.name, last)),
         Target::Figure(file) => (first < last).then(|| words::from_first_step(file.name(), last)),
         Target::Series(SeriesKind::RequestGif) => {
-            let request = first + Step::last_request(view, steps)?;
+            let request = first + ExportedStep::last_request(view, steps)?;
             (first < request).then(|| words::only_one_request(request))
         }
         Target::Series(SeriesKind::Steps | SeriesKind::Rounds | SeriesKind::RunGif) => None,
@@ -86,9 +91,9 @@ fn unknown_key(view: &View<'_>) -> Option<String> {
         .then(|| words::unknown_key(key, &known, &suggestion))
 }
 
-fn other_key(to: Target, view: &View<'_>, steps: &[Step]) -> Option<String> {
+fn other_key(to: Target, view: &View<'_>, steps: &[ExportedStep]) -> Option<String> {
     let Target::Series(SeriesKind::RequestGif) = to else { return None };
     let (names, key) = (view.history.edge_world().names(), &view.selection.key);
-    let shown = steps[Step::last_request(view, steps)?].key?;
+    let shown = steps[ExportedStep::last_request(view, steps)?].key?;
     (shown != names.key_or_unused(key).id).then(|| words::no_request_for(key, names.key(shown)))
 }

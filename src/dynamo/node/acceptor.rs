@@ -4,7 +4,7 @@ use super::{Effects, Env, Node};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::dynamo::note::DecisionStep;
-use crate::dynamo::paxos::{Claim, PaxosMessage, Proposal, Step};
+use crate::dynamo::paxos::{Claim, PaxosMessage, PaxosStep, Proposal};
 use crate::dynamo::quorum::plan::Replica;
 use std::rc::Rc;
 
@@ -19,17 +19,17 @@ impl Node {
     ) {
         let &PaxosMessage { op, key, ballot, ref step } = message;
         let step = match step {
-            Step::Prepare => {
-                Step::Prepared(self.store.acceptor_mut(key.id).prepare(Claim { ballot, op }))
+            PaxosStep::Prepare => {
+                PaxosStep::Prepared(self.store.acceptor_mut(key.id).prepare(Claim { ballot, op }))
             }
-            Step::Read { cells, clock_us, version } => {
+            PaxosStep::Read { cells, clock_us, version } => {
                 let own = Replica::own(self.id);
                 if self.view.refuses_read(self.id, key, env.cluster.policy.quorum.n, *version) {
                     return self.refuse_old(from, None, key, own, effects);
                 }
-                Step::Copy(self.read(env, key, own, cells.as_ref(), *clock_us))
+                PaxosStep::Copy(self.read(env, key, own, cells.as_ref(), *clock_us))
             }
-            Step::Propose(update) => {
+            PaxosStep::Propose(update) => {
                 let proposal = Proposal { ballot, update: update.clone() };
                 let Some(answer) = self.store.acceptor_mut(key.id).propose(op, proposal) else {
                     return;
@@ -37,9 +37,9 @@ impl Node {
                 if answer.is_ok() {
                     effects.decides(op, DecisionStep::Accepts { update: update.clone() });
                 }
-                Step::Proposed(answer)
+                PaxosStep::Proposed(answer)
             }
-            Step::Prepared(_) | Step::Copy(_) | Step::Proposed(_) => {
+            PaxosStep::Prepared(_) | PaxosStep::Copy(_) | PaxosStep::Proposed(_) => {
                 if let Endpoint::Node(replica) = from {
                     self.on_paxos_answer(env, replica, message, effects);
                 }

@@ -14,7 +14,7 @@ use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
 use crate::dynamo::note::{DecisionStep, Goal, Note, Reason, Restart, RollCall};
-use crate::dynamo::paxos::{self, Ballot, Claim, Past, PaxosMessage, Phase, Step};
+use crate::dynamo::paxos::{self, Ballot, Claim, Past, PaxosMessage, PaxosStep, Phase};
 #[cfg(test)]
 use crate::dynamo::planted::Fault;
 use crate::dynamo::policy::Versioning;
@@ -155,7 +155,7 @@ impl Node {
         &self,
         env: Env<'_>,
         mut it: Transaction,
-        (phase, step): (Phase, Step),
+        (phase, step): (Phase, PaxosStep),
         effects: &mut Effects,
     ) -> Transaction {
         it.begin(env, phase, effects);
@@ -173,7 +173,7 @@ impl Node {
         (it.found, it.update, it.is_inherited) = (None, None, false);
         it.pasts.clear();
         it.copies.clear();
-        self.ask(env, it, (Phase::Prepare, Step::Prepare), effects)
+        self.ask(env, it, (Phase::Prepare, PaxosStep::Prepare), effects)
     }
 
     /// Restarts a transaction from its first phase. After a rejection it first waits a random time, so that two rivals
@@ -209,24 +209,24 @@ impl Node {
         effects: &mut Effects,
     ) {
         let phase = match message.step {
-            Step::Prepared(_) => Phase::Prepare,
-            Step::Copy(_) => Phase::Read,
+            PaxosStep::Prepared(_) => Phase::Prepare,
+            PaxosStep::Copy(_) => Phase::Read,
             _ => Phase::Propose,
         };
         let Some(mut it) = self.take_awaiting(message.op, (phase, message.ballot), from) else {
             return;
         };
         match &message.step {
-            Step::Prepared(Err(claim)) | Step::Proposed(Err(claim)) => {
+            PaxosStep::Prepared(Err(claim)) | PaxosStep::Proposed(Err(claim)) => {
                 let next = self.on_rejection(env, it, (from, *claim), effects);
                 return self.keep_transaction(next);
             }
-            Step::Prepared(Ok(past)) => it.pasts.push(past.clone()),
-            Step::Copy(copy) if !it.repairing.is_empty() => {
+            PaxosStep::Prepared(Ok(past)) => it.pasts.push(past.clone()),
+            PaxosStep::Copy(copy) if !it.repairing.is_empty() => {
                 let next = self.on_late_copy(env, it, (from, copy.as_ref()), effects);
                 return self.keep_transaction(next);
             }
-            Step::Copy(copy) => it.copies.push((from, copy.clone())),
+            PaxosStep::Copy(copy) => it.copies.push((from, copy.clone())),
             _ => {}
         }
         let next = self.count(env, it, from, effects);
@@ -311,7 +311,7 @@ impl Node {
         let unfinished = unfinished.filter(|_| !Fault::IgnoresUnfinishedProposal.is_planted());
         if unfinished.is_some() {
             (it.update, it.is_inherited) = (unfinished.clone(), true);
-            return self.ask(env, it, (Phase::Propose, Step::Propose(unfinished)), effects);
+            return self.ask(env, it, (Phase::Propose, PaxosStep::Propose(unfinished)), effects);
         }
         if let Some(lagging) = self.send_last_commit(&it, effects) {
             return self.start_over(env, it, Restart::Lagging(lagging), effects);
@@ -321,7 +321,7 @@ impl Node {
             RequestBody::Put { .. } => None,
         };
         let (clock_us, version) = (self.wall_clock_us(env.now), self.view.version);
-        self.ask(env, it, (Phase::Read, Step::Read { cells, clock_us, version }), effects)
+        self.ask(env, it, (Phase::Read, PaxosStep::Read { cells, clock_us, version }), effects)
     }
 
     fn on_read(&self, env: Env<'_>, mut it: Transaction, effects: &mut Effects) -> Next {
@@ -350,7 +350,7 @@ impl Node {
             self.answer_from_read(&it, effects);
             return None;
         }
-        let step = Step::Propose(it.update.clone());
+        let step = PaxosStep::Propose(it.update.clone());
         Some(self.ask(env, it, (Phase::Propose, step), effects))
     }
 

@@ -1,7 +1,7 @@
 //! Divides requests into rounds, as a lecturer reveals them: requests out, answers back, repair. A round is a
 //! request's messages at one depth of causes.
 
-use super::shots::{Shot, Step};
+use super::shots::{ExportedStep, Shot};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
@@ -80,7 +80,7 @@ fn cuts(rounds: &[Round], request: &OpRecord) -> Vec<(u32, Vec<FlightId>)> {
 /// Splits each request among `steps` into rounds of messages, and returns one picture (`Shot`) per round, in time order.
 /// Each picture comes with the messages to hide, which are those of the request's later rounds. A step also gets a picture of
 /// its result if no round has that, as after a fault or a handoff. The last picture is the last step's result.
-pub(super) fn shots(history: &History, steps: &[Step]) -> Vec<(Shot, Vec<FlightId>)> {
+pub(super) fn shots(history: &History, steps: &[ExportedStep]) -> Vec<(Shot, Vec<FlightId>)> {
     let (trace, first_event) = (history.trace(), steps[0].event(history));
     let ledger = Ledger::of(trace);
     let mut all = Vec::new();
@@ -148,7 +148,7 @@ mod tests {
         let file = crate::scenario::parse(include_str!("../../../runs/textbook.json")).unwrap();
         let history = crate::scenario::play(&file).history;
         assert_eq!(sizes(&history), [vec![3, 2], vec![3, 3, 1]]);
-        let all = shots(&history, &Step::all(&history, history.world().now()));
+        let all = shots(&history, &ExportedStep::all(&history, history.world().now()));
         // The kill and the restart have a slide each.
         assert_eq!(Vec::from_iter(all.iter().map(|it| it.1.len())), [0, 2, 0, 0, 4, 1, 0]);
         assert!(all.windows(2).all(|pair| pair[0].0.time < pair[1].0.time));
@@ -163,7 +163,8 @@ mod tests {
             ("R = 3, strict\nAlice puts 1 via A\nDrop the write to C\nBob gets via C", 4 + 4),
         ] {
             let mut history = played(story);
-            let (end, steps) = (history.cursor(), Step::all(&history, history.world().now()));
+            let (end, steps) =
+                (history.cursor(), ExportedStep::all(&history, history.world().now()));
             let (all, mut selection) = (shots(&history, &steps), Default::default());
             let (last, hidden) = all.last().expect("a slide");
             let shown = last.view(&mut history, &mut selection).history.cursor();

@@ -26,7 +26,7 @@ const BUSY_FRAME_US: u64 = 250_000;
 
 /// A request or a fault, and all that happens until the next one.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Step {
+pub(crate) struct ExportedStep {
     /// The position in the run just after the step's command was applied.
     start: Cursor,
     pub end: Cursor,
@@ -35,7 +35,7 @@ pub(crate) struct Step {
     pub key: Option<KeyId>,
 }
 
-impl Step {
+impl ExportedStep {
     /// Lists the user's steps, up to the run's current position.
     pub fn all(history: &History, playhead: SimTime) -> Vec<Self> {
         let (mut end, mut ends_at) = (history.cursor(), playhead);
@@ -68,10 +68,14 @@ impl Step {
 }
 
 /// Returns the steps from the last request until no client is waiting any more.
-pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a [Step]> {
-    let (history, steps) = (view.history, &steps[Step::last_request(view, steps)?..]);
-    let is_answered =
-        |step: &Step| history.world_at(step.end).clients().iter().all(|it| it.pending.is_empty());
+pub(super) fn last_request<'a>(
+    view: &View<'_>,
+    steps: &'a [ExportedStep],
+) -> Option<&'a [ExportedStep]> {
+    let (history, steps) = (view.history, &steps[ExportedStep::last_request(view, steps)?..]);
+    let is_answered = |step: &ExportedStep| {
+        history.world_at(step.end).clients().iter().all(|it| it.pending.is_empty())
+    };
     Some(steps.iter().position(is_answered).map_or(steps, |last| &steps[..=last]))
 }
 
@@ -122,7 +126,7 @@ impl Shot {
 }
 
 /// Returns the shots that animate `steps`, or `None` if the animation would last over a minute.
-pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
+pub(super) fn animate(view: &View<'_>, steps: &[ExportedStep]) -> Option<Vec<Shot>> {
     let events = Trace::eventful(view.history.trace());
     let mut film = Film { shots: Vec::new(), left: LENGTH_MAX - (LAST_REST - REST) };
     for step in steps {

@@ -4,7 +4,7 @@ use super::require_non_empty;
 use crate::lesson::puzzle::Mistake;
 use crate::lesson::text::Text;
 use crate::lesson::{Puzzle, Rule};
-use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, Step};
+use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, ScenarioStep};
 use crate::scenario::{Place, Scope, Script};
 
 /// Compiles a puzzle and reports its errors. Returns `None` if it can't be compiled.
@@ -30,7 +30,7 @@ pub(super) fn puzzle(
     if let Some(board) = &given.board {
         require_non_empty(scope, board, &place.field("board"));
     }
-    let to_rest = |scope: &mut Scope<'_>, steps: &[Step], place: &Place<'_>| {
+    let to_rest = |scope: &mut Scope<'_>, steps: &[ScenarioStep], place: &Place<'_>| {
         let script = scope.script(steps, place);
         scope.played_until(script, Some(&PlayUntil::IDLE), place)
     };
@@ -154,7 +154,7 @@ fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> 
 pub(super) fn count_moves(
     scope: &mut Scope<'_>,
     allow: &[MoveWord],
-    steps: &[Step],
+    steps: &[ScenarioStep],
     place: &Place<'_>,
 ) -> usize {
     let allowed: Vec<&str> = allow.iter().map(Into::into).collect();
@@ -179,7 +179,12 @@ pub(super) fn count_moves(
 }
 
 /// Reports moves that aren't allowed or exceed the limit.
-fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], place: &Place<'_>) {
+fn are_allowed(
+    scope: &mut Scope<'_>,
+    given: &format::Puzzle,
+    steps: &[ScenarioStep],
+    place: &Place<'_>,
+) {
     let moves = count_moves(scope, &given.allow, steps, place);
     if moves > usize::from(given.moves) {
         let sentence =
@@ -206,7 +211,7 @@ fn name_of(form: &Expect) -> String {
 }
 
 /// Summarizes steps, as in "after crash A, B".
-fn tried(steps: &[Step]) -> String {
+fn tried(steps: &[ScenarioStep]) -> String {
     let steps = steps.iter().filter(|step| !matches!(step.action, Action::RunUntil(_)));
     let steps = steps.map(|step| {
         let name: &str = (&step.action).into();

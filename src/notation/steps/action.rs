@@ -28,7 +28,7 @@ pub(super) struct Writer<'a> {
     pub seeds: usize,
 }
 
-fn checked(step: &Value) -> Result<format::Step, String> {
+fn checked(step: &Value) -> Result<format::ScenarioStep, String> {
     scenario::read_step(&step.to_string()).map_err(|it| it.sentence().to_owned())
 }
 

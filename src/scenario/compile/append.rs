@@ -5,7 +5,7 @@ use super::step;
 use crate::limits::KEYS_MAX;
 use crate::scenario::compiled::Scenario;
 use crate::scenario::error::Problems;
-use crate::scenario::format::Step;
+use crate::scenario::format::ScenarioStep;
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::sim::names::Names;
@@ -15,7 +15,7 @@ impl Scenario {
     /// Adds the step `given` to the script, unless it has errors. `names` holds the names that the run has used so far.
     pub(in crate::scenario) fn append(
         &mut self,
-        given: &Step,
+        given: &ScenarioStep,
         names: &Names,
         problems: &mut Problems,
     ) {

@@ -7,7 +7,7 @@ use crate::dynamo::policy::{KEYSPACE_PRESET, Policy, Quorum, System};
 use crate::dynamo::quorum::level::Level;
 use crate::limits::{DATA_CENTERS_MAX, NODES_MAX, REPLICAS_MAX, RUN_US_MAX};
 use crate::scenario::error::{Problems, did_you_mean, unknown};
-use crate::scenario::format::{self, Action, Cluster, Nodes, Step};
+use crate::scenario::format::{self, Action, Cluster, Nodes, ScenarioStep};
 use crate::scenario::place::Place;
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
@@ -230,7 +230,7 @@ pub(super) fn not_with_data_centers(name: &str) -> String {
 
 /// Warns about a node that a rack lists, but that neither starts in the cluster nor joins it. A file without steps gets no
 /// warning, because it only sets up a cluster, and the user may still add the node on the page.
-pub(super) fn check_later_nodes(scope: &mut Scope<'_>, steps: &[&Step]) {
+pub(super) fn check_later_nodes(scope: &mut Scope<'_>, steps: &[&ScenarioStep]) {
     let Some(all) = scope.data_centers.clone() else { return };
     let joins = |name: &Rc<str>| {
         steps.iter().any(|step| {

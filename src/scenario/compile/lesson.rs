@@ -7,7 +7,7 @@ use crate::checked::ExpectOrDefault;
 use crate::scenario::compiled::{Claims, PlannedStep, Script, Task, When};
 use crate::scenario::error::unknown;
 use crate::scenario::expect::Expected;
-use crate::scenario::format::{Expect, Landmark, PlayUntil, Step};
+use crate::scenario::format::{Expect, Landmark, PlayUntil, ScenarioStep};
 use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::names::Names;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 impl Scope<'_> {
     /// Compiles steps that continue the script. Names that they define stay in scope.
-    pub fn script(&mut self, given: &[Step], place: &Place<'_>) -> Script {
+    pub fn script(&mut self, given: &[ScenarioStep], place: &Place<'_>) -> Script {
         let begun = self.op_names.len();
         let mut steps = Vec::with_capacity(given.len());
         for (at, given) in given.iter().enumerate() {
@@ -73,7 +73,7 @@ impl Scope<'_> {
     /// Compiles one trial (extra steps played on a copy of the run) for each list of steps. All have the same expectations.
     pub fn claims_against(
         &mut self,
-        (lists, against): (&[Vec<Step>], &Place<'_>),
+        (lists, against): (&[Vec<ScenarioStep>], &Place<'_>),
         (given, place): (&[Expect], &Place<'_>),
     ) -> Option<Claims> {
         let mut forms: Vec<Option<Expected>> = Vec::with_capacity(lists.len());

@@ -11,7 +11,7 @@ use crate::dynamo::ring::Ring;
 use crate::limits::{KEYS_MAX, NAME_BYTES_MAX};
 use crate::scenario::error::{Problems, first_names, unknown};
 use crate::scenario::expect::{OpIndex, Watched};
-use crate::scenario::format::{Action, Cluster, Shop, Step};
+use crate::scenario::format::{Action, Cluster, ScenarioStep, Shop};
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::sim::fill;
@@ -106,7 +106,7 @@ fn keys_of(action: &Action) -> Vec<Option<&str>> {
 }
 
 /// Returns the largest number of carts that any step asks for, including the steps inside an expectation's `trial`.
-fn most_carts(steps: &[&Step], carts: fn(&Action) -> Option<u32>) -> u16 {
+fn most_carts(steps: &[&ScenarioStep], carts: fn(&Action) -> Option<u32>) -> u16 {
     let trials = steps.iter().flat_map(|step| match &step.action {
         Action::Expect(expect) => steps_of(expect),
         _ => Vec::new(),
@@ -130,7 +130,7 @@ fn shop_carts(action: &Action) -> Option<u32> {
 
 impl<'a> Scope<'a> {
     pub(super) fn new(
-        steps: &[&Step],
+        steps: &[&ScenarioStep],
         knows_steps: bool,
         unread: Unread,
         setup: &'a Setup,

@@ -12,7 +12,7 @@ use crate::limits::RUN_US_MAX;
 use crate::scenario::compiled::{PlannedStep, Task, When};
 use crate::scenario::duration::write_us;
 use crate::scenario::error::Problems;
-use crate::scenario::format::{Action, Cluster, Quorum, RunUntil, Step, Until};
+use crate::scenario::format::{Action, Cluster, Quorum, RunUntil, ScenarioStep, Until};
 use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
@@ -20,7 +20,11 @@ use crate::time::{SimDuration, SimTime};
 use std::num::NonZeroU8;
 
 /// Compiles one step and reports any errors in it. Returns `None` if it can't be compiled.
-pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Option<PlannedStep> {
+pub(super) fn step(
+    scope: &mut Scope<'_>,
+    step: &ScenarioStep,
+    place: &Place<'_>,
+) -> Option<PlannedStep> {
     let when = when(scope, step, place);
     let name: &'static str = (&step.action).into();
     let mut task = task(scope, &step.action, &place.field(name))?;
@@ -29,7 +33,7 @@ pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Opt
     Some(PlannedStep { when, task })
 }
 
-fn when(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> When {
+fn when(scope: &mut Scope<'_>, step: &ScenarioStep, place: &Place<'_>) -> When {
     match (step.at, step.after) {
         (Some(at), after) => {
             if after.is_some() {

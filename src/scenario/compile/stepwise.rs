@@ -10,7 +10,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::scenario::compiled::{ContextSource, Scenario, Task};
 use crate::scenario::error::{Problem, ProblemKind, Problems};
-use crate::scenario::format::Step;
+use crate::scenario::format::ScenarioStep;
 use crate::scenario::place::Place;
 use crate::scenario::read::{self, Unread};
 use crate::sim::command::{ClientOp, Command, WriteContext};
@@ -37,7 +37,7 @@ pub(crate) struct CompiledStep {
 }
 
 /// Reads one step, written as in a file.
-pub(crate) fn read_step(text: &str) -> Result<Step, Problem> {
+pub(crate) fn read_step(text: &str) -> Result<ScenarioStep, Problem> {
     read::read_part(text, &Place::Root)
 }
 
@@ -90,7 +90,7 @@ impl StepCompiler {
     }
 
     /// Compiles the next step. A step that names no key gets `key`. A step with an error leaves the compiler unchanged.
-    pub fn compile(&mut self, given: &Step, key: &str) -> Result<CompiledStep, Problem> {
+    pub fn compile(&mut self, given: &ScenarioStep, key: &str) -> Result<CompiledStep, Problem> {
         let mut problems = Problems::default();
         let mut scope =
             Scope::new(&[given], false, Unread::default(), &self.setup, false, &mut problems);

@@ -19,7 +19,9 @@ use crate::scenario::{json, parse};
 use crate::sim::command::{Command, Seed};
 use crate::sim::flight::{FlightId, MessageName};
 use crate::sim::setup::Setup;
-use crate::sim::story::{Basis, CartChange, NamedEnds, Origin, Start, Step, StepId, Story, Target};
+use crate::sim::story::{
+    Basis, CartChange, NamedEnds, Origin, RecordedStep, Start, StepId, Story, Target,
+};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -29,11 +31,11 @@ const PLACE: &Place<'static> = &Place::Root;
 /// the file is unchanged since the list was saved. Removes the step from `steps` if it's the last one.
 pub(super) fn take<E>(
     head: &File,
-    steps: &mut Vec<Result<format::Step, E>>,
+    steps: &mut Vec<Result<format::ScenarioStep, E>>,
     problems: &mut Problems,
 ) -> Option<(Rc<format::Story>, bool)> {
     let (at, story) = steps.iter().enumerate().rev().find_map(|(at, step)| match step {
-        Ok(format::Step { action: Action::Story(story), .. }) => {
+        Ok(format::ScenarioStep { action: Action::Story(story), .. }) => {
             Some((at, Rc::new((**story).clone())))
         }
         _ => None,
@@ -163,7 +165,7 @@ impl Reader {
     fn within<T>(
         &mut self,
         cluster: &Cluster,
-        steps: &[&format::Step],
+        steps: &[&format::ScenarioStep],
         compile: impl FnOnce(&mut Scope<'_>) -> T,
     ) -> T {
         let mut scope =
@@ -175,12 +177,12 @@ impl Reader {
         compiled
     }
 
-    fn command(&mut self, saved: &format::Step, cluster: &Cluster) -> Option<Command> {
+    fn command(&mut self, saved: &format::ScenarioStep, cluster: &Cluster) -> Option<Command> {
         let task = self.within(cluster, &[saved], |scope| step::task(scope, &saved.action, PLACE));
         task?.into_command()
     }
 
-    fn seeds(&mut self, saved: &[format::Step], cluster: &Cluster) -> Option<Vec<Seed>> {
+    fn seeds(&mut self, saved: &[format::ScenarioStep], cluster: &Cluster) -> Option<Vec<Seed>> {
         let seed = |it| match self.command(it, cluster)? {
             Command::Seed(seed) => Some(seed),
             _ => None,
@@ -248,7 +250,12 @@ impl Reader {
         })
     }
 
-    fn step(&mut self, own: StepId, saved: &saved::StoryStep, cluster: &Cluster) -> Option<Step> {
+    fn step(
+        &mut self,
+        own: StepId,
+        saved: &saved::StoryStep,
+        cluster: &Cluster,
+    ) -> Option<RecordedStep> {
         let command = Rc::new(self.command(&saved.step, cluster)?);
         let basis = self.basis(saved, cluster)?;
         let mut names = cluster.setup.names.clone();
@@ -268,7 +275,7 @@ impl Reader {
             Some(start) => self.start(start, cluster)?,
             None => Start::WHEN_QUIET,
         };
-        Some(Step { id: own, command, origin, start })
+        Some(RecordedStep { id: own, command, origin, start })
     }
 }
 

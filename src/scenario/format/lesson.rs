@@ -14,7 +14,7 @@ pub use staging::{Recap, ShowWord, Stop};
 
 use super::expect::{Expect, forms, steps};
 use super::given::given;
-use super::step::{Idle, Step};
+use super::step::{Idle, ScenarioStep};
 use crate::scenario::duration::parse_us;
 use crate::scenario::kinds::{self, FromJson};
 use crate::stage_view::{Chart, RungWord, StageView};
@@ -87,11 +87,11 @@ pub struct LessonStep {
     pub note: Option<String>,
     /// Script steps that run instantly when this step opens, so that the stage matches the text.
     #[schemars(schema_with = "steps")]
-    pub setup: Option<Vec<Step>>,
+    pub setup: Option<Vec<ScenarioStep>>,
     /// Script steps to play. With `ask`, they play after the learner answers.
     #[serde(rename = "do")]
     #[schemars(schema_with = "steps")]
-    pub script: Option<Vec<Step>>,
+    pub script: Option<Vec<ScenarioStep>>,
     /// How long to keep playing after `do`. Default: `idle`.
     pub play: Option<PlayUntil>,
     /// Whether the learner starts `do`, with a button for its first request, crash or restart.
@@ -118,7 +118,7 @@ pub struct LessonStep {
     pub hint: Option<String>,
     /// Script steps that complete the task. "Show me" plays them.
     #[schemars(schema_with = "steps")]
-    pub show: Option<Vec<Step>>,
+    pub show: Option<Vec<ScenarioStep>>,
     /// Explains why this only works with the file's seed. If set, `check --seed` ignores its failures.
     pub fixed_seed: Option<String>,
 }

@@ -30,7 +30,7 @@ use std::fmt;
 use std::sync::LazyLock;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Step {
+pub struct ScenarioStep {
     /// A note for people who read the file. It has no effect.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub comment: Option<String>,
@@ -229,7 +229,7 @@ static FIELDS: LazyLock<Vec<&str>> =
     LazyLock::new(|| [&TIMES, <Action as strum::VariantNames>::VARIANTS].concat());
 
 /// Implemented manually because serde can't combine `deny_unknown_fields` with `flatten`.
-impl<'de> Deserialize<'de> for Step {
+impl<'de> Deserialize<'de> for ScenarioStep {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(StepVisitor)
     }
@@ -238,13 +238,13 @@ impl<'de> Deserialize<'de> for Step {
 struct StepVisitor;
 
 impl<'de> Visitor<'de> for StepVisitor {
-    type Value = Step;
+    type Value = ScenarioStep;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("a step such as {\"crash\": [\"A\"]}")
     }
 
-    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Step, M::Error> {
+    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<ScenarioStep, M::Error> {
         let (mut at, mut after, mut comment) = (None, None, None);
         let mut action: Option<Action> = None;
         while let Some(FieldName(name)) = map.next_key()? {
@@ -273,12 +273,12 @@ impl<'de> Visitor<'de> for StepVisitor {
         }
         let action = action
             .ok_or_else(|| Error::custom("a step needs an action, such as \"put\" or \"crash\""))?;
-        Ok(Step { comment, at, after, action })
+        Ok(ScenarioStep { comment, at, after, action })
     }
 }
 
 /// Describes a step as an object with exactly one action field.
-impl JsonSchema for Step {
+impl JsonSchema for ScenarioStep {
     fn schema_name() -> Cow<'static, str> {
         "Step".into()
     }

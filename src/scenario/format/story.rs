@@ -1,7 +1,7 @@
 //! The file format of a story: the user's steps behind a saved run's commands. Only the page writes and reads this.
 
 use super::given::given;
-use super::{Cluster, Conditions, File, Step};
+use super::{Cluster, Conditions, File, ScenarioStep};
 use crate::scenario::json;
 use crate::sim::summary::hash_of;
 use crate::time::SimDuration;
@@ -66,7 +66,7 @@ pub(crate) struct Origin {
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct StoryStep {
     /// The step's action. It uses the node and client names of the cluster that `origin` refers to.
-    pub step: Step,
+    pub step: ScenarioStep,
     /// An index into `Story::origins`, which describes the cluster as it was when this step was recorded. Default: 0.
     pub origin: Option<u32>,
     /// The index of this step's command in the file's script. `None` if the step was skipped, which the page shows by
@@ -78,11 +78,11 @@ pub(crate) struct StoryStep {
     /// The items that a put adds and removes. At most one of the fields from `cart` to `message` is set, because each
     /// stands for a variant of `sim::story::Basis`.
     pub cart: Option<CartChange>,
-    pub own_carts: Option<Vec<Step>>,
+    pub own_carts: Option<Vec<ScenarioStep>>,
     pub network_before: Option<Box<Conditions>>,
     pub unfit_contact: Option<bool>,
     pub versions: Option<u32>,
-    pub seeds: Option<Vec<Step>>,
+    pub seeds: Option<Vec<ScenarioStep>>,
     pub backup: Option<SimDuration>,
     pub message: Option<Message>,
     pub expects_last_seen: Option<bool>,
@@ -135,8 +135,8 @@ pub(crate) enum NamedEnds {
 }
 
 /// Returns the digest of a file's setup and of `script`. Titles, comments, the teacher's lines and the view don't count.
-pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a Step>) -> String {
-    let script = Some(script.map(|step| Step { comment: None, ..step.clone() }).collect());
+pub(crate) fn digest<'a>(head: &File, script: impl Iterator<Item = &'a ScenarioStep>) -> String {
+    let script = Some(script.map(|step| ScenarioStep { comment: None, ..step.clone() }).collect());
     let (schema, comment, title, about, caption, view, lines, lesson) = Default::default();
     let file: File = File {
         schema,

@@ -11,7 +11,9 @@ use crate::scenario::{Scenario, json};
 use crate::sim::command::{Command, Seed};
 use crate::sim::flight::Handling;
 use crate::sim::names::Names;
-use crate::sim::story::{Basis, NamedEnds, Origin, PlayedStep, Start, Step, StepId, Story, Target};
+use crate::sim::story::{
+    Basis, NamedEnds, Origin, PlayedStep, RecordedStep, Start, StepId, Story, Target,
+};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -107,7 +109,7 @@ impl Writer<'_> {
         }
     }
 
-    fn start(&self, step: &Step) -> saved::Start {
+    fn start(&self, step: &RecordedStep) -> saved::Start {
         let mut saved = saved::Start::default();
         let listed = |all: &[StepId]| {
             (!all.is_empty()).then(|| all.iter().map(|it| self.index(*it)).collect())
@@ -127,7 +129,7 @@ impl Writer<'_> {
         saved
     }
 
-    fn step(&mut self, step: &Step, played: PlayedStep) -> saved::StoryStep {
+    fn step(&mut self, step: &RecordedStep, played: PlayedStep) -> saved::StoryStep {
         let origin = &step.origin;
         let index = self.origin(origin.preset, &origin.names, (&origin.policy, origin.members));
         let mut saved = saved::StoryStep {
@@ -168,10 +170,10 @@ impl Writer<'_> {
     }
 }
 
-fn written(command: &Command, origin: &Origin) -> format::Step {
+fn written(command: &Command, origin: &Origin) -> format::ScenarioStep {
     // A delay holds its end, so its length needs its start.
     let is_delay = matches!(command, Command::Handle(_, Handling::Delay(_)));
     let at = is_delay.then(|| SimDuration::from_us(origin.at.as_us()));
     let action = action_under(&origin.names, command, origin.policy.has_clocks());
-    format::Step { comment: None, at, after: None, action }
+    format::ScenarioStep { comment: None, at, after: None, action }
 }

@@ -1,6 +1,6 @@
 //! Detects valid fields that were put in the wrong object.
 
-use super::super::format::{Cluster, Conditions, File, Put, Quorum, Step, Traffic};
+use super::super::format::{Cluster, Conditions, File, Put, Quorum, ScenarioStep, Traffic};
 use super::super::place::Place;
 use super::super::written::{ReadError, Reason, WrittenValue};
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -41,7 +41,7 @@ const HOMES: [Home; 11] = [
     },
     Home {
         stray_in: "cluster",
-        fields: fields_of::<Step>,
+        fields: fields_of::<ScenarioStep>,
         place: "in a step of \"script\"",
         around: r#""script": [{_}]"#,
     },
@@ -65,7 +65,7 @@ const HOMES: [Home; 11] = [
     },
     Home {
         stray_in: "id",
-        fields: fields_of::<Step>,
+        fields: fields_of::<ScenarioStep>,
         place: "in a separate step",
         around: "{...}, {_}",
     },
@@ -83,7 +83,7 @@ const HOMES: [Home; 11] = [
     },
     Home {
         stray_in: "say",
-        fields: fields_of::<Step>,
+        fields: fields_of::<ScenarioStep>,
         place: "in a step of \"do\"",
         around: r#""do": [{_}]"#,
     },

@@ -1,7 +1,7 @@
 //! Builds a story directly from steps, without recording a run.
 
 use super::timing::{Aftermath, End, Start};
-use super::{Basis, Recorder, Step, StepId, Story};
+use super::{Basis, RecordedStep, Recorder, StepId, Story};
 use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::sim::command::Command;
@@ -48,13 +48,18 @@ impl Story {
             if command.request().is_some_and(|it| !it.operation.is_read()) {
                 put = Some(id);
             }
-            story.steps.push(Step { id, command: Rc::new(command), origin: origin.clone(), start });
+            story.steps.push(RecordedStep {
+                id,
+                command: Rc::new(command),
+                origin: origin.clone(),
+                start,
+            });
         }
         story
     }
 
     /// Inserts `steps` at index `at` under new IDs, and updates their references to each other. Returns the new IDs.
-    pub fn insert_all(&mut self, at: usize, mut steps: Vec<Step>) -> Vec<StepId> {
+    pub fn insert_all(&mut self, at: usize, mut steps: Vec<RecordedStep>) -> Vec<StepId> {
         let old = Vec::from_iter(steps.iter().map(|it| it.id));
         let new = Vec::from_iter(steps.iter().map(|_| self.new_id()));
         let renumber =

@@ -2,8 +2,8 @@
 
 use super::timing::Start;
 use super::{
-    Basis, FinishedFlight, Milestone, Origin, PlayedStory, Recorder, Step, StepId, Story, Target,
-    Timing, commands_of_step,
+    Basis, FinishedFlight, Milestone, Origin, PlayedStory, RecordedStep, Recorder, StepId, Story,
+    Target, Timing, commands_of_step,
 };
 use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
@@ -50,7 +50,7 @@ pub(crate) enum Fate {
     After(u32, Milestone),
 }
 
-impl Step {
+impl RecordedStep {
     /// Returns the ID of the node `name` in the step's own list of names, which dates from when the step was recorded. Adds
     /// the name if it's missing.
     fn number_of(&mut self, name: &Rc<str>) -> NodeId {
@@ -151,7 +151,7 @@ impl Story {
 
     fn insert(&mut self, at: usize, command: Command, origin: Origin, start: Start) {
         let id = self.new_id();
-        self.steps.insert(at, Step { id, command: Rc::new(command), origin, start });
+        self.steps.insert(at, RecordedStep { id, command: Rc::new(command), origin, start });
     }
 
     /// Skews a client's clock by `offset_us` from the start of the run. This replaces the client's other skew steps.
@@ -186,7 +186,7 @@ impl Target {
 impl PlayedStory {
     /// Returns how many of the story's steps have been played once the run's first `commands` commands are done.
     pub fn steps_before(&self, commands: usize) -> usize {
-        let is_done = |(step, played): (&Step, &super::PlayedStep)| {
+        let is_done = |(step, played): (&RecordedStep, &super::PlayedStep)| {
             step.target().is_none() && played.command.is_some_and(|it| it < commands)
         };
         let last =
@@ -281,7 +281,7 @@ impl PlayedStory {
             story.insert(self.steps_before(done(catch.cursor)), command, origin(target), start);
         }
         self.keep_pace(&mut story, run, catch.at..=disturbed_until);
-        let is_overruled = |step: &Step| {
+        let is_overruled = |step: &RecordedStep| {
             let command = self.step(step.id).and_then(|it| it.command);
             command.is_some_and(|it| run.commands()[it].command.message() == Some(id))
         };

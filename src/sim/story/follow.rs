@@ -1,7 +1,9 @@
 //! Keeps a story in sync with its run as commands are added and removed.
 
 use super::timing::{Aftermath, End, Start};
-use super::{Author, Blocker, Origin, PlayedStep, PlayedStory, Recorder, Step, Story, step_from};
+use super::{
+    Author, Blocker, Origin, PlayedStep, PlayedStory, RecordedStep, Recorder, Story, step_from,
+};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -120,7 +122,9 @@ impl PlayedStory {
                 let seconds = gap.as_us().div_ceil(1_000_000);
                 let command = Rc::new(Command::Wait(SimDuration::from_s(seconds)));
                 let (id, origin) = (story.new_id(), origin.clone());
-                story.steps.insert(at, Step { id, command, origin, start: Start::WHEN_QUIET });
+                story
+                    .steps
+                    .insert(at, RecordedStep { id, command, origin, start: Start::WHEN_QUIET });
                 self.steps.insert(at, PlayedStep::default());
             }
         }

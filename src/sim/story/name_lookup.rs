@@ -1,6 +1,6 @@
 //! Finds a step's nodes and clients in another run, by their names. Their numbers shift when the setup changes.
 
-use super::{Blocker, Step};
+use super::{Blocker, RecordedStep};
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
@@ -30,7 +30,7 @@ fn find(number: u16, then: &[Rc<str>], now: &[Rc<str>], renamable: usize) -> Opt
 }
 
 impl<'a> NameLookup<'a> {
-    pub fn new(step: &'a Step, run: &'a History) -> Self {
+    pub fn new(step: &'a RecordedStep, run: &'a History) -> Self {
         Self {
             then: &step.origin.names,
             world: run.world(),
@@ -135,7 +135,7 @@ impl<'a> NameLookup<'a> {
     }
 
     /// Returns the step's command with the other run's node and client IDs.
-    pub fn command(self, step: &Step) -> Result<Command, Blocker> {
+    pub fn command(self, step: &RecordedStep) -> Result<Command, Blocker> {
         let mut command = Command::clone(&step.command);
         match command.named_mut() {
             Named::Nobody => Ok(()),

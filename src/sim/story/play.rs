@@ -4,7 +4,9 @@
 use super::name_lookup::NameLookup;
 use super::steer::Steering;
 use super::timing::{Aftermath, REPLY_WAIT, Settling, Start, WAIT_STEPS_MAX, last_reply, pending};
-use super::{Basis, Blocker, CartChange, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf};
+use super::{
+    Basis, Blocker, CartChange, PlayedStep, PlayedStory, RecordedStep, StepId, Story, WhatIf,
+};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::{Command, Seed};
 use crate::sim::fill;
@@ -90,7 +92,7 @@ impl Player<'_> {
         self.apply_what_ifs();
     }
 
-    fn translate(&mut self, step: &Step) -> Result<Command, Blocker> {
+    fn translate(&mut self, step: &RecordedStep) -> Result<Command, Blocker> {
         let command = NameLookup::new(step, &self.history).command(step)?;
         let translated =
             self.translator.translate(step, command, (&self.history, self.now), &mut Vec::new());
@@ -102,7 +104,7 @@ impl Player<'_> {
         Ok(command)
     }
 
-    fn perform(&mut self, step: &Step, command: Command) -> PlayedStep {
+    fn perform(&mut self, step: &RecordedStep, command: Command) -> PlayedStep {
         let is_guessable = self.is_guessable(step, &command);
         if let (Command::Fill(count), Basis::OwnCarts(carts)) = (&command, &step.origin.basis)
             && self.history.world().has_keys_for(&command)
@@ -121,7 +123,7 @@ impl Player<'_> {
 
     /// Returns true if `step` can be rebuilt from `command` alone. That means that recording `command` at this point of the
     /// run gives an equivalent step. The two must stay equivalent after any edit of the setup or steps.
-    fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
+    fn is_guessable(&mut self, step: &RecordedStep, command: &Command) -> bool {
         self.ledger.catch_up(self.history.whole_trace());
         let (world, origin) = (self.history.world(), &step.origin);
         let (names, policy) = (world.names(), &world.cluster().policy);
@@ -169,7 +171,7 @@ impl Player<'_> {
         PlayedStep { command: Some(index), op, blocker, is_guessable: false }
     }
 
-    fn reach(&mut self, step: &Step) {
+    fn reach(&mut self, step: &RecordedStep) {
         match &step.start {
             Start::Behind(racer) => self.await_arrival(step, racer),
             start => self.run_to_start(start),

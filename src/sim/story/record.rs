@@ -2,8 +2,8 @@
 
 use super::timing::{Aftermath, End, Settling, Start, last_reply, pending};
 use super::{
-    Basis, Blocker, CartChange, Cues, Origin, PlayedStep, PlayedStory, Step, StepId, Story, Target,
-    commands_of_step,
+    Basis, Blocker, CartChange, Cues, Origin, PlayedStep, PlayedStory, RecordedStep, StepId, Story,
+    Target, commands_of_step,
 };
 use crate::dynamo::ids::OpId;
 use crate::dynamo::intent::Condition;
@@ -71,7 +71,12 @@ impl Recorder {
     }
 
     /// Records the run's command at `index` as an editable step.
-    pub fn record(&mut self, run: &History, index: usize, id: StepId) -> (Step, PlayedStep) {
+    pub fn record(
+        &mut self,
+        run: &History,
+        index: usize,
+        id: StepId,
+    ) -> (RecordedStep, PlayedStep) {
         self.ledger.catch_up(run.whole_trace());
         let logged = &run.commands()[index];
         let world = run.world_at(logged.after);
@@ -93,7 +98,7 @@ impl Recorder {
             _ => self.start(run, &world, logged.at),
         };
         let op = logged.command.takes_op().then(|| world.next_op());
-        let step = Step { id, command: Rc::clone(&logged.command), origin, start };
+        let step = RecordedStep { id, command: Rc::clone(&logged.command), origin, start };
         if step.target().is_none() {
             self.note(id, logged.at, op);
         }

@@ -4,7 +4,7 @@
 use super::name_lookup::NameLookup;
 use super::play::Player;
 use super::timing::{REPLY_WAIT, Start};
-use super::{Blocker, NamedEnds, Step, Story, Target};
+use super::{Blocker, NamedEnds, RecordedStep, Story, Target};
 use crate::dynamo::message::MessageKind;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, FlightId, Handling};
@@ -94,7 +94,7 @@ impl Player<'_> {
 
     /// Runs the simulation until the message `racer` has arrived or can no longer arrive. `step` acts on another message,
     /// which must arrive after `racer`.
-    pub fn await_arrival(&mut self, step: &Step, racer: &Target) {
+    pub fn await_arrival(&mut self, step: &RecordedStep, racer: &Target) {
         let is_over = |player: &Self| {
             let is_arrival = |event: &TraceEvent| matches!(&event.kind, TraceKind::Delivered(own) if player.is_counterpart(step, racer, own));
             let trace = player.history.trace().iter().rev();
@@ -137,7 +137,7 @@ impl Player<'_> {
         })
     }
 
-    fn is_counterpart(&self, step: &Step, target: &Target, own: &Flight) -> bool {
+    fn is_counterpart(&self, step: &RecordedStep, target: &Target, own: &Flight) -> bool {
         let (then, now, lookup) = (target.name, own.name(), NameLookup::new(step, &self.history));
         let own_op = own.envelope.message.op();
         let [from, to] = [then.from, then.to].map(|end| lookup.end(end).unwrap_or(end));

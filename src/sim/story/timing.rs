@@ -1,6 +1,6 @@
 //! When a step starts. The recorder and the player share these rules, so an unchanged story plays exactly as it was.
 
-use super::{Step, StepId, Target};
+use super::{RecordedStep, StepId, Target};
 use crate::dynamo::ids::OpId;
 use crate::sim::history::{History, Logged};
 use crate::sim::trace::{TraceEvent, TraceKind};
@@ -65,7 +65,7 @@ pub(crate) enum Timing {
     During(SimDuration),
 }
 
-impl Step {
+impl RecordedStep {
     /// Returns when this step starts, as one of the choices that the user can pick. Returns `None` if a message or a
     /// script's clock decides when it starts.
     pub fn timing(&self) -> Option<Timing> {

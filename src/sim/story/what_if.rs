@@ -2,7 +2,7 @@
 
 use super::play::Player;
 use super::timing::WAIT_STEPS_MAX;
-use super::{Blocker, PlayedStory, Step, StepId, Stop, Story};
+use super::{Blocker, PlayedStory, RecordedStep, StepId, Stop, Story};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::sim::command::{Area, Command, Named};
 use crate::sim::history::{History, Logged};
@@ -70,7 +70,7 @@ impl WhatIf {
 }
 
 impl Cues {
-    pub(super) fn overrules(&self, step: &Step) -> bool {
+    pub(super) fn overrules(&self, step: &RecordedStep) -> bool {
         matches!(*step.command, Command::Skew(clock, _) if self.what_ifs.iter().any(|it| it.replaced_clock == Some(clock)))
     }
 }

@@ -4,7 +4,7 @@ use super::{Incompatibility, Translator};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::story::{PlayedStep, Recorder, Step, StepId};
+use crate::sim::story::{PlayedStep, RecordedStep, Recorder, StepId};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
     /// The step that is skipped or done differently. `None` if the remark is about the run's initial settings.
-    pub step: Option<Step>,
+    pub step: Option<RecordedStep>,
     pub incompatibility: Incompatibility,
 }
 

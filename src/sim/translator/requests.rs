@@ -10,7 +10,7 @@ use crate::dynamo::quorum::level::{Level, Required};
 use crate::dynamo::version::Record;
 use crate::sim::command::{ClientOp, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::history::History;
-use crate::sim::story::{Basis, Step};
+use crate::sim::story::{Basis, RecordedStep};
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -46,7 +46,7 @@ impl Translator {
     fn follow_read(
         &self,
         asked: &mut Invocation,
-        step: &Step,
+        step: &RecordedStep,
         world: &World,
     ) -> Result<(), Incompatibility> {
         let held = held(asked, world);
@@ -74,7 +74,7 @@ impl Translator {
     pub(super) fn request(
         &mut self,
         asked: &mut Invocation,
-        step: &Step,
+        step: &RecordedStep,
         other: &History,
         incompatibilities: &mut Vec<Incompatibility>,
     ) -> Result<(), Incompatibility> {
@@ -170,7 +170,7 @@ impl Translator {
     /// Updates a write's context, `clock`, for the run `other`. The context came from the reply to an earlier request, so
     /// it becomes the clock of that reply in `other`. A write without such a request keeps its clock: either the write is
     /// blind, or no reply had that clock.
-    fn follow_context(&mut self, clock: &mut VectorClock, step: &Step, other: &History) {
+    fn follow_context(&mut self, clock: &mut VectorClock, step: &RecordedStep, other: &History) {
         let Some(source) = step.origin.source else { return };
         self.ledger.catch_up(other.whole_trace());
         let reply = self.op(source).and_then(|op| self.ledger.get(op)?.record.as_ref());
@@ -201,7 +201,7 @@ fn levels(
 
 /// Gives an initial value a vector clock instead of a timestamp, or the reverse, and keeps the order among the initial
 /// values. Returns an incompatibility if the conversion affects how the value ranks against the others.
-pub(super) fn seed(seed: &mut Seed, step: &Step, world: &World) -> Option<Incompatibility> {
+pub(super) fn seed(seed: &mut Seed, step: &RecordedStep, world: &World) -> Option<Incompatibility> {
     let policy = &world.cluster().policy;
     let Basis::Seeds(seeds) = &step.origin.basis else { return None };
     let seeds = seeds.iter();

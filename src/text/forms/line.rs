@@ -12,7 +12,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::{Handling, MessageName};
 use crate::sim::names::Names;
 use crate::sim::setup::Network;
-use crate::sim::story::{Basis, CartChange, NamedEnds, Step, cut_off_sides};
+use crate::sim::story::{Basis, CartChange, NamedEnds, RecordedStep, cut_off_sides};
 use crate::sim::world::World;
 use crate::text::{log, page};
 use crate::time::SimDuration;
@@ -162,14 +162,14 @@ impl<'a> Context<'a> {
 
     /// Returns the context for wording a step that hasn't been played. It uses the names and policy from when the step was
     /// recorded.
-    pub fn of_origin(step: &'a Step) -> Self {
+    pub fn of_origin(step: &'a RecordedStep) -> Self {
         let context = Self::new(&step.origin.names, Style::Exact);
         Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
     }
 
     /// Adds the details of `step` other than its command, such as its cart change or its message. If the user named only
     /// one end of a message, the other end is left out.
-    pub fn of_step(mut self, step: &'a Step) -> Self {
+    pub fn of_step(mut self, step: &'a RecordedStep) -> Self {
         (self.change, self.expects_last_seen) = (step.cart_change(), step.origin.expects_last_seen);
         if let Basis::Network(before) = &step.origin.basis {
             self.network.get_or_insert(before);

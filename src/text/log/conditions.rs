@@ -2,7 +2,7 @@
 
 use super::{RequestSubject, list, many, quoted};
 use crate::dynamo::intent::Condition;
-use crate::dynamo::paxos::{Phase, Step};
+use crate::dynamo::paxos::{PaxosStep, Phase};
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 
@@ -203,20 +203,24 @@ pub(crate) fn unchecked(ask: RequestSubject<'_>) -> String {
 }
 
 /// Returns a sentence that says what the Paxos message `step` asks or tells its receiver.
-pub(crate) fn why(step: &Step, from: &str, to: &str) -> String {
+pub(crate) fn why(step: &PaxosStep, from: &str, to: &str) -> String {
     match step {
-        Step::Prepare => format!("{from} asks {to} to reject every lower ballot from now on."),
-        Step::Prepared(Ok(_)) => format!("{from} promises, and tells {to} what it last accepted."),
-        Step::Prepared(Err(_)) | Step::Proposed(Err(_)) => {
+        PaxosStep::Prepare => format!("{from} asks {to} to reject every lower ballot from now on."),
+        PaxosStep::Prepared(Ok(_)) => {
+            format!("{from} promises, and tells {to} what it last accepted.")
+        }
+        PaxosStep::Prepared(Err(_)) | PaxosStep::Proposed(Err(_)) => {
             format!("{from} has promised a higher ballot, so it rejects {to}'s.")
         }
-        Step::Read { .. } => format!("{from} has its promises, and asks {to} for the value."),
-        Step::Copy(_) => format!("{from} sends {to} its copy."),
-        Step::Propose(Some(_)) => {
+        PaxosStep::Read { .. } => format!("{from} has its promises, and asks {to} for the value."),
+        PaxosStep::Copy(_) => format!("{from} sends {to} its copy."),
+        PaxosStep::Propose(Some(_)) => {
             format!("{from} asks {to} to accept this value, not yet to store it.")
         }
-        Step::Propose(None) => format!("{from} proposes no change, to cancel older proposals."),
-        Step::Proposed(Ok(())) => format!("{from} tells {to} that it accepted the proposal."),
+        PaxosStep::Propose(None) => {
+            format!("{from} proposes no change, to cancel older proposals.")
+        }
+        PaxosStep::Proposed(Ok(())) => format!("{from} tells {to} that it accepted the proposal."),
     }
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 /// Returns each question's step number and correct answer.
 fn answers(lesson: &Lesson) -> Value {
     let steps = lesson.steps().iter().enumerate();
-    let answer = |(at, step): (usize, &lesson::Step)| {
+    let answer = |(at, step): (usize, &lesson::NarratedStep)| {
         let Act::Ask(question) = &step.act else { return None };
         let stand = lesson.begin(at);
         let prediction = lesson.predict(question, &stand.moment(lesson));

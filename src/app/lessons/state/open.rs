@@ -11,7 +11,7 @@ use crate::app::state::header::Header;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
-use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Press, Step, Text};
+use crate::lesson::{self, Act, Answer, Lesson, LessonRun, NarratedStep, Press, Text};
 use crate::scenario::{self, Performance, Problem, Script};
 use crate::scene::{LessonPanel, Omissions, Onward, Pad};
 use crate::sim::history::{BranchId, Cursor, History};
@@ -121,7 +121,7 @@ pub(in crate::app) struct Answered {
 
 #[derive(Clone, Copy, Debug)]
 pub(in crate::app) enum Part<'a> {
-    Step(&'a Step),
+    Step(&'a NarratedStep),
     Puzzle(&'a lesson::Puzzle),
     End,
 }
@@ -283,7 +283,7 @@ impl OpenLesson {
 
     pub fn script(&self) -> Option<Script> {
         match self.part() {
-            Part::Step(Step { act: Act::You(task), .. }) => Some(task.show.clone()),
+            Part::Step(NarratedStep { act: Act::You(task), .. }) => Some(task.show.clone()),
             Part::Step(step) => step.script().cloned(),
             Part::Puzzle(puzzle) => Some(puzzle.solution.clone()),
             Part::End => None,

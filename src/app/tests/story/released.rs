@@ -7,7 +7,7 @@ use crate::app::story::RowEdit;
 use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, update};
 use crate::dynamo::policy::PRESETS;
 use crate::effort;
-use crate::export::Step;
+use crate::export::ExportedStep;
 use crate::limits::RUN_STEPS_MAX;
 use crate::scenario;
 use crate::sim::command::Command;
@@ -46,7 +46,7 @@ fn a_file_lists_its_steps_as_exports_number_them() {
         let numbers = Vec::from_iter(rows(&model).iter().filter_map(|it| it.number));
         assert_eq!(
             numbers.last().copied().unwrap_or(0),
-            Step::all(model.history(), model.time()).len(),
+            ExportedStep::all(model.history(), model.time()).len(),
             "{path:?}"
         );
         assert_eq!(model.saved_run(), before, "{path:?}");

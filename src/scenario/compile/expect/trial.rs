@@ -4,7 +4,7 @@ use super::nested::all;
 use crate::scenario::compile::scope::Scope;
 use crate::scenario::compile::step;
 use crate::scenario::expect::{self, Expected};
-use crate::scenario::format::{Action, Expect, Step, Trial};
+use crate::scenario::format::{Action, Expect, ScenarioStep, Trial};
 use crate::scenario::place::Place;
 
 pub(super) fn trial(scope: &mut Scope<'_>, given: &Trial, place: &Place<'_>) -> Option<Expected> {
@@ -16,7 +16,7 @@ pub(super) fn trial(scope: &mut Scope<'_>, given: &Trial, place: &Place<'_>) -> 
 /// its location in the file.
 pub(in crate::scenario::compile) fn trial_of(
     scope: &mut Scope<'_>,
-    (given, steps): (&[Step], &Place<'_>),
+    (given, steps): (&[ScenarioStep], &Place<'_>),
     (expect, place): (&[Expect], &Place<'_>),
 ) -> Option<Expected> {
     if given.is_empty() {
@@ -37,7 +37,7 @@ pub(in crate::scenario::compile) fn trial_of(
 
 fn tried(
     scope: &mut Scope<'_>,
-    given: &Step,
+    given: &ScenarioStep,
     place: &Place<'_>,
 ) -> Option<crate::scenario::compiled::PlannedStep> {
     if matches!(given.action, Action::Expect(_)) {
@@ -50,10 +50,10 @@ fn tried(
 }
 
 /// Collects the steps of all trials in an expectation. A trial plays extra steps in a copy of the run.
-pub(in crate::scenario::compile) fn steps_of(given: &Expect) -> Vec<&Step> {
+pub(in crate::scenario::compile) fn steps_of(given: &Expect) -> Vec<&ScenarioStep> {
     let lists = [&given.all, &given.any].into_iter().flatten().flatten();
     let forms = [&given.not, &given.once, &given.always].into_iter().flatten().map(AsRef::as_ref);
-    let mut steps: Vec<&Step> = lists.chain(forms).flat_map(steps_of).collect();
+    let mut steps: Vec<&ScenarioStep> = lists.chain(forms).flat_map(steps_of).collect();
     if let Some(trial) = &given.trial {
         steps.extend(&trial.steps);
         steps.extend(trial.expect.iter().flat_map(steps_of));

@@ -1,6 +1,6 @@
 //! Trials, and the schema references for nested expectations and steps.
 
-use super::super::step::Step;
+use super::super::step::ScenarioStep;
 use super::Expect;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub struct Trial {
     /// The steps to try. Names that they define are local to the trial.
     #[serde(rename = "do")]
     #[schemars(schema_with = "steps")]
-    pub steps: Vec<Step>,
+    pub steps: Vec<ScenarioStep>,
     /// Expectations that must all hold after the steps.
     #[schemars(schema_with = "forms")]
     pub expect: Vec<Expect>,

@@ -2,7 +2,7 @@
 
 use super::super::expect::{Expect, form, steps};
 use super::super::given::given;
-use super::super::step::Step;
+use super::super::step::ScenarioStep;
 use super::keys::KeysWord;
 use crate::dynamo::policy::Quorum;
 use schemars::{JsonSchema, Schema};
@@ -289,7 +289,7 @@ pub struct OtherAnswer {
     /// Computes the wrong answer by running these steps before `do`, in a copy of the run.
     #[serde(rename = "if")]
     #[schemars(schema_with = "steps")]
-    pub changed: Option<Vec<Step>>,
+    pub changed: Option<Vec<ScenarioStep>>,
     /// The literal answer, in the same format as in an expectation.
     pub answer: Option<Value>,
     /// The explanation shown to a learner who picks this answer.

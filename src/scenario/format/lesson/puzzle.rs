@@ -2,7 +2,7 @@
 
 use super::super::expect::{Expect, forms, steps};
 use super::super::given::given;
-use super::super::step::Step;
+use super::super::step::ScenarioStep;
 use crate::stage_view::{Chart, RungWord, StageView};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
@@ -31,7 +31,7 @@ pub struct Puzzle {
     /// Lists of steps that test the learner's solution. Each runs in a separate copy of the run, and `expect`
     /// must hold after each.
     #[schemars(schema_with = "lists")]
-    pub against: Option<Vec<Vec<Step>>>,
+    pub against: Option<Vec<Vec<ScenarioStep>>>,
     /// A title for each entry of `against`, or for each `trial` in `expect`. It shows while that test plays.
     pub tests: Option<Vec<String>>,
     /// Feedback for failed checks: one sentence per entry of `against`, or of `expect` if there is no
@@ -43,7 +43,7 @@ pub struct Puzzle {
     pub shows: Option<Vec<super::ShowWord>>,
     /// Setup steps that run after the script and before the first move.
     #[schemars(schema_with = "steps")]
-    pub board: Option<Vec<Step>>,
+    pub board: Option<Vec<ScenarioStep>>,
     /// The maximum number of moves.
     #[schemars(range(min = 1))]
     pub moves: u16,
@@ -58,10 +58,10 @@ pub struct Puzzle {
     pub hints: Option<Vec<String>>,
     /// Steps that solve the puzzle. `quorumscope check` verifies them.
     #[schemars(schema_with = "steps")]
-    pub solution: Vec<Step>,
+    pub solution: Vec<ScenarioStep>,
     /// Plausible attempts that must not solve the puzzle. `quorumscope check` verifies that they fail.
     #[schemars(schema_with = "lists")]
-    pub near_misses: Option<Vec<Vec<Step>>>,
+    pub near_misses: Option<Vec<Vec<ScenarioStep>>>,
     /// Explains why this only works with the file's seed. If set, `check --seed` ignores its failures.
     pub fixed_seed: Option<String>,
 }

@@ -2,7 +2,7 @@
 
 use super::super::expect::steps;
 use super::super::given::given;
-use super::super::step::Step;
+use super::super::step::ScenarioStep;
 use crate::stage_view::StageView;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -77,7 +77,7 @@ pub struct Recap {
     pub view: StageView,
     /// Steps that make the picture, in a fresh run of the file's cluster and script.
     #[schemars(schema_with = "steps")]
-    pub setup: Vec<Step>,
+    pub setup: Vec<ScenarioStep>,
     /// What to see in the picture, one idea a line.
     pub lines: Vec<String>,
 }
