@@ -268,11 +268,13 @@ impl Reading {
 /// errors.
 pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
     let mut reading = read(text);
-    let file = reading.remarks.first_error().is_none().then(|| reading.file(None).0);
-    match file.filter(|_| reading.remarks.first_error().is_none()) {
-        Some(file) => Ok((file, reading.remarks.0)),
-        None => Err(reading.remarks.errors().cloned().collect()),
+    if reading.remarks.first_error().is_none() {
+        let (file, _) = reading.file(None);
+        if reading.remarks.first_error().is_none() {
+            return Ok((file, reading.remarks.0));
+        }
     }
+    Err(reading.remarks.errors().cloned().collect())
 }
 
 /// Decodes the text in a link's `story=`. An address can't hold unescaped line breaks or spaces, so a semicolon may stand

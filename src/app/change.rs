@@ -102,7 +102,9 @@ impl ChangeLine {
             (run.document.history(), run.document.history().done().len().checked_sub(1)?);
         let last = history.last_done().filter(|it| it.at == run.document.time())?;
         let Command::Set(policy) = &*last.command else { return None };
-        run.adds_steps().then_some(())?;
+        if !run.adds_steps() {
+            return None;
+        }
         let id = run.document.story().step_of_command(index)?.id;
         let text = setup::from_now_on(&setup::changes(
             &history.world_at(last.after).cluster().policy,

@@ -59,8 +59,10 @@ impl Lessons {
     /// Lists the attempts from other tabs that the learner may claim. A class mustn't see its teacher's rehearsal.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(super) fn earlier_attempts(&self, mode: &Mode) -> Vec<EarlierAttempt> {
-        let open = mode.lesson().filter(|_| self.current.slot.is_none());
-        open.map(|open| self.kept.offered(open)).unwrap_or_default()
+        match mode.lesson() {
+            Some(open) if self.current.slot.is_none() => self.kept.offered(open),
+            _ => Vec::new(),
+        }
     }
 
     /// Returns the link to the lecture's next or previous part, if `msg` goes past the lesson's end or start.
@@ -105,7 +107,8 @@ impl Mode {
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) fn lesson_mode(run: &OpenRun) -> Option<crate::dynamo::policy::QuorumMode> {
     let Offer { counts: [_, has_r, has_w], knows_mode, .. } = run.mode.offer();
-    run.system().mode.filter(|_| knows_mode && (has_r || has_w))
+    let mode = run.system().mode?;
+    if knows_mode && (has_r || has_w) { Some(mode) } else { None }
 }
 
 /// Lists the rules that the lesson has switched off. The quorum mode is left out if `lesson_mode` returns it, because

@@ -28,8 +28,10 @@ impl SpeakerNotes {
                 )),
             });
         }
-        let DemoPanel { slot, state, way_back, .. } =
-            model.demo_panel().filter(|_| model.is_in_demo())?;
+        if !model.is_in_demo() {
+            return None;
+        }
+        let DemoPanel { slot, state, way_back, .. } = model.demo_panel()?;
         let next = match state {
             DemoState::Playing => Some(lecture::SKIP),
             DemoState::Waiting(ref cue) => Some(&**cue),

@@ -95,7 +95,9 @@ impl Overlays {
         let Some(mut inquiry) = Inquiry::new(history, document.time(), question) else {
             return false;
         };
-        if let Some(story) = story.filter(|_| history.world().shop().is_none()) {
+        if let Some(story) = story
+            && history.world().shop().is_none()
+        {
             inquiry.follow_story(story);
         }
         let panel = Rc::new(why::panel(&inquiry, history));
@@ -140,11 +142,15 @@ impl Overlays {
     }
 
     pub(super) fn run_forks(&mut self, history: &History) {
-        if let Some(replay) = self.other_system.as_mut().filter(|it| it.sides.scene.is_none()) {
+        if let Some(replay) = &mut self.other_system
+            && replay.sides.scene.is_none()
+        {
             return replay.build(history);
         }
         let Some(why) = self.why.as_deref_mut() else { return };
-        if let Some(comparison) = why.comparison.as_mut().filter(|it| it.sides.scene.is_none()) {
+        if let Some(comparison) = &mut why.comparison
+            && comparison.sides.scene.is_none()
+        {
             return comparison.build(&why.inquiry, SLICE_STEPS);
         }
         (0..SLICES).for_each(|_| why.inquiry.advance(history, SLICE_STEPS));

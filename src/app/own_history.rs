@@ -181,8 +181,11 @@ impl HistoryForm {
                 ..HistoryFocus::default()
             };
         }
-        let models = LADDER.map(Guarantee::Model).into_iter();
-        let rungs = models.filter(|_| run.cues().is_demo_as_written()).collect();
+        let rungs = if run.cues().is_demo_as_written() {
+            LADDER.map(Guarantee::Model).to_vec()
+        } else {
+            Vec::new()
+        };
         let own = HistoryFocus { rungs, ..HistoryFocus::default() };
         let focus = run.mode.history_focus().unwrap_or(own);
         HistoryFocus { choice: choice.or(focus.choice), ..focus }

@@ -111,7 +111,7 @@ fn scenario_on(run: &OpenRun, typed: TypedRing) -> Result<Scenario, Problem> {
         nodes: Some(Nodes::Names(typed.nodes)),
         ring: Some(typed.range),
         tokens: Some(tokens.collect()),
-        positions: Some(typed.keys).filter(|keys| !keys.is_empty()),
+        positions: if typed.keys.is_empty() { None } else { Some(typed.keys) },
         ..Cluster::default()
     };
     let policy = Policy { boundary: Boundary::Own, quorum, ..policy };

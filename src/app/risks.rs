@@ -204,8 +204,10 @@ impl Risks {
     /// example was made.
     pub fn shown_risk(&self, document: &Document) -> Option<Risk> {
         let policy = &document.world().cluster().policy;
-        let shown = self.shown.as_ref().filter(|it| it.header.setup.policy == *policy)?;
-        Rc::ptr_eq(&shown.header, document.header()).then_some(shown.risk)
+        let shown = self.shown.as_ref()?;
+        let is_current =
+            shown.header.setup.policy == *policy && Rc::ptr_eq(&shown.header, document.header());
+        if is_current { Some(shown.risk) } else { None }
     }
 
     /// Keeps the open panel's answers up to date with the settings at the playhead.

@@ -99,7 +99,8 @@ impl<'a> SetupEdit<'a> {
             edited.node_rules = None;
         } else if !setup.policy.clients_ask_replicas() {
             let usual = Policy::of_new_cluster(header.preset).node_rules();
-            edited.node_rules = Some(setup.policy.node_rules()).filter(|it| *it != usual);
+            let rules = setup.policy.node_rules();
+            edited.node_rules = if rules == usual { None } else { Some(rules) };
         }
         Ok(Some(edited))
     }

@@ -261,7 +261,8 @@ impl Model {
                 self.operator().partition(&groups, one_way)
             }
             ClusterMsg::Split => split(self.run.document.world(), &self.run.editor),
-            ClusterMsg::Fill(count) => (count > 0).then_some(Command::Fill(count)),
+            ClusterMsg::Fill(0) => None,
+            ClusterMsg::Fill(count) => Some(Command::Fill(count)),
             ClusterMsg::Crash(node) => return self.commander().kill(node),
             ClusterMsg::Do(command) => return self.commander().try_command(*command),
             ClusterMsg::CrashAt(crash) => return self.commander().crash_at(crash),
@@ -321,9 +322,11 @@ impl Model {
             ViewMsg::ChoosePair(pair) => self.run.choose_pair(pair),
             ViewMsg::PointAtHash(place) => self.run.selection.repair.pointed = place,
             ViewMsg::PinHash(place) => {
-                let pinned = place.filter(|_| place != self.run.selection.repair.pinned);
+                let pinned = if place == self.run.selection.repair.pinned { None } else { place };
                 self.run.selection.repair.pinned = pinned;
-                if let Some(trees) = self.shown_trees().filter(|_| pinned.is_some()) {
+                if let Some(trees) = self.shown_trees()
+                    && pinned.is_some()
+                {
                     self.commander().keep_trees(&trees);
                 }
             }

@@ -42,11 +42,14 @@ pub(super) struct Options {
 
 impl Options {
     fn choices(&self) -> Choices {
-        let scale = self.scale.then_some(Scale::ToMaximum);
-        Choices {
-            replaces: self.replace,
-            scale: scale.or(self.no_scale.then_some(Scale::AsMarked)),
-        }
+        let scale = if self.scale {
+            Some(Scale::ToMaximum)
+        } else if self.no_scale {
+            Some(Scale::AsMarked)
+        } else {
+            None
+        };
+        Choices { replaces: self.replace, scale }
     }
 }
 

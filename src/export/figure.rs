@@ -104,7 +104,9 @@ impl Drafter<'_> {
             drawn.elements.remove(0);
             elements.push(Element::Group(Point { x: 0, y: top - used.start }, drawn.elements));
             top += used.end - used.start + if row + 1 < rows { ROW_GAP } else { MARGIN };
-            dividers.extend((row + 1 < rows).then_some(top - ROW_GAP / 2));
+            if row + 1 < rows {
+                dividers.push(top - ROW_GAP / 2);
+            }
         }
         let rules = self.rules(length);
         let height = top + if rules.is_some() { LETTERS_LEAST + MARGIN } else { 0 };
@@ -181,7 +183,7 @@ impl Drafter<'_> {
             parts.push(page::lesson::quorum((policy.quorum.n, policy.quorum.r, policy.quorum.w)));
             parts.extend(policy.effective_mode().map(|mode| page::quorum_mode(mode).to_owned()));
         }
-        (!parts.is_empty()).then(|| parts.join(page::export::BETWEEN_RULES))
+        if parts.is_empty() { None } else { Some(parts.join(page::export::BETWEEN_RULES)) }
     }
 }
 

@@ -35,7 +35,9 @@ impl LabeledLines {
         if self.caption.is_some() {
             return Err(words::SECOND_CAPTION.to_owned());
         }
-        self.caption = Some(text.to_owned()).filter(|it| !it.is_empty());
+        if !text.is_empty() {
+            self.caption = Some(text.to_owned());
+        }
         Ok(())
     }
 

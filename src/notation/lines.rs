@@ -26,7 +26,7 @@ pub(super) fn read_steps(
     continues_run: bool,
     remarks: &mut Remarks,
 ) -> Vec<Parsed> {
-    let heading = heading_client(statements, known).filter(|_| !continues_run);
+    let heading = if continues_run { None } else { heading_client(statements, known) };
     find_clients(&statements[usize::from(heading.is_some())..], known, remarks);
     let is_setup_bad = remarks.first_error().is_some() || heading.is_some();
     let mut reader = LineReader {
@@ -87,10 +87,10 @@ fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remar
     for Statement { line, tokens, .. } in
         statements.iter().filter(|it| settings::read(&it.tokens).is_none())
     {
-        let Some(client) = parse::client_of(tokens, known).filter(|it| known.find(it).is_none())
-        else {
+        let Some(client) = parse::client_of(tokens, known) else { continue };
+        if known.find(&client).is_some() {
             continue;
-        };
+        }
         if known.clients().len() >= CLIENTS_MAX.into() {
             return remarks.error(*line, words::too_many_clients(CLIENTS_MAX));
         }
@@ -123,8 +123,8 @@ impl LineReader<'_> {
         let Statement { line, tokens, labeled } = statement;
         let goes_on =
             self.steps.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
-        let setting =
-            settings::read(tokens).filter(|_| !tokens.first().is_some_and(|it| it.is("network")));
+        let begins_with_network = tokens.first().is_some_and(|it| it.is("network"));
+        let setting = if begins_with_network { None } else { settings::read(tokens) };
         let is_above_steps = self.is_setup_bad && self.is_in_setup();
         match setting {
             _ if labeled.is_some() && is_above_steps => Ok(None),
@@ -183,7 +183,7 @@ impl LineReader<'_> {
             Ok(None) => {}
             Ok(Some(parsed)) => {
                 let nodes = parsed.new_nodes().into_iter().map(|it| (Role::Node, it));
-                let client = parsed.client.clone().filter(|_| parsed.suggestion.is_some());
+                let client = if parsed.suggestion.is_some() { parsed.client.clone() } else { None };
                 for (role, name) in nodes.chain(client.map(|it| (Role::Client, it))) {
                     if self.known.find(&name).is_none() {
                         self.known.add(role, &name);

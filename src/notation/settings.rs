@@ -165,7 +165,9 @@ pub(super) fn respelled(tokens: &[Token]) -> Option<Vec<Token>> {
         for word in VOCABULARY.iter().filter(|it| strsim::osa_distance(it, &typed) == 1) {
             let mut meant = own.clone();
             meant[at] = Token::word(word);
-            if let Some((_, count)) = unlisted(&meant).filter(|it| it.1 > at) {
+            if let Some((_, count)) = unlisted(&meant)
+                && count > at
+            {
                 meant.truncate(count);
                 return Some(meant);
             }
@@ -214,7 +216,7 @@ fn phrase(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     PHRASES.iter().find_map(|(phrase, name, value)| {
         let count = begins_with(tokens, phrase)?;
         let has_value = tokens.get(count).is_some_and(|it| it.is("=/on/off"));
-        (!has_value).then(|| (rule(name, value), count))
+        if has_value { None } else { Some((rule(name, value), count)) }
     })
 }
 
@@ -270,7 +272,9 @@ fn placed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let has_title = tokens[0].is("node/server/key") && tokens.get(2)?.is("at");
     let start = usize::from(has_title);
     let [name, at, next, ..] = &tokens[start..] else { return None };
-    (name.is_name() && at.is("at")).then_some(())?;
+    if !name.is_name() || !at.is("at") {
+        return None;
+    }
     let mut end = start + 3 + usize::from(next.is("position"));
     let mut positions = vec![tokens.get(end - 1)?.text.parse().ok()?];
     // In "x at 10, 5 nodes", the number begins another setting.

@@ -191,7 +191,7 @@ fn labeled(text: &str) -> Option<(Label, String)> {
     // In "view:1 starts as 0", the colon belongs to a key.
     let is_key = !matches!(label, Label::Title | Label::Line(LineLabel::Answer))
         && rest.starts_with(char::is_numeric);
-    (!is_key).then(|| (label, rest.trim_matches(is_blank).to_owned()))
+    if is_key { None } else { Some((label, rest.trim_matches(is_blank).to_owned())) }
 }
 
 /// Cuts at each semicolon outside parentheses.

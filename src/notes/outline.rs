@@ -173,7 +173,10 @@ fn front_matter(text: &str) -> (usize, String) {
         let value = line.strip_prefix("title")?.trim_start().strip_prefix([':', '='])?.trim();
         let unquoted = |quote| value.strip_prefix(quote)?.strip_suffix(quote);
         // A title of several lines begins with one of these signs. The first heading stands in for it.
-        (!value.starts_with(['>', '|'])).then(|| unquoted('"').or(unquoted('\'')).unwrap_or(value))
+        if value.starts_with(['>', '|']) {
+            return None;
+        }
+        Some(unquoted('"').or(unquoted('\'')).unwrap_or(value))
     });
     (range.end, title.unwrap_or_default().to_owned())
 }

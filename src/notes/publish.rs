@@ -88,7 +88,9 @@ impl Edition<'_> {
             paragraph = format!("[{paragraph}]({})", address(base, &live_run(story, end)?));
         }
         // pandoc would repeat the alternative text below a picture that has a paragraph to itself.
-        if let Some(caption) = scenario.caption().map(escaped).filter(|it| !it.is_empty()) {
+        if let Some(caption) = scenario.caption().map(escaped)
+            && !caption.is_empty()
+        {
             paragraph += &format!("\\\n*{caption}*");
         }
         Ok((paragraph, picture))
@@ -96,8 +98,11 @@ impl Edition<'_> {
 
     /// Returns the paragraphs of a problem: its setup, and then each question below its steps.
     fn statement(&self, problem: &StoryProblem) -> Vec<String> {
-        let title = Some(escaped(&problem.title)).filter(|it| !it.is_empty());
-        let mut all = Vec::from_iter(title.map(|it| format!("**{it}**")));
+        let title = escaped(&problem.title);
+        let mut all = Vec::new();
+        if !title.is_empty() {
+            all.push(format!("**{title}**"));
+        }
         let setup = Vec::from_iter(problem.setup(0).iter().map(|it| escaped(it)));
         all.push(format!("{} {}", words::SETUP, setup.join("\\\n")));
         for (at, question) in problem.questions.iter().enumerate() {

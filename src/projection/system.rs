@@ -18,7 +18,7 @@ fn ring_sizes(policy: &Policy, setup: &Setup) -> Option<RingSizes> {
             choices.insert(at, (partitions, tokens));
         }
     }
-    setup.positions.given_ring().is_none().then_some(RingSizes { choices })
+    if setup.positions.given_ring().is_none() { Some(RingSizes { choices }) } else { None }
 }
 
 /// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for

@@ -119,9 +119,10 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
 fn set_nodes(cluster: &mut Cluster, nodes: Nodes, old: &[Rc<str>], policy: &Policy) {
     space_evenly(cluster, &nodes, old);
     // N can't exceed the number of nodes.
-    let is_too_few =
-        |count: &u8| cluster.data_centers.is_none() && (1..policy.quorum.n).contains(count);
-    if let Some(count) = nodes.count().filter(is_too_few) {
+    if let Some(count) = nodes.count()
+        && cluster.data_centers.is_none()
+        && (1..policy.quorum.n).contains(&count)
+    {
         cluster.quorum = Some(Quorum::of(policy.quorum.at_most(count)));
     }
     cluster.nodes = Some(nodes);

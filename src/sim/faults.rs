@@ -116,7 +116,8 @@ impl Faults {
     pub fn lag_of(&self, envelope: &Envelope) -> Option<SimDuration> {
         let Endpoint::Node(node) = envelope.to else { return None };
         let lag = *self.lags.get(&node)?;
-        (envelope.from != envelope.to && envelope.message.kind().brings_copy()).then_some(lag)
+        let is_delayed = envelope.from != envelope.to && envelope.message.kind().brings_copy();
+        if is_delayed { Some(lag) } else { None }
     }
 
     pub fn has_link_faults(&self) -> bool {

@@ -438,7 +438,9 @@ impl App {
             && self.model.own_history().is_none();
         if let Some(place) = requests::place_before_reload().filter(|_| shows_run) {
             self.apply(FileMsg::ReturnTo(place), context);
-            if let Some(text) = browser::kept_in_tab(OLD_TEXT).filter(|it| !it.is_empty()) {
+            if let Some(text) = browser::kept_in_tab(OLD_TEXT)
+                && !text.is_empty()
+            {
                 self.apply(TextMsg::Recall(text.into()), context);
                 browser::forget_in_tab(OLD_TEXT);
             } else if browser::kept_in_tab(SHOWS_TEXT).is_some_and(|it| !it.is_empty()) {

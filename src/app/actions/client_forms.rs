@@ -35,12 +35,16 @@ impl ClientForms<'_> {
     /// write the same value.
     pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
         let world = self.document.world();
-        let draft = self.editor.draft(client).filter(|_| !self.mode.is_lesson())?;
+        if self.mode.is_lesson() {
+            return None;
+        }
+        let draft = self.editor.draft(client)?;
         let is_plain = self.data_types().get(usize::from(client)) == Some(&DataType::Plain);
         let held = world.names().find_key(&draft.key).zip(world.clients().get(usize::from(client)));
         // With siblings in hand, Put asks what to do about them.
         let must_merge = held.is_some_and(|(key, it)| it.key_to_merge() == Some(key.id));
-        self.editor.proposal(client, self.document.history()).filter(|_| is_plain && !must_merge)
+        let item = self.editor.proposal(client, self.document.history())?;
+        if is_plain && !must_merge { Some(item) } else { None }
     }
 
     /// Returns the copy that the client last received for the key in its form.
@@ -55,7 +59,10 @@ impl ClientForms<'_> {
         let is_offered = self.document.world().cluster().policy.checks_conditions()
             && self.mode.offer().has_conditions;
         let draft = self.editor.draft(client)?;
-        (is_offered && draft.is_conditional).then(|| next_condition(&draft.key, self.held(client)))
+        if !is_offered || !draft.is_conditional {
+            return None;
+        }
+        Some(next_condition(&draft.key, self.held(client)))
     }
 
     pub(super) fn redone(&self, client: u16) -> Option<Value> {

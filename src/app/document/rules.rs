@@ -19,9 +19,10 @@ use std::rc::Rc;
 /// Says why the sloppy switch has no effect, if it has none.
 pub(in crate::app) fn why_sloppy_is_idle(policy: &Policy) -> Option<&'static str> {
     let sloppy = Policy { quorum_mode: QuorumMode::Sloppy, ..policy.clone() };
-    let reason =
-        if sloppy.hint_holder == HintHolder::StandIn { NEEDS_HINTS } else { NEEDS_STAND_INS };
-    (!sloppy.uses_stand_ins()).then_some(reason)
+    if sloppy.uses_stand_ins() {
+        return None;
+    }
+    Some(if sloppy.hint_holder == HintHolder::StandIn { NEEDS_HINTS } else { NEEDS_STAND_INS })
 }
 
 impl Document {
@@ -54,9 +55,10 @@ impl Document {
             world.hosts().iter().filter(|it| it.health == crate::sim::world::Health::Up).count();
         let may_repeat =
             policy.repeats == crate::dynamo::policy::Repeats::Kept && policy.uses_stand_ins();
-        let repeats =
-            (may_repeat && up < policy.quorum.n.into()).then_some(page::workbench::STANDS_IN_TWICE);
-        repeats.or_else(|| projection::caveat(self.header.preset, policy))
+        if may_repeat && up < policy.quorum.n.into() {
+            return Some(page::workbench::STANDS_IN_TWICE);
+        }
+        projection::caveat(self.header.preset, policy)
     }
 
     /// Returns the message that switches `knob` on. Returns `None` unless the real database has it on and this run has it

@@ -89,7 +89,9 @@ impl Document {
     pub(in crate::app) fn unused_split(&self) -> Option<StepId> {
         let last =
             self.history.last_done().filter(|it| matches!(*it.command, Command::Partition(_)))?;
-        self.history.world_at(last.after).faults().cuts.is_empty().then_some(())?;
+        if !self.history.world_at(last.after).faults().cuts.is_empty() {
+            return None;
+        }
         Some(self.story().step_of_command(self.history.done().len() - 1)?.id)
     }
 

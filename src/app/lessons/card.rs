@@ -83,7 +83,7 @@ impl OpenLesson {
         LessonScene {
             card: Rc::new(card),
             light,
-            passing: run.pace.caption(time).filter(|_| run.is_moving()),
+            passing: if run.is_moving() { run.pace.caption(time) } else { None },
             uses,
             panel,
             has_diagram: self.has_diagram,

@@ -33,7 +33,9 @@ impl Mode {
 
     /// Takes the answers out of the open lesson. They stay in the browser's storage.
     pub(in crate::app) fn start_afresh(&mut self) {
-        if let Some(open) = self.lesson_mut().filter(|open| open.keeps_answers()) {
+        if let Some(open) = self.lesson_mut()
+            && open.keeps_answers()
+        {
             open.answers.clear();
             open.solution = None;
         }

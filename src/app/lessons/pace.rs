@@ -110,10 +110,8 @@ fn pace_until(motion: &Motion<'_>, until: SimTime, usual: u64) -> u64 {
 
 /// Returns the time of the next visible event. If the playhead is at the run's end, simulates a copy of the run to find it.
 fn next_seen(motion: &Motion<'_>) -> SimTime {
-    let crossed = |event: &TraceEvent| match event.kind {
-        TraceKind::Lost(..) => {
-            Some(event.at + CROSS).filter(|until| *until > motion.document.time())
-        }
+    let cross_shown_until = |event: &TraceEvent| match event.kind {
+        TraceKind::Lost(..) if event.at + CROSS > motion.document.time() => Some(event.at + CROSS),
         _ => None,
     };
     let recent = motion
@@ -123,7 +121,9 @@ fn next_seen(motion: &Motion<'_>) -> SimTime {
         .iter()
         .rev()
         .take_while(|event| event.at + CROSS > motion.document.time());
-    if let Some(until) = recent.filter_map(crossed).min().filter(|_| motion.shows_loss()) {
+    if let Some(until) = recent.filter_map(cross_shown_until).min()
+        && motion.shows_loss()
+    {
         return until;
     }
     if !motion.document.history().is_at_edge() {

@@ -134,11 +134,10 @@ impl RunPlayer<'_> {
     /// soon the learner presses Get. Skips nothing while paused, since the learner then wants that exact moment.
     fn finish_requests(&mut self) {
         let is_live = !self.run.playback.is_paused() && self.run.document.history().is_at_edge();
-        let Some(own) =
-            self.run.mode.awaited_by_get(self.run.document.history()).filter(|_| is_live)
-        else {
+        if !is_live {
             return;
-        };
+        }
+        let Some(own) = self.run.mode.awaited_by_get(self.run.document.history()) else { return };
         for _ in 0..JUMP_MAX {
             let mut pending =
                 self.run.document.world().clients().iter().flat_map(|it| it.pending.keys());

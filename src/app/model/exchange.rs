@@ -87,8 +87,8 @@ impl Model {
                 && self.run.document.history().commands().len() == replaced.begun_with
         };
         let is_at_start = self.run.document.history().last_done().is_none();
-        let replaced = self.replaced.as_ref().filter(|_| !self.is_in_lesson());
-        replaced.is_some_and(|replaced| is_at_start || is_untouched(replaced))
+        let Some(replaced) = &self.replaced else { return false };
+        !self.is_in_lesson() && (is_at_start || is_untouched(replaced))
     }
 
     /// Swaps the current run with the one it replaced. Returns false if there isn't one.

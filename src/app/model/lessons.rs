@@ -219,7 +219,7 @@ impl Model {
         self.close_lesson();
         // Accept only plain file names, to prevent path traversal.
         let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        let failure = (!is_name).then_some(LoadFailure::NotFetched);
+        let failure = if is_name { None } else { Some(LoadFailure::NotFetched) };
         let awaited = Awaited { name: name.to_owned(), step, receipt: None, failure };
         self.lessons.current.awaited = Some(awaited);
         if is_name {

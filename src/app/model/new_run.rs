@@ -162,7 +162,8 @@ impl Model {
         let filled = self.run.document.world().filled().count;
         let Placed { names, members, change, .. } = Placed::of(self.run.document.history(), choice);
         let name = |node: &NodeId| Rc::clone(&names[usize::from(node.0)]);
-        match (choice.tokens, change.filter(|_| choice.nodes.is_some())) {
+        let change = if choice.nodes.is_some() { change } else { None };
+        match (choice.tokens, change) {
             _ if choice.is_modulo => false,
             (None, None) => false,
             (None, Some(change)) if change.joins.is_empty() => self

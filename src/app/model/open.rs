@@ -32,7 +32,9 @@ impl Model {
     pub(in crate::app) fn open_text(&mut self, text: &str) {
         let (place, link) = split_stored(text);
         self.open_link(read_link(link));
-        if let Some(place) = place.filter(|_| !self.outbox.notices.has_error()) {
+        if let Some(place) = place
+            && !self.outbox.notices.has_error()
+        {
             self.return_to(&place);
         }
     }
@@ -54,7 +56,9 @@ impl Model {
         }
         self.open(&link);
         let has_failed = link.opens != Opens::Nothing && self.outbox.notices.has_error();
-        if let Some(kind) = values.filter(|_| !has_failed) {
+        if let Some(kind) = values
+            && !has_failed
+        {
             let has_run = !is_beside_workbench(&link.opens) && !self.run.is_opening();
             if has_run
                 && ValueKind::of_key(self.run.document.history(), &self.run.selection.key).is_none()
@@ -72,11 +76,15 @@ impl Model {
         if link.view.is_some() && is_lesson(&link.opens) && !has_failed {
             self.outbox.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
-        if let Some((text, remarks)) = story.filter(|_| !has_failed) {
+        if let Some((text, remarks)) = story
+            && !has_failed
+        {
             self.story_editor().keep_opened_text(&text, &remarks, link.presents);
         }
         self.outbox.requests.extend(link.theme.map(Request::ShowTheme));
-        self.outbox.requests.extend(link.presents.then_some(Request::Present));
+        if link.presents {
+            self.outbox.requests.push(Request::Present);
+        }
     }
 
     /// Opens a file containing a run, a story, a lesson, a hand-in or a URL fragment.

@@ -64,12 +64,13 @@ impl Model {
         let link = match self.run.cues().lecture().filter(|demo| demo.cue.is_some() || demo.is_over)
         {
             Some(demo) => {
-                let at = demo
-                    .watch
-                    .is_none()
-                    .then(|| format!("at={}&", self.run.document.time().as_us()));
+                let time_parameter = if demo.watch.is_none() {
+                    format!("at={}&", self.run.document.time().as_us())
+                } else {
+                    String::new()
+                };
                 let name = LECTURE[demo.number].example.name;
-                self.run.in_current_view(&format!("{}example={name}", at.unwrap_or_default()))
+                self.run.in_current_view(&format!("{time_parameter}example={name}"))
             }
             None => self.shortest_link(),
         };

@@ -132,28 +132,20 @@ impl OpenRun {
         let edit = self.document.editions().last_action(self.document.history())?;
         let is_newest = !self.adds_steps()
             || self.document.history().commands().len() == edit.story.played.commands;
-        self.document
-            .history()
-            .name_of(edit.before.position.branch())
-            .filter(|_| is_newest)
-            .map(|_| edit)
+        let has_branch = self.document.history().name_of(edit.before.position.branch()).is_some();
+        if has_branch && is_newest { Some(edit) } else { None }
     }
 
     /// Returns the command that Undo would take back. Normally that's the last command before the moment on screen. While
     /// the user's actions go into the list of steps, it's the run's very last command.
     pub(in crate::app) fn command_to_undo(&self) -> Option<&Logged> {
-        match self.adds_steps() {
-            true => self
-                .document
-                .history()
-                .commands()
-                .last()
-                .filter(|_| !self.document.ends_with_lost_edit()),
-            false => self
-                .document
-                .history()
-                .last_done()
-                .filter(|_| self.mode.may_undo(self.document.history())),
+        let history = self.document.history();
+        if self.adds_steps() {
+            let last = history.commands().last()?;
+            if self.document.ends_with_lost_edit() { None } else { Some(last) }
+        } else {
+            let last = history.last_done()?;
+            if self.mode.may_undo(history) { Some(last) } else { None }
         }
     }
 
@@ -161,15 +153,14 @@ impl OpenRun {
     /// and only in the Ring, Sequence, Quorum and Versions views. Other views may have a headline of their own.
     pub(in crate::app) fn compared_edit(&self) -> Option<&PastEdit> {
         use StageView::{Quorum, Ring, Sequence, Versions};
-        let edit = self
-            .document
-            .editions()
-            .last_action(self.document.history())
-            .filter(|_| self.steps.until.is_none())?;
+        let edit = self.document.editions().last_action(self.document.history())?;
+        if self.steps.until.is_some() {
+            return None;
+        }
         let has_played = self.document.history().done().len() == edit.story.played.commands
             && edit.summary.ending.contains(&self.document.time());
-        (has_played && matches!(self.selection.view, Ring | Sequence | Quorum | Versions))
-            .then_some(edit)
+        let is_view_of_steps = matches!(self.selection.view, Ring | Sequence | Quorum | Versions);
+        if has_played && is_view_of_steps { Some(edit) } else { None }
     }
 
     /// Returns the story to save with the run. A lesson and the intro have none, because their scripts list the steps.

@@ -86,10 +86,10 @@ impl OpenRun {
     /// Returns `Numbers` if the user chose numbers as values but hasn't written any yet. In that case the run alone doesn't
     /// reveal the choice.
     pub(super) fn unwritten_values(&self) -> Option<ValueKind> {
-        let is_hidden = |kind: &ValueKind| {
-            *kind == ValueKind::Numbers && ValueKind::of_all_keys(self.document.history()).is_none()
-        };
-        Some(self.values()).filter(is_hidden)
+        let kind = self.values();
+        let is_hidden =
+            kind == ValueKind::Numbers && ValueKind::of_all_keys(self.document.history()).is_none();
+        if is_hidden { Some(kind) } else { None }
     }
 
     /// Returns the commands that store the clients' own carts before a `Fill` (a bulk insert). Without them, a client's

@@ -121,11 +121,16 @@ impl OpenRun {
     /// Returns the view in which the run opens. On a large screen, a built-in demo may choose a different view from the
     /// run's own.
     pub(in crate::app) fn opening_view(&self) -> StageView {
-        let demo = self.mode.demo().filter(|_| self.selection.is_large);
-        let typed = self.mode.demo().and_then(|it| it.screens.view());
-        typed
-            .or_else(|| demo?.slot.built_in()?.projected_view)
-            .unwrap_or_else(|| self.document.own_view())
+        let Some(demo) = self.mode.demo() else { return self.document.own_view() };
+        if let Some(typed) = demo.screens.view() {
+            return typed;
+        }
+        if self.selection.is_large
+            && let Some(projected) = demo.slot.built_in().and_then(|it| it.projected_view)
+        {
+            return projected;
+        }
+        self.document.own_view()
     }
 
     pub(in crate::app) fn is_in_own_view(&self) -> bool {
@@ -147,7 +152,7 @@ impl OpenRun {
     pub(in crate::app) fn in_current_view(&self, link: &str) -> String {
         let view = self.selection.view;
         let is_implied = view == self.document.own_view() && view == self.opening_view();
-        let link = link::with_view(link, (!is_implied).then_some(view));
+        let link = link::with_view(link, if is_implied { None } else { Some(view) });
         let choice =
             if view == StageView::Keys { self.selection.keys } else { KeysChoice::default() };
         with_values(link::with_preview(link, &choice.written()), self.unwritten_values())

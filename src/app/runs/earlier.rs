@@ -91,8 +91,11 @@ impl EarlierRuns {
     /// Returns the text to store for `run`, if that is this tab's run and the `stored` text is out of date. A link or an
     /// example that the user has only looked at isn't this tab's run.
     pub(crate) fn newer_text(&self, run: &Snapshot, stored: Option<&str>) -> Option<String> {
-        self.own.as_ref().filter(|own| own.goes_on_as(run))?;
-        Some(run.text()).filter(|text| stored.is_some_and(|stored| stored != text))
+        if !self.own.as_ref()?.goes_on_as(run) {
+            return None;
+        }
+        let text = run.text();
+        if stored? == text { None } else { Some(text) }
     }
 
     /// Saves the runs that storing `text` would overwrite, by adding them to the earlier runs. Those are the `stored` run

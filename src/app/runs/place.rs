@@ -125,8 +125,8 @@ impl Place {
             && let Some(way_back) = (DemoPlayer { run, outbox }).repeat(what_if)
         {
             *bookmark = Some(way_back);
-        } else if let Some(way_back) =
-            self.bookmark().filter(|_| run.cues().written_demo().is_none())
+        } else if let Some(way_back) = self.bookmark()
+            && run.cues().written_demo().is_none()
         {
             *bookmark = Some(way_back);
         }

@@ -236,8 +236,12 @@ impl Header {
             first_system: self.first_system.as_deref().map(Self::scenario),
             more_nodes: self.more_nodes.as_ref(),
             node_rules: self.node_rules,
-            part: self.part.as_deref().filter(|_| reader == Reader::ThisBrowser),
-            text: self.text.as_ref().filter(|_| reader != Reader::Audience).map(|it| &*it.text),
+            part: if reader == Reader::ThisBrowser { self.part.as_deref() } else { None },
+            text: if reader == Reader::Audience {
+                None
+            } else {
+                self.text.as_ref().map(|it| &*it.text)
+            },
         });
         let file = log.file_with(self.scenario(), story);
         if reader == Reader::Audience { file.for_students() } else { file }

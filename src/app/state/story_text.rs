@@ -93,10 +93,12 @@ impl StoryText {
         let text = Rc::<str>::from(printed.text);
         let mut reading = notation::read(&text);
         // A scene must not give its results away, and the text of any other locked run may play differently.
-        let played = lock.is_none().then(|| reading.play());
-        let measured = played
-            .map(|(run, played)| (notation::results(&run, &played), reading.review(&run, &played)));
-        let (results, review) = measured.unwrap_or_default();
+        let (results, review) = if lock.is_none() {
+            let (run, played) = reading.play();
+            (notation::results(&run, &played), reading.review(&run, &played))
+        } else {
+            Default::default()
+        };
         let printed_results = ResultComments::default();
         let waiting = TypedText::new(&text, &reading, &printed_results).waiting.len();
         let has_waited = header.text.as_ref().is_some_and(|it| it.waiting.len() > waiting);
@@ -159,13 +161,13 @@ impl StoryText {
         let skipped = steps
             .filter_map(|(line, it)| Some(words::skipped(*line, it.as_ref()?.skipped.as_ref()?)));
         let omitted = (!self.omitted.is_empty()).then(|| words::omitted(&self.omitted));
+        let listed_faults = if error.is_none() { &faults[..] } else { &[] };
         TextPanel {
             text: Rc::clone(&self.text),
             lines: (1..).zip(self.text.split('\n')).map(line).collect(),
             error: error.map(|it| words::error(it.line(), it.sentence())),
-            notes: faults
+            notes: listed_faults
                 .iter()
-                .filter(|_| error.is_none())
                 .chain(warnings)
                 .map(|it| words::on_line(it.line(), it.sentence()))
                 .chain(skipped)

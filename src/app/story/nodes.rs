@@ -35,7 +35,7 @@ impl Header {
         let nodes =
             Vec::from_iter(known.chain(self.setup.positions.free_node_names(names)).take(count));
         let draft = ClusterDraft { nodes: nodes.join(", "), ..ClusterDraft::default() };
-        self.setup.data_centers.is_none().then_some(draft)
+        if self.setup.data_centers.is_none() { Some(draft) } else { None }
     }
 
     /// Returns a header for `scenario`, like [`Self::with`]. If nodes were removed, it also remembers their names and the

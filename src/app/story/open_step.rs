@@ -59,7 +59,10 @@ impl Outline<'_> {
             is_setting: false,
             note: None,
         };
-        self.run.can_edit().then(|| self.editable_step(id)).flatten().unwrap_or(read_only)
+        if !self.run.can_edit() {
+            return read_only;
+        }
+        self.editable_step(id).unwrap_or(read_only)
     }
 
     fn editable_step(&self, id: StepId) -> Option<OpenStep> {

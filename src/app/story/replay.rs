@@ -135,7 +135,7 @@ impl Reviser<'_> {
         revised: Revised,
     ) -> Option<()> {
         let scroll = self.run.scroll.and_then(|it| it.offset(self.run.document.history()));
-        let scroll = scroll.filter(|_| revised.description.message.is_some());
+        let scroll = if revised.description.message.is_some() { scroll } else { None };
         let replayed = original.replay(revised, self.run.open_line_place(), self.outbox)?;
         self.show_replay(replayed)?;
         // A changed arrow stays in sight.

@@ -220,7 +220,7 @@ impl Outline<'_> {
         let story =
             if is_whole { self.run.document.story() } else { self.run.document.empty_story() };
         let known = Known { run, story: &story, ledger: cache.ledger(run), world, names_keys };
-        let edit = self.run.document.editions().latest(run).filter(|_| is_whole);
+        let edit = if is_whole { self.run.document.editions().latest(run) } else { None };
         let mut rows = known.in_story_order(known.rows(listed));
         let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
         let judged =
@@ -242,22 +242,14 @@ impl Outline<'_> {
         let at = list.rows.iter().position(|it| it.id == id)?;
         let edge = Stop::at_edge(self.run.document.history());
         let end = list.rows[at].end.unwrap_or_else(|| {
-            let replayed = self
-                .run
-                .document
-                .editions()
-                .last_action(self.run.document.history())
-                .map(|it| it.story.played.ends_at);
-            let rests_at = Some(self.run.document.time())
-                .filter(|_| self.run.document.history().is_at_edge())
-                .or(replayed);
-            let latest = self
-                .run
-                .document
-                .history()
-                .edge_world()
-                .next_event_at()
-                .unwrap_or(SimTime(u64::MAX));
+            let document = &self.run.document;
+            let history = document.history();
+            let rests_at = if history.is_at_edge() {
+                Some(document.time())
+            } else {
+                document.editions().last_action(history).map(|edit| edit.story.played.ends_at)
+            };
+            let latest = history.edge_world().next_event_at().unwrap_or(SimTime(u64::MAX));
             Stop { at: rests_at.unwrap_or(edge.at).clamp(edge.at, latest.max(edge.at)), ..edge }
         });
         let here =

@@ -146,10 +146,12 @@ impl StoryEditor<'_> {
 
     pub(super) fn apply_from_now(&mut self) -> Option<()> {
         let command = self.run.edit_to_undo()?.summary.from_now.clone()?;
-        self.reviser().undo().then_some(())?;
+        if !self.reviser().undo() {
+            return None;
+        }
         self.outbox.notices.withdraw(Topic::Branches);
         self.run.document.seek_to_edge();
-        self.commander().act(command).then_some(())
+        if self.commander().act(command) { Some(()) } else { None }
     }
 
     pub(super) fn set_fast_clock(&mut self, fast: Option<u16>) -> Option<()> {

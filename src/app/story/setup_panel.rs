@@ -16,20 +16,25 @@ const SWITCHES: [Knob; 3] = [Knob::ReadRepair, Knob::HintedHandoff, Knob::AntiEn
 /// Switching on sets the preset's value, or Dynamo's if the preset has the rule off. Returns `None` if the system has no
 /// such rule.
 fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
+    if policy.has_leaders() {
+        return None;
+    }
     let off = words::off(knob);
     let usual = [preset, System::Dynamo.name()].map(|it| knob.value(&Policy::of_new_cluster(it)));
-    let on = usual.into_iter().find(|it| *it != off).filter(|_| !policy.has_leaders())?;
+    let on = usual.into_iter().find(|it| *it != off)?;
     let is_on = knob.value(policy) != off;
     Some((knob, is_on, if is_on { off } else { on }))
 }
 
 /// Returns the switch that lets clients send requests straight to the replicas. Only Dynamo has it.
 fn coordinator_switch(preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
+    if System::named(preset) != Some(System::Dynamo) || policy.has_leaders() {
+        return None;
+    }
     let is_on = policy.clients_ask_replicas();
     let coordinator = if is_on { Coordinator::Node } else { Coordinator::Client };
     let next = Knob::Topology.value(&Policy { coordinator, ..Policy::default() });
-    let is_offered = System::named(preset) == Some(System::Dynamo) && !policy.has_leaders();
-    is_offered.then_some((Knob::Topology, is_on, next))
+    Some((Knob::Topology, is_on, next))
 }
 
 impl Outline<'_> {
@@ -75,14 +80,11 @@ impl Outline<'_> {
             has_levels,
             idle_sloppy: crate::app::document::why_sloppy_is_idle(policy),
             summary: words::summary(preset, world.cluster().view.members.len(), policy, has_levels),
-            clocks: world
-                .names()
-                .clients
-                .iter()
-                .cloned()
-                .zip(fast)
-                .filter(|_| has_timestamps)
-                .collect(),
+            clocks: if has_timestamps {
+                world.names().clients.iter().cloned().zip(fast).collect()
+            } else {
+                Vec::new()
+            },
             no_fast_clock: words::no_fast_clock(latest),
             lock,
             has_steps: self.run.document.has_steps(),

@@ -158,7 +158,9 @@ impl StoryEditor<'_> {
             own.edition =
                 self.reviser().show_replay(replayed).map(|()| self.run.document.history().root());
         }
-        if let Some(view) = own.reading.scenario.view().filter(|it| Some(*it) != old_view) {
+        if let Some(view) = own.reading.scenario.view()
+            && Some(view) != old_view
+        {
             self.run.show_view(view);
         }
         self.run.apply(Edit::SetText(typed), self.outbox);

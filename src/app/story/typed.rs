@@ -66,7 +66,10 @@ impl StoryEditor<'_> {
         let text = Rc::clone(&self.run.steps.typed.text);
         let mut reading = self.type_steps(Rc::clone(&text));
         self.run.steps.typed.is_refused = self.run.steps.typed.rows.is_empty();
-        let rows = Some(self.run.steps.typed.rows.clone()).filter(|it| !it.is_empty())?;
+        if self.run.steps.typed.rows.is_empty() {
+            return None;
+        }
+        let rows = self.run.steps.typed.rows.clone();
         let has_new_client = reading.scenario.setup().names.clients.len()
             > self.run.document.world().clients().len();
         match (reading.story.steps(), self.run.lock()) {
@@ -104,7 +107,7 @@ impl StoryEditor<'_> {
                 self.run.document.world(),
             );
         }
-        self.commander().act(command).then_some(())
+        if self.commander().act(command) { Some(()) } else { None }
     }
 
     /// Adds typed lines of the teacher's that come without a step. They go below the lines at the playhead.
@@ -143,13 +146,9 @@ impl StoryEditor<'_> {
         description.shown = request.or(ids.first().copied());
         let mut header = self.run.document.header().with(reading.scenario.clone());
         header.setup.names.actors.clone_from(&reading.story.setup.names.actors);
-        header.first_system = self
-            .run
-            .document
-            .header()
-            .first_system
-            .clone()
-            .filter(|_| header.setup == self.run.document.header().setup);
+        let old_header = self.run.document.header();
+        header.first_system =
+            if header.setup == old_header.setup { old_header.first_system.clone() } else { None };
         self.run.steps.open = None;
         self.reviser()
             .replay_story(&original, Revised { story, header: Rc::new(header), description })?;

@@ -127,7 +127,7 @@ impl Claims {
     fn headline(&mut self, model: &Model) {
         let scene = model.scene();
         let figures = scene.strip.as_ref().and_then(|strip| strip.figures.as_ref());
-        let figures = figures.filter(|_| shop::on_stage(model.history()).is_some());
+        let figures = if shop::on_stage(model.history()).is_some() { figures } else { None };
         let Some((figures, headline)) = figures.zip(scene.headline.as_ref()) else { return };
         let (said, [.., from, to]) = (split(&headline.text).0, &numbers(&figures.counted)[..])
         else {

@@ -21,13 +21,14 @@ pub fn branch_panel(run: &OpenRun, has_replaced_run: bool) -> BranchPanel {
         is_shown: branch.id == shown,
     };
     let last = run.command_to_undo();
+    let undo = match run.edit_to_undo() {
+        Some(edit) => Some(Rc::clone(&edit.summary.name)),
+        None if has_replaced_run => Some(log::new_run().into()),
+        None => last.map(|last| command_name(run.document.history(), last).into()),
+    };
     BranchPanel {
         branches: run.document.history().branches().map(row).collect(),
-        undo: run
-            .edit_to_undo()
-            .map(|change| Rc::clone(&change.summary.name))
-            .or_else(|| has_replaced_run.then(|| log::new_run().into()))
-            .or_else(|| last.map(|last| command_name(run.document.history(), last).into())),
+        undo,
         redo: run.document.to_redo().map(|undone| Rc::clone(&undone.action)),
     }
 }

@@ -78,13 +78,13 @@ impl RunPlayer<'_> {
         }
         self.run.pause();
         let is_unrepaired = matches!(coming, Forecast::OnlyByRead | Forecast::Never);
-        match self.run.document.switch_on(Knob::AntiEntropy).filter(|_| is_unrepaired) {
-            Some(switch) => {
+        match self.run.document.switch_on(Knob::AntiEntropy) {
+            Some(switch) if is_unrepaired => {
                 self.notify_of_time(switched_off::no_repair(self.run.document.header().preset));
                 let messages = vec![switch.into(), TimeMsg::Play.into()];
                 self.outbox.notices.add_button(switched_off::SWITCH_ON, messages);
             }
-            None => self.notify_of_time(log::no_repair(coming)),
+            _ => self.notify_of_time(log::no_repair(coming)),
         }
     }
 

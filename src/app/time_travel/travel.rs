@@ -24,10 +24,15 @@ impl Reviser<'_> {
         let drafts = self.run.editor.drafts().to_vec();
         // The cart of a put that is taken back is what the user typed, and may want to put again.
         let last = history.last_command().and_then(Command::request);
-        let writer = last
-            .filter(|_| matches!(edit, Edit::UndoStep))
-            .filter(|it| it.operation.written().is_some_and(|value| !value.is_tombstone()))
-            .map(|it| it.client.0);
+        let writer = match last {
+            Some(request)
+                if matches!(edit, Edit::UndoStep)
+                    && request.operation.written().is_some_and(|value| !value.is_tombstone()) =>
+            {
+                Some(request.client.0)
+            }
+            _ => None,
+        };
         let returns_to = match edit {
             Edit::UndoReplay | Edit::DiscardReplay => {
                 self.run.document.editions().latest(history).map(|it| it.before)

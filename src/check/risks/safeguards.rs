@@ -35,15 +35,17 @@ pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safegu
         true => Safeguard::FewStandIns,
         false => Safeguard::Overlap,
     };
-    let asks_leader = (quorum.r == Level::Leader).then_some(Safeguard::Leader);
+    let asks_leader = quorum.r == Level::Leader;
     match policy.topology {
         _ if !Rules::of(policy).reads_latest() => None,
-        Topology::Masterless => overlaps.then_some(overlap),
+        Topology::Masterless if overlaps => Some(overlap),
+        Topology::SingleLeader if asks_leader => Some(Safeguard::Leader),
         // Semi-sync may give up on the followers.
-        Topology::SingleLeader => asks_leader.or((get == n).then_some(overlap)),
+        Topology::SingleLeader if get == n => Some(overlap),
         // Only a majority outlasts an election.
-        Topology::LeaderPerPartition if 2 * put > n => asks_leader.or(overlaps.then_some(overlap)),
-        Topology::LeaderPerPartition => None,
+        Topology::LeaderPerPartition if 2 * put > n && asks_leader => Some(Safeguard::Leader),
+        Topology::LeaderPerPartition if 2 * put > n && overlaps => Some(overlap),
+        Topology::Masterless | Topology::SingleLeader | Topology::LeaderPerPartition => None,
     }
 }
 

@@ -24,7 +24,11 @@ impl<'a> Candidates<'a> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
         if let Some((event, node, fact)) = self.queue_behind(event, length, self.is_long(length)) {
-            return self.has_room_for_wait().then(|| _ = self.add(event, node, fact, []));
+            if !self.has_room_for_wait() {
+                return None;
+            }
+            self.add(event, node, fact, []);
+            return Some(());
         }
         let (place, wait) = match &event.kind {
             TraceKind::Delivered(flight) if self.is_slow(flight, length) => {
@@ -113,9 +117,10 @@ impl<'a> Candidates<'a> {
     fn is_slow(&self, flight: &Flight, took: SimDuration) -> bool {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         self.history.beginning().network().is_some_and(|network| {
-            let remote = network.remote_latency.as_ref();
-            let remote = remote.filter(|_| self.run.world.are_apart(from, to));
-            let usual = remote.unwrap_or(network.local_latency(from, to));
+            let usual = match &network.remote_latency {
+                Some(remote) if self.run.world.are_apart(from, to) => remote,
+                _ => network.local_latency(from, to),
+            };
             took.as_us() > usual.mean().as_us().saturating_mul(SLOW)
         })
     }

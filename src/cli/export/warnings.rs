@@ -47,8 +47,14 @@ pub(super) fn left_out(
     let hidden = earlier.saturating_sub(unasked) + later;
     let mut others = steps.iter().filter_map(|it| it.key).filter(|it| *it != key);
     let other = others.next().map(|it| words::other_keys(name, names.key(it), others.count() + 1));
-    let crowded = (hidden > 0).then(|| words::no_room(options.to.name(), hidden, own(steps)));
-    crowded.into_iter().chain(other.filter(|_| options.key.is_none())).collect()
+    let mut warnings = Vec::new();
+    if hidden > 0 {
+        warnings.push(words::no_room(options.to.name(), hidden, own(steps)));
+    }
+    if options.key.is_none() {
+        warnings.extend(other);
+    }
+    warnings
 }
 
 const fn has_stage(to: Target) -> bool {
@@ -68,9 +74,13 @@ fn ignored_start(
     let (first, last) = (range.first, range.first + steps.len() - 1);
     match to {
         _ if first == 1 => None,
-        Target::Single(format) if format.has_caption() => (first < last
-            && view.selection.view != StageView::Sequence)
-            .then(|| words::only_last_step(format.name, last)),
+        Target::Single(format) if format.has_caption() => {
+            if first < last && view.selection.view != StageView::Sequence {
+                Some(words::only_last_step(format.name, last))
+            } else {
+                None
+            }
+        }
         Target::Single(format) => Some(words::from_first_step(format.name, last)),
         Target::Figure(file) => (first < last).then(|| words::from_first_step(file.name(), last)),
         Target::Series(SeriesKind::RequestGif) => {

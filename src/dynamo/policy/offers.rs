@@ -33,9 +33,13 @@ impl fmt::Display for Offers {
 impl Policy {
     /// Returns the rule by which the cluster updates counters, or `None` if it doesn't support counters.
     pub(crate) fn counter_rule(&self) -> Option<CounterRule> {
-        let rule = self.offers.counters.filter(|_| !self.clients_ask_replicas())?;
+        if self.clients_ask_replicas() {
+            return None;
+        }
+        let rule = self.offers.counters?;
         match self.topology {
-            Topology::Masterless => Some(rule).filter(|rule| *rule != CounterRule::Leader),
+            Topology::Masterless if rule == CounterRule::Leader => None,
+            Topology::Masterless => Some(rule),
             Topology::LeaderPerPartition => Some(CounterRule::Leader),
             Topology::SingleLeader => None,
         }

@@ -37,10 +37,12 @@ impl FigureWidth {
         let larger = |count: u16| (count + count / 16 + 1).next_multiple_of(10);
         let next = move |width: &Self| match *width {
             Self::Millimeters(count) => {
-                Some(larger(count)).filter(|it| MILLIMETERS.contains(it)).map(Self::Millimeters)
+                let wider = larger(count);
+                if MILLIMETERS.contains(&wider) { Some(Self::Millimeters(wider)) } else { None }
             }
             Self::Pixels(count) => {
-                Some(larger(count)).filter(|it| PIXELS.contains(it)).map(Self::Pixels)
+                let wider = larger(count);
+                if PIXELS.contains(&wider) { Some(Self::Pixels(wider)) } else { None }
             }
         };
         std::iter::successors(next(&self), next)

@@ -169,7 +169,8 @@ fn with_comment_of(typed: &str, printed: &str) -> String {
 }
 
 fn comment_alone(line: &str) -> Option<String> {
-    Some(split_comment(line).1.trim().to_owned()).filter(|it| !it.is_empty())
+    let comment = split_comment(line).1.trim();
+    if comment.is_empty() { None } else { Some(comment.to_owned()) }
 }
 
 /// Returns, for each line of `new`, its place in `old` if it's in their longest common subsequence.

@@ -9,7 +9,10 @@ use crate::notation::tokens::{Kind, Token};
 pub(super) fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     let is_of_nodes = tokens[0].is("nodes/servers");
     let has_sign = tokens.get(1)?.is(":/=/(");
-    (is_of_nodes || tokens[0].is("clients") || tokens[0].is("client") && has_sign).then_some(())?;
+    let is_of_clients = tokens[0].is("clients") || tokens[0].is("client") && has_sign;
+    if !is_of_nodes && !is_of_clients {
+        return None;
+    }
     let (mut all, mut at, mut end) = (Vec::<String>::new(), 1 + usize::from(has_sign), 0);
     let has_commas = tokens.iter().any(|it| it.is(","));
     let mut follows_name = false;
@@ -34,12 +37,10 @@ pub(super) fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
             return None;
         } else {
             let has_title = tokens[at - 1].is("node/server/replica/client/user");
-            match all
-                .last_mut()
-                .filter(|_| follows_name && (has_title || has_commas && !is_of_nodes))
-            {
-                Some(name) => *name = format!("{name} {}", token.text),
-                None => all.extend(range(token).unwrap_or_else(|| vec![token.text.clone()])),
+            let continues_name = follows_name && (has_title || has_commas && !is_of_nodes);
+            match all.last_mut() {
+                Some(name) if continues_name => *name = format!("{name} {}", token.text),
+                _ => all.extend(range(token).unwrap_or_else(|| vec![token.text.clone()])),
             }
             (follows_name, end) = (true, at + 1);
         }
@@ -78,8 +79,10 @@ fn is_misspelled_setting(tokens: &[Token], first: Option<&String>) -> bool {
 
 /// Lists the names in a range such as "A-E" or "N1-N5". Returns `None` for any other word, such as "eu-1" or "1-2".
 fn range(token: &Token) -> Option<Vec<String>> {
-    let word = Some(&token.text).filter(|_| token.kind == Kind::Word)?;
-    let (first, last) = word.split_once('-')?;
+    if token.kind != Kind::Word {
+        return None;
+    }
+    let (first, last) = token.text.split_once('-')?;
     let names = match (first.as_bytes(), last.as_bytes()) {
         (&[first], &[last]) if first.is_ascii_uppercase() && last.is_ascii_uppercase() => {
             Vec::from_iter((first..=last).map(|it| char::from(it).to_string()))

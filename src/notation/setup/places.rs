@@ -160,7 +160,9 @@ impl<'a> Places<'a> {
             (false, false) => Some(self.all_tokens(scenario)?),
         };
         edited(scenario, &|_, cluster| {
-            cluster.extend((!keys.is_empty()).then(|| ("positions".to_owned(), raw(&keys))));
+            if !keys.is_empty() {
+                cluster.insert("positions".to_owned(), raw(&keys));
+            }
             cluster.extend(self.ring.map(|it| ("ring".to_owned(), raw(&it))));
             if let Some(tokens) = &tokens {
                 cluster.insert("tokens".to_owned(), raw(tokens));

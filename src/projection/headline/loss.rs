@@ -23,7 +23,10 @@ impl Headlines<'_> {
 
     /// Returns the headline about the key's last lost write, however many requests have followed.
     pub(super) fn of_lasting_loss(self) -> Option<Headline> {
-        let write = OpId(self.lost.last().filter(|_| !self.index.withholds_verdicts)?.op);
+        if self.index.withholds_verdicts {
+            return None;
+        }
+        let write = OpId(self.lost.last()?.op);
         let news = self.latest()?;
         if news.tone == CardTone::Bad { None } else { Some(self.of_lost_write(write, &news)) }
     }
@@ -33,7 +36,7 @@ impl Headlines<'_> {
         // A pinned count of siblings may be older than the loss, and no longer true.
         let counts_siblings =
             self.standing_pin().is_some_and(|pin| matches!(pin.subject, Subject::Siblings(..)));
-        let news = (!counts_siblings).then_some(&*news.text);
+        let news = if counts_siblings { None } else { Some(&*news.text) };
         Headline {
             cure: None,
             text: log::last_copy_gone(&words.written(write), news).into(),

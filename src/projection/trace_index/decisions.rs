@@ -81,13 +81,11 @@ impl TraceIndex {
                 }
                 let update = update.as_ref().and_then(|it| self.update(context, it, *is_inherited));
                 let text = words::begins(node, ask, *phase, (update.as_deref(), *needed));
-                match context
-                    .several_centers()
-                    .map(|all| voters(all, *center))
-                    .filter(|_| *phase == Phase::Prepare)
-                {
-                    Some(voters) => format!("{text} {voters}"),
-                    None => text,
+                match context.several_centers() {
+                    Some(all) if *phase == Phase::Prepare => {
+                        format!("{text} {}", voters(all, *center))
+                    }
+                    _ => text,
                 }
             }
             DecisionStep::Counts { from, filled } => {

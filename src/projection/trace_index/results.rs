@@ -163,7 +163,10 @@ impl TraceIndex {
 
     /// Says what decided a read's result, if the clocks of the versions that it met would give another.
     fn beyond_clocks(&self, context: &EventContext<'_>, reply: &ClientReply) -> Option<String> {
-        let read = self.ledger.get(reply.op).filter(|_| !self.policy.has_leaders())?;
+        if self.policy.has_leaders() {
+            return None;
+        }
+        let read = self.ledger.get(reply.op)?;
         let events = self.operations.get(&reply.op)?.events.iter();
         let notes = events.filter_map(|event| match &find(context.read, *event)?.kind {
             TraceKind::Noted(_, note) => Some(note),

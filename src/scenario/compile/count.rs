@@ -30,7 +30,8 @@ pub(super) fn quorum(
     let (centers, sum) = (policy.quorum.centers, policy.quorum.n);
     let may_exceed = may_exceed && !policy.has_leaders() || centers.has_any();
     let mut most = if may_exceed { REPLICAS_MAX } else { members.min(REPLICAS_MAX) };
-    let Some(mut n) = n.map(NonZeroU8::get).or(centers.has_any().then_some(sum)) else {
+    let default_n = if centers.has_any() { Some(sum) } else { None };
+    let Some(mut n) = n.map(NonZeroU8::get).or(default_n) else {
         return problems.error(place, "the field \"n\" is missing");
     };
     if centers.has_any() && n != sum {

@@ -32,7 +32,8 @@ pub(super) fn network(
     let mut network = NetworkPreset::Calm.network();
     take(given, &mut network, &NETWORK, problems);
     let remote = remote_latency(given, centers, &NETWORK, problems);
-    network.remote_latency = remote.or(has_distance(centers).then_some(REMOTE));
+    network.remote_latency =
+        if remote.is_none() && has_distance(centers) { Some(REMOTE) } else { remote };
     if given.client_latency.is_none() {
         network.client_latency = network.latency.clone();
     }
@@ -79,8 +80,9 @@ fn remote_latency(
     if !has_distance(centers) {
         problems
             .warn(place, "this has no effect without two or more \"data_centers\" in \"cluster\"");
+        return None;
     }
-    has_distance(centers).then_some(remote)
+    Some(remote)
 }
 
 /// Copies the given fields into `network`, except the latency between data centers.

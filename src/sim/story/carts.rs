@@ -37,7 +37,7 @@ pub(crate) fn cart_of(
     earlier().rev().find_map(cart).or_else(|| {
         let first = ledger.first_cart(key_name)?;
         let has_answer = earlier().any(|it| has_ended(it) && it.is_acknowledged());
-        (!has_answer).then(|| first.to_vec())
+        if has_answer { None } else { Some(first.to_vec()) }
     })
 }
 

@@ -31,7 +31,10 @@ fn log_entry(envelope: &Envelope) -> Option<(Stream, &Record)> {
     let (Endpoint::Node(leader), Endpoint::Node(follower)) = (envelope.from, envelope.to) else {
         return None;
     };
-    (record.log_position > 0).then(|| (Stream { leader, follower, key: key.id }, record.as_ref()))
+    if record.log_position == 0 {
+        return None;
+    }
+    Some((Stream { leader, follower, key: key.id }, record.as_ref()))
 }
 
 /// The log entries that followers haven't taken yet.

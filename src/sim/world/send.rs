@@ -120,7 +120,11 @@ impl World {
         let lag = self.faults.lag_of(envelope).unwrap_or_default();
         let after = travel.latency.draw(stream) + longer + lag;
         let lost = travel.loss.draw(stream);
-        let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream) + lag);
+        let again = if travel.duplicate.draw(stream) {
+            Some(travel.latency.draw(stream) + lag)
+        } else {
+            None
+        };
         let drop_reason = if blocked {
             Some(Loss::Partition)
         } else if drops {

@@ -308,13 +308,13 @@ impl<'a> Context<'a> {
     }
 
     fn seed(&self, seed: &Seed) -> Line {
-        let line = match seed.on.as_ref().filter(|_| seed.is_newer_first_value()) {
-            Some(nodes) => {
+        let line = match &seed.on {
+            Some(nodes) if seed.is_newer_first_value() => {
                 let form = if self.names_keys { Form::NewerSeedKey } else { Form::NewerSeed };
                 let names = nodes.iter().map(|it| self.node(*it)).collect();
                 Line::new(form).with(Slot::Nodes, self.style.list(names))
             }
-            None => Line::new(Form::Seed),
+            _ => Line::new(Form::Seed),
         };
         line.with(Slot::Key, self.style.word(&seed.key))
             .with(Slot::Items, self.value(&seed.value))

@@ -205,14 +205,15 @@ impl Wording<'_> {
         let is_older = lost.resolution == Some(Resolution::Timestamp)
             && lost.update().is_none()
             && own.timestamp_us < high;
-        (is_older && competes).then(|| {
-            format!(
-                "Replicas ignore {}, because its timestamp is older: {} against {}.",
-                self.written(write),
-                time_stamp(own.timestamp_us),
-                time_stamp(high)
-            )
-        })
+        if !is_older || !competes {
+            return None;
+        }
+        Some(format!(
+            "Replicas ignore {}, because its timestamp is older: {} against {}.",
+            self.written(write),
+            time_stamp(own.timestamp_us),
+            time_stamp(high)
+        ))
     }
 
     pub(super) fn outranked(self, who: &str, write: OpId, winner: OpId) -> String {

@@ -114,10 +114,8 @@ impl App {
             true => {
                 Some(html! { <MessageInspector key="message" panel={scene.message.clone()} /> })
             }
-            false => lesson
-                .panel
-                .filter(|_| self.model.run().overlays().why().is_none())
-                .map(|panel| self.panel_card(panel, scene)),
+            false if self.model.run().overlays().why().is_some() => None,
+            false => lesson.panel.map(|panel| self.panel_card(panel, scene)),
         };
         html! {
             <aside class="lesson-panel" tabindex="0" hidden={card.is_none()} aria-label={labels::PANELS} data-testid="lesson-panel">

@@ -36,8 +36,10 @@ impl WorkStorage {
 
 /// Returns the fragment if the user has just followed an assignment's link.
 pub(super) fn followed_assignment() -> Option<String> {
-    let fragment = browser::fragment().filter(|_| browser::is_new_entry())?;
-    fragment.contains(&format!("{}=", TeachingPage::Assignment.name())).then_some(fragment)
+    let fragment = browser::fragment()?;
+    let is_followed = browser::is_new_entry()
+        && fragment.contains(&format!("{}=", TeachingPage::Assignment.name()));
+    if is_followed { Some(fragment) } else { None }
 }
 
 impl App {
@@ -73,17 +75,17 @@ impl App {
 
     /// Stores one kind of work, and warns if the browser refuses.
     pub(super) fn keep(&mut self, work: Keep) {
-        let warning = match work {
-            Keep::Homework => (!self.keep_homework()).then_some(homework::NOT_STORED),
-            Keep::Marking => (!self.keep_marking()).then_some(homework::MARKING_NOT_KEPT),
-            Keep::Drafts => (!self.keep_drafts()).then_some(teach::NOT_STORED),
+        let (should_warn, warning) = match work {
+            Keep::Homework => (!self.keep_homework(), homework::NOT_STORED),
+            Keep::Marking => (!self.keep_marking(), homework::MARKING_NOT_KEPT),
+            Keep::Drafts => (!self.keep_drafts(), teach::NOT_STORED),
             Keep::Answers => {
                 let is_news = !self.keep_answers()
                     && !std::mem::replace(&mut self.work_storage.has_warned, true);
-                is_news.then_some(lesson::NOT_STORED)
+                (is_news, lesson::NOT_STORED)
             }
         };
-        if let Some(warning) = warning {
+        if should_warn {
             app::update(&mut self.model, HomeworkMsg::NotStored(warning));
         }
     }

@@ -99,10 +99,14 @@ impl App {
                 !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
             });
         let has_offers = self.bar_form() != BarForm::Phone;
-        let line = ChangeLine::of(self.model.run()).filter(|_| has_run);
+        let line = if has_run { ChangeLine::of(self.model.run()) } else { None };
         let offer = self.model.repair_offer();
-        let on_switch = offer.as_ref().filter(|_| has_offers && watch.is_none() && line.is_none());
-        let on_switch = on_switch.map(|it| self.accept(it));
+        let on_switch = match &offer {
+            Some(offer) if has_offers && watch.is_none() && line.is_none() => {
+                Some(self.accept(offer))
+            }
+            _ => None,
+        };
         let headline = scene.headline.clone();
         html! {
             <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {on_switch} />
@@ -128,8 +132,10 @@ impl App {
     }
 
     fn gossip_switch(&self, scene: &Scene) -> Option<Html> {
-        let is_shown = scene.stage.view == StageView::Gossip;
-        let switch = is_shown.then(|| self.model.document().switch_on(Knob::Gossip)).flatten()?;
+        if scene.stage.view != StageView::Gossip {
+            return None;
+        }
+        let switch = self.model.document().switch_on(Knob::Gossip)?;
         Some(html! {
             <button key="gossip" class="button restart-all" data-testid="switch-gossip-on"
                 onclick={self.callbacks.link.sends(switch)}>{ page::switched_off::SWITCH_GOSSIP_ON }</button>
@@ -174,9 +180,9 @@ impl App {
 
     fn why_button(&self, scene: &Scene) -> Html {
         // A demo's question takes the place of the headline that Why? would explain.
-        let headline =
-            scene.headline.as_ref().filter(|_| self.model.run().cues().demo_question().is_none());
-        let has_question = headline.is_some_and(|line| line.question.is_some());
+        let has_question = scene.headline.as_ref().is_some_and(|headline| {
+            self.model.run().cues().demo_question().is_none() && headline.question.is_some()
+        });
         html! {
             <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
                 onclick={self.callbacks.link.sends(WhyMsg::AskAboutStage)}>{ why::WHY }</button>

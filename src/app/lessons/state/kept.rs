@@ -92,8 +92,10 @@ impl KeptAnswers {
         let own = self.own(open).filter(|at| !starts_over || !has_more(&self.all[*at]));
         let (id, tabs) = match own.map(|at| self.all.remove(at)) {
             Some(earlier) => {
-                for (at, answered) in earlier.answers.into_iter().filter(|_| !starts_over) {
-                    answers.entry(at).or_insert(answered);
+                if !starts_over {
+                    for (at, answered) in earlier.answers {
+                        answers.entry(at).or_insert(answered);
+                    }
                 }
                 solution = solution.or(earlier.solution);
                 (earlier.id, earlier.tabs)

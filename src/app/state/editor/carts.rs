@@ -95,7 +95,9 @@ impl Editor {
 
     /// Empties the client's cart. A draft that books a seat is left alone, since it holds the client's name.
     pub fn empty_cart(&mut self, client: u16) {
-        if let Some(draft) = self.draft_mut(client).filter(|it| seat_number(&it.key).is_none()) {
+        if let Some(draft) = self.draft_mut(client)
+            && seat_number(&draft.key).is_none()
+        {
             draft.items.clear();
         }
     }

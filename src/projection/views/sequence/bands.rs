@@ -44,19 +44,25 @@ impl Painter<'_> {
         let rows = self.context.rows(holding);
         let mut top = lane.middle - BAND * rows.len() as f64 / 2.0;
         let is_up = holding.state == NodeState::Up;
-        for (label, hue) in rows.into_iter().filter(|_| right - left > CORNER) {
-            let slot = Slot { left, top, width: right - left - 1.5, height: BAND }.inset(0.0, 0.5);
-            let outline =
-                if is_up && label.custody.is_none() { Role::ThinLine } else { Role::ThinDashes };
-            let (fill, style) = if is_up {
-                (Role::Soft, Style { hue, ..LARGE })
-            } else {
-                (Role::Backing, LARGE.hued(hue))
-            };
-            self.ground.boxed(slot, CORNER, fill, hue);
-            self.ground.boxed(slot, CORNER, outline, hue);
-            self.write(&label, slot, style, Some(fill));
-            top += BAND;
+        if right - left > CORNER {
+            for (label, hue) in rows {
+                let slot =
+                    Slot { left, top, width: right - left - 1.5, height: BAND }.inset(0.0, 0.5);
+                let outline = if is_up && label.custody.is_none() {
+                    Role::ThinLine
+                } else {
+                    Role::ThinDashes
+                };
+                let (fill, style) = if is_up {
+                    (Role::Soft, Style { hue, ..LARGE })
+                } else {
+                    (Role::Backing, LARGE.hued(hue))
+                };
+                self.ground.boxed(slot, CORNER, fill, hue);
+                self.ground.boxed(slot, CORNER, outline, hue);
+                self.write(&label, slot, style, Some(fill));
+                top += BAND;
+            }
         }
         if let Some(label) = self.context.emptiness(holding).filter(|it| it.width() <= right - left)
         {

@@ -39,15 +39,15 @@ impl Excerpt {
             let first = key_trace.calls.first().map_or(past, |it| it.span.start).clamp(1, past);
             return Some(Self { first, omitted, shows_waits: false, is_example: true });
         }
-        moment.extras.has_excerpt().then(|| {
-            let own =
-                key_trace.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
-            let call = focus
-                .first_request
-                .and_then(|op| key_trace.calls.iter().find(|it| it.request.op >= op));
-            let first = call.map_or(own, |it| own.min(it.span.start)).clamp(1, past);
-            Self { first, omitted, shows_waits: focus.shows_waits, is_example: false }
-        })
+        if !moment.extras.has_excerpt() {
+            return None;
+        }
+        let own = key_trace.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
+        let call = focus
+            .first_request
+            .and_then(|op| key_trace.calls.iter().find(|it| it.request.op >= op));
+        let first = call.map_or(own, |it| own.min(it.span.start)).clamp(1, past);
+        Some(Self { first, omitted, shows_waits: focus.shows_waits, is_example: false })
     }
 }
 

@@ -294,10 +294,11 @@ impl DiagramContext<'_> {
     /// Returns the items that someone had removed, and that this acknowledged put brought back.
     pub fn returned_items(self, call: &Call) -> Vec<Rc<str>> {
         let ledger = &self.moment.index.ledger;
-        let is_saved_put = |it: &&OpRecord| it.is_acknowledged() && it.value.is_some();
-        let put =
-            ledger.get(call.request.op).filter(is_saved_put).filter(|_| self.excerpt.is_none());
-        put.map(|it| returned_items(ledger, it)).unwrap_or_default()
+        let is_saved_put = |record: &OpRecord| record.is_acknowledged() && record.value.is_some();
+        match ledger.get(call.request.op) {
+            Some(put) if is_saved_put(put) && self.excerpt.is_none() => returned_items(ledger, put),
+            _ => Vec::new(),
+        }
     }
 
     /// Returns true if the incident is labeled on the band that shows the node's copy, not in a separate note. That applies

@@ -234,8 +234,10 @@ impl<'a> Lineage<'a> {
 
     /// Returns true if the clock of the live copies says that `version` was replaced.
     pub fn is_remembered(&self, version: &Version) -> bool {
-        let whole = self.moment.live.whole().filter(|_| self.order == Order::Events);
-        whole.zip(version.dot).is_some_and(|(whole, dot)| has_replaced(whole, dot))
+        let (Some(whole), Some(dot)) = (self.moment.live.whole(), version.dot) else {
+            return false;
+        };
+        self.order == Order::Events && has_replaced(whole, dot)
     }
 
     pub fn place_of(&self, version: &Version) -> Option<usize> {
