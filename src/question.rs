@@ -114,13 +114,15 @@ impl Solver<'_> {
     }
 }
 
+fn is_during_request(step: &RecordedStep) -> bool {
+    step.target().is_some() || matches!(step.start, Start::Timed(_))
+}
+
 /// Says what is wrong with a line by itself, or with its place above the step `next`.
 fn fault_of(line: &TeacherLine, next: Option<&RecordedStep>) -> Option<String> {
-    let is_under_way =
-        |step: &RecordedStep| step.target().is_some() || matches!(step.start, Start::Timed(_));
     if line.is_stop() && line.text.is_empty() {
         Some(words::no_words(line.label.into()))
-    } else if line.is_stop() && line.after > 0 && next.is_some_and(is_under_way) {
+    } else if line.is_stop() && line.after > 0 && next.is_some_and(is_during_request) {
         Some(words::STOP_DURING_REQUEST.to_owned())
     } else if line.label == LineLabel::View && line.view().is_none() {
         Some(words::unknown_view(&line.text))

@@ -169,7 +169,7 @@ impl OpenRun {
         self.editor.keep_blind(&mut self.selection);
         self.selection.offers_settings =
             !self.mode.is_first_minute() && !self.mode.is_lesson() && !self.selection.is_figure;
-        let is_demo_asking = self.cues().demo_question().is_some() && !self.shows_own_history();
+        let is_demo_asking = self.cues().hides_verdict() && !self.shows_own_history();
         self.selection.hides_verdict =
             self.mode.hides_verdict(self.document.world()) || is_demo_asking;
         self.selection.withheld = self.mode.withheld().or_else(|| self.cues().withheld());

@@ -85,12 +85,25 @@ impl Text {
         Self::read(text, scope, place)
     }
 
-    /// Returns the text with an ellipsis for each placeholder, so it needs no run.
+    /// Returns the text as it reads without a run: N, R and W are letters, and each other placeholder is an ellipsis.
     pub(crate) fn without_facts(&self) -> String {
-        self.0
-            .iter()
-            .map(|part| if let Part::Written(text) = part { text.as_str() } else { "…" })
-            .collect()
+        let mut text = String::new();
+        for part in &self.0 {
+            let letter = match part {
+                Part::N => "N",
+                Part::R => "R",
+                Part::W => "W",
+                Part::Written(written) => {
+                    text.push_str(written);
+                    continue;
+                }
+                _ => "…",
+            };
+            let named = text.strip_suffix(" = ").and_then(|it| it.strip_suffix(letter));
+            text.truncate(named.map_or(text.len(), str::len));
+            text.push_str(letter);
+        }
+        text
     }
 
     /// Parses `text` with no length limit.
@@ -296,7 +309,21 @@ pub(super) fn quoted(values: &BTreeSet<Value>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::sentences;
+    use super::{Part, Text, sentences};
+
+    #[test]
+    fn without_a_run_a_setting_is_its_letter() {
+        let written = |text: &str| Part::Written(text.to_owned());
+        let text = Text(vec![
+            written("N = "),
+            Part::N,
+            written(" copies, "),
+            Part::W,
+            written(" on "),
+            Part::Replicas("x".into()),
+        ]);
+        assert_eq!(text.without_facts(), "N copies, W on …");
+    }
 
     #[test]
     fn counts_only_real_sentence_endings() {

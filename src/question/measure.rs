@@ -58,7 +58,7 @@ impl RequestKind {
 type Build = fn(&[&str]) -> Measure;
 
 /// The wordings, in lower case. Each `*` stands for a name, and the first wording that fits counts.
-const FORMS: [(&str, Build); 20] = [
+const FORMS: [(&str, Build); 21] = [
     ("what * reads", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
     ("what * gets", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
     ("what * holds", |it| Measure::Held(unquoted(it[0]))),
@@ -73,6 +73,7 @@ const FORMS: [(&str, Build); 20] = [
     ("vector clock of *", |it| Measure::Clock(Subject::read(it[0]))),
     ("how * and * compare", |it| Measure::Order(Subject::read(it[0]), Subject::read(it[1]))),
     ("number of siblings", |_| Measure::Siblings),
+    ("how many siblings", |_| Measure::Siblings),
     ("smallest r", |_| Measure::Quorum(QuorumWord::SmallestR)),
     ("smallest w", |_| Measure::Quorum(QuorumWord::SmallestW)),
     ("how many may be down for puts", |_| Measure::Quorum(QuorumWord::SpareForPuts)),
@@ -100,6 +101,11 @@ impl Measure {
             }
             Some((build(&fit(form, text)?), None))
         })
+    }
+
+    /// Returns true if an `Answer:` line with these words has one of the known forms.
+    pub(crate) fn is_known(text: &str) -> bool {
+        Self::read(text).is_some()
     }
 
     /// Lists the requests that the measure names.

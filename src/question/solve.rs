@@ -11,6 +11,7 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
 use crate::lesson::Answer;
 use crate::scenario::format::{Clock, QuorumWord};
+use crate::sim::command::Area;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::story::PlayedStory;
@@ -54,7 +55,7 @@ impl Solver<'_> {
         (steps, solution)
     }
 
-    /// Extends `steps` if the answer names a request below the questions that follow.
+    /// Extends `steps` if the answer names a request below the questions that follow, and ends them once it's settled.
     fn solve_after(
         &self,
         text: &str,
@@ -68,15 +69,48 @@ impl Solver<'_> {
                 steps.end = scope.shared.end;
             }
         }
-        let moment = Moment {
-            solver: self,
-            world: self.world_after(steps.end),
-            steps: steps.end,
-            picked,
-            scope,
+        let measure_after = |steps: usize| {
+            Moment { solver: self, world: self.world_after(steps), steps, picked, scope }
+                .measure(&measure)
         };
-        let (right, blank) = moment.measure(&measure)?;
+        let (right, mut blank) = measure_after(steps.end)?;
+        for end in self.earlier_ends(&measure, picked, scope, steps) {
+            if let Ok((early, early_blank)) = measure_after(end)
+                && early == right
+            {
+                (steps.end, blank) = (end, early_blank);
+                break;
+            }
+        }
         Ok(Solution { measure, right, blank })
+    }
+
+    /// Lists the places before the end of `steps` at which `measure` may be settled already. The steps below such a place
+    /// prepare the next question, and would mislead a student who reads them as part of this one.
+    fn earlier_ends(
+        &self,
+        measure: &Measure,
+        key: Option<&Rc<str>>,
+        scope: &Scope,
+        steps: &Range<usize>,
+    ) -> Vec<usize> {
+        let all = self.played.story.steps();
+        let last_needed = match measure {
+            Measure::Read(_) | Measure::Success(_) | Measure::Clock(_) | Measure::Order(..) => {
+                measure.subjects().iter().filter_map(|it| self.find_step(it, key, scope).ok()).max()
+            }
+            Measure::Replicas | Measure::Quorum(_) => steps
+                .clone()
+                .rfind(|at| matches!(all[*at].command.area(), Area::Members | Area::Rules)),
+            // Any later step can change what nodes hold, or deliver a late answer.
+            Measure::Held(_)
+            | Measure::Answerers(_)
+            | Measure::Holders(_)
+            | Measure::Hints(_)
+            | Measure::Siblings => return Vec::new(),
+        };
+        let first = last_needed.map_or(0, |it| it + 1).max(steps.start);
+        (first..steps.end).filter(|at| !super::is_during_request(&all[*at])).collect()
     }
 
     /// Returns the world just before the step that follows the first `steps`.

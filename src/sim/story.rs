@@ -25,7 +25,7 @@ pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use follow::LONG_GAP;
 pub(crate) use press::{commands_of_step, step_from};
 pub(crate) use record::{Author, Recorder};
-pub(crate) use timing::{Start, Timing, with_replies};
+pub(crate) use timing::{Start, Timing, until_quiet, with_replies};
 pub(crate) use what_if::{Cues, Deviation, WhatIf};
 
 use super::command::{Command, Seed};

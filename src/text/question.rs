@@ -224,7 +224,9 @@ pub(crate) fn revealed(answer: &str) -> String {
     format!("Answer: {answer}")
 }
 
-pub(crate) fn not_revealed(cause: &str) -> String {
+/// Tells the class why a question has no answer. The advice after the cause is only for the teacher.
+pub(crate) fn not_revealed(refusal: &str) -> String {
+    let cause = refusal.split_once("; ").map_or(refusal, |it| it.0);
     format!("This run has no answer. {}", super::page::story_text::sentence(cause))
 }
 
@@ -248,4 +250,9 @@ pub(crate) fn line_name(label: &str) -> String {
 
 pub(crate) fn offer(answer: &str, result: &str) -> String {
     format!("{answer} → {result}")
+}
+
+/// Names a `Say:` in a menu that the class can see, because its words might answer the question above it.
+pub(crate) fn after_question(number: usize) -> String {
+    format!("After question {number}")
 }

@@ -1,5 +1,6 @@
 // A teacher's own questions: in a lecture by clicker, and as a problem on a phone.
 import { readFileSync } from 'node:fs';
+import { pageAddress } from './browser.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
@@ -90,4 +91,24 @@ test('course notes open as a lecture, with their figures and their homework', as
   expect(readFileSync(await download.path(), 'latin1')).toContain('.svg');
   await page.getByTestId('notes-to-homework').click();
   await expect(page.getByTestId('homework-link')).toHaveValue(/#assignment=/);
+});
+
+test('the clicker goes on after a what-if that was typed', async ({ page }) => {
+  await open(page, { fragment: 'present=1&example=quorum', calm: true });
+  await page.getByTestId('open-steps').click();
+  await page.getByTestId('open-network').click();
+  await page.getByTestId('action-search').fill('Kill A');
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'changed');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'changed');
+});
+
+test('a number that is not whole gets advice, and is no answer', async ({ page }) => {
+  await page.goto(`${pageAddress()}#problem=1&story=3 nodes%0AAsk: Smallest?%0AAnswer: the smallest R`);
+  for (const [typed, isBad] of [['2.5', true], ['-1', true], ['2', false]]) {
+    await page.getByTestId('answer-number').fill(typed);
+    await expect(page.getByTestId('number-advice')).toHaveText(isBad ? /\S/ : '');
+    await expect(page.getByTestId('problem-next')).toBeEnabled({ enabled: !isBad });
+  }
 });

@@ -252,7 +252,11 @@ impl LecturePlan {
             contents: Some(Contents {
                 link: whole.clone(),
                 open: at,
-                parts: self.parts.iter().map(|it| (it.title().to_owned(), it.stops())).collect(),
+                parts: self
+                    .parts
+                    .iter()
+                    .map(|it| (it.title().to_owned(), it.stop_names()))
+                    .collect(),
             }),
             previous: at.checked_sub(1).map(link),
             next: next.map(|_| link(at + 1)),

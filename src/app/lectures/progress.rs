@@ -35,7 +35,12 @@ impl Cues<'_> {
     /// Returns the words that the demo waits on: a stop of a teacher's story, or a scene's opening question.
     pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
         if let Some(screens) = self.waiting_screens() {
-            return screens.words();
+            let words = screens.words()?;
+            // The teacher's words may name the rule as it was.
+            return Some(match &self.demo?.new_rule {
+                Some(rule) => format!("{} {words}", rule.question).into(),
+                None => words,
+            });
         }
         let demo = self.asking_demo()?;
         Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
@@ -50,6 +55,12 @@ impl Cues<'_> {
 
     pub(in crate::app) fn withheld(&self) -> Option<Withheld> {
         self.waiting_screens()?.withheld()
+    }
+
+    /// Returns true if a verdict in the picture could answer the demo's question.
+    pub(in crate::app) fn hides_verdict(&self) -> bool {
+        self.demo_question().is_some()
+            || self.scripted_demo().is_some_and(|it| it.screens.asks_order_soon())
     }
 
     /// Returns the demo if it waits on a question.
@@ -172,8 +183,8 @@ impl Cues<'_> {
         };
         let is_under_way = matches!(state, DemoState::Waiting(_) | DemoState::Playing);
         let asked = demo.screens.question().or_else(|| slot.question.clone());
-        let asked = asked
-            .filter(|it| Some(it) != question.as_ref() && (is_under_way || question.is_some()));
+        let is_headline = |asked: &str| question.as_ref().is_some_and(|it| it.ends_with(asked));
+        let asked = asked.filter(|it| !is_headline(it) && (is_under_way || question.is_some()));
         Some(DemoPanel { slot, title, state, question, asked, remarks, way_back })
     }
 
@@ -186,8 +197,7 @@ impl Cues<'_> {
             return remarks;
         };
         if let Some(rule) = &demo.new_rule {
-            // The teacher's own question keeps the headline.
-            if !demo.screens.all.is_empty() {
+            if !demo.screens.all.is_empty() && self.demo_question().is_none() {
                 remarks.push(rule.question.to_string());
             }
             remarks.extend(rule.overridden.clone());

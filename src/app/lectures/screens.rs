@@ -1,6 +1,7 @@
 //! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
 
 use crate::question::{Measure, Review, Solver};
+use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::scene::{StageView, Withheld};
 use crate::sim::history::History;
@@ -50,12 +51,16 @@ impl Screens {
         let cue_of = |steps: usize| {
             pauses.partition_point(|it| *it <= place_after(steps, run, played)).saturating_sub(1)
         };
+        // An answer may be settled in the middle of a cue.
+        let cue_after = |steps: usize| {
+            pauses.partition_point(|it| *it < place_after(steps, run, played)).min(pauses.len() - 1)
+        };
         let has_views = lines.iter().any(|it| it.view().is_some());
         let mut view = if has_views { Some(StageView::Sequence) } else { None };
         let mut lines =
             lines.iter().enumerate().map(|(at, line)| (cue_of(line.after), at, line)).peekable();
         let answers = Vec::from_iter(
-            screens.review.questions.iter().map(|it| (cue_of(it.steps.end), it.ask)),
+            screens.review.questions.iter().map(|it| (cue_after(it.steps.end), it.ask)),
         );
         let mut asked = Vec::new();
         for cue in 0..pauses.len() {
@@ -143,15 +148,29 @@ impl Screens {
         Some(headline.into())
     }
 
+    fn measure_at(&self, screen: &Screen) -> Option<&Measure> {
+        let Shows::Stop(ask) = screen.shows else { return None };
+        Some(
+            &self.review.questions.iter().find(|it| it.ask == ask)?.solution.as_ref().ok()?.measure,
+        )
+    }
+
     /// Returns what the picture must leave out, because the shown question asks for it.
     pub fn withheld(&self) -> Option<Withheld> {
-        let Shows::Stop(ask) = self.current()?.shows else { return None };
-        match self.review.questions.iter().find(|it| it.ask == ask)?.solution.as_ref().ok()?.measure
-        {
+        match self.measure_at(&self.current()?)? {
             Measure::Replicas => Some(Withheld::Replicas),
             Measure::Order(..) => Some(Withheld::Order),
+            Measure::Quorum(QuorumWord::SmallestR) => Some(Withheld::R),
+            Measure::Quorum(QuorumWord::SmallestW) => Some(Withheld::W),
             _ => None,
         }
+    }
+
+    /// Returns true if the class is about to be asked how two versions compare. The picture would say so once both exist.
+    pub fn asks_order_soon(&self) -> bool {
+        let Some(current) = self.current() else { return false };
+        let mut coming = self.all[self.shown..].iter().take_while(|it| it.cue <= current.cue + 1);
+        coming.any(|it| matches!(self.measure_at(it), Some(Measure::Order(..))))
     }
 
     /// Returns the speaker notes of the shown screen's stop. The first stop also has those above it.

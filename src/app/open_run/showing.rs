@@ -208,7 +208,13 @@ impl OpenRun {
 
     /// Returns the controls and terms that the current part of a lesson may show. Outside a lesson, that's all of them.
     pub(crate) fn offer(&self) -> Offer {
-        self.mode.offer()
+        let mut offer = self.mode.offer();
+        match self.cues().withheld() {
+            Some(Withheld::R) => offer.counts[1] = false,
+            Some(Withheld::W) => offer.counts[2] = false,
+            _ => {}
+        }
+        offer
     }
 
     /// Returns what the stage must hide while a practice question is open.

@@ -3,7 +3,8 @@
 use super::{Outline, StoryEditor};
 use crate::question::{Offer, Solver};
 use crate::scenario::{LineLabel, TeacherLine};
-use crate::sim::story::PlayedStory;
+use crate::sim::ledger::Ledger;
+use crate::sim::story::{PlayedStory, until_quiet};
 use crate::text::page::story_text;
 use crate::text::question as words;
 
@@ -38,9 +39,11 @@ impl Outline<'_> {
             Some((words::before(row.number, &phrase), at))
         });
         let places = places.chain([(words::AT_THE_END.to_owned(), story.steps.len())]).collect();
-        let (place, mut cache) = (self.question_place(&story), self.run.cache.borrow_mut());
-        let solver = Solver { run, played: &story, ledger: cache.ledger(run) };
-        AskForm { places, place, offers: solver.menu(self.run.document.header().lines(), place) }
+        let (place, lines) = (self.question_place(&story), self.run.document.header().lines());
+        // A request that is still playing counts with its end.
+        let run = until_quiet(run.copy_of(run.position()).unwrap_or_else(|| run.aside()));
+        let solver = Solver { run: &run, played: &story, ledger: &Ledger::of(run.whole_trace()) };
+        AskForm { places, place, offers: solver.menu(lines, place) }
     }
 }
 

@@ -6,10 +6,12 @@ use crate::app::document::Edit;
 use crate::app::state::story_text::TypedSteps;
 use crate::app::story::{Outline, Revised, StoryEditor};
 use crate::notation::{self, Reading, Sequel, TypedText};
-use crate::scenario::TeacherLine;
+use crate::question::Measure;
+use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::command::Command;
 use crate::sim::story::{RecordedStep, Start};
 use crate::text::page::{steps, story_text as words};
+use crate::text::question;
 use std::rc::Rc;
 
 impl<'a> Outline<'a> {
@@ -55,9 +57,17 @@ impl StoryEditor<'_> {
         for (_, line) in reading.teacher_lines.iter().rev() {
             rows.insert(line.after.min(reading.lines.len()), line.to_string());
         }
-        let is_nearly_read = notation::has_step(&text);
-        let typed =
+        let is_nearly_read = notation::has_step(&text) || !reading.teacher_lines.is_empty();
+        let mut typed =
             TypedSteps::new(text, setup.into_iter().chain(rows).collect(), &reading.remarks);
+        let mut answers =
+            reading.teacher_lines.iter().map(|it| &it.1).filter(|it| it.label == LineLabel::Answer);
+        if let Some(unknown) = answers.find(|it| !Measure::is_known(&it.text))
+            && typed.error.is_none()
+        {
+            typed.error = Some(words::sentence(&question::unknown_form(&unknown.text)));
+            typed.rows.clear();
+        }
         self.run.steps.typed = TypedSteps { is_nearly_read, ..typed };
         reading
     }

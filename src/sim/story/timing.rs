@@ -142,12 +142,21 @@ pub(super) fn pending(world: &World) -> impl Iterator<Item = OpId> {
 }
 
 /// Continues a run from the furthest point simulated so far, until no client is waiting for a reply.
-pub(crate) fn with_replies(mut run: History) -> History {
+pub(crate) fn with_replies(run: History) -> History {
+    continue_until(run, |world| pending(world).next().is_none())
+}
+
+/// Continues a run like [`with_replies`], and then until the writes that nobody waits for have arrived too.
+pub(crate) fn until_quiet(run: History) -> History {
+    continue_until(run, |world| pending(world).next().is_none() && world.is_quiet())
+}
+
+fn continue_until(mut run: History, has_arrived: fn(&World) -> bool) -> History {
     run.seek(run.edge());
     let last = run.world().now() + REPLY_WAIT;
     for _ in 0..WAIT_STEPS_MAX {
         let is_over = run.next_at().is_none_or(|next| next > last);
-        if pending(run.world()).next().is_none() || is_over || !run.step() {
+        if has_arrived(run.world()) || is_over || !run.step() {
             break;
         }
     }

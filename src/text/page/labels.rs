@@ -72,6 +72,8 @@ pub const STALE: &str = "ok, but stale";
 pub const SHOW_MISSED: &str = "Show the missed write";
 pub const ANSWERED_BY: &str = "answered by";
 pub const VERSIONS_EMPTY: &str = "No versions yet. A put creates one.";
+/// Stands in for a number while the class is asked for it.
+pub(crate) const ASKED_FOR: &str = "?";
 pub const REPLICAS: &str = "Replicas";
 pub const HOLDS_NOTHING: &str = "no copy";
 pub const REPLICAS_EMPTY: &str = "Enter a key for a client to see its replicas.";

@@ -52,6 +52,7 @@ pub const WATCH: &str = "Watch…";
 pub const WHY: &str = "Why?";
 pub const WHY_TIP: &str = "Highlights the events that led to this answer";
 pub const NUMBER: &str = "Your number";
+pub(crate) const WHOLE_NUMBER: &str = "Type a whole number, such as 0, 1 or 2.";
 pub const CLOCK: &str = "Set a counter for each node";
 pub const NODES: &str = "Pick them here, or in the picture";
 pub const ANSWERS_GIVEN: &str = "Answers";

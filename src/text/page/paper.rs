@@ -3,14 +3,15 @@
 use crate::sort::Sorted;
 
 pub(crate) const PRINT: &str = "Print";
-pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles are left out. A lesson's later pictures can show earlier answers, so set practice questions for a test.";
+pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles are left out. A lesson's later questions can hint at earlier answers, so set practice questions for a test.";
 pub(crate) const SHEETS: &str = "Sheet";
 /// The names of the worksheet's two versions. They also seed the practice questions.
 pub(crate) const VERSIONS: [&str; 2] = ["Version A", "Version B"];
 pub(crate) const KEY: &str = "Key";
 pub(crate) const DRAWING: &str = "Drawing the pictures…";
 pub(crate) const NAME: &str = "Name";
-pub(crate) const HOW: &str = "The questions under one heading continue one story. A picture shows the cluster before its question.";
+pub(crate) const HOW: &str = "The questions under one heading continue one story.";
+pub(crate) const PICTURES: &str = "A picture shows the cluster before its question.";
 pub(crate) const NODES: &str = "Nodes";
 pub(crate) const CLOCK: &str = "Clock";
 pub(crate) const NUMBER: &str = "Number";

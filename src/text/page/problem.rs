@@ -14,6 +14,7 @@ pub(crate) const NOT_A_STORY: &str =
 pub(crate) const DAMAGED: &str =
     "This problem's link is damaged or cut off. Copy the whole link again.";
 pub(crate) const STATEMENT: &str = "What happens";
+pub(crate) const NODES: &str = "Pick all that apply.";
 pub(crate) const NO_NODE: &str = "No node";
 pub(crate) const CLOCK: &str = "Type each counter. An empty one counts as 0.";
 pub(crate) const NEXT: &str = "Next question";

@@ -22,6 +22,7 @@ use crate::text::page::{homework, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
+pub(crate) use answer::number_advice;
 pub(crate) use cut::CutRow;
 use earlier::EarlierAttempts;
 use ending::ending;

@@ -249,3 +249,18 @@ fn a_stored_draft_of_a_lesson_is_saved_with_all_its_texts_and_goes_into_homework
         assert!(!set(&[text]).is_empty());
     }
 }
+
+#[test]
+fn steps_that_prepare_the_next_question_are_no_part_of_this_one() {
+    use crate::homework::problem::{Medium, StoryProblem};
+    let statement_lengths = |between: &str| {
+        let story = format!(
+            "A at 10\nB at 30\nC at 50\nE at 70\nk at 40\nAsk: Where?\nAnswer: the replicas of k\n{between}\n\
+             Ask: Saved?\nAnswer: whether Alice's put is saved\nAlice puts 1 in k via C\nKill A"
+        );
+        let problem = StoryProblem::read(&story).unwrap();
+        [0, 1].map(|at| problem.given(at, Medium::Screen).len())
+    };
+    assert_eq!(statement_lengths("Kill E"), [0, 2]);
+    assert_eq!(statement_lengths("Add D at 55\nKill E"), [1, 3]);
+}

@@ -170,9 +170,12 @@ fn every_stop_is_one_link_away_and_hides_what_follows() {
     let slot = hall.model.demo_panel().unwrap().slot;
     let contents = slot.contents.as_ref().unwrap();
     assert_eq!(contents.parts[1].1.len(), 4);
-    for (stop, words) in contents.parts[1].1.iter().enumerate() {
-        assert_eq!(Browser::at(&contents.link(1, Some(stop))).headline(), *words);
+    let headlines = ["All have it.", "Is it saved?", "What does Bob read?", "The end."];
+    for (stop, words) in headlines.into_iter().enumerate() {
+        assert_eq!(Browser::at(&contents.link(1, Some(stop))).headline(), words);
     }
+    assert_eq!(contents.parts[1].1[..3], headlines[..3]);
+    assert_ne!(contents.parts[1].1[3], headlines[3], "it could answer the question above it");
     let mut hall = Browser::at(&contents.link(1, Some(1)));
     assert_eq!(SpeakerNotes::of(&hall.model).unwrap().note.as_deref(), Some("SECRET note"));
     let list = hall.model.run().outline().step_list();
@@ -201,11 +204,13 @@ fn a_what_if_replays_to_its_question_and_changes_its_answer() {
         if has_answered {
             assert_eq!(hall.next(), "Answer: saved");
         }
+        let is_rule = matches!(change, ClusterMsg::SetQuorum { .. });
         hall.send(change);
         if hall.model.demo_panel().unwrap().state == DemoState::Changed {
             hall.send(TimeMsg::Cue);
         }
-        assert_eq!(hall.headline(), "Is it saved?");
+        assert!(hall.headline().ends_with("Is it saved?"));
+        assert_eq!(hall.headline().contains("W = 3"), is_rule, "{}", hall.headline());
         assert_eq!(hall.next(), "Answer: not acknowledged");
     }
 }
@@ -223,4 +228,61 @@ fn students_get_no_notes_or_comments() {
         };
         assert!(file.contains("Is it saved?") && !file.contains("SECRET"));
     }
+}
+
+#[test]
+fn an_answer_is_shown_before_the_steps_that_cannot_change_it() {
+    let story = "3 nodes, W = 3, R = 1, strict
+Kill C
+Ask: Saved?
+Answer: whether Alice's put is saved
+Alice puts 1 via A
+Restart C
+Bob puts 2 via B";
+    let mut hall = lecture_of(&[story]).hall();
+    assert_eq!(hall.next(), "Answer: not acknowledged");
+    assert_eq!(
+        hall.model.history().done().iter().filter(|it| it.command.request().is_some()).count(),
+        1
+    );
+}
+
+#[test]
+fn a_question_hides_the_number_or_the_order_that_it_asks_for() {
+    let story = "3 nodes, W = 2, R = 2
+Ask: Smallest?
+Answer: the smallest R
+Alice puts 1 via A
+Ask: Clock?
+Answer: the clock of 2
+Bob puts 2 via B
+Ask: Order?
+Answer: how 1 and 2 compare";
+    let mut hall = lecture_of(&[story]).hall();
+    assert_eq!(hall.model.run().offer().counts, [true, false, true]);
+    assert_eq!(hall.next(), "Answer: 2");
+    assert_eq!(hall.model.run().offer().counts, [true; 3]);
+    let rest =
+        Vec::from_iter((0..5).map(|_| (hall.next(), hall.model.run().cues().hides_verdict())));
+    assert_eq!(rest[2], ("Answer: B:1".to_owned(), true), "{rest:?}");
+    assert_eq!(rest[4], ("Answer: 1 and 2 are concurrent".to_owned(), false));
+}
+
+#[test]
+fn the_menu_of_answers_is_the_same_while_a_request_still_plays() {
+    let mut teacher = Browser::at("preset=dynamo");
+    teacher.send(ClusterMsg::Crash(2));
+    teacher.send(Msg::Client(0, ClientMsg::Put));
+    let early = teacher.model.run().outline().ask_form().offers;
+    teacher.send(TimeMsg::JumpToEnd);
+    assert_eq!(early, teacher.model.run().outline().ask_form().offers);
+}
+
+#[test]
+fn an_answer_of_no_known_form_is_refused_as_it_is_typed() {
+    let mut teacher = Browser::with_story("Alice puts 1\nAsk: How many?");
+    teacher.send(TextMsg::TypeSteps("Answer: 2".into()));
+    teacher.send(TextMsg::AddSteps);
+    assert!(teacher.model.run().outline().typed_steps().error.is_some());
+    assert_eq!(teacher.lines().0.len(), 1);
 }

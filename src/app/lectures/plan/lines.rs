@@ -8,6 +8,7 @@ use crate::scenario::{self, LineLabel, TeacherLine, json};
 use crate::sim::command::Command;
 use crate::sim::story::Stop;
 use crate::text::page::lecture::OWN_QUESTION;
+use crate::text::question::after_question;
 use serde_json::value::RawValue;
 
 fn raw(file: &File) -> Option<Box<RawValue>> {
@@ -31,14 +32,28 @@ pub(super) fn first_cue_with_data(file: &str) -> Option<usize> {
 }
 
 impl PlanPart {
+    fn stop_lines(&self) -> impl Iterator<Item = TeacherLine> {
+        let lines = self.run_file().and_then(scenario::fields_of).and_then(|it| it.lines);
+        lines.into_iter().flatten().filter(TeacherLine::is_stop)
+    }
+
     /// Lists the words of the stops in this part's story.
     pub fn stops(&self) -> Vec<String> {
-        let lines = self
-            .run_file()
-            .and_then(scenario::fields_of)
-            .and_then(|it| it.lines)
-            .unwrap_or_default();
-        lines.into_iter().filter(TeacherLine::is_stop).map(|it| it.text).collect()
+        self.stop_lines().map(|it| it.text).collect()
+    }
+
+    /// Names the stops in front of the class.
+    pub(super) fn stop_names(&self) -> Vec<String> {
+        let mut questions = 0;
+        let name = |line: TeacherLine| {
+            questions += usize::from(line.label == LineLabel::Ask);
+            if line.label == LineLabel::Say && questions > 0 {
+                after_question(questions)
+            } else {
+                line.text
+            }
+        };
+        self.stop_lines().map(name).collect()
     }
 
     /// Turns a run's separate question and note into lines of its story. A run that can't be read stays as it is.

@@ -57,12 +57,14 @@ fn sheet(title: &str, paper: &Paper, version: usize, is_key: bool) -> Html {
         html! { <><h4 dir="auto">{ &part.title }</h4>{ questions }</> }
     });
     let parts: Html = parts.collect();
+    let has_pictures =
+        paper.parts.iter().flat_map(|it| &it.versions[version]).any(|it| !it.picture.is_empty());
     html! {
         <article class="paper" data-testid="paper">
             <header><h3 dir="auto">{ title }</h3><b>{ if is_key { words::key_of(name) } else { name.to_owned() } }</b></header>
             if !is_key {
                 <p class="paper-blank">{ words::NAME }</p>
-                <p>{ words::HOW }</p>
+                <p>{ words::HOW } if has_pictures { { " " }{ words::PICTURES } }</p>
             }
             { parts }
         </article>

@@ -7,6 +7,7 @@ use crate::sort::Gather;
 use crate::text::page::{homework, lesson, problem as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
+use crate::ui::components::lesson::number_advice;
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
@@ -121,7 +122,7 @@ fn fields(blank: &Blank, said: &UseStateHandle<Option<Answer>>) -> Html {
             let none = Some(Answer::Nodes(Default::default()));
             html! {
                 <>
-                    <p class="answers-title">{ lesson::NODES }</p>
+                    <p class="answers-title">{ words::NODES }</p>
                     { for all.iter().map(node) }
                     { option(words::NO_NODE, "answer-node", **said == none, none.clone()) }
                 </>
@@ -159,11 +160,32 @@ fn counter(actor: &str, said: &UseStateHandle<Option<Answer>>) -> Html {
 }
 
 fn number_field(label: &str, name: &'static str, on_type: Callback<Option<u64>>) -> Html {
-    let oninput = on_type.reform(|event: InputEvent| browser::value_of(&event).trim().parse().ok());
+    html! { <NumberField label={label.to_owned()} {name} {on_type} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct NumberFieldProps {
+    label: String,
+    name: &'static str,
+    /// Gets `None` unless the field holds a whole number.
+    on_type: Callback<Option<u64>>,
+}
+
+#[component]
+fn NumberField(NumberFieldProps { label, name, on_type }: &NumberFieldProps) -> Html {
+    let typed = use_state_eq(String::new);
+    let set_typed = typed.setter();
+    let oninput = on_type.reform(move |event: InputEvent| {
+        let text = browser::value_of(&event);
+        let number = text.trim().parse().ok();
+        set_typed.set(text);
+        number
+    });
     html! {
         <label class="problem-number">
-            <bdi>{ label.to_owned() }</bdi>
-            <input class="field" type="number" min="0" inputmode="numeric" data-testid={name} {oninput} />
+            <bdi>{ label }</bdi>
+            <input class="field" type="number" min="0" inputmode="numeric" data-testid={*name} {oninput} />
+            { number_advice(&typed) }
         </label>
     }
 }

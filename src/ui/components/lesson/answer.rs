@@ -141,6 +141,15 @@ fn number_field(number: &Rc<str>, link: &AppLink) -> Html {
             { words::NUMBER }
             <input class="field" type="number" min="0" inputmode="numeric" value={number.clone()}
                 data-testid="answer-number" {oninput} {onkeydown} />
+            { number_advice(number) }
         </label>
+    }
+}
+
+/// Says why `typed` can't be an answer, if so.
+pub(crate) fn number_advice(typed: &str) -> Html {
+    let is_bad = !typed.trim().is_empty() && typed.trim().parse::<u64>().is_err();
+    html! {
+        <span class="number-advice" role="status" data-testid="number-advice">if is_bad { { words::WHOLE_NUMBER } }</span>
     }
 }

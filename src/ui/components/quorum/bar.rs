@@ -1,8 +1,8 @@
 //! The control bar's quorum section: N, W, R, the sloppy switch, R + W compared with N, and "What can go wrong?".
 
-use super::{answer_stepper, copies_stepper, is_w_or_r, named_levels, sloppy_switch};
+use super::{answer_stepper, copies_stepper, fixed, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::{ClusterMsg, Panel};
-use crate::scene::{Classic, CountRow, QuorumPanel};
+use crate::scene::{Classic, CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;
@@ -43,7 +43,12 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let after_switch =
         (props.form == BarForm::Presenter).then(|| Callback::from(|_| menu::close(MENU)));
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
-        if props.has_levels {
+        let [_, shows_r, shows_w] = link.offer.counts;
+        if row.count == QuorumCount::R && !shows_r {
+            fixed("R", labels::R_MEANING, labels::ASKED_FOR.to_owned())
+        } else if row.count == QuorumCount::W && !shows_w {
+            fixed("W", labels::W_MEANING, labels::ASKED_FOR.to_owned())
+        } else if props.has_levels {
             level(row, panel.n, &link)
         } else {
             answer_stepper(row.count, panel, &link)
