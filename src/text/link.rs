@@ -9,7 +9,7 @@ pub(crate) const SETTINGS_ALONE: &str =
     "Settings such as r=1 only work in a link without an example, lesson or run.";
 pub(crate) const VIEW_IN_LESSON: &str = "A lesson chooses its own views, so view= was ignored.";
 pub(crate) const PRACTICE_KINDS: &str =
-    "After practice=, write ring, clocks, quorum, partition, merkle or lww.";
+    "After practice=, write ring, clocks, quorum, partition, merkle, lww or consistency.";
 pub(crate) const PRACTICE_SEED: &str = "Write seed= once, with up to nine digits, such as seed=17.";
 pub(crate) const TOO_MANY: &str = "The link has too many parts.";
 pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \

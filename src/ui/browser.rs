@@ -231,10 +231,14 @@ pub(crate) fn focus(id: &str) {
 /// Focuses `element`. Inside an iframe, it does so only if the page already has the focus, and never scrolls the host
 /// page.
 fn take_focus(element: &HtmlElement) {
+    move_focus(element, true);
+}
+
+fn move_focus(element: &HtmlElement, may_scroll: bool) {
     let is_framed = is_framed();
     if !is_framed || document().is_some_and(|document| document.has_focus() == Ok(true)) {
         let options = FocusOptions::new();
-        options.set_prevent_scroll(is_framed);
+        options.set_prevent_scroll(is_framed || !may_scroll);
         // On failure, focus stays where it is.
         let _ = element.focus_with_options(&options);
     }
@@ -266,7 +270,8 @@ pub(crate) fn keep_focus() {
                 let _ = place.set_attribute("tabindex", "-1");
             }
             let _ = place.set_attribute(KEEPS_FOCUS, "");
-            take_focus(place);
+            // On a phone, scrolling to the container would push the picture away.
+            move_focus(place, false);
         }
     };
     Timeout::new(FOCUS_LOST_MS, go_near).forget();

@@ -177,7 +177,7 @@ fn takes_text(element: &Element, key: &str) -> bool {
     // Single-line inputs don't use PageUp or PageDown. In front of a class, a clicker mustn't change a setting.
     let fields = match key {
         "PageUp" | "PageDown" => {
-            "textarea, select:not([data-presents] *), [contenteditable], dialog[open]"
+            "textarea:not([data-presents] *, .step-entry *), select:not([data-presents] *), [contenteditable], dialog[open]"
         }
         _ => {
             "textarea, select, [contenteditable], dialog[open], input:not([type=checkbox], [type=radio], [type=range])"

@@ -12,9 +12,9 @@ async function fits(page, target) {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
     // A phone's page scrolls where the picture would leave the panel no room.
     const scrolls = getComputedStyle(document.body).overflowY === 'auto' && document.querySelector('.is-outgrown, .demo-card, .strip');
-    // Under an unfolded sheet, the bar's rows below Put and Get are reached by scrolling.
-    const bar = document.querySelector('.workbench:not([data-folded]) > .bar');
-    const barBelow = bar ? Math.max(0, -parseFloat(getComputedStyle(bar).bottom) || 0) : 0;
+    // Under an unfolded sheet, the bar's rows above Put and Get are reached by scrolling.
+    const ask = document.querySelector('.workbench:not([data-folded]) .bar-ask');
+    const barBelow = ask && getComputedStyle(ask).position === 'sticky' ? 6 * parseFloat(getComputedStyle(document.documentElement).fontSize) : 0;
     // The bar's border adds a pixel.
     const room = clientHeight + (barBelow && barBelow + 1);
     return [scrollWidth - clientWidth, scrolls ? 0 : Math.max(0, scrollHeight - room)];

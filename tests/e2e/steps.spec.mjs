@@ -278,6 +278,27 @@ for (const viewport of ['desk', 'phone']) {
     });
 
     if (!isPhone) return;
+    test('Steps leaves the picture and the bar where they are', async ({ page }) => {
+      await open(page, { viewport, calm: true, fragment: STRICT });
+      const topOf = async (name) => (await page.getByTestId(name).boundingBox()).y;
+      const put = await topOf('put-0');
+      await page.getByTestId('sheet-more').tap();
+      await expect(page.getByTestId('sheet-less')).toBeFocused();
+      expect([await page.evaluate(() => scrollY), await topOf('put-0')]).toEqual([0, put]);
+      await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+      expect(await topOf('quorum-bar')).toBeLessThan(await topOf('add-item-0'));
+      expect(await topOf('add-item-0')).toBeLessThan(put);
+    });
+
+    test('a long list of items is kept whole', async ({ page }) => {
+      await open(page, { viewport, calm: true, fragment: STRICT });
+      await page.getByTestId('add-item-0').pressSequentially('apples, bananas, oranges, tomatoes');
+      await page.keyboard.press('Enter');
+      await page.getByTestId('put-0').tap();
+      await page.getByTestId('sheet-more').tap();
+      await expect(rowOf(page, 1)).toContainText('tomatoes');
+    });
+
     test('a finger removes a kill, and the failed put is saved', async ({ page }) => {
       await open(page, { viewport, calm: true, fragment: `${STRICT}&w=3` });
       await page.getByTestId('node-2').tap();

@@ -47,7 +47,7 @@ pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
                 data-testid={end_handle("clock-slower", of)} onclick={by(-STEP_US)}>
                 { icon(Icon::Minus) }
             </button>
-            <input class="field offset-field" aria-label={labels::CLOCK_OFFSET} maxlength="24"
+            <input class="field offset-field" aria-label={labels::CLOCK_OFFSET}
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="done"
                 data-testid={end_handle("clock", of)} value={page::clock_field(offset_us)} {onchange} {onfocus} />
             <button class="stepper-button" aria-label={labels::CLOCK_FASTER}

@@ -30,7 +30,7 @@ pub(crate) fn DiskRestore(props: &DiskRestoreProps) -> Html {
         <form class="offset disk" title={labels::DISK_AS_OF_TIP} {onsubmit} {onclick}>
             <label class="offset-word">
                 { icon(Icon::Save) }{ labels::DISK_AS_OF }
-                <input ref={time} class="field offset-field" maxlength="24" autocomplete="off"
+                <input ref={time} class="field offset-field" autocomplete="off"
                     spellcheck="false" enterkeyhint="done" data-testid={format!("disk-{node}")} value="0 s" />
             </label>
             <button class="button is-small" type="submit" data-testid={format!("restore-disk-{node}")}>

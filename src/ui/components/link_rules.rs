@@ -107,7 +107,7 @@ fn amount(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Option<Html> {
     let draft = draft.clone();
     let onchange = on_draft.reform(move |event: Event| draft.text(browser::value_of(&event)));
     Some(html! {
-        <input key="amount" class="field link-amount" aria-label={labels::LINK_AMOUNT} maxlength="24"
+        <input key="amount" class="field link-amount" aria-label={labels::LINK_AMOUNT}
             autocomplete="off" spellcheck="false" data-testid="link-amount" {value} {onchange} />
     })
 }

@@ -154,7 +154,7 @@ fn DelayForm(props: &DelayFormProps) -> Html {
     };
     html! {
         <form class="row delay-form" hidden={!is_offered} title={page::DELAY_TIP} {onsubmit}>
-            <input ref={field} class="field delay-field" aria-label={page::DELAY_FIELD} maxlength="24"
+            <input ref={field} class="field delay-field" aria-label={page::DELAY_FIELD}
                 autocomplete="off" spellcheck="false" enterkeyhint="done" data-testid="delay-field"
                 value={page::DELAY_FIRST} />
             <button class="button is-small" type="submit" data-testid="delay">{ page::DELAY }</button>

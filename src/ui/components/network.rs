@@ -140,7 +140,7 @@ fn Delay(props: &DelayProps) -> Html {
         html! {
             <label key={place} class="network-field">
                 <span>{ page::bound(kind, place) }</span>
-                <input class="field" aria-label={page::bound_of(route, kind, place)} maxlength="24"
+                <input class="field" aria-label={page::bound_of(route, kind, place)}
                     autocomplete="off" spellcheck="false" enterkeyhint="done"
                     data-testid={format!("delay-{id}-{place}")} value={page::delay_field(*bound)} {onchange} />
             </label>
@@ -168,7 +168,7 @@ fn chances(panel: &NetworkPanel, link: &AppLink) -> Html {
         html! {
             <label key={name} class="network-field">
                 <span>{ name }</span>
-                <input class="field" maxlength="24" autocomplete="off" spellcheck="false" enterkeyhint="done"
+                <input class="field" autocomplete="off" spellcheck="false" enterkeyhint="done"
                     data-testid={format!("chance-{}", variant(chance))} value={page::share_field(*share)} {onchange} />
             </label>
         }

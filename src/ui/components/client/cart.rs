@@ -36,7 +36,7 @@ pub(super) fn item_field(client: u16, proposal: Option<&str>, link: &AppLink) ->
     });
     html! {
         <form class={classes!("chip", "chip-add", proposal.map(|_| "has-proposal"))} {onsubmit}>
-            <input class="chip-field" aria-label={labels::ADD_ITEM} maxlength="32"
+            <input class="chip-field" aria-label={labels::ADD_ITEM}
                 placeholder={proposal.map_or_else(|| labels::ADD_ITEM_PLACEHOLDER.to_owned(), controls::proposal)} autocomplete="off" enterkeyhint="done"
                 data-testid={handle("add-item", client)} {onchange} />
         </form>

@@ -124,7 +124,7 @@ pub(super) fn item_field(client: u16, draft: &Draft, link: &AppLink) -> Html {
     });
     html! {
         <form class="chip chip-add" hidden={!link.offers(MoveWord::Add)} {onsubmit}>
-            <input class="chip-field" aria-label={words::ITEM_TO_ADD} maxlength="32" placeholder={usual_item(client)}
+            <input class="chip-field" aria-label={words::ITEM_TO_ADD} placeholder={usual_item(client)}
                 autocomplete="off" enterkeyhint="send" data-testid={handle("item", client)}
                 value={draft.item.clone()} {oninput} />
         </form>

@@ -23,7 +23,7 @@ pub(super) fn field(client: u16, name: &str, draft: &Draft, link: &AppLink) -> H
     html! {
         <form class="value-form" {onsubmit}>
             <b class="chip-text" translate="no">{ words::assigns(&draft.key) }</b>
-            <input class="chip-field" aria-label={words::FIELD} maxlength="32" placeholder={draft.next_text()}
+            <input class="chip-field" aria-label={words::FIELD} placeholder={draft.next_text()}
                 autocomplete="off" autocapitalize="off" enterkeyhint="send" data-testid={handle(name, client)}
                 value={draft.item.clone()} {oninput} />
         </form>

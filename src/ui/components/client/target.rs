@@ -15,7 +15,7 @@ pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
         Some(Msg::Client(client, ClientMsg::TypeKey(browser::value_of(&event))))
     });
     html! {
-        <input class="field field-key" aria-label={labels::KEY} maxlength="64" autocomplete="off"
+        <input class="field field-key" aria-label={labels::KEY} autocomplete="off"
             autocapitalize="off" spellcheck="false" data-testid={handle("key", client)}
             value={key.clone()} {oninput} />
     }
