@@ -33,7 +33,7 @@ use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::forms::Form;
 use crate::text::notation as words;
-use crate::time::SimTime;
+
 use known::Known;
 use labeled::LabeledLines;
 use parse::Parsed;
@@ -240,27 +240,30 @@ impl Reading {
         self.story.play(2 * EVENTS_MAX)
     }
 
-    /// Plays the parsed steps. Returns them as a scenario file, and the time at which they end. Each skipped step gets a
-    /// warning. The file keeps `text`, if it's given.
-    pub fn file(&mut self, text: Option<&str>) -> (String, SimTime) {
+    /// Plays the parsed steps, and returns them as [`Self::file_of`] does.
+    pub fn file(&mut self, text: Option<&str>) -> String {
         let (run, played) = self.play();
-        for (line, result) in self.lines.iter().zip(results(&run, &played)) {
+        self.file_of(&run, &played, text)
+    }
+
+    /// Returns the played steps as a scenario file. Each skipped step gets a warning. The file keeps `text`, if it's given.
+    pub fn file_of(&mut self, run: &History, played: &PlayedStory, text: Option<&str>) -> String {
+        for (line, result) in self.lines.iter().zip(results(run, played)) {
             if let Some(reason) = result.and_then(|it| it.skipped) {
                 self.remarks.warn(*line, words::skipped(&reason));
             }
         }
         self.remarks.0.order_by_key(Problem::line);
         let story = StoryToSave {
-            played: &played,
+            played,
             first_system: None,
             more_nodes: None,
             node_rules: None,
             part: None,
             text,
         };
-        let file =
-            CommandLog::of(&run).until(played.ends_at).file_with(&self.scenario, Some(story));
-        (json::or_panic(json::compact(&file)), played.ends_at)
+        let file = CommandLog::of(run).until(played.ends_at).file_with(&self.scenario, Some(story));
+        json::or_panic(json::compact(&file))
     }
 }
 
@@ -269,7 +272,7 @@ impl Reading {
 pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
     let mut reading = read(text);
     if reading.remarks.first_error().is_none() {
-        let (file, _) = reading.file(None);
+        let file = reading.file(None);
         if reading.remarks.first_error().is_none() {
             return Ok((file, reading.remarks.0));
         }

@@ -114,7 +114,7 @@ impl NotedStory {
         let mut reading = notation::read(&text);
         let mut file = String::new();
         if reading.remarks.first_error().is_none() {
-            file = reading.file(Some(&text)).0;
+            file = reading.file(Some(&text));
         }
         // Playing can add an error.
         if reading.remarks.first_error().is_some() {

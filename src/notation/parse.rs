@@ -2,6 +2,7 @@
 
 mod message;
 mod names;
+mod pattern;
 mod values;
 
 pub(super) use message::{Message, Noun};
@@ -17,6 +18,7 @@ use crate::scene::ValueKind;
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::notation as words;
 use crate::time::SimDuration;
+use pattern::Pattern;
 
 /// A parsed step: the sentence patterns (forms) that it matched, and the values in their slots.
 #[derive(Clone, Debug, Default)]
@@ -175,8 +177,8 @@ impl<'a> Parser<'a> {
     /// that adds no error, or else the first match.
     fn best(&self, part: Part, go_on: &dyn Fn(Self, Form) -> Option<Self>) -> Option<Self> {
         let mut flawed = None;
-        for (form, pattern) in Form::patterns(part) {
-            let Some(done) = self.matching(pattern).and_then(|it| go_on(it, form)) else {
+        for Pattern { form, text, .. } in Pattern::of(part).filter(|it| it.may_fit(self.rest)) {
+            let Some(done) = self.matching(text).and_then(|it| go_on(it, *form)) else {
                 continue;
             };
             if done.problem == self.problem {

@@ -182,7 +182,7 @@ fn a_view_and_a_caption_describe_the_figure_and_play_nothing() {
     let (run, played) = reading.play();
     assert_eq!(run.fingerprint(), fingerprint(steps));
     let printed = print(&reading.scenario, &run, &played, Ending::AsPlayed).text;
-    for scenario in [&good(&printed).scenario, &scenario::parse(&reading.file(None).0).unwrap()] {
+    for scenario in [&good(&printed).scenario, &scenario::parse(&reading.file(None)).unwrap()] {
         let figure = (scenario.view().map(|it| it.name()), scenario.caption());
         assert_eq!(figure, (Some("versions"), Some("“Read” #2; or not")));
     }

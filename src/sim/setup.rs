@@ -9,7 +9,16 @@ use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::{Ring, placement};
+use std::cell::RefCell;
 use std::rc::Rc;
+
+/// All that decides a random ring: the seed, the number of nodes, the policy and the data centers.
+type RingInputs = (u64, u16, Policy, Option<Rc<DataCenters>>);
+
+thread_local! {
+    /// Balancing the tokens of 64 nodes takes longer than most runs, and each edit or trial run starts from the same ones.
+    static LAST_DRAWN: RefCell<Option<(RingInputs, Ring)>> = const { RefCell::new(None) };
+}
 
 /// A probability as the fraction `of / out_of`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,16 +87,29 @@ pub struct Setup {
 }
 
 impl Setup {
+    /// Places the tokens at random, or takes those of the last setup that had the same inputs.
+    fn drawn_ring(&self, nodes: u16) -> Ring {
+        let inputs = (self.seed, nodes, self.policy.clone(), self.data_centers.clone());
+        LAST_DRAWN.with_borrow_mut(|last| match last {
+            Some((known, ring)) if *known == inputs => ring.clone(),
+            _ => {
+                let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
+                let ring =
+                    placement::ring_in(&self.policy, nodes, self.data_centers.as_deref(), || {
+                        stream.next_u128()
+                    });
+                *last = Some((inputs, ring.clone()));
+                ring
+            }
+        })
+    }
+
     /// Builds the initial ring. Also returns the names, extended with the keys in `preference`.
     pub fn ring(&self) -> (Ring, Names) {
-        let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
         let nodes = narrow::<u16>(self.names.nodes.len());
         let mut ring = match self.positions.given_ring() {
             Some(given) => placement::under(&self.policy, given.ring(&self.names.nodes)),
-            None => {
-                let centers = self.data_centers.as_deref();
-                placement::ring_in(&self.policy, nodes, centers, || stream.next_u128())
-            }
+            None => self.drawn_ring(nodes),
         };
         let mut names = self.names.clone();
         (names.hash, names.positions) = (self.policy.hash, self.positions.clone());

@@ -57,7 +57,7 @@ pub(crate) enum Slot {
 }
 
 /// What a sentence pattern describes: a step's timing, the step itself, or a detail of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantArray)]
 pub(crate) enum Part {
     /// The words before a step that say when it starts, such as "Meanwhile:".
     Start,

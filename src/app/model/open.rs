@@ -15,8 +15,11 @@ use crate::app::state::run::Opening;
 use crate::app::{FileKind, Model, Msg, Panel, Request, TeachMsg, Tone};
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
+use crate::scenario::LecturePart;
+use crate::scenario::Scenario;
 use crate::scenario::{self, Player};
 use crate::scene::{KeysChoice, ValueKind};
+use crate::sim::history::History;
 use crate::text::{self, log};
 use std::rc::Rc;
 
@@ -43,7 +46,7 @@ impl Model {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.outbox.notices.dismiss_errors();
         }
-        let ReadLink { mut link, mut advice, values, story } = match read {
+        let ReadLink { mut link, mut advice, values, story, played } = match read {
             Ok(read) => read,
             Err(why) => {
                 self.outbox.notify(Tone::Error, log::not_opened(&why));
@@ -54,7 +57,10 @@ impl Model {
             link.left_out.extend(link::listed(&[&format!("preview={preview}")]));
             advice = [&advice, text::page::keys::LINK_ADVICE].join(" ").trim().to_owned();
         }
-        self.open(&link);
+        match (played, &link.opens) {
+            (Some(history), Opens::Run(file)) => self.open_played(file, *history, &link),
+            _ => self.open(&link),
+        }
         let has_failed = link.opens != Opens::Nothing && self.outbox.notices.has_error();
         if let Some(kind) = values
             && !has_failed
@@ -165,6 +171,18 @@ impl Model {
         }
     }
 
+    /// Opens the scenario `file`, whose script gives `history`.
+    fn open_played(&mut self, file: &str, history: History, link: &PageLink) {
+        match scenario::parse(file) {
+            Err(error) => self.outbox.notify(Tone::Error, log::not_opened(&error.to_string())),
+            Ok(scenario) => {
+                let history = history.within(RUN_BYTES_MAX).at_most(RUN_STEPS_MAX);
+                self.show_played(scenario, history, link, None, None);
+                self.show_loading();
+            }
+        }
+    }
+
     pub(in crate::app) fn open_scenario(
         &mut self,
         run: &str,
@@ -233,6 +251,21 @@ impl Model {
         }
         let Opening { scenario, player, link, slot, place, part } = *opening;
         let history = player.played(&scenario).history;
+        self.show_played(scenario, history, &link, slot, part);
+        if let Some(place) = place {
+            self.return_to(&place);
+        }
+    }
+
+    /// Puts a run that has been played on the stage, where `link` says.
+    fn show_played(
+        &mut self,
+        scenario: Scenario,
+        history: History,
+        link: &PageLink,
+        slot: Option<Rc<Slot>>,
+        part: Option<Rc<LecturePart>>,
+    ) {
         let replays_differently =
             link.fingerprint.is_some_and(|made| made != history.fingerprint());
         let is_quorum_example = matches!(&link.opens,
@@ -272,12 +305,9 @@ impl Model {
             self.run.editor.recall_carts(self.run.document.history(), self.run.document.time());
         }
         self.demo_player().show_linked_screen(link.at, link.step);
-        self.show_preview(&link);
+        self.show_preview(link);
         if replays_differently {
             self.outbox.notify(Tone::Warning, log::made_by_another_version());
-        }
-        if let Some(place) = place {
-            self.return_to(&place);
         }
     }
 

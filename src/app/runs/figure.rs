@@ -4,8 +4,12 @@
 /// any other link.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn full_page_link(text: &str) -> Option<String> {
-    use super::hand_written::{ReadLink, read_link, with_values};
+    use super::hand_written::{ReadLink, is_story_link, read_link, with_values};
     use crate::link::{self, Opens};
+    // Reading a story's link plays the story.
+    if is_story_link(text) && !text.contains("embed") {
+        return None;
+    }
     let ReadLink { link: read, values, .. } = read_link(text).ok()?;
     if !read.embeds || super::open::is_lesson(&read.opens) {
         return None;

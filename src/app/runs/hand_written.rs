@@ -7,6 +7,7 @@ use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::notation::{self, Remarks};
 use crate::scenario::{self, Scenario, Setting};
 use crate::scene::{PracticeKind, ValueKind};
+use crate::sim::history::History;
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
@@ -23,6 +24,8 @@ pub(crate) struct ReadLink {
     /// The text and the parser's remarks on it, if the link holds steps typed as text. The run then stops at the first bad
     /// line.
     pub story: Option<(String, Remarks)>,
+    /// That story's run, so that opening it needn't play it again.
+    pub played: Option<Box<History>>,
 }
 
 /// Splits a link whose last part is `story=TEXT` into the options before that part, and `TEXT`.
@@ -67,12 +70,18 @@ fn gather_options<'a>(before: &str, mut story: &'a str) -> (String, &'a str) {
 /// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
-    let (file, end) = reading.file(Some(&text));
+    let (run, played) = reading.play();
+    let file = reading.file_of(&run, &played, Some(&text));
     let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
-    link.at.get_or_insert(end);
+    link.at.get_or_insert(played.ends_at);
     let read = with_advice(link, Vec::new());
     let values = read.values.or(Some(reading.values).filter(|_| reading.story.steps().is_empty()));
-    Ok(ReadLink { values, story: Some((text, reading.remarks)), ..read })
+    Ok(ReadLink {
+        values,
+        story: Some((text, reading.remarks)),
+        played: Some(Box::new(run)),
+        ..read
+    })
 }
 
 /// Parses any link. One without a run of its own applies its settings to the default cluster.
@@ -80,11 +89,20 @@ pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink
 /// # Errors
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
-    let bare = text.trim().trim_start_matches('#');
-    if let Some(own) = bare.strip_prefix("problem=1&").or_else(|| bare.strip_suffix("&problem=1")) {
+    if let Some(own) = without_problem_option(text) {
         return as_problem(read_plain_link(own)?);
     }
     read_plain_link(text)
+}
+
+fn without_problem_option(text: &str) -> Option<&str> {
+    let bare = text.trim().trim_start_matches('#');
+    bare.strip_prefix("problem=1&").or_else(|| bare.strip_suffix("&problem=1"))
+}
+
+/// Returns true if a link opens a typed story as a run. Unlike reading the link, this doesn't play the story.
+pub(super) fn is_story_link(text: &str) -> bool {
+    split_story(text).is_some() && without_problem_option(text).is_none()
 }
 
 /// Turns a link to a story into one that opens it as a problem.
@@ -220,7 +238,7 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
         }
     };
     let advice = sentences(link.left_out.iter().map(advise).chain(reasons).collect());
-    ReadLink { link, advice, values, story: None }
+    ReadLink { link, advice, values, story: None, played: None }
 }
 
 /// Joins the first four sentences, skipping duplicates.

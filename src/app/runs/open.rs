@@ -1,6 +1,6 @@
 //! Tells what a link opens.
 
-use super::hand_written::read_link;
+use super::hand_written::{is_story_link, read_link};
 use crate::app::FileKind;
 use crate::link::{Opens, TeachingLink};
 
@@ -10,7 +10,7 @@ pub(crate) struct StopLoading;
 
 /// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
 pub fn opens_lessons(text: &str) -> bool {
-    read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
+    !is_story_link(text) && read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
 }
 
 pub(in crate::app) fn is_lesson(opens: &Opens) -> bool {
