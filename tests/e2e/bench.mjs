@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
 import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
+import { measurePanels } from './bench_panels.mjs';
 import { measureRisks } from './bench_risks.mjs';
 import { measureEdits } from './bench_steps.mjs';
 import { judge } from './bench_verdict.mjs';
@@ -561,10 +562,10 @@ const browser = await chromium.launch(launchOptions());
 let failed = false;
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const sequence = [measureSequenceFrames, measureChange];
-const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence, measureEdits, measureRisks];
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence, measureEdits, measureRisks, measurePanels];
 const loads = process.env.QUORUMSCOPE_ONLY_PICTURES === 'true' ? [] : [measureVisits, measureLessonLink, measureSharedLink];
 const usual = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
-const chosen = process.env.QUORUMSCOPE_ONLY_STEPS === 'true' ? [measureSixNodes, measureEdits, measureRisks] : usual;
+const chosen = process.env.QUORUMSCOPE_ONLY_STEPS === 'true' ? [measureSixNodes, measureEdits, measureRisks, measurePanels] : usual;
 for (const measure of chosen) {
   try {
     for (const { text, fails } of judge(await measure(browser), ADDRESSES.length > 1)) {
