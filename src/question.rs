@@ -67,6 +67,16 @@ pub(crate) struct Review {
 }
 
 impl Review {
+    /// Gives the questions that share steps one end, so that a statement's length doesn't tell what each one measures.
+    fn align_shared_steps(&mut self) {
+        for group in self.questions.chunk_by_mut(|one, next| one.steps.start == next.steps.start) {
+            let end = group.iter().map(|it| it.steps.end).max().unwrap_or_default();
+            for question in group.iter_mut().filter(|it| !it.steps.is_empty()) {
+                question.steps.end = end;
+            }
+        }
+    }
+
     /// Returns the answer that stands beside the teacher's line at index `line`.
     pub fn answer_at(&self, line: usize) -> Option<&str> {
         let question = self.questions.iter().find(|it| it.answer == line)?;
@@ -110,6 +120,7 @@ impl Solver<'_> {
                 }
             }
         }
+        review.align_shared_steps();
         review
     }
 }

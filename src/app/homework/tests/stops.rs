@@ -210,7 +210,7 @@ fn a_what_if_replays_to_its_question_and_changes_its_answer() {
             hall.send(TimeMsg::Cue);
         }
         assert!(hall.headline().ends_with("Is it saved?"));
-        assert_eq!(hall.headline().contains("W = 3"), is_rule, "{}", hall.headline());
+        assert_eq!(hall.headline().contains("W\u{a0}=\u{a0}3"), is_rule, "{}", hall.headline());
         assert_eq!(hall.next(), "Answer: not acknowledged");
     }
 }

@@ -134,15 +134,19 @@ fn a_higher_w_holds_for_the_puts_before_the_question() {
     play_to_end(&mut model);
     assert!(is_stale(&model));
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
-    assert!(model.run().cues().demo_question() == question && !model.is_moving());
+    assert!(!model.is_moving());
     let rule = model.run.mode.demo().unwrap().new_rule.as_ref().unwrap();
+    assert_eq!(
+        *model.run().cues().demo_question().unwrap(),
+        format!("{} {}", rule.question, question.as_ref().unwrap())
+    );
     assert!(
         rule.question.contains('3') && rule.earlier_change.is_some() && rule.overridden.is_none()
     );
     assert_eq!(
         model.demo_panel().unwrap().remarks.len(),
-        3,
-        "the change is named, it isn't saved, and a result changed"
+        2,
+        "the change isn't saved, and a result changed"
     );
     play_to_end(&mut model);
     assert_eq!(answers(&model)[1], Answer::Outcome(Some(Outcome::Unknown)));
