@@ -279,7 +279,7 @@ for (const viewport of ['desk', 'phone']) {
 
     if (!isPhone) return;
     test('Steps leaves the picture and the bar where they are', async ({ page }) => {
-      await open(page, { viewport, calm: true, fragment: STRICT });
+      await open(page, { viewport, calm: true, fragment: 'nodes=3' });
       const topOf = async (name) => (await page.getByTestId(name).boundingBox()).y;
       const put = await topOf('put-0');
       await page.getByTestId('sheet-more').tap();
@@ -291,7 +291,7 @@ for (const viewport of ['desk', 'phone']) {
     });
 
     test('a long list of items is kept whole', async ({ page }) => {
-      await open(page, { viewport, calm: true, fragment: STRICT });
+      await open(page, { viewport, calm: true, fragment: 'nodes=3' });
       await page.getByTestId('add-item-0').pressSequentially('apples, bananas, oranges, tomatoes');
       await page.keyboard.press('Enter');
       await page.getByTestId('put-0').tap();
