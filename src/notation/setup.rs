@@ -2,7 +2,7 @@
 
 mod places;
 
-pub(super) use places::Places;
+pub(super) use places::{Places, is_usual_for_node};
 
 use super::Remarks;
 use super::known::Known;

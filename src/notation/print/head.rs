@@ -2,6 +2,7 @@
 
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
+use crate::notation::setup::is_usual_for_node;
 use crate::scenario::{self, Changes, Scenario, WORKBENCH, format, json, letter_name};
 use crate::scene::StageView;
 use crate::sim::command::Command;
@@ -89,7 +90,8 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         others.extend(cluster.leader.as_deref().map(words::leader));
         let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
         others.extend(places.map(|(key, position)| {
-            let is_like_node = nodes.iter().any(|it| it.eq_ignore_ascii_case(key)) && key != "x";
+            let is_like_node = is_usual_for_node(key)
+                || nodes.iter().any(|it| it.eq_ignore_ascii_case(key)) && key != "x";
             words::positions(
                 &if is_like_node { format!("“{key}”") } else { quoted(key) },
                 &[*position],

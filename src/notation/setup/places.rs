@@ -19,8 +19,11 @@ const DEGREES: RingRange = RingRange { from: 0, to: 359 };
 const RING_FIELDS: [&str; 6] =
     ["preset", "ring", "tokens", "positions", "preference", "data_centers"];
 
-/// Returns true for a name such as "S1" or "node2".
-fn is_numbered_node(name: &str) -> bool {
+/// Returns true for a name such as "E", "S1" or "node2". Exercises use K and X for keys.
+pub(in crate::notation) fn is_usual_for_node(name: &str) -> bool {
+    if let [letter] = name.as_bytes() {
+        return letter.is_ascii_uppercase() && !b"KX".contains(letter);
+    }
     let stem = name.trim_end_matches(char::is_numeric);
     stem != name && ["n", "s", "node", "server"].iter().any(|it| it.eq_ignore_ascii_case(stem))
 }
@@ -91,7 +94,7 @@ impl<'a> Places<'a> {
             subject => subject == Subject::Key,
         };
         let is_like_node = place.subject == Subject::Node
-            || is_numbered_node(name)
+            || is_usual_for_node(name)
             || !self.tokens.is_empty() && known.is_next_node(name);
         match (known.find(name), &place.positions[..]) {
             (Some((Role::Node, node)), positions) if !is_key => {

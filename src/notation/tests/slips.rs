@@ -124,6 +124,8 @@ const REFUSED: &[(&str, usize, &str)] = &[
     ("Node P at 10; Ann puts 1", 1, "no node"),
     ("A at 10; Ann puts 1", 1, "B and C"),
     ("A at 1, B at 2, C at 3; D at 4; Ann puts 1", 2, "no node"),
+    ("A at 1, B at 2, C at 3; E at 4; Ann puts 1", 2, "no node"),
+    ("P at 1; Ann puts 1", 1, "no node"),
     ("ring from 0 to 63; Ann puts 1; Add D at 64", 3, "63"),
     ("3 nodes; Network: loss = 10; W = 1; Ann puts 1", 2, "loss = 10%”"),
     ("Ann puts 1; Wait 2 months", 2, "“months”"),

@@ -255,7 +255,7 @@ fn steps_that_prepare_the_next_question_are_no_part_of_this_one() {
     use crate::homework::problem::{Medium, StoryProblem};
     let statement_lengths = |between: &str| {
         let story = format!(
-            "A at 10\nB at 30\nC at 50\nE at 70\nk at 40\nAsk: Where?\nAnswer: the replicas of k\n{between}\n\
+            "Nodes: A, B, C, E\nA at 10\nB at 30\nC at 50\nE at 70\nk at 40\nAsk: Where?\nAnswer: the replicas of k\n{between}\n\
              Ask: Saved?\nAnswer: whether Alice's put is saved\nAlice puts k = 1 via C\nKill A"
         );
         let problem = StoryProblem::read(&story).unwrap();
