@@ -47,6 +47,7 @@ impl App {
                     { step_buttons(position, form) }
                     <>{ last }</>
                 </div>
+                <div class="bar-backdrop" />
                 <div class="bar-seek">{ for (form == BarForm::Desk).then(|| seek(position.now, &scene.timeline)) }</div>
                 <span class="flight-count muted">{ waits }</span>
             </section>
