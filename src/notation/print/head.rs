@@ -11,6 +11,7 @@ use crate::sim::setup::Setup;
 use crate::text::forms::{self, quoted, settings};
 use crate::text::notation as words;
 use crate::text::page::{self, setup};
+use std::rc::Rc;
 
 /// How much detail the cluster's setup needs when it's printed as text. Parsing that text must give the same cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,6 +48,14 @@ pub(super) fn idle_rounds(scenario: &Scenario, run: &History) -> Option<String> 
     let plays_them = !scenario.setup().skips_idle_rounds
         && worlds.any(|it| it.cluster().policy.anti_entropy.is_some() && it.loses_at_random());
     plays_them.then(|| field("skip_idle_rounds", &false))
+}
+
+/// Returns the line that places `key`, in quotes if it could be read as a node.
+fn key_position(key: &str, position: i64, nodes: &[Rc<str>]) -> String {
+    let is_node_name = key != "x" && nodes.iter().any(|it| it.eq_ignore_ascii_case(key));
+    let name =
+        if is_node_name || is_usual_for_node(key) { format!("“{key}”") } else { quoted(key) };
+    words::positions(&name, &[position])
 }
 
 pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
@@ -89,14 +98,7 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
         first.extend(settings(&policy, &own.policy));
         others.extend(cluster.leader.as_deref().map(words::leader));
         let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
-        others.extend(places.map(|(key, position)| {
-            let is_like_node = is_usual_for_node(key)
-                || nodes.iter().any(|it| it.eq_ignore_ascii_case(key)) && key != "x";
-            words::positions(
-                &if is_like_node { format!("“{key}”") } else { quoted(key) },
-                &[*position],
-            )
-        }));
+        others.extend(places.map(|(key, position)| key_position(key, *position, nodes)));
         if detail == Detail::WithTokens {
             others.extend(cluster.ring.map(|it| words::ring(it.from, it.to)));
             let tokens = cluster.tokens.iter().flatten();
