@@ -25,7 +25,7 @@ async function fits(page, target) {
 /** The states of an ordinary run, on each screen. */
 const USUAL = {
   desk: ['repair', 'overloaded', 'own-clocks', 'system', 'homework-checklist', 'revision-sheet'],
-  phone: ['siblings', 'in-three-card', 'sixty-operations', 'homework-set', 'homework-paper'],
+  phone: ['siblings', 'in-three-card', 'sixty-operations', 'sequence', 'contended', 'homework-set', 'homework-paper'],
 };
 
 for (const viewport of ['desk', 'phone']) {
