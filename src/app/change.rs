@@ -141,7 +141,7 @@ impl Picked {
             message,
             name: words::title(wording, finished.flight).into(),
             can_drop: can_change && !finished.is_lost(),
-            note: places.is_empty().then_some(note),
+            note: if places.is_empty() { Some(note) } else { None },
             places,
             menu,
         })

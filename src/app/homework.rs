@@ -133,7 +133,7 @@ impl Homework {
         {
             return Some(HomeworkView::Problem(problem));
         }
-        let draft = desk.open.as_ref().filter(|_| page == Page::Draft).map(|it| &it.1);
+        let draft = if page == Page::Draft { desk.open.as_ref().map(|it| &it.1) } else { None };
         let listed = match catalog {
             Catalog::There(listed) => listed,
             Catalog::Failed => return Some(HomeworkView::Failed(lesson_words::LIST_FAILED.into())),

@@ -305,7 +305,7 @@ fn with_fixed_knob(
     let places_anew = knob == Knob::Placement
         && knob.value(&policy) == value
         && header.setup.positions.given_ring().is_some();
-    let virtual_nodes = places_anew.then_some(policy.virtual_nodes);
+    let virtual_nodes = if places_anew { Some(policy.virtual_nodes) } else { None };
     let changes = Changes { policy: Some(&policy), virtual_nodes, ..Changes::default() };
     blank_run(header.scenario(), world, changes)
 }

@@ -19,17 +19,26 @@ fn printed(file: &str) -> Result<CommandOutput, LoadError> {
     let story = scenario.story_of(&played.history);
     let printed = notation::print(&scenario, &played.history, &story, Ending::AsPlayed);
     let expectations = played.checked.iter().filter(|it| it.expected.is_some()).count();
-    let omitted = [
-        (!scenario.about().is_empty()).then(|| words::DESCRIPTION.to_owned()),
-        (expectations > 0).then(|| words::expectations(expectations)),
-        (FileKind::of(&source.text) == FileKind::Lesson).then(|| words::LESSON.to_owned()),
-        scenario.setup().network.is_none().then(|| words::MANUAL_DELIVERY.to_owned()),
-        (!printed.omitted.is_empty()).then(|| words::steps(&printed.omitted)),
-    ];
-    let warnings = omitted.into_iter().flatten().map(|it| words::omits(&it));
-    let warnings =
-        warnings.chain((!printed.is_faithful).then(|| words::PLAYS_DIFFERENTLY.to_owned()));
+    let mut warnings = Vec::new();
+    if !scenario.about().is_empty() {
+        warnings.push(words::omits(words::DESCRIPTION));
+    }
+    if expectations > 0 {
+        warnings.push(words::omits(&words::expectations(expectations)));
+    }
+    if FileKind::of(&source.text) == FileKind::Lesson {
+        warnings.push(words::omits(words::LESSON));
+    }
+    if scenario.setup().network.is_none() {
+        warnings.push(words::omits(words::MANUAL_DELIVERY));
+    }
+    if !printed.omitted.is_empty() {
+        warnings.push(words::omits(&words::steps(&printed.omitted)));
+    }
+    if !printed.is_faithful {
+        warnings.push(words::PLAYS_DIFFERENTLY.to_owned());
+    }
     let diagnostics =
-        warnings.map(|it| format!("{}: {}\n", source.name, program::warning(&it))).collect();
+        warnings.iter().map(|it| format!("{}: {}\n", source.name, program::warning(it))).collect();
     Ok(CommandOutput { output: printed.text, diagnostics, code: 0 })
 }

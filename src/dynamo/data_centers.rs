@@ -62,7 +62,7 @@ impl DataCenters {
 
     /// Returns these data centers if there are at least two.
     pub fn several(&self) -> Option<&Self> {
-        (self.last() > 0).then_some(self)
+        if self.last() > 0 { Some(self) } else { None }
     }
 
     pub fn name(&self, center: CenterId) -> &str {

@@ -212,10 +212,11 @@ fn used_height(stage: &Stage) -> Range<i32> {
         Mark::Text(label) if label.role != Role::KeyHash.class() => Some(label.area),
         _ => None,
     });
-    let (center, radius) = stage.circle;
-    let ring =
-        stage.is_ring.then(|| Area::around(center, 2 * radius, 2 * radius).grown(MARGIN / 2));
-    let areas = Vec::from_iter(areas.chain(ring).chain(stage.middle.iter().map(|it| it.area)));
+    let mut areas = Vec::from_iter(areas.chain(stage.middle.iter().map(|it| it.area)));
+    if stage.is_ring {
+        let (center, radius) = stage.circle;
+        areas.push(Area::around(center, 2 * radius, 2 * radius).grown(MARGIN / 2));
+    }
     let top = areas.iter().map(|it| it.top).min().unwrap_or(0);
     top..areas.iter().map(|it| it.bottom()).max().unwrap_or(top)
 }

@@ -135,7 +135,7 @@ impl Assignment {
     pub(crate) fn has_outline(&self, outline: &Self) -> bool {
         // A story's title is only prose.
         let title = |lesson: &SetLesson| {
-            lesson.own.as_deref().filter(|_| !lesson.is_story).map(without_overrides)
+            if lesson.is_story { None } else { lesson.own.as_deref().map(without_overrides) }
         };
         let is_same = |(set, named): (&SetLesson, &SetLesson)| {
             title(set) == title(named) && (set.key == named.key || set.has_bare_key(&named.key))

@@ -92,7 +92,7 @@ impl Library {
 
     /// Returns an assignment's story with answers. It's there only after [`Self::add_own`].
     pub(crate) fn problem(&self, set: &SetLesson) -> Option<&Rc<StoryProblem>> {
-        self.problems.get(&set.key).filter(|_| set.is_story)
+        if set.is_story { self.problems.get(&set.key) } else { None }
     }
 
     /// Returns the library's copy of an assignment's lesson. A teacher's own lesson is there only after

@@ -31,7 +31,7 @@ impl Lesson {
             .find_map(|step| named_view(step.view, step.chart));
         let held = named.or(self.scenario.view());
         let looked_at = |step: &NarratedStep| {
-            step.look.contains(&Look::Versions).then_some(StageView::Versions)
+            if step.look.contains(&Look::Versions) { Some(StageView::Versions) } else { None }
         };
         let view = match self.steps.get(part) {
             Some(step) => step.view.or(looked_at(step)).or(held),

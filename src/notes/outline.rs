@@ -56,7 +56,7 @@ pub(crate) fn only_story(text: &str) -> Option<String> {
     let block = Outline::of(text).blocks.into_iter().next()?;
     let is_alone =
         text[..block.range.start].trim().is_empty() && text[block.range.end..].trim().is_empty();
-    is_alone.then(|| "\n".repeat(block.line) + &block.text)
+    if is_alone { Some("\n".repeat(block.line) + &block.text) } else { None }
 }
 
 impl Outline {

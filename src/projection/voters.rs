@@ -15,5 +15,5 @@ pub(super) fn voters(all: &DataCenters, only: Option<CenterId>) -> String {
 pub(super) fn next_voters(world: &World, at: Endpoint) -> Option<String> {
     let is_local = world.cluster().policy.serial_consistency == SerialConsistency::LocalSerial;
     let all = world.several_centers()?;
-    Some(voters(all, is_local.then_some(all.center_of(at))))
+    Some(voters(all, if is_local { Some(all.center_of(at)) } else { None }))
 }

@@ -71,7 +71,9 @@ impl AppLink {
     /// Works like `sends`, but ignores the rest of a double click, which would land on whatever the first click brought up.
     pub(crate) fn sends_once(&self, msg: impl Into<Msg>) -> Callback<MouseEvent> {
         let msg = msg.into();
-        self.reads(move |event: MouseEvent| (event.detail() <= 1).then(|| msg.clone()))
+        self.reads(
+            move |event: MouseEvent| if event.detail() <= 1 { Some(msg.clone()) } else { None },
+        )
     }
 
     /// Returns a callback that sends the selection message `msg` and shows the selection's panel.

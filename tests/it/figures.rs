@@ -94,8 +94,12 @@ fn flaws(picture: &Picture, requests: Option<usize>) -> Vec<String> {
             && area.top >= 0
             && area.right() <= picture.size.width
             && area.bottom() <= picture.size.height;
-        flaws.extend((label.size < LETTERS_LEAST).then(|| format!("“{text}” is small")));
-        flaws.extend((!is_inside || text.contains('…')).then(|| format!("“{text}” is cut")));
+        if label.size < LETTERS_LEAST {
+            flaws.push(format!("“{text}” is small"));
+        }
+        if !is_inside || text.contains('…') {
+            flaws.push(format!("“{text}” is cut"));
+        }
         let others = labels[..at].iter().filter(|it| it.area.grown(-10).meets(area.grown(-10)));
         flaws.extend(others.map(|it| format!("“{text}” overlaps “{}”", it.text)));
     }
@@ -114,7 +118,7 @@ fn a_seeded_figure_is_readable_or_refused_with_a_width_that_works() {
         let requests =
             history.commands().iter().filter(|it| it.command.request().is_some()).count();
         for view in StageView::ALL.iter().copied().filter(|it| it.shows_one_key()) {
-            let requests = (view == StageView::Sequence).then_some(requests);
+            let requests = if view == StageView::Sequence { Some(requests) } else { None };
             for width in WIDTHS {
                 let flaws = match figure(&history, view, width).map_err(|it| it.wider) {
                     Ok(picture) => flaws(&picture, requests),

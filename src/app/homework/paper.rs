@@ -96,7 +96,9 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
         let Some(card) = step_card(&model) else { break };
         let (is_first, is_question) =
             (questions.is_empty(), matches!(card.part, LessonPart::Asks(_)));
-        story.extend(card.say.clone().filter(|_| is_first || is_question));
+        if is_first || is_question {
+            story.extend(card.say.clone());
+        }
         // Our own questions state what they need, and some ask for R or W.
         if name.is_empty() && exercise.is_none() && is_question {
             let system = model.system();

@@ -46,8 +46,10 @@ impl<'a> HandInReceipt<'a> {
 /// Returns the link in `text` if that is a hand-in's file. A damaged one gives a link without a code.
 pub(in crate::app) fn hand_in_link(text: &str) -> Option<String> {
     let bare = Page::HandIn.link("");
-    let is_meant = text.contains(&format!("#{bare}=")) && !text.trim_start().starts_with('{');
-    is_meant.then(|| Submission::hand_in(text).map_or(bare, |it| it.link()))
+    if !text.contains(&format!("#{bare}=")) || text.trim_start().starts_with('{') {
+        return None;
+    }
+    Some(Submission::hand_in(text).map_or(bare, |it| it.link()))
 }
 
 impl Homework {

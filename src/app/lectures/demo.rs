@@ -109,11 +109,10 @@ impl DemoPlayer<'_> {
     /// Shows the screen at index `at` of a teacher's story.
     pub(in crate::app) fn show_screen(&mut self, at: usize) {
         let Mode::Demo(demo) = &mut self.run.mode else { return };
-        let Some(screen) =
-            demo.screens.all.get(at).filter(|_| demo.is_on_script(self.run.document.history()))
-        else {
+        let Some(screen) = demo.screens.all.get(at) else { return };
+        if !demo.is_on_script(self.run.document.history()) {
             return;
-        };
+        }
         let (stop, view) = (demo.stops[screen.cue], demo.screens.view());
         demo.screens.shown = at;
         let new_view = demo.screens.view().filter(|it| Some(*it) != view);

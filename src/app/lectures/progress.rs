@@ -137,7 +137,7 @@ impl Cues<'_> {
         let way_back = self.way_back(bookmark);
         let question = self.demo_question().or_else(|| self.waiting_screens()?.answer());
         let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
-        let unsaved = is_unsaved.then(|| words::NOT_SAVED.to_owned());
+        let unsaved = if is_unsaved { Some(words::NOT_SAVED.to_owned()) } else { None };
         let Some(demo) = self.demo else {
             let slot = Rc::clone(&way_back.as_ref()?.slot);
             return Some(DemoPanel {
@@ -191,17 +191,18 @@ impl Cues<'_> {
     /// Says what the lecturer's changes have done to the first `begun` cues of `demo`.
     fn remarks_on_changes(&self, demo: &OpenDemo, begun: usize, state: &DemoState) -> Vec<String> {
         let mut remarks = Vec::new();
-        let Some(varied) =
-            demo.varied.as_ref().filter(|_| demo.is_on_script(self.document.history()))
-        else {
+        let Some(varied) = &demo.varied else { return remarks };
+        if !demo.is_on_script(self.document.history()) {
             return remarks;
-        };
+        }
         if let Some(rule) = &demo.new_rule {
             if !demo.screens.all.is_empty() && self.demo_question().is_none() {
                 remarks.push(rule.question.to_string());
             }
             remarks.extend(rule.overridden.clone());
-            remarks.extend(rule.earlier_change.clone().filter(|_| *state != DemoState::Over));
+            if *state != DemoState::Over {
+                remarks.extend(rule.earlier_change.clone());
+            }
         }
         for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
             let remark = words::deviation(self.document.history().edge_world().names(), deviation);
@@ -217,7 +218,10 @@ impl Cues<'_> {
 
     /// Returns true if the lecturer has made a change that the demo is yet to be replayed with.
     pub(super) fn has_what_if(&self) -> bool {
-        let Some(demo) = self.demo.filter(|_| self.is_scene_as_opened()) else { return false };
+        let Some(demo) = self.demo else { return false };
+        if !self.is_scene_as_opened() {
+            return false;
+        }
         let own = demo.own_commands(self.document.history());
         !demo.is_on_script(self.document.history())
             && own.iter().any(|it| WhatIf::can_be(&it.command))

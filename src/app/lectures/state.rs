@@ -147,9 +147,11 @@ impl OpenDemo {
     /// Returns the index of the shown screen, if playback waits at its place.
     pub fn screen_at(&self, here: Stop) -> Option<usize> {
         let place = self.stops[self.screens.current()?.cue];
-        let pause = self
-            .stop_at(here)
-            .or_else(|| Some(self.stops.len() - 1).filter(|_| self.cue_at(here).is_none()))?;
+        let pause = match self.stop_at(here) {
+            Some(pause) => pause,
+            None if self.cue_at(here).is_none() => self.stops.len() - 1,
+            None => return None,
+        };
         if self.stops[pause] == place && self.until.is_none() {
             Some(self.screens.shown)
         } else {

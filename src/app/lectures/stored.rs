@@ -54,7 +54,10 @@ pub(in crate::app) struct StoredWhatIf {
 impl StoredWhatIf {
     /// Returns `None` unless `run` is a demo that the lecturer has changed without editing its steps.
     pub fn of(run: &OpenRun, bookmark: Option<&Bookmark>) -> Option<Self> {
-        let demo = run.mode.demo().filter(|_| run.cues().is_scene_as_opened())?;
+        let demo = run.mode.demo()?;
+        if !run.cues().is_scene_as_opened() {
+            return None;
+        }
         let left_at_us = run.cues().way_back(bookmark)?.at.as_us();
         let pending = StoredChange::of(demo, &run.document);
         Some(Self { played: demo.changes.clone(), pending, has_ended: demo.has_ended, left_at_us })

@@ -179,12 +179,20 @@ impl OpenDemo {
         let contrast = before.contrast(after);
         let line = contrast::line(&contrast, &before);
         let [old, new] = [&self.written.setup.policy, &varied.story.setup.policy];
-        self.new_rule = (old != new).then(|| NewRule {
-            question: words::what_if(old, new).into(),
-            earlier_change: precedes_question(&contrast, &before, history, varied)
-                .then(|| words::already_changed(&line)),
-            overridden: overriding_step(old, history),
-        });
+        self.new_rule = if old == new {
+            None
+        } else {
+            let changes_earlier = precedes_question(&contrast, &before, history, varied);
+            Some(NewRule {
+                question: words::what_if(old, new).into(),
+                earlier_change: if changes_earlier {
+                    Some(words::already_changed(&line))
+                } else {
+                    None
+                },
+                overridden: overriding_step(old, history),
+            })
+        };
         self.rescued = before.rescued(&contrast, after);
         self.contrast = Some(line);
     }

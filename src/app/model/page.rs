@@ -196,7 +196,7 @@ impl Model {
     }
 
     pub(crate) fn own_history(&self) -> Option<&HistoryForm> {
-        self.run.shows_own_history().then_some(&self.history_form)
+        if self.run.shows_own_history() { Some(&self.history_form) } else { None }
     }
 
     /// Returns the panel's contents, or `None` while it's closed.

@@ -49,8 +49,10 @@ impl Model {
     /// Returns how many presses of the browser's Back button lead from this page to the checklist, the table of marks or
     /// the Teach page.
     pub(crate) fn page_depth(&self) -> u8 {
-        let page = self.homework.page.filter(|_| self.lessons.current.slot.is_none());
-        page.map_or(0, |_| u8::from(self.homework.is_subpage()) + u8::from(self.is_in_lesson()))
+        if self.homework.page.is_none() || self.lessons.current.slot.is_some() {
+            return 0;
+        }
+        u8::from(self.homework.is_subpage()) + u8::from(self.is_in_lesson())
     }
 
     pub(super) fn open_homework(&mut self, link: &TeachingLink) {

@@ -122,7 +122,7 @@ impl StoryText {
         let is_new = std::mem::take(&mut self.is_mended)
             || reading.story != self.reading.story
             || reading.scenario.head() != self.reading.scenario.head();
-        let played = is_new.then(|| reading.play());
+        let played = if is_new { Some(reading.play()) } else { None };
         if let Some((run, played)) = &played {
             (self.results, self.review) =
                 (notation::results(run, played), reading.review(run, played));

@@ -35,7 +35,9 @@ pub(in crate::app) fn follow(
     }
     let place = |after: usize| {
         let (above, below) = old.steps().split_at(after.min(old.steps().len()));
-        if let Some(next) = below.iter().filter_map(kept).min().filter(|_| open != Some(after)) {
+        if open != Some(after)
+            && let Some(next) = below.iter().filter_map(kept).min()
+        {
             return next;
         }
         let end = above.iter().filter_map(kept).max().map_or(0, |it| it + 1);
@@ -133,7 +135,11 @@ impl Outline<'_> {
                 label: line.label.into(),
                 text: line.text.clone(),
                 result: review.answer_at(index).map(str::to_owned),
-                fault: review.fault_at(index).filter(|_| is_over).map(story_text::sentence),
+                fault: if is_over {
+                    review.fault_at(index).map(story_text::sentence)
+                } else {
+                    None
+                },
             })
         };
         lines.iter().enumerate().filter(is_listed).map(row).collect()

@@ -50,7 +50,11 @@ impl StoryEditor<'_> {
         let reading = self.run.outline().read_steps(&text);
         let has_other_key =
             |it: &RecordedStep| it.command.request().is_some_and(|it| it.key != reading.key);
-        let setup = self.run.outline().is_whole_story(&text).then(|| words::NEW_SETUP.to_owned());
+        let setup = if self.run.outline().is_whole_story(&text) {
+            Some(words::NEW_SETUP.to_owned())
+        } else {
+            None
+        };
         let mut rows = Vec::from_iter(
             reading.story.steps().iter().map(|it| notation::line_of(it, has_other_key(it))),
         );

@@ -45,9 +45,10 @@ impl StoredDraft {
     }
 
     fn as_stored(&self) -> Option<LecturePlan> {
-        let mut plan = LecturePlan::parse_as_stored(&self.text)
-            .ok()
-            .filter(|_| self.kind == DraftKind::Lecture)?;
+        if self.kind != DraftKind::Lecture {
+            return None;
+        }
+        let mut plan = LecturePlan::parse_as_stored(&self.text).ok()?;
         plan.notes.clone_from(&self.notes);
         Some(plan)
     }
@@ -189,7 +190,8 @@ impl Desk {
     /// Returns the former index of the part that was last removed from the open lecture. Returns `None` unless that removal
     /// can still be undone.
     pub(in crate::app) fn removed_part(&self) -> Option<usize> {
-        self.removed_at.filter(|_| self.can_restore_open())
+        let index = self.removed_at?;
+        if self.can_restore_open() { Some(index) } else { None }
     }
 
     /// Returns true if new notes have just replaced the open lecture, and that can still be undone.

@@ -82,10 +82,11 @@ fn ignored_start(
             }
         }
         Target::Single(format) => Some(words::from_first_step(format.name, last)),
-        Target::Figure(file) => (first < last).then(|| words::from_first_step(file.name(), last)),
+        Target::Figure(file) if first < last => Some(words::from_first_step(file.name(), last)),
+        Target::Figure(_) => None,
         Target::Series(SeriesKind::RequestGif) => {
             let request = first + ExportedStep::last_request(view, steps)?;
-            (first < request).then(|| words::only_one_request(request))
+            if first < request { Some(words::only_one_request(request)) } else { None }
         }
         Target::Series(SeriesKind::Steps | SeriesKind::Rounds | SeriesKind::RunGif) => None,
     }

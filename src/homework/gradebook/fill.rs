@@ -76,7 +76,7 @@ impl Gradebook {
         if filled.maxima.is_some() && choices.scale.is_none() {
             return filled;
         }
-        let scale = maximum.filter(|_| choices.scale == Some(Scale::ToMaximum));
+        let scale = if choices.scale == Some(Scale::ToMaximum) { maximum } else { None };
         let decimal_mark = self.decimal_mark(column);
         let mut numbers = Vec::new();
         for Mark { at, total, out_of } in marks {

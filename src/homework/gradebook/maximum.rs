@@ -40,8 +40,9 @@ impl Gradebook {
         let is_next = self.is_moodles()
             || rows[self.header].cell(column + 1).starts_with(&format!("{title} - "));
         let titled = COLUMNS.iter().find_map(|it| self.column(it)).filter(|at| *at != column);
+        let next = if is_next { Some(column + 1) } else { None };
         let in_column = titled
-            .or(is_next.then_some(column + 1))
+            .or(next)
             .and_then(|beside| self.students.iter().find_map(|at| number(rows[*at].cell(beside))));
         in_title(title).or(in_row).or(in_column)
     }

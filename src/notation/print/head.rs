@@ -47,7 +47,7 @@ pub(super) fn idle_rounds(scenario: &Scenario, run: &History) -> Option<String> 
     let mut worlds = waits.map(|it| run.world_at(it.after));
     let plays_them = !scenario.setup().skips_idle_rounds
         && worlds.any(|it| it.cluster().policy.anti_entropy.is_some() && it.loses_at_random());
-    plays_them.then(|| field("skip_idle_rounds", &false))
+    if plays_them { Some(field("skip_idle_rounds", &false)) } else { None }
 }
 
 /// Returns the line that places `key`, in quotes if it could be read as a node.

@@ -95,5 +95,5 @@ fn range(token: &Token) -> Option<Vec<String>> {
             Vec::from_iter((first..=last).take(most).map(|it| format!("{stem}{it}")))
         }
     };
-    (names.len() > 2).then_some(names)
+    if names.len() > 2 { Some(names) } else { None }
 }

@@ -66,7 +66,7 @@ impl Writer<'_> {
 
     /// Returns a file's flag for a detail: `true` if the line has it, and otherwise nothing.
     fn flag(&self, detail: Form) -> Option<bool> {
-        self.parsed.details.contains(&detail).then_some(true)
+        if self.parsed.details.contains(&detail) { Some(true) } else { None }
     }
 
     /// Returns the fields that a put and a delete share.

@@ -63,8 +63,11 @@ impl OverlayDrawing<'_> {
             lit: related.or(explained),
             lineage,
             steps,
-            counts: is_main_view
-                .then(|| self.counts.unwrap_or_else(|| self.counts(self.picture.edge))),
+            counts: if is_main_view {
+                Some(self.counts.unwrap_or_else(|| self.counts(self.picture.edge)))
+            } else {
+                None
+            },
         }
     }
 

@@ -49,8 +49,10 @@ impl TeacherLine {
 
     /// Returns the view that a `View:` line names.
     pub(crate) fn view(&self) -> Option<StageView> {
-        let is_named = |view: &StageView| view.name().eq_ignore_ascii_case(&self.text);
-        StageView::ALL.iter().copied().find(is_named).filter(|_| self.label == LineLabel::View)
+        if self.label != LineLabel::View {
+            return None;
+        }
+        StageView::ALL.iter().copied().find(|view| view.name().eq_ignore_ascii_case(&self.text))
     }
 }
 

@@ -224,7 +224,7 @@ impl Writer<'_> {
                 pr: needed.primaries.map(AmongCount::of),
                 contact: contact.as_ref().map(|nodes| self.nodes(nodes)),
                 cells: cells.as_ref().map(|cells| texts(cells)),
-                serial: is_serial.then_some(true),
+                serial: if *is_serial { Some(true) } else { None },
             })),
             ClientOp::Put { value, context, timestamp_us, ttl, condition } => {
                 let put = Box::new(Put {
@@ -279,7 +279,7 @@ impl Writer<'_> {
 
 fn condition_of(condition: &Condition) -> format::Condition {
     let equals = condition.expected().and_then(format::Value::of);
-    format::Condition { absent: equals.is_none().then_some(true), equals }
+    format::Condition { absent: if equals.is_none() { Some(true) } else { None }, equals }
 }
 
 fn texts(names: &[Rc<str>]) -> Vec<String> {

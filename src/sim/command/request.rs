@@ -95,9 +95,9 @@ impl ClientOp {
     /// for a plain put, get or merge.
     pub(crate) fn intent(&self) -> Option<Intent> {
         match self {
-            Self::Get { is_serial, .. } => is_serial.then_some(Intent::Serial),
+            Self::Get { is_serial: true, .. } => Some(Intent::Serial),
             Self::Put { condition, .. } => condition.clone().map(Intent::If),
-            Self::Merge(_) => None,
+            Self::Get { is_serial: false, .. } | Self::Merge(_) => None,
             Self::Update(update) => Some(Intent::Update(update.clone())),
         }
     }
@@ -168,7 +168,7 @@ impl Seed {
             if self.dot.is_some_and(|dot| dot.actor == entry.actor) {
                 entry.counter -= 1;
             }
-            (entry.counter > 0).then_some(entry)
+            if entry.counter > 0 { Some(entry) } else { None }
         });
         Version {
             origin,

@@ -308,9 +308,17 @@ pub(crate) fn ended(counted_from: Option<usize>, is_puzzle_left: bool) -> String
 /// Describes an earlier attempt at a lesson, so that a learner can tell if it's theirs. `when` may be empty.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn attempt(answers: usize, has_solution: bool, when: &str) -> String {
-    let answers = (answers > 0).then(|| super::homework::counted(answers, "answer"));
-    let parts = [answers.as_deref(), has_solution.then_some("puzzle solved"), Some(when)];
-    Vec::from_iter(parts.into_iter().flatten().filter(|it| !it.is_empty())).join(" · ")
+    let mut parts = Vec::new();
+    if answers > 0 {
+        parts.push(super::homework::counted(answers, "answer"));
+    }
+    if has_solution {
+        parts.push("puzzle solved".to_owned());
+    }
+    if !when.is_empty() {
+        parts.push(when.to_owned());
+    }
+    parts.join(" · ")
 }
 
 pub(crate) fn met(count: usize, of: usize) -> String {

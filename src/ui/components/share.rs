@@ -92,8 +92,10 @@ pub(crate) fn link_copied() -> FileMsg {
 pub(super) fn local_note(on_localhost: &'static str) -> Option<&'static str> {
     if browser::is_local_file() {
         Some(crate::text::link::FROM_FILE)
+    } else if browser::is_localhost() {
+        Some(on_localhost)
     } else {
-        browser::is_localhost().then_some(on_localhost)
+        None
     }
 }
 

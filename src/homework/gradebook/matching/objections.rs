@@ -23,7 +23,7 @@ impl Index<'_> {
         let sender = &row.sender;
         // A name in a path was already compared with its id's row.
         let is_settled = self.issued(sender, &row.file) == [at];
-        let listed = Some(&*sender.name).filter(|_| !is_settled && !sender.is_name_guessed);
+        let listed = if is_settled || sender.is_name_guessed { None } else { Some(&*sender.name) };
         let inside = typed(row).filter(|name| self.is_signed_by_another(name, at));
         inside
             .or_else(|| listed.filter(|name| self.is_anothers(name, at)))
@@ -33,9 +33,12 @@ impl Index<'_> {
     /// Returns the words beside the link, or the name of its file or folder, if they name a classmate. Such texts may say
     /// anything, so an unknown name doesn't count.
     fn other_label<'r>(&self, row: &'r MarkedRow, at: usize) -> Option<&'r str> {
-        let mut path = row.file.rsplit('/').filter(|_| row.sender.issuer == Issuer::List);
-        let stem = path.next().map(|it| it.rsplit_once('.').map_or(it, |it| it.0));
-        let folder = path.next().filter(|it| self.is_classmates(it, at));
+        let (mut stem, mut folder) = (None, None);
+        if row.sender.issuer == Issuer::List {
+            let mut path = row.file.rsplit('/');
+            stem = path.next().map(|it| it.rsplit_once('.').map_or(it, |it| it.0));
+            folder = path.next().filter(|it| self.is_classmates(it, at));
+        }
         // Canvas's name is no longer the sender's if all its files have other names inside.
         let start = stem.and_then(|it| it.split('_').next());
         let labels = [Some(&*row.sender.label), stem, start, folder].into_iter().flatten();
@@ -84,5 +87,5 @@ impl Index<'_> {
 
 /// Returns the name inside the hand-in, unless it just repeats the sender, as a receipt's row does.
 fn typed(MarkedRow { student, sender, .. }: &MarkedRow) -> Option<&str> {
-    (*student != sender.name && !sender.ids.contains(student)).then_some(student)
+    if *student == sender.name || sender.ids.contains(student) { None } else { Some(student) }
 }

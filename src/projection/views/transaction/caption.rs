@@ -46,7 +46,7 @@ fn voters_of(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String
     let all = moment.history.edge_world().several_centers()?;
     let operation = moment.index.operations.get(&transaction.record.op)?;
     let center = all.center_of(operation.coordinator?);
-    Some(voters(all, operation.votes_locally.then_some(center)))
+    Some(voters(all, if operation.votes_locally { Some(center) } else { None }))
 }
 
 /// Returns a sentence saying that the transaction's Paxos proposal is unfinished. Returns `None` unless a replica still

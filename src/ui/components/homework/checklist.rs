@@ -66,7 +66,8 @@ fn name_form(last: Option<&str>, link: &AppLink) -> Html {
         Some(HomeworkMsg::SetStudent(browser::taken_from_form(&event)?).into())
     });
     let on_files = sends_files(|_, bytes| FileMsg::OpenFile(bytes).into(), link);
-    let primary = (!browser::is_framed()).then_some("is-primary");
+    let primary = if browser::is_framed() { None } else { Some("is-primary") };
+    let start_class = if last.is_none() { primary } else { None };
     html! {
         <>
             if let Some(last) = last {
@@ -79,7 +80,7 @@ fn name_form(last: Option<&str>, link: &AppLink) -> Html {
                 <h3><label for="student-name">{ if last.is_some() { words::OTHER_STUDENT } else { words::STUDENT } }</label></h3>
                 <div class="homework-link">
                     <input id="student-name" dir="auto" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
-                    <button class={classes!("button", primary.filter(|_| last.is_none()))}>{ words::START }</button>
+                    <button class={classes!("button", start_class)}>{ words::START }</button>
                 </div>
                 <p class="muted">{ words::STUDENT_ABOUT }</p>
             </form>
