@@ -330,6 +330,19 @@ fn counted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
     })
 }
 
+/// Every alternative name of a setting, with the standard one. The first match counts.
+static SYNONYMS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+    let mut all = Vec::new();
+    for (name, others) in OTHER_NAMES {
+        all.extend(others.split('/').map(|other| (other, name)));
+    }
+    let knobs = Knob::ALL.iter().filter(|it| ![Knob::Versioning, Knob::QuorumMode].contains(it));
+    for name in knobs.map(|it| it.name()).chain(["virtual_nodes"]) {
+        all.extend(other_names(name).map(|other| (other, name)));
+    }
+    all
+});
+
 /// Finds the setting whose name the tokens begin with. Returns its standard name, the name as typed, and how many
 /// tokens that takes.
 fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
@@ -338,13 +351,12 @@ fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
         let typed = joined(&tokens[..count]).to_ascii_lowercase().replace([' ', '-'], "_");
         let of_link = Setting::read(&format!("{typed}=?")).name;
         let is_own = Setting::read(&format!("{of_link}=?")).is_known() || of_link == "values";
-        let fields =
-            Knob::ALL.iter().filter(|it| ![Knob::Versioning, Knob::QuorumMode].contains(it));
-        let mut fields = fields.map(|it| it.name()).chain(["virtual_nodes"]);
-        let other = OTHER_NAMES.iter().find(|it| Token::word(&typed).is(it.1)).map(|it| it.0);
-        let other = other.or_else(|| fields.find(|it| other_names(it).any(|it| it == typed)));
-        let name = other.map(str::to_owned).or(is_own.then_some(of_link))?;
-        (name != "clients").then_some((name, typed, count))
+        let name = match SYNONYMS.iter().find(|it| it.0 == typed) {
+            Some((_, name)) => (*name).to_owned(),
+            None if is_own => of_link,
+            None => return None,
+        };
+        if name == "clients" { None } else { Some((name, typed, count)) }
     })
 }
 

@@ -23,7 +23,7 @@ impl<'a> Setting<'a> {
     pub(crate) fn read(text: &'a str) -> Self {
         let (name, value) = match text.split_once('=') {
             Some((name, value)) => (name.trim().to_ascii_lowercase().replace('-', "_"), value),
-            None if preset(text).is_ok() => ("preset".to_owned(), text),
+            None if find_preset(text).is_some() => ("preset".to_owned(), text),
             None => (text.to_ascii_lowercase(), ""),
         };
         // A link at the end of a sentence often takes the punctuation along.
@@ -202,13 +202,16 @@ fn truth(value: &str) -> Option<bool> {
 }
 
 /// Finds a preset by name. The vendor's name is optional: both `Cassandra` and `Apache Cassandra` match.
-fn preset(name: &str) -> Result<&'static str, String> {
-    let known: Vec<_> = PRESETS.iter().map(|preset| preset.name).collect();
+fn find_preset(name: &str) -> Option<&'static str> {
     let is_maker =
         |word: &&str| ["amazon", "apache", "aws"].iter().any(|it| it.eq_ignore_ascii_case(word));
     let product: String = name.split([' ', '-', '_', '+']).skip_while(is_maker).collect();
-    let found = known.iter().find(|known| known.eq_ignore_ascii_case(&product));
-    found.copied().ok_or_else(|| unknown("preset", name, &known))
+    PRESETS.iter().map(|preset| preset.name).find(|known| known.eq_ignore_ascii_case(&product))
+}
+
+fn preset(name: &str) -> Result<&'static str, String> {
+    let known = Vec::from_iter(PRESETS.iter().map(|preset| preset.name));
+    find_preset(name).ok_or_else(|| unknown("preset", name, &known))
 }
 
 fn changed(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, String> {
