@@ -1,7 +1,7 @@
 //! Connects a run to the checkers: builds a key's history from the ledger, and its final state from the
 //! world.
 
-use super::returned::returned;
+use super::returned::{returned, writes_of};
 use super::rows::{Rows, cell_names, row};
 use crate::check::{
     self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
@@ -106,8 +106,10 @@ fn numbered_history(
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
     operations.order_by_key(|operation| operation.invoked.sequence);
     let reads = ops.iter().filter(|op| !op.is_write() && op.outcome == Some(Outcome::Ok));
+    let all_writes = ops.first().map(|op| writes_of(ledger, op.key)).unwrap_or_default();
     let versions = reads.filter_map(|read| {
-        let writes = returned(ledger, read)?.filter_map(|write| Some(OperationId(write.0)));
+        let writes =
+            returned(ledger, &all_writes, read)?.filter_map(|write| Some(OperationId(write.0)));
         Some((OperationId(read.op.0), writes))
     });
     Ok(KeyHistory::new(initial, operations)?.with_versions(versions.collect()))

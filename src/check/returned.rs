@@ -3,7 +3,7 @@
 //! Values alone can't say that: a tombstone next to a cart has no value, and two writes can have the same one.
 
 use super::judge::was_refused;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::version::Version;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use std::rc::Rc;
@@ -28,13 +28,22 @@ impl<Id: Copy> Returned<Id> {
     }
 }
 
-/// Returns the writes that a read's reply shows or implies. Returns `None` if the key acted as a register at any time
-/// before the reply, meaning that it kept one version instead of siblings.
-pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId>> {
+/// Lists the writes of a key, for [`returned`].
+pub(super) fn writes_of(ledger: &Ledger, key: KeyId) -> Vec<&OpRecord> {
+    ledger.iter().filter(|op| op.key == key && op.is_write()).collect()
+}
+
+/// Returns the writes that a read's reply shows or implies. `writes` are all the writes of its key. Returns `None` if the
+/// key acted as a register at any time before the reply, meaning that it kept one version instead of siblings.
+pub(super) fn returned(
+    ledger: &Ledger,
+    writes: &[&OpRecord],
+    read: &OpRecord,
+) -> Option<Returned<OpId>> {
     let end = read.completed_event?;
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
     let is_sent = |op: &&OpRecord| op.sent.is_some_and(|(_, event)| event < end);
-    let writes = || ledger.iter().filter(|op| op.key == read.key && op.is_write()).filter(is_sent);
+    let writes = || writes.iter().copied().filter(is_sent);
     let is_made = |op: &OpRecord| op.made.is_some_and(|(_, event)| event < end);
     let is_register = |op: &OpRecord| is_made(op) && op.resolution != Some(Resolution::Siblings);
     if versions.iter().any(|version| version.dot.is_none()) || writes().any(is_register) {

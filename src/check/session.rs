@@ -81,6 +81,19 @@ pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionG
     found
 }
 
+/// Lists one client's violations of monotonic reads.
+pub(super) fn backward_reads(
+    history: &KeyHistory,
+    order: VersionOrder,
+    client: u32,
+) -> Vec<BackwardRead> {
+    let table = Table::new(history);
+    let relation = Supersession::new(history, &table, order);
+    let mut found = SessionGuarantees::default();
+    Judge::new(&table, &relation, order).session(client, &mut found);
+    found.monotonic_reads
+}
+
 /// A session constraint: a reply must reflect one of these writes.
 #[derive(Clone, Debug)]
 struct Known {

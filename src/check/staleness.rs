@@ -12,7 +12,7 @@ pub(super) mod siblings;
 
 use super::history::{KeyHistory, OperationId};
 use super::judge::was_refused;
-use super::returned::returned;
+use super::returned::{returned, writes_of};
 use super::rows::{cell_names, row};
 use super::table::{NEVER, Read, Table, position};
 use crate::dynamo::ids::OpId;
@@ -149,7 +149,7 @@ pub(crate) fn missed_in_history(
     if siblings::shows_frontier(ledger, read) {
         return None;
     }
-    if let Some(returned) = returned(ledger, read) {
+    if let Some(returned) = returned(ledger, &writes_of(ledger, read.key), read) {
         return siblings::missed_write(ledger, read, &returned);
     }
     let missed = |cell: Option<&str>| missed_in_register(ledger, (read, cell), answered, initial);

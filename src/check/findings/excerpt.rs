@@ -4,10 +4,10 @@
 
 use super::{Finding, success};
 use crate::check::judge::{key_history, order_under, was_refused};
+use crate::check::session::backward_reads;
 use crate::check::staleness::missed_by;
 use crate::check::{
     KeyHistory, ResurrectedDelete, VersionOrder, linearizable_within, resurrected_deletes,
-    session_guarantees,
 };
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
@@ -92,13 +92,14 @@ impl Excerpt<'_> {
     /// Returns a finding if the read brings back a deleted value, or is older than an earlier read by its client.
     fn regression(&self, order: VersionOrder) -> Option<Finding> {
         let history = self.history()?;
+        let client = u32::from(self.ledger.get(self.read)?.client.0);
         let deletes = resurrected_deletes(&history, order);
         if let Some(found) =
             deletes.iter().find(|found| found.read.0 == self.read.0 && self.is_back(found))
         {
             return Some(Finding::ReturnedKey { delete: OpId(found.delete.0) });
         }
-        let reads = session_guarantees(&history, order).monotonic_reads;
+        let reads = backward_reads(&history, order, client);
         let found = reads.iter().find(|found| found.later.0 == self.read.0)?;
         Some(Finding::BackwardRead { earlier: OpId(found.earlier.0) })
     }
