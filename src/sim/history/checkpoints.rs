@@ -10,6 +10,10 @@ use std::rc::Rc;
 /// Up to this many keys, checkpoints are [`CHECKPOINT_STEPS`] apart. With more keys, they're further apart.
 const DENSE_KEYS_MAX: u64 = 256;
 
+/// Up to this many gossiping nodes, checkpoints are [`CHECKPOINT_STEPS`] apart. Each node keeps the heartbeats of all its
+/// peers, so a checkpoint's size grows with the square of their number.
+const DENSE_GOSSIPERS_MAX: u64 = 16;
+
 /// The fewest steps between checkpoints while shoppers send traffic, because each checkpoint then copies all stores. This
 /// is about two seconds at 50 shopper visits a second.
 const TRAFFIC_STEPS: u64 = 2_048;
@@ -18,7 +22,11 @@ const TRAFFIC_STEPS: u64 = 2_048;
 /// the distance grows with the number of keys. Otherwise the cost of moving all keys would be quadratic.
 pub(super) fn steps_between(world: &World) -> u64 {
     let keys = world.names().key_count() as u64;
-    let steps = CHECKPOINT_STEPS * keys.div_ceil(DENSE_KEYS_MAX).next_power_of_two();
+    let mut factor = keys.div_ceil(DENSE_KEYS_MAX);
+    if world.cluster().policy.gossip.is_some() {
+        factor = factor.max((world.hosts().len() as u64).div_ceil(DENSE_GOSSIPERS_MAX));
+    }
+    let steps = CHECKPOINT_STEPS * factor.next_power_of_two();
     if world.shop().is_some_and(Shop::is_busy) { steps.max(TRAFFIC_STEPS) } else { steps }
 }
 

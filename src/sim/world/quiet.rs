@@ -60,7 +60,11 @@ impl World {
         let members = &self.cluster.view.members;
         self.running_nodes().any(|node| {
             let asks = members.binary_search(&node.id()).is_ok() || node.id().client().is_some();
-            (asks && members.iter().any(|peer| doubts(node, *peer))) || self.can_hand_off(node)
+            // This runs after every event, so it skips the pairs of nodes that can't have a doubt.
+            let may_doubt =
+                needs_heartbeats || node.failure_detector().suspected(now).next().is_some();
+            (asks && may_doubt && members.iter().any(|peer| doubts(node, *peer)))
+                || self.can_hand_off(node)
         })
     }
 
