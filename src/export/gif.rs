@@ -24,26 +24,34 @@ pub(super) struct Animation {
 }
 
 impl Animation {
-    /// Shows a picture for `delay` hundredths of a second.
+    /// Shows each picture for its delay, in hundredths of a second. All pictures of an animation have one size.
     pub fn add(
         &mut self,
-        picture: Picture,
-        delay: u16,
+        pictures: impl Iterator<Item = (Picture, u16)>,
         rasterizer: &impl Rasterizer,
     ) -> Encoded<()> {
-        if picture.elements != self.last_elements {
-            let width = saturate::<u16>(picture.size.width / 10).clamp(WIDTHS.0, WIDTHS.1);
-            self.size = [width, width / 16 * 9];
-            let pixels = rasterizer.rgba(&picture, self.size)?;
-            self.frames.extend(changes(
-                self.last_pixels.as_chunks().0,
-                pixels.as_chunks().0,
-                width,
-            ));
-            (self.last_elements, self.last_pixels) = (picture.elements, pixels);
+        // A picture that repeats the one before it isn't painted again.
+        let (mut distinct, mut delays) = (Vec::new(), Vec::new());
+        for (picture, delay) in pictures {
+            let is_new = picture.elements != self.last_elements;
+            delays.push((is_new, delay));
+            if is_new {
+                let width = saturate::<u16>(picture.size.width / 10).clamp(WIDTHS.0, WIDTHS.1);
+                self.size = [width, width / 16 * 9];
+                self.last_elements.clone_from(&picture.elements);
+                distinct.push(picture);
+            }
         }
-        if let Some(frame) = self.frames.last_mut() {
-            frame.delay += delay;
+        let mut painted = rasterizer.rgba(&distinct, self.size)?.into_iter();
+        for (is_new, delay) in delays {
+            if is_new && let Some(pixels) = painted.next() {
+                let (before, after) = (self.last_pixels.as_chunks().0, pixels.as_chunks().0);
+                self.frames.extend(changes(before, after, self.size[0]));
+                self.last_pixels = pixels;
+            }
+            if let Some(frame) = self.frames.last_mut() {
+                frame.delay += delay;
+            }
         }
         Ok(())
     }

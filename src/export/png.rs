@@ -4,7 +4,7 @@ mod runs;
 
 use super::{Encoded, Picture, Rasterizer};
 use crate::checked::truncate;
-use png::Compression;
+use png::{DeflateCompression, Filter};
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
@@ -15,6 +15,9 @@ use std::sync::Arc;
 const FONT: &[u8] = include_bytes!("../../www/fonts/inter-c6f234d75f231f7e.woff2");
 const FAMILY: &str = "Quorumscope";
 const CSS_PIXELS_PER_METER: f64 = 96.0 / 0.0254;
+/// zlib's usual level, and one that takes a third of the time for a file that is a third larger.
+const SMALL: DeflateCompression = DeflateCompression::Level(6);
+const FAST: DeflateCompression = DeflateCompression::Level(2);
 
 impl Picture {
     /// Returns a PNG file in the page's font. The system's fonts draw characters that it lacks.
@@ -41,10 +44,10 @@ impl Resvg {
             comment: Some(comment.to_owned()),
             ..self.prepare(it, it.png_size())
         };
-        self.encode_all(&Vec::from_iter(pictures.iter().map(job)), Compression::Balanced)
+        self.encode_all(&Vec::from_iter(pictures.iter().map(job)), SMALL)
     }
 
-    fn encode_all(&self, jobs: &[Job], compression: Compression) -> Encoded<Vec<Vec<u8>>> {
+    fn encode_all(&self, jobs: &[Job], compression: DeflateCompression) -> Encoded<Vec<Vec<u8>>> {
         let files = jobs.par_iter().map(|job| self.encode(job, compression));
         files.collect::<Result<_, _>>().map_err(|error| error as _)
     }
@@ -79,13 +82,15 @@ impl Resvg {
     fn encode(
         &self,
         job: &Job,
-        compression: Compression,
+        compression: DeflateCompression,
     ) -> Result<Vec<u8>, Box<dyn Error + Send + Sync>> {
         let (pixels, mut file) = (self.paint(job)?, Vec::new());
         let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());
         // The background is opaque, so premultiplied colors are the plain ones.
         encoder.set_color(png::ColorType::Rgba);
-        encoder.set_compression(compression);
+        encoder.set_deflate_compression(compression);
+        // Filters help with gradients. Flat colors compress better without them.
+        encoder.set_filter(Filter::NoFilter);
         if job.is_figure {
             let per_meter = truncate(f64::from(job.scale) * CSS_PIXELS_PER_METER);
             encoder.set_pixel_dims(Some(png::PixelDimensions {
@@ -119,17 +124,20 @@ impl Rasterizer for Resvg {
 
     fn png(&self, picture: &Picture) -> Encoded {
         let job = self.prepare(picture, picture.png_size());
-        self.encode(&job, Compression::Balanced).map_err(|error| error as _)
+        self.encode(&job, SMALL).map_err(|error| error as _)
     }
 
-    /// Paints on every core. It compresses lightly, because the zip compresses again.
+    /// Paints on every core. It compresses lightly, because a series can have hundreds of pictures.
     fn pngs(&self, pictures: &[Picture]) -> Encoded<Vec<Vec<u8>>> {
         let jobs = Vec::from_iter(pictures.iter().map(|it| self.prepare(it, it.png_size())));
-        self.encode_all(&jobs, Compression::Fast)
+        self.encode_all(&jobs, FAST)
     }
 
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {
-        Ok(self.paint(&self.prepare(picture, size.map(u32::from)))?.take())
+    /// Paints on every core.
+    fn rgba(&self, pictures: &[Picture], size: [u16; 2]) -> Encoded<Vec<Vec<u8>>> {
+        let jobs = Vec::from_iter(pictures.iter().map(|it| self.prepare(it, size.map(u32::from))));
+        let painted = jobs.par_iter().map(|job| self.paint(job).map(Pixmap::take));
+        Ok(painted.collect::<Result<_, _>>()?)
     }
 }
 

@@ -53,7 +53,7 @@ pub(crate) enum Refusal {
 
 /// Turns pictures into pixels. The web page uses a canvas, and the command-line program uses resvg.
 pub(crate) trait Rasterizer {
-    /// How many pictures to hand to [`Self::pngs`] at once.
+    /// How many pictures to hand to [`Self::pngs`] or [`Self::rgba`] at once.
     const BATCH: usize = 1;
 
     fn png(&self, picture: &Picture) -> Encoded;
@@ -62,7 +62,8 @@ pub(crate) trait Rasterizer {
         pictures.iter().map(|picture| self.png(picture)).collect()
     }
 
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded;
+    /// Returns the pixels of each picture, painted at `size`.
+    fn rgba(&self, pictures: &[Picture], size: [u16; 2]) -> Encoded<Vec<Vec<u8>>>;
 }
 
 /// The bytes of an encoded file or of an image's pixels, or the error from the library that failed to produce them.
@@ -393,7 +394,7 @@ mod tests {
             film.draw(view, None)
         });
         assert_eq!(still.title, viewed(&history, StageView::Ring, slide).title);
-        let still = resvg.rgba(&still, [1_280, 720]).unwrap();
+        let still = resvg.rgba(&[still], [1_280, 720]).unwrap().remove(0);
         let error =
             screen.as_flattened().iter().zip(still).map(|(it, exact)| it.abs_diff(exact)).max();
         assert!(error <= Some(15), "{error:?}");

@@ -45,11 +45,15 @@ impl Rasterizer for HtmlCanvasElement {
         Ok(STANDARD.decode(data).map_err(|error| error.to_string())?)
     }
 
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {
-        paint_sized(self, picture, size.map(u32::from)).map_err(message)?;
+    fn rgba(&self, pictures: &[Picture], size: [u16; 2]) -> Encoded<Vec<Vec<u8>>> {
         let [width, height] = size.map(f64::from);
-        let pixels = context(self).and_then(|it| it.get_image_data(0.0, 0.0, width, height));
-        Ok(pixels.map_err(message)?.data().0)
+        let mut painted = Vec::new();
+        for picture in pictures {
+            paint_sized(self, picture, size.map(u32::from)).map_err(message)?;
+            let pixels = context(self).and_then(|it| it.get_image_data(0.0, 0.0, width, height));
+            painted.push(pixels.map_err(message)?.data().0);
+        }
+        Ok(painted)
     }
 }
 

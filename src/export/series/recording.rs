@@ -75,9 +75,8 @@ impl Recording {
                 Ok(())
             }
             Output::Gif(animation) => {
-                let mut frames = pictures.into_iter().zip(&shots[batch]);
-                frames
-                    .try_for_each(|(picture, shot)| animation.add(picture, shot.delay, rasterizer))
+                let delays = shots[batch].iter().map(|shot| shot.delay);
+                animation.add(pictures.into_iter().zip(delays), rasterizer)
             }
         }
     }
