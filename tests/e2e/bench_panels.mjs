@@ -55,7 +55,7 @@ async function timeAll(browser, story) {
   const times = {};
   await page.getByTestId('open-text').click();
   times.paste = await timeAction(page.getByTestId('story-text'), story);
-  times['edit of the text'] = await timeAction(page.getByTestId('story-text'), `${story}\nOmar gets`);
+  times['edit of the text'] = await timeAction(page.getByTestId('story-text'), story.replace('Ines puts', 'Omar puts'));
   times.list = await timeAction(page.getByTestId('close-text'));
   times.row = await timeAction(page.locator('.step-row', { hasText: 'puts' }).first());
   times['edit of a row'] = await timeAction(page.getByTestId('step-value'), 'edited');
