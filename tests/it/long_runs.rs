@@ -175,6 +175,25 @@ fn a_quiet_run_grows_no_larger() {
 }
 
 #[test]
+fn many_gossiping_nodes_take_fewer_checkpoints_and_still_rewind_exactly() {
+    let scenario = parsed(
+        r#"{"version": 1, "cluster": {"preset": "cassandra", "nodes": 20, "virtual_nodes": 1}}"#,
+    );
+    let mut history = History::new(scenario.setup());
+    let mut worlds = Vec::new();
+    while history.edge().0 < 640 && history.step() {
+        if history.edge().0.is_multiple_of(97) {
+            worlds.push(World::clone(history.world()));
+        }
+    }
+    assert_eq!(history.copies(), 1 + 640 / 128);
+    for world in worlds.iter().rev() {
+        history.seek(Cursor(world.steps()));
+        assert_eq!(**history.world(), *world);
+    }
+}
+
+#[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_moment_of_a_thinned_stretch_is_found_again() {
     let (mut history, trace, worlds) = twice(CASSANDRA, 4_000, 937);
