@@ -17,6 +17,10 @@ const WAITS: [&str; 2] = [
     "Cassandra\nNetwork: rain\nInes puts 1\nWait 1 min\nInes gets",
     "Cassandra\nNetwork: rain\nInes puts 1\nWait 1 h\nInes gets",
 ];
+const IDLE_DAYS: [&str; 2] = [
+    "Cassandra, 6 nodes\nInes puts 1\nWait 11 days\nInes gets",
+    "Cassandra, 64 nodes\nInes puts 1\nWait 11 days\nInes gets",
+];
 const FORMATS: [&str; 12] = [
     "stage.svg",
     "stage.png",
@@ -48,14 +52,16 @@ fn main() -> ExitCode {
         row(command, &[command], STORIES);
     }
     row("run, a wait in rain", &["run"], WAITS);
+    row("run, 11 idle days", &["run"], IDLE_DAYS);
     row("history", &["history"], [history(3), history(30)].each_ref().map(String::as_str));
     let shop = include_str!("../runs/shop.json");
     let shops = [shop, &shop.replace("\"visits_per_second\": 50", "\"visits_per_second\": 500")];
     row("compare", &["compare"], shops);
     row("scale", &["scale"], shops);
     for format in FORMATS {
-        // An animation may last a minute at most.
-        let steps: &[&str] = if format == "run.gif" { &["--steps", "1-6"] } else { &[] };
+        // An animation may last a minute at most, and a zip may have 200 rounds.
+        let is_limited = ["run.gif", "rounds.zip"].contains(&format);
+        let steps: &[&str] = if is_limited { &["--steps", "1-6"] } else { &[] };
         row(format, &[&["export", "--to", format, "-o", format], steps].concat(), STORIES);
     }
     ExitCode::SUCCESS
