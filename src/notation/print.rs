@@ -5,7 +5,7 @@ mod head;
 mod reprint;
 mod teacher_lines;
 
-pub(super) use reprint::reprint;
+pub(super) use reprint::{TimedActions, reprint};
 
 use super::steps::is_for_story;
 use super::{Reading, read, results};

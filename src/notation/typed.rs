@@ -1,6 +1,6 @@
 //! The text that the user typed for a run, with its wording, its comments and the lines that can't be read.
 
-use super::print::{Printed, reprint};
+use super::print::{Printed, TimedActions, reprint};
 use super::tokens::{Label, has_words, label_of, split_comment};
 use super::{LineResult, Reading, read, results};
 use crate::scenario::{LineLabel, Scenario};
@@ -17,6 +17,8 @@ pub(crate) struct TypedText {
     pub text: Rc<str>,
     /// The first bad line, and the steps below it.
     pub waiting: Rc<[WaitingLine]>,
+    /// What the text did when it was played. `None` if this wording hasn't been played.
+    actions: Option<Rc<TimedActions>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,25 +65,41 @@ impl TypedText {
                 waiting.push(WaitingLine { text: line.trim().to_owned(), error: said.take() });
             }
         }
-        Self { text: lines.join("\n").into(), waiting: waiting.into() }
+        Self { text: lines.join("\n").into(), waiting: waiting.into(), actions: None }
+    }
+
+    /// Notes that playing the text gave `run`.
+    pub fn played_as(self, run: &History) -> Self {
+        Self { actions: Some(Rc::new(TimedActions::of(run))), ..self }
+    }
+
+    /// Returns another wording, with the same waiting lines.
+    pub fn reworded(&self, text: Rc<str>) -> Self {
+        Self { text, waiting: Rc::clone(&self.waiting), actions: None }
     }
 
     #[inline(never)]
     pub fn read(text: &str) -> Self {
-        let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        let (mut reading, mut printed) = (read(&text), ResultComments::default());
+        let mut reading = read(text);
         let (run, played) = reading.play();
-        printed.find(
-            &text,
-            &reading.line_results(&results(&run, &played), &reading.review(&run, &played)),
-        );
-        Self::new(&text, &reading, &printed)
+        Self::of_played(text, &reading, &run, &played)
+    }
+
+    /// Keeps `text` like [`Self::read`], for a caller that has read it and played that reading.
+    pub fn of_played(text: &str, reading: &Reading, run: &History, played: &PlayedStory) -> Self {
+        let text = text.replace("\r\n", "\n").replace('\r', "\n");
+        let mut printed = ResultComments::default();
+        if text.split('\n').any(|line| !split_comment(line).1.is_empty()) {
+            let results = reading.line_results(&results(run, played), &reading.review(run, played));
+            printed.find(&text, &results);
+        }
+        Self::new(&text, reading, &printed).played_as(run)
     }
 
     /// Returns the text for `run`. Only the lines that no longer describe the run are rewritten.
     #[inline(never)]
     pub fn for_run(&self, scenario: &Scenario, run: &History, played: &PlayedStory) -> Printed {
-        reprint(&self.text, scenario, run, played)
+        reprint(&self.text, self.actions.as_deref(), scenario, run, played)
     }
 }
 

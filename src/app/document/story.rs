@@ -120,7 +120,10 @@ impl Document {
             PlayedStory::of_saved(read.story, &read.commands, &self.history, 2 * EVENTS_MAX)?;
         let mut header = Header::clone(&self.header);
         (header.more_nodes, header.part) = (read.more_nodes, read.part.map(Rc::new));
-        header.text = self.header.scenario().typed_text().map(TypedText::read);
+        // A story's link brings its text along, already played.
+        if header.text.is_none() {
+            header.text = self.header.scenario().typed_text().map(TypedText::read);
+        }
         header.node_rules = read.node_rules;
         header.setup.names.actors.clone_from(&played.story.setup.names.actors);
         header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));

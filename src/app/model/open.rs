@@ -15,8 +15,8 @@ use crate::app::state::run::Opening;
 use crate::app::{FileKind, Model, Msg, Panel, Request, TeachMsg, Tone};
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
+use crate::notation::TypedText;
 use crate::scenario::LecturePart;
-use crate::scenario::Scenario;
 use crate::scenario::{self, Player};
 use crate::scene::{KeysChoice, ValueKind};
 use crate::sim::history::History;
@@ -58,7 +58,7 @@ impl Model {
             advice = [&advice, text::page::keys::LINK_ADVICE].join(" ").trim().to_owned();
         }
         match (played, &link.opens) {
-            (Some(history), Opens::Run(file)) => self.open_played(file, *history, &link),
+            (Some(played), Opens::Run(file)) => self.open_played(file, *played, &link),
             _ => self.open(&link),
         }
         let has_failed = link.opens != Opens::Nothing && self.outbox.notices.has_error();
@@ -171,13 +171,15 @@ impl Model {
         }
     }
 
-    /// Opens the scenario `file`, whose script gives `history`.
-    fn open_played(&mut self, file: &str, history: History, link: &PageLink) {
+    /// Opens the scenario `file`, which was made from `text`, and whose script gives `history`.
+    fn open_played(&mut self, file: &str, (history, text): (History, TypedText), link: &PageLink) {
         match scenario::parse(file) {
             Err(error) => self.outbox.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
                 let history = history.within(RUN_BYTES_MAX).at_most(RUN_STEPS_MAX);
-                self.show_played(scenario, history, link, None, None);
+                let mut header = Header::of(scenario);
+                header.text = Some(text);
+                self.show_played(header, history, link, None, None);
                 self.show_loading();
             }
         }
@@ -251,7 +253,7 @@ impl Model {
         }
         let Opening { scenario, player, link, slot, place, part } = *opening;
         let history = player.played(&scenario).history;
-        self.show_played(scenario, history, &link, slot, part);
+        self.show_played(Header::of(scenario), history, &link, slot, part);
         if let Some(place) = place {
             self.return_to(&place);
         }
@@ -260,7 +262,7 @@ impl Model {
     /// Puts a run that has been played on the stage, where `link` says.
     fn show_played(
         &mut self,
-        scenario: Scenario,
+        mut header: Header,
         history: History,
         link: &PageLink,
         slot: Option<Rc<Slot>>,
@@ -270,7 +272,6 @@ impl Model {
             link.fingerprint.is_some_and(|made| made != history.fingerprint());
         let is_quorum_example = matches!(&link.opens,
             Opens::Example(name) if QUORUM_LIMITS.iter().any(|example| example.name == name));
-        let mut header = Header::of(scenario);
         header.is_quorum_example = is_quorum_example;
         header.is_opened = true;
         if let (Opens::Run(file), false) = (&link.opens, history.is_full()) {

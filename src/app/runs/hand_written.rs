@@ -4,7 +4,7 @@ use crate::app::examples::WORKBENCH;
 use crate::app::homework::problem::{problem_link, story_in};
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
-use crate::notation::{self, Remarks};
+use crate::notation::{self, Remarks, TypedText};
 use crate::scenario::{self, Scenario, Setting};
 use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::history::History;
@@ -24,8 +24,8 @@ pub(crate) struct ReadLink {
     /// The text and the parser's remarks on it, if the link holds steps typed as text. The run then stops at the first bad
     /// line.
     pub story: Option<(String, Remarks)>,
-    /// That story's run, so that opening it needn't play it again.
-    pub played: Option<Box<History>>,
+    /// That story's run and its text to keep, so that opening it needn't play it again.
+    pub played: Option<Box<(History, TypedText)>>,
 }
 
 /// Splits a link whose last part is `story=TEXT` into the options before that part, and `TEXT`.
@@ -76,10 +76,11 @@ pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink
     link.at.get_or_insert(played.ends_at);
     let read = with_advice(link, Vec::new());
     let values = read.values.or(Some(reading.values).filter(|_| reading.story.steps().is_empty()));
+    let typed = TypedText::of_played(&text, &reading, &run, &played);
     Ok(ReadLink {
         values,
         story: Some((text, reading.remarks)),
-        played: Some(Box::new(run)),
+        played: Some(Box::new((run, typed))),
         ..read
     })
 }

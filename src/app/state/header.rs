@@ -189,8 +189,7 @@ impl Header {
         let has_traffic = run.edge_world().shop().is_some();
         let whole = if has_traffic { Some(self.scenario().story_of(run)) } else { None };
         let text = typed.for_run(self.scenario(), run, whole.as_ref().unwrap_or(story)).text.into();
-        let text = TypedText { text, ..typed.clone() };
-        Rc::new(Self { text: Some(text), ..Self::clone(self) })
+        Rc::new(Self { text: Some(typed.reworded(text)), ..Self::clone(self) })
     }
 
     pub(in crate::app) fn for_new_run(self) -> Self {

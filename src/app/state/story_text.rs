@@ -128,7 +128,10 @@ impl StoryText {
                 (notation::results(run, played), reading.review(run, played));
         }
         self.printed_results.find(&self.text, &reading.line_results(&self.results, &self.review));
-        let typed = TypedText::new(&self.text, &reading, &self.printed_results);
+        let mut typed = TypedText::new(&self.text, &reading, &self.printed_results);
+        if let Some((run, _)) = &played {
+            typed = typed.played_as(run);
+        }
         (self.read, self.reading) = (Rc::clone(&self.text), reading);
         (typed, played)
     }

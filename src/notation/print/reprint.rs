@@ -4,10 +4,11 @@
 use super::{Ending, Owner, Printed, Printer, head, line_of, print_with_steps};
 use crate::notation::tokens::{has_words, label_of, split_comment};
 use crate::notation::{Reading, read};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, format};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::story::{EVENTS_MAX, PlayedStory, Story};
+use crate::time::SimTime;
 use std::ops::Range;
 
 /// How much of the typed text is replaced by printed lines. Comments and waiting lines always stay.
@@ -222,9 +223,14 @@ fn origins(old: &[&str], new: &[&str]) -> Vec<Option<usize>> {
     origins
 }
 
-fn has_same_commands(one: &History, other: &History) -> bool {
-    let count = one.commands().len().max(other.commands().len());
-    (0..count).all(|it| Printer::action(one, it) == Printer::action(other, it))
+/// A run's commands with their times, as a file has them. Two runs of one setup are the same if these are.
+#[derive(Debug, PartialEq)]
+pub(in crate::notation) struct TimedActions(Vec<(SimTime, format::Action)>);
+
+impl TimedActions {
+    pub fn of(run: &History) -> Self {
+        Self((0..run.commands().len()).filter_map(|at| Printer::action(run, at)).collect())
+    }
 }
 
 /// Returns true if the first `lines` lines of `text` can be read, and play as `run`.
@@ -234,25 +240,33 @@ fn plays_as(text: &str, lines: usize, scenario: &Scenario, run: &History) -> boo
     reading.remarks.first_error().is_none_or(|it| it.line() > lines)
         && head::is_same(scenario.setup(), reading.scenario.setup())
         && reading.teacher_lines.iter().filter(|it| it.0 <= lines).count() == scenario.lines().len()
-        && has_same_commands(run, &reading.story.play(2 * EVENTS_MAX).0)
+        && TimedActions::of(run) == TimedActions::of(&reading.story.play(2 * EVENTS_MAX).0)
 }
 
-/// Prints `run` in the words of `text`, wherever those still describe it.
+/// Prints `run` in the words of `text`, wherever those still describe it. `known` is what `text` plays as, if the caller
+/// knows. An unchanged run then needs no replay.
 pub(in crate::notation) fn reprint(
     text: &str,
+    known: Option<&TimedActions>,
     scenario: &Scenario,
     run: &History,
     played: &PlayedStory,
 ) -> Printed {
     let mut reading = read(text);
-    let (typed_run, typed_story) = reading.play();
+    let actions = TimedActions::of(run);
     let rows = |story: &Story| Vec::from_iter(story.steps().iter().map(|it| line_of(it, true)));
-    if head::is_same(scenario.setup(), reading.scenario.setup())
-        && has_same_commands(run, &typed_run)
-        && rows(&played.story) == rows(&reading.story)
-        && scenario.lines() == reading.scenario.lines()
-    {
-        return Printed { text: text.to_owned(), omitted: Vec::new(), is_faithful: true };
+    let has_same_rows = |reading: &Reading| {
+        head::is_same(scenario.setup(), reading.scenario.setup())
+            && rows(&played.story) == rows(&reading.story)
+            && scenario.lines() == reading.scenario.lines()
+    };
+    let unchanged = || Printed { text: text.to_owned(), omitted: Vec::new(), is_faithful: true };
+    if known == Some(&actions) && has_same_rows(&reading) {
+        return unchanged();
+    }
+    let (typed_run, typed_story) = reading.play();
+    if TimedActions::of(&typed_run) == actions && has_same_rows(&reading) {
+        return unchanged();
     }
     let (before, old_owners) =
         print_with_steps(&reading.scenario, &typed_run, &typed_story, Ending::ForEditing);

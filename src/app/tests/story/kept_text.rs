@@ -187,6 +187,27 @@ fn printed_results_are_not_kept_as_comments() {
 }
 
 #[test]
+fn a_text_that_was_played_follows_its_run_like_one_that_was_not() {
+    let text = "3 nodes\nAlice writes 1 via A\nBob reads via B # ask\n";
+    let known = notation::TypedText::read(text);
+    let unknown = known.reworded(text.into());
+    let changes = [
+        ("Bob", "Bob"),
+        ("Bob", "Meanwhile: Bob"),
+        ("writes 1", "writes 2"),
+        ("3 nodes", "4 nodes"),
+    ];
+    for (old, new) in changes {
+        let mut reading = notation::read(&text.replace(old, new));
+        let (run, played) = reading.play();
+        let [fast, slow] =
+            [&known, &unknown].map(|it| it.for_run(&reading.scenario, &run, &played).text);
+        assert_eq!(fast, slow);
+        assert_eq!(fast == text, old == new, "{fast}");
+    }
+}
+
+#[test]
 fn waiting_lines_play_once_the_setup_has_their_node() {
     let mut model = typed("3 nodes\nAlice puts 1\nKill D\nAlice gets\n");
     set_up(&mut model, super::with_nodes("4"));
