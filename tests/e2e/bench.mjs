@@ -502,6 +502,12 @@ async function measureCompare(browser) {
   return (await inTurns(COMPARE_RUNS, measure)).map((times, build) => byMedian('nine settings of 1,000 visits, ms', build, times, COMPARE_BUDGET_MS));
 }
 
+/** Returns true once the page's clock, such as "2 min 41.791 s", shows this many seconds. */
+function hasPassed(until) {
+  const [, minutes = 0, seconds] = document.querySelector('[data-testid=now]').textContent.match(/(?:(\d+)\smin\s)?([\d.]+)\ss/);
+  return 60 * minutes + Number(seconds) >= until;
+}
+
 /** Times the frames of the open shop early and late, with a node down. */
 async function measureTraffic(browser, address) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
@@ -514,7 +520,7 @@ async function measureTraffic(browser, address) {
   const measured = [];
   for (const second of TRAFFIC_SECONDS) {
     await page.getByTestId('speed').selectOption({ label: '16×' });
-    await page.waitForFunction((until) => parseFloat(document.querySelector('[data-testid=now]').textContent.replace(',', '')) >= until, second, { timeout: 120_000 });
+    await page.waitForFunction(hasPassed, second, { timeout: 120_000 });
     await page.getByTestId('speed').selectOption({ label: '1×' });
     const frames = framesOf(await traced(browser, page));
     if (frames.length < FRAMES_LEAST) throw new Error(`the shop drew only ${frames.length} frames after ${second} s`);
