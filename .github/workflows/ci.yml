@@ -1,4 +1,5 @@
-# Runs `.ci/run` and plain `cargo test` for `main` and pull requests, and the thorough run once a week or on request.
+# Runs `.ci/run` and plain `cargo test` for `main` and pull requests, and the thorough run and a check of
+# the security advisories once a week or on request.
 name: CI
 
 on:
@@ -64,3 +65,18 @@ jobs:
       - name: Keep the compiled dependencies
         uses: Swatinem/rust-cache@v2
       - run: cargo test
+
+  # A new advisory has nothing to do with a pull request, so it doesn't fail one.
+  advisories:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install 1.95 --profile minimal --no-self-update
+      - run: rustup default 1.95
+      - run: cargo install cargo-audit --version 0.23.0 --locked
+      - name: Check Cargo.lock against RustSec's advisories
+        run: cargo audit

@@ -5,11 +5,14 @@
 mod change;
 #[path = "../shared/effort.rs"]
 mod effort;
+mod hand_ins;
 #[allow(dead_code, reason = "these tests need only some of the limits")]
 #[path = "../../src/limits.rs"]
 mod limits;
 #[path = "../shared/many_keys.rs"]
 mod many_keys;
+#[path = "../shared/packed.rs"]
+mod packed;
 mod pictures;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
