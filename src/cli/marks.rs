@@ -5,7 +5,7 @@ mod guard;
 use super::output::OutputFile;
 use super::source::{LoadError, Source, Why};
 use super::{CommandOutput, FAULT};
-use crate::homework::gradebook::{Choices, Filled, Gradebook, Scale};
+use crate::homework::gradebook::{Choices, Filled, Gradebook, Refusal, Scale};
 use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
@@ -120,11 +120,18 @@ fn fill_gradebook(
     let column = sheet
         .column(column)
         .ok_or_else(|| refusal("--column", gradebook::program::no_column(column, &titles)))?;
+    let marking = marked(options, inputs)?;
+    let mut filled = sheet.fill(column, &marking, options.choices());
+    if let Some(why) = filled.refusal {
+        let (option, sentence) = match why {
+            Refusal::NeedsAssignment => ("--assignment", gradebook::program::NEEDS_ASSIGNMENT),
+            Refusal::TakesLabels => ("--column", gradebook::TAKES_LABELS),
+        };
+        return Err(refusal(option, sentence.to_owned()));
+    }
     if options.scale && sheet.maximum(column).is_none() {
         return Err(refusal("--scale", gradebook::program::NO_MAXIMUM.to_owned()));
     }
-    let marking = marked(options, inputs)?;
-    let mut filled = sheet.fill(column, &marking, options.choices());
     let Some(bytes) = filled.file.take() else {
         let why = filled.maxima.map(|it| gradebook::program::choose_scale(&it.column, it.marks));
         return Err(refusal("--column", why.unwrap_or_default()));
@@ -138,6 +145,7 @@ fn report(filled: &Filled, marking: &Marking, replaces: bool) -> String {
     lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
     for (title, list) in [
         (if replaces { gradebook::REPLACED } else { gradebook::program::KEPT }, &filled.different),
+        (gradebook::TOO_HIGH, &filled.too_high),
         (gradebook::UNMATCHED, &filled.unmatched),
         (gradebook::UNMARKED, &filled.unmarked),
     ] {

@@ -5,7 +5,7 @@ mod matching;
 mod maximum;
 mod points;
 
-pub(crate) use fill::{Choices, Filled, Scale};
+pub(crate) use fill::{Choices, Filled, Refusal, Scale};
 
 use super::roster::{Heading, Issuer, Roster};
 use super::sheet::{Row, Sheet};

@@ -66,6 +66,8 @@ pub(crate) struct MarkedRow {
     /// The marks of each part of the assignment: lessons first, then practice. A part that isn't marked is `None`. The list
     /// is empty if no part is marked.
     pub parts: Vec<Option<MarkedPart>>,
+    /// Whether the total leaves out a part of the assignment, for which the student may have earned marks.
+    pub lacks_parts: bool,
     pub notes: Vec<String>,
 }
 
@@ -79,6 +81,11 @@ impl Marking {
 
     pub(crate) fn given(&self) -> Option<&Assignment> {
         Some(&self.assignment).filter(|_| self.origin == Origin::Given)
+    }
+
+    /// Returns true if the hand-ins name a teacher's own problems or lessons, which only the assignment's link holds.
+    pub(crate) fn needs_assignment(&self) -> bool {
+        self.assignment.lessons.iter().any(|it| it.own.is_some() && it.text.is_none())
     }
 
     pub(crate) fn set(&mut self, given: Option<Assignment>) {
@@ -161,6 +168,7 @@ impl Marking {
                 None => drop(self.seen.insert(identity, row.file.clone())),
             }
         }
+        row.lacks_parts |= row.parts.iter().any(Option::is_none);
         self.rows.push(row);
     }
 
@@ -205,6 +213,7 @@ impl Marking {
             if keys[..at].contains(key) {
                 row.notes.push(notes::SEVERAL.to_owned());
             } else if !is_set(key) {
+                row.lacks_parts |= self.origin == Origin::Receipts;
                 row.notes.push(match (&receipt.text, self.origin) {
                     (Some(_), Origin::Given) => notes::OTHER_COPY.to_owned(),
                     (Some(_), _) => notes::NEEDS_COPY.to_owned(),
@@ -223,7 +232,10 @@ impl Marking {
         }
         let unanswered = |(kind, count)| Some(MarkedPart::of_practice(kind, count, "", None));
         row.parts.extend(self.assignment.practice().map(unanswered));
-        if self.origin != Origin::Receipts && row.parts.len() > keys.len() {
+        let has_receipt = |lesson: &&SetLesson| keys.contains(&lesson.key);
+        let covered = self.assignment.lessons.iter().filter(has_receipt).count();
+        if self.origin != Origin::Receipts && row.parts.len() > covered {
+            row.lacks_parts = true;
             row.notes.push(notes::ONLY_RECEIPTS.to_owned());
         }
     }

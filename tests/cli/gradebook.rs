@@ -1,6 +1,6 @@
 //! Tests `quorumscope marks --gradebook`. In each sheet, `§` stands where a mark of 4 must arrive.
 
-use crate::marks::{address, hand_in, zip};
+use crate::marks::{address, hand_in, receipt, zip};
 use crate::{Ended, quorumscope, written};
 use serde_json::json;
 use std::process::Command;
@@ -190,6 +190,111 @@ fn a_maximum_is_found_in_any_language_and_only_students_count() {
         assert_eq!((unscaled.code, unscaled.complaints.lines().count()), (0, 1), "{unscaled:?}");
         let scaled = if sheet.contains("50,00") { "\"28,57\"" } else { "28.57" };
         assert_eq!(run(&["--scale"]).output, sheet.replace('§', scaled));
+    }
+}
+
+#[test]
+fn no_other_number_in_a_title_is_a_maximum() {
+    let files = [written("titles.txt", &by("Ann Lee")), written("titles.csv", "")];
+    let [work, book] = files.each_ref().map(|it| it.to_str().expect("a path"));
+    let run = |sheet: &str, title: &str, options: &[&str]| {
+        std::fs::write(book, sheet.replace('§', "")).expect("a file");
+        quorumscope(&[&["marks", work, "--gradebook", book, "--column", title], options].concat())
+    };
+    for (title, states_one) in [
+        ("[CS 425] Lab 3", false),
+        ("[Optional] Lab 3", false),
+        ("Lab [Week 7]", false),
+        ("Lab [Week: 7]", false),
+        ("Lab <Part 2>", false),
+        ("Lab <Part:2>", false),
+        ("Lab (week 3 bonus points)", false),
+        ("Lab 1 / 2", false),
+        ("Lab (7 points)", true),
+        ("Lab [Total Pts: 7 Score] |9", true),
+    ] {
+        for sheet in [
+            format!("Student,ID,{title}\nPoints Possible,,14.00\nAnn Lee,7,§"),
+            format!("Name,{title},Max\nAnn Lee,§,14"),
+        ] {
+            if !(sheet.starts_with("Name") && title.contains('|')) {
+                assert_eq!(run(&sheet, title, &[]).code, 2, "{sheet}");
+                assert_eq!(run(&sheet, title, &["--scale"]).output, sheet.replace('§', "8"));
+            }
+        }
+        let plain = format!("Name,{title}\nAnn Lee,§");
+        assert_eq!(run(&plain, title, &[]).output, plain.replace('§', "4"));
+        assert_eq!(run(&plain, title, &["--scale"]).code == 0, states_one, "{title}");
+    }
+    for title in ["[CS 425] Lab [Total Pts: up to 14 Score] |9", "Lab (Week 6, 14 points)"] {
+        let sheet = format!("Name,\"{title}\"\nAnn Lee,§");
+        assert_eq!(run(&sheet, title, &["--scale"]).output, sheet.replace('§', "8"));
+    }
+}
+
+#[test]
+fn nothing_is_scaled_to_no_points() {
+    for sheet in [
+        "Student,ID,Lab (9)\nPoints Possible,,0.00\nAnn Lee,7,§",
+        "Name,Lab [Total Pts: 0 Text] |4\nAnn Lee,§",
+    ] {
+        let run = |options| fill_lab("no-points", &sheet.replace('§', ""), options);
+        assert_eq!(run(&[]).output, sheet.replace('§', "4"));
+        let scaled = run(&["--scale"]);
+        assert_eq!((scaled.code, &*scaled.output), (2, ""));
+    }
+}
+
+#[test]
+fn a_mark_above_the_maximum_is_listed() {
+    for (maximum, option, is_listed) in
+        [(3, "--no-scale", true), (4, "--no-scale", false), (3, "--scale", false)]
+    {
+        let sheet = format!("Identifier,Name,Lab,Maximum grade\nParticipant 7,Ann Lee,,{maximum}");
+        let ended = fill_lab("too-high", &sheet, &[option]);
+        assert_eq!((ended.code, ended.complaints.contains("Ann Lee")), (0, is_listed), "{ended:?}");
+    }
+}
+
+#[test]
+fn a_column_of_labels_gets_no_numbers() {
+    for (title, labels) in [("Scale", "Done"), ("Skala", "Nein\nJa"), ("Barème", "1\r\n2\r\n3")] {
+        let sheet = format!("Identifier,Name,Lab,{title}\nParticipant 7,Ann Lee,,\"{labels}\"");
+        for options in [&[][..], &["--scale"], &["--no-scale"]] {
+            let ended = fill_lab("labels", &sheet, options);
+            assert_eq!((ended.code, &*ended.output), (2, ""), "{title}");
+            assert!(ended.complaints.contains("Moodle"), "{ended:?}");
+        }
+    }
+}
+
+#[test]
+fn a_total_that_lacks_parts_fills_no_cell() {
+    let work = |other: serde_json::Value| {
+        let assignment = json!({"lessons": [{"key": "quorum"}, other]});
+        address("handin", &json!({"assignment": assignment, "work": {"student": "Ann Lee"}}))
+    };
+    let sheet = "Name,Lab\nAnn Lee,\nBo Li,";
+    let book = written("partial.csv", sheet);
+    let run = |text: &str, options: &[&str]| {
+        let file = written("partial.txt", text);
+        let [file, book] = [&file, &book].map(|it| it.to_str().expect("a path"));
+        let command = ["marks", file, "--gradebook", book, "--column", "Lab", "-o", book];
+        let ended = quorumscope(&[&command, options].concat());
+        assert_eq!(ended.code, 2, "{ended:?}");
+        assert_eq!(std::fs::read_to_string(book).expect("a file"), sheet);
+        ended.complaints
+    };
+    for is_story in [true, false] {
+        let own = json!({"key": "0a", "own": "Mine", "is_story": is_story});
+        assert!(run(&work(own), &[]).contains("--assignment"));
+    }
+    assert!(run(&work(json!({"key": "newer"})), &[]).contains("newer"));
+    let [quorum, ring] = ["quorum", "ring"].map(|it| address("receipt", &receipt(it)));
+    let receipts = format!("Name,Link\nAnn Lee,{quorum}\nBo Li,{ring}");
+    let both = address("assignment", &json!({"lessons": [{"key": "ring"}, {"key": "quorum"}]}));
+    for options in [&[][..], &["--assignment", &both]] {
+        assert_eq!(run(&receipts, options).matches("partial.txt").count(), 2);
     }
 }
 

@@ -30,10 +30,21 @@ pub(crate) struct Maxima {
     pub marks: usize,
 }
 
+/// Why no mark can go into a column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Refusal {
+    /// The teacher's own problems or lessons aren't marked yet.
+    NeedsAssignment,
+    /// The column takes a scale's labels.
+    TakesLabels,
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct Filled {
-    /// The gradebook with the marks. It's `None` until the teacher has chosen a scale for different `maxima`.
+    /// The gradebook with the marks. It's `None` after a `refusal`, and until the teacher has chosen a scale for different
+    /// `maxima`.
     pub file: Option<Vec<u8>>,
+    pub refusal: Option<Refusal>,
     pub maxima: Option<Maxima>,
     /// How many students' cells now hold their mark.
     pub entered: usize,
@@ -41,6 +52,8 @@ pub(crate) struct Filled {
     pub warnings: Vec<String>,
     /// The students whose cell had another value, each with that value and the new mark.
     pub different: Vec<String>,
+    /// The students whose mark is above the column's maximum, each with that mark.
+    pub too_high: Vec<String>,
     /// The submissions whose marks aren't in the file, each with the reason.
     pub unmatched: Vec<String>,
     /// The students without a mark to enter.
@@ -67,6 +80,12 @@ struct Mark {
 impl Gradebook {
     pub fn fill(&self, column: usize, marking: &Marking, choices: Choices) -> Filled {
         let mut filled = Filled { students: self.students.len(), ..Filled::default() };
+        if marking.needs_assignment() {
+            return Filled { refusal: Some(Refusal::NeedsAssignment), ..filled };
+        }
+        if self.takes_labels(column) {
+            return Filled { refusal: Some(Refusal::TakesLabels), ..filled };
+        }
         let marks = self.marks(column, &marking.rows, &mut filled);
         let maximum = self.maximum(column).and_then(Points::read);
         filled.maxima = maximum.and_then(|maximum| {
@@ -82,6 +101,9 @@ impl Gradebook {
         for Mark { at, total, out_of } in marks {
             let points = scale.map_or(Points::whole(total), |it| it.share(total, out_of));
             let (old, new) = (self.sheet.rows[at].cell(column), points.text(decimal_mark));
+            if maximum.is_some_and(|it| points > it) {
+                filled.too_high.push(words::too_high(&self.student(at), &new));
+            }
             if Points::read(old) == Some(points) {
                 filled.entered += 1;
                 continue;
@@ -134,6 +156,7 @@ impl Gradebook {
         for row in rows {
             match index.find(row) {
                 _ if row.total().is_none() => filled.leave_out(row, &row.note()),
+                _ if row.lacks_parts => filled.leave_out(row, &words::lacks_parts(&row.note())),
                 Match::Student(at) => handed_in[at].push(row),
                 Match::OnlyId(at) => {
                     handed_in[at].push(row);

@@ -3,7 +3,7 @@
 use crate::homework::roster::is_number;
 
 /// A mark or a maximum, in hundredths of a point.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
 pub(super) struct Points(u64);
 
 impl Points {

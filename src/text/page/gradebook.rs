@@ -14,6 +14,7 @@ pub(crate) const KEPT: &str = "Marks kept as they were";
 pub(crate) const REPLACED: &str = "Marks replaced";
 pub(crate) const REPLACE: &str = "Replace them";
 pub(crate) const KEEP: &str = "Keep the old marks";
+pub(crate) const TOO_HIGH: &str = "Marks above the column's maximum, which Moodle's import skips";
 pub(crate) const UNMATCHED: &str = "Hand-ins left out";
 pub(crate) const UNMARKED: &str = "Students without a new mark";
 
@@ -27,6 +28,9 @@ pub(crate) const NO_FREE_COLUMN: &str =
     "This sheet has no column for marks. Add one with a title, such as Week 3.";
 pub(crate) const TOO_MANY_CELLS: &str =
     "This sheet has too many cells. Export fewer columns, to stay well under a million cells.";
+pub(crate) const NEEDS_ASSIGNMENT: &str =
+    "These totals leave out your own problems and lessons. Paste the assignment's link above.";
+pub(crate) const TAKES_LABELS: &str = "This column takes the labels of a Moodle scale, not numbers. Set its grade type to Point, and export it again.";
 pub(crate) const CONFLICT: &str =
     "Its ids and names don't point to the same student. Enter this mark yourself.";
 pub(crate) const NOBODY: &str = "Nobody in the gradebook matches.";
@@ -58,6 +62,16 @@ pub(crate) fn different(student: &str, old: &str, new: &str) -> String {
     format!("{student}: {old} in the gradebook, {new} for the hand-in")
 }
 
+pub(crate) fn too_high(student: &str, mark: &str) -> String {
+    format!("{student}: {mark}")
+}
+
+pub(crate) fn lacks_parts(note: &str) -> String {
+    format!("Its total leaves out part of the assignment. Enter this mark yourself. {note}")
+        .trim_end()
+        .to_owned()
+}
+
 pub(crate) fn other_id(student: &str) -> String {
     format!("The name matches {student}, but the id or address doesn't. Enter this mark yourself.")
 }
@@ -85,7 +99,9 @@ pub(crate) mod program {
     pub(crate) const REPLACE: &str = "Replace different marks that the column already has";
     pub(crate) const SCALE: &str = "Scale the marks to the column's maximum";
     pub(crate) const NO_SCALE: &str = "Enter the marks unscaled, whatever the column's maximum";
-    pub(crate) const NO_MAXIMUM: &str = "the gradebook states no maximum for this column; end its title with one, such as (10 points)";
+    pub(crate) const NO_MAXIMUM: &str = "the gradebook states no maximum above 0 for this column; leave out --scale, set its points, or end a plain sheet's title with them, such as (10 points)";
+    pub(crate) const NEEDS_ASSIGNMENT: &str =
+        "the totals would leave out your own problems and lessons; give the assignment's link";
     pub(crate) const KEPT: &str = "Marks kept as they were (--replace replaces them)";
 
     pub(crate) fn choose_scale(theirs: &str, ours: usize) -> String {
