@@ -8,12 +8,16 @@ use crate::checked::narrow;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::value::Value;
 use crate::lesson::{Judgment, Rule, move_of};
+use crate::projection::Selection;
 use crate::scenario::format::ShowWord;
+use crate::scene::StageView;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::history::History;
+use crate::sim::world::World;
 use crate::text::page::lesson as words;
 use crate::time::SimTime;
 use std::ops::RangeFrom;
+use std::rc::Rc;
 
 impl Mode {
     /// Prefills each client's cart with its first put from the puzzle's solution, so that a put by the learner changes
@@ -34,6 +38,31 @@ impl Mode {
                 }
             }
         }
+    }
+
+    /// Starts a teacher's puzzle on the keys of its solution: each client on the first that it uses there. A built-in
+    /// puzzle's steps lead to its key.
+    pub(super) fn prepare_keys(
+        &self,
+        editor: &mut Editor,
+        world: &World,
+        selection: &mut Selection,
+    ) {
+        let Some(open) = self.lesson().filter(|open| open.name.is_empty()) else { return };
+        let Part::Puzzle(puzzle) = open.part() else { return };
+        let commands = puzzle.solution.commands();
+        let requests = Vec::from_iter(commands.iter().filter_map(Command::request));
+        let Some(first) = requests.first() else { return };
+        // Among the stored keys of a Merkle tree, finding the right one is the puzzle.
+        if selection.view == StageView::Repair && world.names().keys().nth(1).is_some() {
+            return;
+        }
+        for client in world.clients() {
+            let own = requests.iter().find(|it| it.client == client.id).unwrap_or(first);
+            editor.set_key(client.id.0, Rc::clone(&own.key), selection);
+        }
+        selection.key = Rc::clone(&first.key);
+        editor.fill_in_names(world);
     }
 
     pub(in crate::app) fn is_in_puzzle(&self) -> bool {

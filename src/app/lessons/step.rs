@@ -309,6 +309,11 @@ impl Tutor<'_> {
             open.start_from(self.run.document.history(), self.run.document.time());
         }
         self.look_ahead();
+        self.run.mode.prepare_keys(
+            &mut self.run.editor,
+            self.run.document.world(),
+            &mut self.run.selection,
+        );
         self.run.mode.prepare_drafts(&mut self.run.editor);
         self.run.mode.prepare_coordinators(
             &mut self.run.editor,
