@@ -149,6 +149,8 @@ pub(crate) enum Keep {
     Homework,
     /// The hand-ins and the gradebook on the marking page. Only the tab keeps them.
     Marking,
+    /// The unticked problems and the earlier homework in the form that sets it. Only the tab keeps them.
+    HomeworkForm,
     Drafts,
     Answers,
 }

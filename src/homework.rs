@@ -4,6 +4,7 @@ pub(crate) mod answer;
 pub(crate) mod answer_key;
 pub(crate) mod assignment;
 mod clock_fields;
+pub(crate) mod entry;
 pub(crate) mod gradebook;
 pub(crate) mod inbox;
 pub(crate) mod library;

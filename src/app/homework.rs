@@ -2,6 +2,7 @@
 //! marking recomputes every score.
 
 mod checklist;
+mod form;
 mod kept_marking;
 mod paper;
 pub(crate) mod problem;
@@ -10,6 +11,7 @@ pub(super) mod state;
 pub(super) mod task;
 #[cfg(test)]
 mod tests;
+mod watched;
 
 pub(crate) use super::msg::HomeworkMsg;
 pub(crate) use crate::homework::assignment::Assignment;
@@ -20,11 +22,16 @@ pub(crate) use crate::homework::work::Binder;
 pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
 pub(crate) use crate::link::TeachingPage;
 pub(crate) use checklist::{Checklist, ChecklistItem, TaskStatus};
+pub(crate) use form::HomeworkForm;
 pub(crate) use received::HandInReceipt;
 pub(super) use received::hand_in_link;
 pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use {crate::homework::problem::Given, crate::lesson::Answer, crate::question::Blank};
+pub(crate) use {
+    crate::homework::{entry, gradebook::Refusal, problem::Given},
+    crate::lesson::Answer,
+    crate::question::Blank,
+};
 
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
@@ -32,9 +39,11 @@ use crate::app::lessons::state::open::OpenLesson;
 use crate::app::outbox::Outbox;
 use crate::app::teach::desk::Desk;
 use crate::app::{Keep, LessonFile, Listed, Request, Tone};
+use crate::homework::assignment::SetLesson;
 use crate::homework::library::LoadFailure;
 use crate::link::{TeachingLink, TeachingPage as Page};
 use crate::text::page::{homework as words, lesson as lesson_words};
+use form::Draft;
 use state::Homework;
 use task::Task;
 
@@ -43,7 +52,7 @@ pub(crate) enum HomeworkView<'a> {
     Coming,
     Failed(String),
     NeedsReload(String),
-    Set(&'a Assignment, &'a [Listed]),
+    Set(HomeworkForm<'a>, &'a [Listed]),
     Checklist(Checklist<'a>),
     Marks(&'a Marking, Option<&'a Grading>),
     Receipt(HandInReceipt<'a>),
@@ -88,16 +97,38 @@ impl Homework {
         }
     }
 
-    pub(super) fn name_if_untitled(&mut self, title: &str) {
-        if self.assignment.title.is_empty() {
-            title.clone_into(&mut self.assignment.title);
+    /// Starts new homework with only these `parts`, and keeps the one that is in the form. Returns false if they're refused.
+    pub(super) fn begin(
+        &mut self,
+        title: &str,
+        parts: Result<Vec<SetLesson>, String>,
+        outbox: &mut Outbox,
+    ) -> bool {
+        outbox.notices.clear();
+        let mut draft = Draft::default();
+        title.clone_into(&mut draft.assignment.title);
+        if !report(parts.and_then(|it| draft.add(it)), outbox) {
+            return false;
         }
+        if !self.assignment.is_empty() && self.assignment != draft.assignment {
+            outbox.notify(Tone::Information, words::BEGUN);
+        }
+        self.drafts.begin(&mut self.assignment, draft);
+        outbox.requests.push(Request::Keep(Keep::HomeworkForm));
+        true
     }
 
-    /// Adds a lesson to the assignment, in the course's order, or removes it.
-    fn toggle(&mut self, key: &str, catalog: &Catalog) {
-        if let Catalog::There(listed) = catalog {
-            self.assignment.toggle(key, &Vec::from_iter(listed.iter().map(|it| &*it.name)));
+    /// Changes the homework in the form, and has the tab keep it.
+    fn edit<T>(&mut self, outbox: &mut Outbox, edit: impl FnOnce(&mut Draft) -> T) -> T {
+        outbox.requests.push(Request::Keep(Keep::HomeworkForm));
+        self.drafts.edit(&mut self.assignment, edit)
+    }
+
+    fn toggle(&mut self, key: &str, catalog: &Catalog, outbox: &mut Outbox) {
+        let Catalog::There(listed) = catalog else { return };
+        let course = Vec::from_iter(listed.iter().map(|it| &*it.name));
+        if let Err(why) = self.edit(outbox, |it| it.toggle(key, &course)) {
+            outbox.notify(Tone::Error, words::not_added(&why));
         }
     }
 
@@ -149,7 +180,7 @@ impl Homework {
             });
         }
         Some(match page {
-            Page::Homework => HomeworkView::Set(assignment, listed),
+            Page::Homework => HomeworkView::Set(self.drafts.form(assignment), listed),
             Page::Assignment | Page::Problem => HomeworkView::Checklist(self.checklist()),
             Page::Marks => HomeworkView::Marks(&self.marking, self.grading.as_ref()),
             Page::HandIn => {
@@ -247,18 +278,22 @@ impl Homework {
     /// Handles a message that stays on the open page.
     pub(super) fn update(&mut self, msg: HomeworkMsg, catalog: &Catalog, outbox: &mut Outbox) {
         match msg {
-            HomeworkMsg::TypeTitle(title) => self.assignment.title = title,
-            HomeworkMsg::ToggleLesson(key) => self.toggle(&key, catalog),
+            HomeworkMsg::TypeTitle(title) => self.edit(outbox, |it| it.assignment.title = title),
+            HomeworkMsg::ToggleLesson(key) => self.toggle(&key, catalog, outbox),
             HomeworkMsg::AddOwnLesson(bytes) => {
                 let text = crate::scenario::text_of(&bytes).map_err(|it| it.to_string());
                 outbox.notices.dismiss_errors();
-                if let Err(why) =
-                    text.and_then(|it| self.assignment.add_own(problem::parts_in(&it)?))
-                {
-                    outbox.notify(Tone::Error, words::not_added(&why));
-                }
+                let parts = text.and_then(|it| problem::parts_in(&it));
+                report(parts.and_then(|parts| self.edit(outbox, |it| it.add(parts))), outbox);
             }
-            HomeworkMsg::SetPractice(kind, count) => self.assignment.set_practice(kind, count),
+            HomeworkMsg::SetPractice(kind, count) => {
+                self.edit(outbox, |it| it.assignment.set_practice(kind, count));
+            }
+            HomeworkMsg::Reopen(number) => {
+                self.drafts.reopen(&mut self.assignment, number);
+                outbox.requests.push(Request::Keep(Keep::HomeworkForm));
+            }
+            HomeworkMsg::RecallForm(text) => self.drafts.recall(&text),
             HomeworkMsg::SetStudent(name) => {
                 self.binder.set_student(&self.assignment, &name);
                 outbox.requests.push(Request::Keep(Keep::Homework));
@@ -273,7 +308,10 @@ impl Homework {
             HomeworkMsg::ForgetStudent => self.binder.forget_present(),
             HomeworkMsg::RecallMarking(text) => self.recall_marking(&text, catalog, outbox),
             HomeworkMsg::AddFiles(files) => self.marking.add_new(files),
-            HomeworkMsg::ClearFiles => self.marking.clear(),
+            HomeworkMsg::ClearFiles => {
+                self.marking.clear();
+                (self.grading, self.gradebook_file) = (None, None);
+            }
             HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
                 Ok(gradebook) => {
                     self.gradebook_file = Some((file.clone(), bytes));
@@ -318,4 +356,13 @@ impl Homework {
             _ => (0..FILES_AT_ONCE).for_each(|_| marking.work(library)),
         }
     }
+}
+
+/// Tells the teacher how adding their own parts went. Returns true if they were added.
+fn report(added: Result<Vec<String>, String>, outbox: &mut Outbox) -> bool {
+    match &added {
+        Ok(remarks) => remarks.iter().for_each(|it| outbox.notify(Tone::Warning, it.as_str())),
+        Err(why) => outbox.notify(Tone::Error, words::not_added(why)),
+    }
+    added.is_ok()
 }

@@ -1,13 +1,14 @@
 //! The form for answering a question.
 
 use super::clock_fields::clock_fields;
+use super::entry;
 use super::spoken::spoken;
 use crate::lesson::{Answer, AnswerForm as Form, Prediction};
 use crate::projection::color;
 use crate::scenario::format::Clock;
-use crate::scene::{AnswerForm, AnswerOption, NodeChoice, NodeName};
+use crate::scene::{AnswerForm, AnswerOption, ClockEntry, CounterField, NodeChoice, NodeName};
 use crate::sim::world::World;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// An answer that hasn't been submitted yet.
@@ -16,8 +17,8 @@ pub(crate) struct AnswerDraft {
     /// The selected multiple-choice option.
     pub chosen: Option<Answer>,
     pub nodes: BTreeSet<u16>,
-    /// The vector clock being entered, as counters by actor name. `None` until a counter is edited.
-    pub clock: Option<Clock>,
+    /// The text in each counter's field of a vector clock, by actor. Empty until a counter is edited.
+    pub counters: BTreeMap<String, String>,
     pub number: String,
 }
 
@@ -41,8 +42,12 @@ impl AnswerDraft {
             (Form::Clock, Answer::Clock(clock)) => {
                 let fields = clock_fields(prediction, clock, world);
                 let has_field = |name: &String| fields.iter().any(|field| *field.actor == **name);
-                draft.clock = clock.keys().all(has_field).then(|| clock.clone());
-                draft.clock.as_ref()?;
+                if !clock.keys().all(has_field) {
+                    return None;
+                }
+                for field in fields {
+                    draft.counters.insert(field.actor.to_string(), field.counter.to_string());
+                }
             }
             (Form::Number, Answer::Number(number)) => draft.number = number.to_string(),
             _ => return None,
@@ -61,9 +66,13 @@ impl AnswerDraft {
         prediction.is_some_and(|prediction| match prediction.form {
             Form::Choice => self.chosen.is_some(),
             Form::Nodes => !self.nodes.is_empty(),
-            Form::Clock => self.clock.is_some(),
+            Form::Clock => self.clock().is_some(),
             Form::Number => self.number().is_some(),
         })
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        entry::clock(&self.counters).filter(|_| !self.counters.is_empty())
     }
 
     fn number(&self) -> Option<u64> {
@@ -78,11 +87,7 @@ impl AnswerDraft {
                 let nodes = self.nodes.iter().map(|node| name(*node)).collect();
                 (!self.nodes.is_empty()).then_some(Answer::Nodes(nodes))
             }
-            Form::Clock => self.clock.as_ref().map(|clock| {
-                let mut clock = clock.clone();
-                clock.retain(|_, counter| *counter > 0);
-                Answer::Clock(clock)
-            }),
+            Form::Clock => self.clock().map(Answer::Clock),
             Form::Number => self.number().map(Answer::Number),
         }
     }
@@ -123,8 +128,12 @@ impl AnswerDraft {
                     .collect(),
             ),
             Form::Clock => {
-                let set = self.clock.clone().unwrap_or_default();
-                AnswerForm::Clock(clock_fields(prediction, &set, world))
+                let field = |ClockEntry { actor, color, .. }| {
+                    let typed = self.counters.get(&*actor).map_or("0", String::as_str).into();
+                    CounterField { actor, color, typed }
+                };
+                let fields = clock_fields(prediction, &Clock::new(), world);
+                AnswerForm::Clock(fields.into_iter().map(field).collect())
             }
             Form::Number => AnswerForm::Number(self.number.as_str().into()),
         }

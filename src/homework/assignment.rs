@@ -9,7 +9,6 @@ use crate::link::{self, Opens, TeachingPage};
 use crate::scenario::{self, json};
 use crate::scene::PracticeKind;
 use crate::sim::names::without_overrides;
-use crate::sort::Sorted;
 use crate::text::page::homework as words;
 use crate::text::page::problem;
 use serde::{Deserialize, Serialize};
@@ -183,30 +182,13 @@ impl Assignment {
         self.practice.retain(|_, count| *count > 0);
     }
 
-    /// Removes a lesson, or adds a built-in one. Lessons stay in teaching order, with the teacher's own last.
-    pub(crate) fn toggle(&mut self, key: &str, order: &[&str]) {
-        match self.lessons.iter().position(|lesson| lesson.key == key) {
-            Some(at) => drop(self.lessons.remove(at)),
-            None => self.lessons.push(SetLesson::built_in(key)),
-        }
-        let place = |it: &SetLesson| order.iter().take_while(|name| **name != it.key).count();
-        self.lessons.order_by_key(place);
-    }
-
-    /// Adds a teacher's own lessons or stories. They replace those with the same key, and stories with the same title.
-    pub(crate) fn add_own(&mut self, new: Vec<SetLesson>) -> Result<(), String> {
-        let is_replaced =
-            |old: &SetLesson| new.iter().any(|it| it.key == old.key || it.is_new_edition_of(old));
-        let mut longer = self.clone();
-        let mut at = longer.lessons.iter().position(is_replaced).unwrap_or(longer.lessons.len());
-        longer.lessons.retain(|it| !is_replaced(it));
-        for lesson in new {
-            if longer.lessons.iter().all(|it| it.key != lesson.key) {
-                longer.lessons.insert(at, lesson);
-                at += 1;
-            }
-        }
-        *self = Self::read(&longer.code()).ok_or(words::TOO_LONG_FOR_A_LINK)?;
+    /// Replaces the lessons and stories, unless they don't fit in a link.
+    pub(crate) fn set_lessons(&mut self, lessons: Vec<SetLesson>) -> Result<(), String> {
+        let new = Self { lessons, ..self.clone() };
+        *self = match new.lessons.is_empty() {
+            true => new,
+            false => Self::read(&new.code()).ok_or(words::TOO_LONG_FOR_A_LINK)?,
+        };
         Ok(())
     }
 }
@@ -229,13 +211,6 @@ impl SetLesson {
             text: Some(problem.text.clone()),
             is_story: true,
         }
-    }
-
-    fn is_new_edition_of(&self, old: &Self) -> bool {
-        self.is_story
-            && old.is_story
-            && self.own == old.own
-            && self.own.as_deref() != Some(problem::UNTITLED)
     }
 
     pub(crate) fn of_own(text: &str) -> Result<Self, scenario::Problem> {

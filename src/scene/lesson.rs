@@ -1,6 +1,6 @@
 //! The lesson list, the lesson card and the lesson editor.
 
-use super::{ClockEntry, End, FlightRole, NodeColor, NodeName};
+use super::{End, FlightRole, NodeColor, NodeName};
 use std::rc::Rc;
 
 /// The state of the lesson list.
@@ -227,8 +227,18 @@ pub enum AnswerForm {
     Choice(Vec<AnswerOption>),
     Nodes(Vec<NodeChoice>),
     /// One counter per possible actor. Zero means no entry.
-    Clock(Vec<ClockEntry>),
+    Clock(Vec<CounterField>),
     Number(Rc<str>),
+}
+
+/// The field for one counter of a vector clock.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CounterField {
+    pub actor: Rc<str>,
+    /// Set if the actor is a node.
+    pub color: Option<NodeColor>,
+    /// The field's text, which may not be a number.
+    pub typed: Rc<str>,
 }
 
 /// A multiple-choice option.

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { pageAddress } from './browser.mjs';
 import { expect, test } from './fixtures.mjs';
-import { axe, open } from './helpers.mjs';
+import { axe, open, reload } from './helpers.mjs';
 import { press } from './runs.mjs';
 
 const STORY = `Title: Siblings
@@ -55,8 +55,18 @@ test('a story is set, answered on a phone by keyboard, and marked', async ({ pag
   await phone.getByTestId('student-name').fill('Fay');
   await phone.keyboard.press('Enter');
   await phone.getByTestId('task').getByRole('button').press('Enter');
+  await expect(phone.getByTestId('problem-asks')).toBeFocused();
   await axe(phone);
-  for (const actor of ['Sx', 'Sz']) await phone.getByLabel(actor, { exact: true }).fill('1');
+  const counter = (actor) => phone.getByLabel(actor, { exact: true });
+  await counter('Sx').fill('1');
+  await phone.keyboard.press('Enter');
+  await expect(counter('Sy')).toBeFocused();
+  await counter('Sy').fill('1.0');
+  await expect(phone.getByTestId('problem-next')).toBeDisabled();
+  await counter('Sy').fill('');
+  await counter('Sz').fill('1');
+  await phone.keyboard.press('Enter');
+  await expect(phone.getByTestId('problem-next')).toBeFocused();
   await phone.keyboard.press('Enter');
   await expect(phone.getByTestId('problem-asks')).toBeFocused();
   for (const choice of [/D2.*D3/, /^Sx$/]) {
@@ -91,6 +101,17 @@ test('course notes open as a lecture, with their figures and their homework', as
   expect(readFileSync(await download.path(), 'latin1')).toContain('.svg');
   await page.getByTestId('notes-to-homework').click();
   await expect(page.getByTestId('homework-link')).toHaveValue(/#assignment=/);
+  const link = await page.getByTestId('homework-link').inputValue();
+
+  const next = '# Five\n\n```story\n3 nodes\nAsk: Smallest?\nAnswer: the smallest R\n```\n';
+  await page.locator('#open-field').setInputFiles({ name: 'week5.md', mimeType: 'text/markdown', buffer: Buffer.from(next) });
+  await page.getByTestId('notes-to-homework').click();
+  await expect(page.getByTestId('set-title')).toHaveValue('Five');
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
+  await reload(page);
+  await axe(page);
+  await page.getByTestId('earlier-homework').getByRole('button').click();
+  await expect(page.getByTestId('homework-link')).toHaveValue(link);
 });
 
 test('the clicker goes on after a what-if that was typed', async ({ page }) => {
@@ -106,9 +127,25 @@ test('the clicker goes on after a what-if that was typed', async ({ page }) => {
 
 test('a number that is not whole gets advice, and is no answer', async ({ page }) => {
   await page.goto(`${pageAddress()}#problem=1&story=3 nodes%0AAsk: Smallest?%0AAnswer: the smallest R`);
-  for (const [typed, isBad] of [['2.5', true], ['-1', true], ['2', false]]) {
+  for (const [typed, isBad] of [['2.5', true], ['-1', true], ['two', true], ['2', false]]) {
     await page.getByTestId('answer-number').fill(typed);
     await expect(page.getByTestId('number-advice')).toHaveText(isBad ? /\S/ : '');
     await expect(page.getByTestId('problem-next')).toBeEnabled({ enabled: !isBad });
   }
+});
+
+test('the mouse wheel leaves a number alone, and a skip needs a second press', async ({ page }) => {
+  await page.goto(`${pageAddress()}#problem=1&story=3 nodes%0AAsk: Smallest?%0AAnswer: the smallest R`);
+  const [field, skip, warning] = ['answer-number', 'problem-skip', 'problem-skip-warning'].map((id) => page.getByTestId(id));
+  await field.fill('1');
+  await field.hover();
+  await page.mouse.wheel(0, 120);
+  await skip.dblclick();
+  await expect(warning).toBeVisible();
+  await expect(field).toHaveValue('1');
+  await field.fill('2');
+  await expect(warning).toHaveCount(0);
+  await skip.click();
+  await skip.click();
+  await expect(page.getByTestId('problem-result').locator('.tag')).toContainClass('tag-idle');
 });

@@ -182,3 +182,17 @@ test("the marking page survives a reload, and Back leads from a student's work t
   await expect(page.getByTestId('drop-zone')).toBeVisible();
   await expect(row).toHaveCount(0);
 });
+
+test("only a reload brings the marks back, even if the browser restores the tab's storage", async ({ page }) => {
+  await open(page, { fragment });
+  await giveName(page, 'Eve');
+  const { path } = await handIn(page);
+  await page.goto(`${pageAddress()}#marks`);
+  await page.getByTestId('marks-files').setInputFiles(path);
+  await expect(page.getByTestId('marks-row')).toHaveCount(1);
+  await page.goto('about:blank');
+  await page.goto(`${pageAddress()}#marks`);
+  await expect(page.getByTestId('drop-zone')).toBeVisible();
+  expect(await page.evaluate(() => sessionStorage.getItem('quorumscope.marking'))).toBeNull();
+  await expect(page.getByTestId('marks-row')).toHaveCount(0);
+});

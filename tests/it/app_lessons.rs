@@ -88,9 +88,13 @@ fn answer(model: &mut Model, was: &str, is_right: bool) {
                 let entry = was.split(' ').find_map(|entry| {
                     entry.split_once(':').filter(|(name, _)| *name == &*field.actor)
                 });
-                let counter = entry.map_or(0, |(_, counter)| counter.parse().expect("a counter"));
+                let counter: u64 =
+                    entry.map_or(0, |(_, counter)| counter.parse().expect("a counter"));
                 let counter = if is_right { counter } else { counter + 7 };
-                update(model, LessonMsg::SetCounter { actor: field.actor, counter });
+                update(
+                    model,
+                    LessonMsg::SetCounter { actor: field.actor, typed: counter.to_string() },
+                );
             }
         }
         AnswerForm::Number(_) => {

@@ -224,7 +224,10 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
                 // Answer the first question correctly and the second incorrectly, and skip the last.
                 AnswerForm::Clock(_) if questions < 3 => {
                     let counter = if questions == 1 { 1 } else { 9 };
-                    update(&mut model, LessonMsg::SetCounter { actor: "Sx".into(), counter });
+                    update(
+                        &mut model,
+                        LessonMsg::SetCounter { actor: "Sx".into(), typed: counter.to_string() },
+                    );
                 }
                 _ => {}
             }

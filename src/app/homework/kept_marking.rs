@@ -44,7 +44,7 @@ impl HomeworkMsg {
 
 impl Homework {
     /// Returns an empty text if there are no hand-ins, so that removing them leaves no student's data in the tab.
-    pub(in crate::app) fn write_marking(&self) -> String {
+    pub(crate) fn write_marking(&self) -> String {
         if self.marking.is_empty() {
             return String::new();
         }

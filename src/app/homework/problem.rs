@@ -86,7 +86,7 @@ fn problems_in_notes(text: &str) -> Result<Vec<SetLesson>, Vec<Problem>> {
         problems.push(SetLesson::of_story(&StoryProblem::read(&story.text)?, &story.title));
     }
     if problems.is_empty() {
-        Err(vec![Problem::without_place(words::NO_ANSWERS)])
+        Err(vec![Problem::without_place(words::NO_ANSWERS_IN_NOTES)])
     } else {
         Ok(problems)
     }

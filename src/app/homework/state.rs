@@ -1,6 +1,8 @@
 //! The state of the pages for setting, doing, marking and printing homework.
 
+use super::form::Drafts;
 use super::problem::OpenProblem;
+use super::watched::WatchedRuns;
 use crate::homework::assignment::Assignment;
 use crate::homework::gradebook::{Choices, Gradebook};
 use crate::homework::library::Library;
@@ -10,11 +12,12 @@ use crate::link::TeachingPage;
 use std::rc::Rc;
 
 #[derive(Debug, Default)]
-pub(in crate::app) struct Homework {
+pub(crate) struct Homework {
     /// The open homework page. It stays set while a student is in one of the assignment's lessons, or in the workbench.
     pub page: Option<TeachingPage>,
     /// The assignment that a teacher is creating or printing, or that a student is working on.
     pub(super) assignment: Assignment,
+    pub(super) drafts: Drafts,
     pub library: Library,
     pub(super) binder: Binder,
     pub(super) marking: Marking,
@@ -26,6 +29,7 @@ pub(in crate::app) struct Homework {
     pub(super) paper: Paper,
     /// The teacher's story that a student is answering.
     pub(super) problem: Option<OpenProblem>,
+    pub(in crate::app) watched: WatchedRuns,
 }
 
 /// The gradebook that the teacher supplied, and what the teacher picked in it.

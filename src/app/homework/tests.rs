@@ -1,6 +1,7 @@
 //! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
 
 mod course;
+mod form;
 mod notes;
 mod parts;
 mod problems;
@@ -39,10 +40,11 @@ struct Browser {
     drafts: String,
     answers: String,
     address: String,
-    /// What only this tab keeps: its number, its student and the marking page's input.
+    /// What only this tab keeps: its number, its student, the marking page's input and the homework's form.
     tab: u32,
     student: String,
     marking: String,
+    form: String,
 }
 
 impl Browser {
@@ -56,6 +58,7 @@ impl Browser {
             tab: 1,
             student: String::new(),
             marking: String::new(),
+            form: String::new(),
         };
         browser.reload();
         browser
@@ -67,6 +70,7 @@ impl Browser {
         self.model.kept_answers().tab = self.tab;
         self.send(HomeworkMsg::RecallStudent(self.student.clone()));
         self.send(HomeworkMsg::RecallMarking(self.marking.clone()));
+        self.send(HomeworkMsg::RecallForm(self.form.clone()));
         self.send(FileMsg::OpenText(self.address.clone()));
     }
 
@@ -89,7 +93,12 @@ impl Browser {
                     self.stored = self.model.binder().write();
                     self.student = self.model.binder().write_present();
                 }
-                Request::Keep(Keep::Marking) => self.marking = self.model.kept_marking(),
+                Request::Keep(Keep::Marking) => {
+                    self.marking = self.model.kept_homework().write_marking()
+                }
+                Request::Keep(Keep::HomeworkForm) => {
+                    self.form = self.model.kept_homework().write_form()
+                }
                 Request::Keep(Keep::Drafts) => self.drafts = self.model.desk().write(),
                 Request::Keep(Keep::Answers) => {
                     self.model.kept_answers().merge(&self.answers, "");
@@ -119,7 +128,7 @@ impl Browser {
             AnswerForm::Choice(_) => LessonMsg::Choose(0),
             AnswerForm::Nodes(_) => LessonMsg::ToggleNode(0),
             AnswerForm::Number(_) => LessonMsg::TypeNumber(number.to_owned()),
-            AnswerForm::Clock(_) => LessonMsg::SetCounter { actor: "A".into(), counter: 1 },
+            AnswerForm::Clock(_) => LessonMsg::SetCounter { actor: "A".into(), typed: "1".into() },
         });
         self.reveal()
     }
@@ -282,6 +291,63 @@ fn a_puzzle_counts_unless_its_solution_was_shown_first() {
         student.send(ClusterMsg::Crash(1));
         assert_eq!(marks(&assignment, &[&student.hand_in()]), [[usize::from(!looks_first)]]);
     }
+}
+
+#[test]
+fn a_teachers_puzzle_starts_on_the_key_of_its_solution() {
+    let put = |key: &str| json!({"put": {"client": "Alice", "key": key, "value": "1", "via": "A"}});
+    let idle = json!({"run_until": "idle"});
+    let said = json!({"say": "Three nodes."});
+    let played = json!({"say": "Alice puts.", "do": [put("other"), idle]});
+    for (step, board) in
+        [(&said, None), (&played, None), (&said, Some(json!([put("other"), idle])))]
+    {
+        let mut puzzle = json!({"goal": "Store it.", "moves": 2, "allow": ["put", "get"], "hints": ["Put."],
+            "expect": [{"node": "A", "key": "x", "values": ["1"]}], "solution": [put("x"), idle]});
+        if let Some(board) = board {
+            puzzle["board"] = board;
+        }
+        let lesson = json!({"version": 1, "title": "Mine", "cluster": {"nodes": 3}, "clients": ["Alice", "Bob"], "script": [],
+            "lesson": {"question": "How?", "minutes": 1, "steps": [step], "puzzle": puzzle}});
+        let mut teacher = Browser::at("homework");
+        teacher.send(HomeworkMsg::AddOwnLesson(lesson.to_string().into()));
+        assert_eq!(teacher.model.notices(), []);
+        let mut student = Browser::student(&own_lesson(&lesson.to_string()), "Ann");
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        while !matches!(student.part(), LessonPart::Puzzles(_)) {
+            student.send(LessonMsg::Onward);
+        }
+        let run = &student.model.run;
+        let keys = run.editor.drafts().iter().map(|it| &*it.key).chain([&*run.selection.key]);
+        assert_eq!(Vec::from_iter(keys), ["x"; 3], "{lesson}");
+    }
+}
+
+#[test]
+fn a_mistyped_counter_in_a_lesson_is_not_recorded() {
+    let lesson = json!({"version": 1, "title": "Mine", "cluster": {"nodes": 3}, "clients": ["Alice"], "script": [],
+        "lesson": {"question": "Which?", "minutes": 1, "steps": [{"ask": "Which clock?", 
+            "do": [{"put": {"key": "x", "value": "1", "via": "A"}}, {"run_until": "idle"}],
+            "measure": {"node": "A", "key": "x", "of": "clock"},
+            "others": [{"answer": {"B": 1}, "because": "No."}]}]}});
+    let mut teacher = Browser::at("homework");
+    teacher.send(HomeworkMsg::AddOwnLesson(lesson.to_string().into()));
+    assert_eq!(teacher.model.notices(), []);
+    let assignment = own_lesson(&lesson.to_string());
+    let mut student = Browser::student(&assignment, "Ann");
+    student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+    let set = |actor: &str, typed: &str| LessonMsg::SetCounter {
+        actor: actor.into(),
+        typed: typed.into(),
+    };
+    for msg in [set("B", "1"), set("A", "1.0"), LessonMsg::Onward] {
+        student.send(msg);
+    }
+    let LessonPart::Asks(AnswerForm::Clock(fields)) = student.part() else { panic!("answered") };
+    assert_eq!(Vec::from_iter(fields.iter().map(|it| &*it.typed)), ["1.0", "1", "0"]);
+    student.send(set("B", ""));
+    assert!(student.answer(""));
+    assert_eq!(marks(&assignment, &[&student.hand_in()]), [[1]]);
 }
 
 #[test]

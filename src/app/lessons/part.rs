@@ -154,8 +154,8 @@ impl Quiz {
                 self.draft.chosen = choice.map(|choice| choice.answer.clone());
             }
             LessonMsg::ToggleNode(node) => self.draft.toggle_node(node),
-            LessonMsg::SetCounter { actor, counter } => {
-                self.draft.clock.get_or_insert_default().insert(actor.to_string(), counter);
+            LessonMsg::SetCounter { actor, typed } => {
+                self.draft.counters.insert(actor.to_string(), typed);
             }
             LessonMsg::TypeNumber(text) => self.draft.number = text,
             LessonMsg::CountHand { option, is_more } => {

@@ -97,7 +97,10 @@ impl Model {
     /// Asks the browser to store the run on the stage, if it has changed. A lesson's run isn't stored, because it's restored
     /// from its URL.
     pub(in crate::app) fn store_changed_run(&mut self) {
-        if std::mem::take(&mut self.outbox.has_run_to_store) && !self.is_in_lesson() {
+        if std::mem::take(&mut self.outbox.has_run_to_store)
+            && !self.is_in_lesson()
+            && !self.homework.watched.has(&self.run)
+        {
             self.risks.note_stored();
             self.to_store = Some(self.snapshot());
         }

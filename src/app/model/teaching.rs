@@ -1,13 +1,14 @@
 //! Switches between the pages for homework and for teaching, and the runs that they open.
 
 use crate::app::document::Edit;
+use crate::app::homework::state::Homework;
 use crate::app::homework::task::Task;
 use crate::app::homework::{Binder, HomeworkView, TaskStatus};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::teach::Teacher;
 use crate::app::teach::desk::Desk;
 
-use crate::app::homework::problem::problem_link;
+use crate::app::homework::problem::{parts_in, problem_link};
 use crate::app::runs::hand_written::read_story;
 use crate::app::{Keep, Model, Request, Tone};
 use crate::link::{Opens, PageLink, TeachingLink, TeachingPage as Page};
@@ -31,9 +32,9 @@ impl Model {
         self.homework.binder()
     }
 
-    /// Serializes the marking page's input, for the tab's storage.
-    pub(crate) fn kept_marking(&self) -> String {
-        self.homework.write_marking()
+    /// Returns the state of the homework pages, for the tab's storage.
+    pub(crate) fn kept_homework(&self) -> &Homework {
+        &self.homework
     }
 
     pub(crate) fn desk(&self) -> &Desk {
@@ -94,13 +95,20 @@ impl Model {
         if msg.changes_marking() {
             self.outbox.requests.push(Request::Keep(Keep::Marking));
         }
+        if msg.changes_student() {
+            self.close_lesson();
+            self.homework.watched.put_away(&mut self.run, &mut self.replaced);
+        }
         match msg {
             HomeworkMsg::OpenTask(task) => self.open_task(task),
             HomeworkMsg::Teach(msg) => self.update_teach(msg),
             HomeworkMsg::WatchRun => {
                 if let Some(text) = self.homework.answered_story() {
                     self.show_workbench();
+                    // Otherwise the last problem's run would push the user's own out of undo's reach.
+                    self.homework.watched.put_away(&mut self.run, &mut self.replaced);
                     self.open_link(read_story("", text));
+                    self.homework.note_watched(&self.run);
                 }
             }
             HomeworkMsg::MarkReceived => {
@@ -180,8 +188,10 @@ impl Model {
                 if let Some(plan) = self.desk.lecture().cloned()
                     && let Some(notes) = plan.notes
                 {
-                    self.homework.name_if_untitled(&plan.title);
-                    self.add_to_homework(notes.text);
+                    let parts = parts_in(&notes.text);
+                    if self.homework.begin(&plan.title, parts, &mut self.outbox) {
+                        self.show_page(Page::Homework);
+                    }
                 }
             }
             TeachMsg::OpenNotes(_) => {

@@ -11,11 +11,15 @@ use crate::scene::PracticeKind;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HomeworkMsg {
     TypeTitle(String),
-    /// Adds the built-in lesson with this name to the assignment, or removes the lesson with this key.
+    /// Ticks or unticks the built-in lesson with this name, or the teacher's own part with this key.
     ToggleLesson(String),
     /// Adds a teacher's file: a story with answers, course notes or a lesson.
     AddOwnLesson(Vec<u8>),
     SetPractice(PracticeKind, u8),
+    /// Puts the earlier homework with this number back in the form.
+    Reopen(usize),
+    /// Brings back the unticked problems and the earlier homework that this tab had before a reload.
+    RecallForm(String),
     /// Starts or resumes this student's work. An empty name makes the page ask for the name again.
     SetStudent(String),
     OpenTask(Task),

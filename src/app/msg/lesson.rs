@@ -34,8 +34,8 @@ pub enum LessonMsg {
     /// Sets one counter in a vector clock answer.
     SetCounter {
         actor: Rc<str>,
-        /// The actor's new counter. Zero removes its entry from the clock.
-        counter: u64,
+        /// The field's text. Zero or nothing removes the actor's entry from the clock.
+        typed: String,
     },
     TypeNumber(String),
     /// Adds or removes an audience vote.

@@ -8,8 +8,7 @@ use crate::export::FigureWidth;
 use crate::link::TeachingPage;
 use crate::notes::Notes;
 use crate::scenario;
-use crate::text::log;
-use crate::text::page::{homework, teach as words};
+use crate::text::page::{homework, problem, teach as words};
 
 /// Returns the message that opens a file that the user chose. `other` opens anything but course notes.
 pub(crate) fn open_named(name: String, bytes: Vec<u8>, other: fn(Vec<u8>) -> Msg) -> Msg {
@@ -30,7 +29,7 @@ impl Teacher<'_> {
             Err(mistakes) => {
                 return self
                     .outbox
-                    .notify(Tone::Error, log::not_opened(&first_mistakes(&mistakes)));
+                    .notify(Tone::Error, problem::notes_not_opened(&first_mistakes(&mistakes)));
             }
         };
         let mut plan = LecturePlan::of_notes(&notes);

@@ -15,6 +15,12 @@ pub(crate) const LESSONS: &str = "Lessons";
 pub(crate) const ADD_OWN: &str = "Add a story, notes or a lesson…";
 pub(crate) const PRACTICE: &str = "Practice questions";
 pub(crate) const PRACTICE_ABOUT: &str = "Each student's name picks their questions.";
+pub(crate) const EARLIER: &str = "Earlier homework";
+pub(crate) const EARLIER_ABOUT: &str =
+    "It stays here until you close this tab. Copy its link to keep it.";
+pub(crate) const REOPEN: &str = "Open";
+pub(crate) const BEGUN: &str = "This is new homework. The last one is under Earlier homework.";
+pub(crate) const FORM_NOT_KEPT: &str = "This browser can't keep earlier homework or unticked problems. Copy your links before you reload.";
 pub(crate) const LINK: &str = "Link for your students";
 pub(crate) const NOTHING_SET: &str = "Tick a lesson or add a question, and the link appears here.";
 pub(crate) const KEEP_LINK: &str =
@@ -84,6 +90,18 @@ pub(crate) fn continue_as(student: &str) -> String {
 
 pub(crate) fn not_added(why: &str) -> String {
     format!("Can't add this to the homework: {why}")
+}
+
+pub(crate) fn same_questions(new: &str, old: &str) -> String {
+    let [new, old] = [new, old].map(isolated);
+    format!("“{new}” has the same steps and questions as “{old}”, and takes its place.")
+}
+
+pub(crate) fn same_title(title: &str) -> String {
+    format!(
+        "Another part is called “{}” too. If this one replaces it, untick the first.",
+        isolated(title)
+    )
 }
 
 /// Returns an assignment's title, or a default if it's blank.

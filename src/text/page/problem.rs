@@ -3,6 +3,7 @@
 use super::homework::counted;
 
 pub(crate) const NO_ANSWERS: &str = "this story has no question to mark; add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
+pub(crate) const NO_ANSWERS_IN_NOTES: &str = "these notes have no question to mark; in a story block, add a line such as “Ask: What does Bob read?”, and below it “Answer: what Bob reads”";
 pub(crate) const UNTITLED: &str = "Problem";
 pub(crate) const OWN: &str = "Your own problems";
 pub(crate) const OWN_ABOUT: &str = "A story becomes a problem once it has an Ask: line with an Answer: line. The simulator works out what is right.";
@@ -20,10 +21,12 @@ pub(crate) const CLOCK: &str = "Type each counter. An empty one counts as 0.";
 pub(crate) const NEXT: &str = "Next question";
 pub(crate) const FINISH: &str = "See what happens";
 pub(crate) const SKIP: &str = "Skip, for no mark";
+pub(crate) const SKIP_COSTS: &str =
+    "You can't come back to this question. Press Skip again to give up its mark.";
 pub(crate) const WATCH: &str = "Watch the run, and ask why";
 pub(crate) const YOUR_ANSWER: &str = "Your answer: ";
 pub(crate) const RIGHT_ANSWER: &str = "Right answer: ";
-pub(crate) const NOT_ANSWERED: &str = "none";
+pub(crate) const SKIPPED: &str = "Skipped";
 pub(crate) const RIGHT: &str = "Right";
 pub(crate) const WRONG: &str = "Wrong";
 
@@ -45,6 +48,10 @@ pub(crate) fn score(right: usize, of: usize) -> String {
 
 pub(crate) fn not_opened(why: &str) -> String {
     format!("Can't open this as a problem: {why}")
+}
+
+pub(crate) fn notes_not_opened(why: &str) -> String {
+    format!("Couldn't open these notes: {why}")
 }
 
 pub(crate) fn step(number: usize, text: &str) -> String {

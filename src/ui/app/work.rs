@@ -17,12 +17,16 @@ const LEARNER: &str = "quorumscope.learner";
 const STUDENT: &str = "quorumscope.student";
 /// The tab's key for the hand-ins and the gradebook that a teacher is marking.
 const MARKING: &str = "quorumscope.marking";
+/// The tab's key for the unticked problems and the earlier homework in the form that sets it.
+const HOMEWORK_FORM: &str = "quorumscope.homework-form";
 
 /// What happens at most once while the page is loaded.
 #[derive(Default)]
 pub(super) struct WorkStorage {
     /// Whether the user was told that a lesson's answers can't be stored.
     has_warned: bool,
+    /// Whether the user was told that the homework's form can't be kept.
+    has_warned_of_form: bool,
     has_asked_to_persist: bool,
 }
 
@@ -42,18 +46,28 @@ pub(super) fn followed_assignment() -> Option<String> {
     if is_followed { Some(fragment) } else { None }
 }
 
+/// Keeps `text` in the tab, and returns false if the browser refuses.
+fn keep_whole(key: &str, text: &str) -> bool {
+    // If the new text doesn't fit, a reload mustn't show an older part of the work as all of it.
+    browser::forget_in_tab(key);
+    browser::keep_in_tab(key, text);
+    browser::kept_in_tab(key).unwrap_or_default() == text
+}
+
 impl App {
     /// Brings back the work when the page loads. Only a reload shows that the same person is still here.
     pub(super) fn recall_work(&mut self) {
         if !browser::was_reloaded() {
-            [LEARNER, STUDENT].into_iter().for_each(browser::forget_in_tab);
+            // Browsers restore a closed tab's storage when it's reopened.
+            [LEARNER, STUDENT, MARKING].into_iter().for_each(browser::forget_in_tab);
         }
         let learner = browser::kept_in_tab(LEARNER).and_then(|it| it.parse().ok());
         self.model.kept_answers().tab = learner.unwrap_or_else(browser::random);
         self.recall_answers();
         let student = browser::kept_in_tab(STUDENT).map(HomeworkMsg::RecallStudent);
         let marking = browser::kept_in_tab(MARKING).map(HomeworkMsg::RecallMarking);
-        for msg in student.into_iter().chain(marking) {
+        let form = browser::kept_in_tab(HOMEWORK_FORM).map(HomeworkMsg::RecallForm);
+        for msg in [student, marking, form].into_iter().flatten() {
             app::update(&mut self.model, msg);
         }
     }
@@ -77,7 +91,15 @@ impl App {
     pub(super) fn keep(&mut self, work: Keep) {
         let (should_warn, warning) = match work {
             Keep::Homework => (!self.keep_homework(), homework::NOT_STORED),
-            Keep::Marking => (!self.keep_marking(), homework::MARKING_NOT_KEPT),
+            Keep::Marking => (
+                !keep_whole(MARKING, &self.model.kept_homework().write_marking()),
+                homework::MARKING_NOT_KEPT,
+            ),
+            Keep::HomeworkForm => {
+                let is_news = !keep_whole(HOMEWORK_FORM, &self.model.kept_homework().write_form())
+                    && !std::mem::replace(&mut self.work_storage.has_warned_of_form, true);
+                (is_news, homework::FORM_NOT_KEPT)
+            }
             Keep::Drafts => (!self.keep_drafts(), teach::NOT_STORED),
             Keep::Answers => {
                 let is_news = !self.keep_answers()
@@ -99,14 +121,6 @@ impl App {
             self.work_storage.ask_to_persist();
         }
         browser::store(HOMEWORK, &binder.write())
-    }
-
-    fn keep_marking(&self) -> bool {
-        let text = self.model.kept_marking();
-        // If the new text doesn't fit, a reload mustn't show an older part of the class as all of it.
-        browser::forget_in_tab(MARKING);
-        browser::keep_in_tab(MARKING, &text);
-        browser::kept_in_tab(MARKING).unwrap_or_default() == text
     }
 
     fn keep_drafts(&mut self) -> bool {

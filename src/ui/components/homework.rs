@@ -30,7 +30,7 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         }
         HomeworkView::Failed(sentence) => ("failed", failed(sentence, link)),
         HomeworkView::NeedsReload(sentence) => ("failed", reload_offer(sentence)),
-        HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
+        HomeworkView::Set(form, listed) => ("set", set::form(form, listed, link)),
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
         HomeworkView::Teach(desk) => ("teach", teach::tools(desk, link)),
         HomeworkView::Problem(page) => ("problem", problem::page(page, link)),

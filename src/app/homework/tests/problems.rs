@@ -2,7 +2,7 @@
 
 use super::{Browser, HomeworkMsg, HomeworkView, Submission, Task, TeachingPage, read};
 use crate::app::homework::problem::ProblemStage;
-use crate::app::{Request, TeachMsg, update};
+use crate::app::{BranchMsg, ClusterMsg, FileMsg, LessonMsg, Request, Tab, TeachMsg, update};
 use crate::homework::Assignment;
 use crate::homework::problem::StoryProblem;
 use crate::lesson::Answer;
@@ -227,6 +227,35 @@ fn a_storys_link_opens_as_a_problem_and_its_run_only_after_the_last_answer() {
     teacher.send(TeachMsg::UseInHomework);
     let assignment = Assignment::read(teacher.address.strip_prefix("homework=").unwrap()).unwrap();
     assert_eq!(assignment.lessons[0].key, StoryProblem::read(STALE).unwrap().key());
+}
+
+#[test]
+fn the_next_student_finds_no_answered_problem_in_the_workbench() {
+    let code = set(&[STALE, RING]);
+    let changes = [HomeworkMsg::SetStudent(String::new()), HomeworkMsg::ForgetStudent];
+    for (change, problems) in changes.iter().flat_map(|it| [(it, 1), (it, 2)]) {
+        let mut tab = Browser::with_story("Title: My own\nKill B");
+        tab.send(FileMsg::OpenText(TeachingPage::Assignment.link(&code)));
+        tab.send(HomeworkMsg::SetStudent("Eve".into()));
+        for at in 0..problems {
+            tab.send(HomeworkMsg::OpenTask(Task::Lesson(at)));
+            (1..=3).for_each(|number| tab.send(HomeworkMsg::Answer(number, None)));
+            let mut requests = update(&mut tab.model, HomeworkMsg::WatchRun);
+            requests.extend(update(&mut tab.model, ClusterMsg::Crash(1)));
+            assert!(tab.model.saved_run().contains("Ask"));
+            assert!(!requests.iter().any(|it| matches!(it, Request::Remember(_))));
+            tab.send(LessonMsg::ShowTab(Tab::Lessons));
+            tab.send(HomeworkMsg::CloseProblem);
+        }
+        tab.send(change.clone());
+        tab.send(HomeworkMsg::SetStudent("Fay".into()));
+        tab.send(LessonMsg::ShowTab(Tab::Sandbox));
+        assert_eq!(tab.model.document().title(), "My own");
+        for _ in 0..4 {
+            tab.send(BranchMsg::Undo);
+            assert!(!tab.model.saved_run().contains("Ask"));
+        }
+    }
 }
 
 #[test]

@@ -139,6 +139,7 @@ fn the_marking_page_comes_back_whole_after_a_reload() {
     assert_eq!(teacher.csv(), csv);
     teacher.send(HomeworkMsg::ClearFiles);
     assert_eq!(teacher.marking, "");
+    assert!(teacher.model.homework.grading.is_none());
 }
 
 #[test]

@@ -95,12 +95,18 @@ fn item(item: &ChecklistItem, is_next: bool, link: &AppLink) -> Html {
         done if done < item.of => ("tag-wait", words::CONTINUE),
         _ => ("tag-good", words::AGAIN),
     };
+    let task = item.task;
+    let onclick = link.reads(move |_| {
+        // Only a problem has this heading. A lesson moves the focus itself.
+        browser::after_render(|| browser::focus(super::problem::HEADING));
+        Some(HomeworkMsg::OpenTask(task).into())
+    });
     html! {
         <li class="card" data-testid="task">
             <p><b dir="auto">{ &item.title }</b><span class="muted" dir="auto">{ &item.about }</span></p>
             <span class={classes!("tag", tag)} data-done={item.done.to_string()}>{ words::progress(item.done, item.of) }</span>
             <button class={classes!("button", is_next.then_some("is-primary"))} aria-label={format!("{action}: {}", item.title)}
-                onclick={link.sends(HomeworkMsg::OpenTask(item.task))}>{ action }</button>
+                {onclick}>{ action }</button>
         </li>
     }
 }

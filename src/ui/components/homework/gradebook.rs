@@ -2,7 +2,7 @@
 
 use super::files::{FileButton, dropped_files, sends_files};
 use super::save;
-use crate::app::homework::{Choices, Filled, Grading, HomeworkMsg, Marking, Scale};
+use crate::app::homework::{Choices, Filled, Grading, HomeworkMsg, Marking, Refusal, Scale};
 use crate::text::page::gradebook as words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::choice::{Choice, SelectOption};
@@ -46,6 +46,15 @@ fn columns(grading: &Grading, link: &AppLink) -> Html {
 
 fn result(grading: &Grading, marking: &Marking, link: &AppLink) -> Option<Html> {
     let mut filled = grading.gradebook.fill(grading.column?, marking, grading.choices);
+    if let Some(refusal) = filled.refusal {
+        let sentence = match refusal {
+            Refusal::NeedsAssignment => words::NEEDS_ASSIGNMENT,
+            Refusal::TakesLabels => words::TAKES_LABELS,
+        };
+        return Some(
+            html! { <p class="homework-warning" role="status" data-testid="gradebook-refusal">{ sentence }</p> },
+        );
+    }
     let bar = filled.file.take().map(|file| {
         let (name, sender) = (words::file_name(&grading.file), link.clone());
         html! {
@@ -70,6 +79,7 @@ fn result(grading: &Grading, marking: &Marking, link: &AppLink) -> Option<Html> 
             { bar }
             { for filled.warnings.iter().map(|text| html! { <p class="homework-warning">{ text }</p> }) }
             { list("gradebook-different", title, &filled.different, Some(replace)) }
+            { list("gradebook-too-high", words::TOO_HIGH, &filled.too_high, None) }
             { list("gradebook-unmatched", words::UNMATCHED, &filled.unmatched, None) }
             { list("gradebook-unmarked", words::UNMARKED, &filled.unmarked, None) }
         </>

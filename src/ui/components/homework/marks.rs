@@ -96,6 +96,7 @@ fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html
                 <button class="button" onclick={link.sends(HomeworkMsg::ClearFiles)}>{ words::CLEAR }</button>
                 <button class="button is-primary" data-testid="marks-save" onclick={move |_| save(&name, &csv, &sender)}>{ words::SAVE }</button>
             </div>
+            <p class="homework-warning" hidden={!marking.needs_assignment()} data-testid="marks-partial">{ page::gradebook::NEEDS_ASSIGNMENT }</p>
             { gradebook::card(marking, grading, link) }
             <section class="card" hidden={missed.len() == 0}>
                 <h3>{ words::MOST_MISSED }</h3>

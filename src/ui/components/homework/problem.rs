@@ -1,5 +1,6 @@
 //! A teacher's story as a problem: its statement, one question at a time, and then the results.
 
+use crate::app::homework::entry::{self, Entry};
 use crate::app::homework::problem::{ProblemPage, ProblemStage};
 use crate::app::homework::{Answer, Blank, Given, HomeworkMsg};
 use crate::scene::ReviewRow;
@@ -11,8 +12,9 @@ use crate::ui::components::lesson::number_advice;
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
-/// The ID of the question or of the score. It gets the focus after each answer.
-const HEADING: &str = "problem-heading";
+/// The ID of the question or of the score. It gets the focus at the start, and after each answer.
+pub(super) const HEADING: &str = "problem-heading";
+const NEXT: &str = "problem-next";
 
 pub(super) fn page(page: &ProblemPage<'_>, link: &AppLink) -> Html {
     let line = |given: &Given| match given {
@@ -55,17 +57,22 @@ struct QuestionProps {
 
 #[component]
 fn Question(props: &QuestionProps) -> Html {
-    let (link, said, number) = (use_link(), use_state_eq(|| None::<Answer>), props.number);
+    let (link, entry, number) = (use_link(), use_state_eq(Entry::default), props.number);
+    // What was entered when the student was warned about skipping. Any change withdraws the warning.
+    let warned = use_state_eq(|| None::<Entry>);
+    let is_warned = warned.as_ref() == Some(&*entry);
     let give = link.reads(move |said: Option<Answer>| {
         browser::after_render(|| browser::reveal_and_focus(HEADING));
         Some(HomeworkMsg::Answer(number, said).into())
     });
-    let (answer, submit) = (Option::clone(&said), give.clone());
-    // The rest of a double click was meant for the previous question.
-    let skip = move |event: MouseEvent| {
-        if event.detail() < 2 {
-            give.emit(None);
-        }
+    let (answer, submit, entered) =
+        (entry.answer(&props.blank), give.clone(), Entry::clone(&entry));
+    let has_answer = answer.is_some();
+    let skip = move |event: MouseEvent| match (event.detail() < 2, is_warned) {
+        // The rest of a double click neither answers the warning nor skips the next question.
+        (false, _) => {}
+        (true, false) => warned.set(Some(entered.clone())),
+        (true, true) => give.emit(None),
     };
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -73,26 +80,37 @@ fn Question(props: &QuestionProps) -> Html {
             submit.emit(answer.clone());
         }
     };
+    // A held Enter would press whatever gets the focus next.
+    let onkeydown = |event: KeyboardEvent| {
+        if event.repeat() && event.key() == "Enter" {
+            event.prevent_default();
+        }
+    };
     html! {
-        <form class="problem-question" {onsubmit}>
+        <form class="problem-question" {onsubmit} {onkeydown}>
             <p class="muted">{ words::progress(number, props.of) }if props.is_marked { { ". " }{ homework::ANSWER_COUNTS } }</p>
             <h3 id={HEADING} tabindex="-1" dir="auto" data-testid="problem-asks">{ &props.words }</h3>
-            <fieldset class="answers" aria-labelledby={HEADING}>{ fields(&props.blank, &said) }</fieldset>
-            <button class="button is-primary" disabled={said.is_none()} data-testid="problem-next">
+            <fieldset class="answers" aria-labelledby={HEADING}>{ fields(&props.blank, &entry) }</fieldset>
+            <button id={NEXT} class="button is-primary" disabled={!has_answer} data-testid="problem-next">
                 { if number < props.of { words::NEXT } else { words::FINISH } }
             </button>
             <button type="button" class="plain-button" data-testid="problem-skip" onclick={skip}>{ words::SKIP }</button>
+            <div role="status">
+                if is_warned { <p class="homework-warning" data-testid="problem-skip-warning">{ words::SKIP_COSTS }</p> }
+            </div>
         </form>
     }
 }
 
-fn fields(blank: &Blank, said: &UseStateHandle<Option<Answer>>) -> Html {
+fn fields(blank: &Blank, entry: &UseStateHandle<Entry>) -> Html {
+    let said = &entry.chosen;
     // `new` is the answer after a press.
     let option = |text: &str, class: &'static str, is_chosen: bool, new: Option<Answer>| {
-        let said = said.setter();
+        let entry = entry.setter();
+        let onclick = move |_| entry.set(Entry { chosen: new.clone(), ..Entry::default() });
         html! {
             <button type="button" class={classes!("answer", class, is_chosen.then_some("is-chosen"))} aria-pressed={aria_bool(is_chosen)}
-                dir="auto" data-testid="answer" onclick={move |_| said.set(new.clone())}>{ text.to_owned() }</button>
+                dir="auto" data-testid="answer" {onclick}>{ text.to_owned() }</button>
         }
     };
     match blank {
@@ -108,7 +126,7 @@ fn fields(blank: &Blank, said: &UseStateHandle<Option<Answer>>) -> Html {
             })
             .collect(),
         Blank::Nodes(all) => {
-            let is_chosen = |name: &String| matches!(&**said, Some(Answer::Nodes(chosen)) if chosen.contains(name));
+            let is_chosen = |name: &String| matches!(said, Some(Answer::Nodes(chosen)) if chosen.contains(name));
             let node = |name: &String| {
                 let toggled =
                     Vec::from_iter(all.iter().filter(|it| is_chosen(it) != (*it == name)).cloned());
@@ -124,68 +142,59 @@ fn fields(blank: &Blank, said: &UseStateHandle<Option<Answer>>) -> Html {
                 <>
                     <p class="answers-title">{ words::NODES }</p>
                     { for all.iter().map(node) }
-                    { option(words::NO_NODE, "answer-node", **said == none, none.clone()) }
+                    { option(words::NO_NODE, "answer-node", *said == none, none.clone()) }
                 </>
             }
         }
         Blank::Clock(actors) => html! {
-            <><p class="answers-title">{ words::CLOCK }</p>{ for actors.iter().map(|it| counter(it, said)) }</>
+            <>
+                <p class="answers-title">{ words::CLOCK }</p>
+                { for (0..actors.len()).map(|at| counter(actors, at, entry)) }
+                { number_advice(entry.counters.values().map(String::as_str)) }
+            </>
         },
         Blank::Number => {
-            let said = said.setter();
-            number_field(
-                lesson::NUMBER,
-                "answer-number",
-                Callback::from(move |it: Option<u64>| said.set(it.map(Answer::Number))),
-            )
+            let setter = entry.setter();
+            let oninput = move |event: InputEvent| {
+                setter.set(Entry { number: browser::value_of(&event), ..Entry::default() });
+            };
+            html! {
+                <>
+                    <label class="problem-number">
+                        <bdi>{ lesson::NUMBER }</bdi>
+                        <input class="field" inputmode="numeric" autocomplete="off" data-testid="answer-number"
+                            aria-invalid={aria_bool(entry::count(&entry.number).is_none())} {oninput} />
+                    </label>
+                    { number_advice([&*entry.number]) }
+                </>
+            }
         }
     }
 }
 
-fn counter(actor: &str, said: &UseStateHandle<Option<Answer>>) -> Html {
-    let (name, said) = (actor.to_owned(), said.clone());
-    let on_type = Callback::from(move |count: Option<u64>| {
-        let mut clock = if let Some(Answer::Clock(clock)) = &*said {
-            clock.clone()
-        } else {
-            Default::default()
-        };
-        match count {
-            None | Some(0) => clock.remove(&name),
-            Some(count) => clock.insert(name.clone(), count),
-        };
-        said.set(if clock.is_empty() { None } else { Some(Answer::Clock(clock)) });
-    });
-    number_field(actor, "answer-counter", on_type)
-}
-
-fn number_field(label: &str, name: &'static str, on_type: Callback<Option<u64>>) -> Html {
-    html! { <NumberField label={label.to_owned()} {name} {on_type} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct NumberFieldProps {
-    label: String,
-    name: &'static str,
-    /// Gets `None` unless the field holds a whole number.
-    on_type: Callback<Option<u64>>,
-}
-
-#[component]
-fn NumberField(NumberFieldProps { label, name, on_type }: &NumberFieldProps) -> Html {
-    let typed = use_state_eq(String::new);
-    let set_typed = typed.setter();
-    let oninput = on_type.reform(move |event: InputEvent| {
-        let text = browser::value_of(&event);
-        let number = text.trim().parse().ok();
-        set_typed.set(text);
-        number
-    });
+/// Renders the field of the actor at index `at`. Enter only moves on, because the other counters may not be typed yet.
+fn counter(actors: &[String], at: usize, entry: &UseStateHandle<Entry>) -> Html {
+    let id = |at: usize| {
+        if at < actors.len() { format!("problem-counter-{at}") } else { NEXT.to_owned() }
+    };
+    let is_mistyped = entry.counters.get(&actors[at]).is_some_and(|it| entry::count(it).is_none());
+    let (actor, entry, next) = (actors[at].clone(), entry.clone(), id(at + 1));
+    let oninput = move |event: InputEvent| {
+        let mut typed = Entry::clone(&entry);
+        typed.counters.insert(actor.clone(), browser::value_of(&event));
+        entry.set(typed);
+    };
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.repeat() {
+            event.prevent_default();
+            browser::focus(&next);
+        }
+    };
     html! {
         <label class="problem-number">
-            <bdi>{ label }</bdi>
-            <input class="field" type="number" min="0" inputmode="numeric" data-testid={*name} {oninput} />
-            { number_advice(&typed) }
+            <bdi>{ &actors[at] }</bdi>
+            <input id={id(at)} class="field" inputmode="numeric" enterkeyhint="next" autocomplete="off"
+                aria-invalid={aria_bool(is_mistyped)} data-testid="answer-counter" {oninput} {onkeydown} />
         </label>
     }
 }
@@ -193,12 +202,17 @@ fn NumberField(NumberFieldProps { label, name, on_type }: &NumberFieldProps) -> 
 fn results(rows: &[ReviewRow], link: &AppLink) -> Html {
     let row = |row: &ReviewRow| {
         let is_right = row.is_right == Some(true);
+        let (tag, verdict) = match row.is_right {
+            Some(true) => ("tag-good", words::RIGHT),
+            Some(false) => ("tag-bad", words::WRONG),
+            None => ("tag-idle", words::SKIPPED),
+        };
         html! {
             <li class="card" data-testid="problem-result" data-right={is_right.to_string()}>
                 <b dir="auto">{ row.asks.clone() }</b>
                 <p>
-                    { words::YOUR_ANSWER }<bdi>{ row.said.as_deref().unwrap_or(words::NOT_ANSWERED) }</bdi>{ " " }
-                    <span class={classes!("tag", if is_right { "tag-good" } else { "tag-bad" })}>{ if is_right { words::RIGHT } else { words::WRONG } }</span>
+                    if let Some(said) = &row.said { { words::YOUR_ANSWER }<bdi>{ said.clone() }</bdi>{ " " } }
+                    <span class={classes!("tag", tag)}>{ verdict }</span>
                 </p>
                 if !is_right { <p>{ words::RIGHT_ANSWER }<bdi>{ row.was.clone() }</bdi></p> }
             </li>

@@ -2,7 +2,9 @@
 
 use super::files::{FileButton, sends_files};
 use super::{button, link_field, page_link, tool_head};
-use crate::app::homework::{Assignment, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage};
+use crate::app::homework::{
+    Assignment, HomeworkForm, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage,
+};
 use crate::app::{Listed, TeachMsg};
 use crate::scene::PracticeKind;
 use crate::text::page::{self, homework as words, practice};
@@ -10,7 +12,8 @@ use crate::ui::browser;
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -> Html {
+pub(super) fn form(form: &HomeworkForm<'_>, listed: &[Listed], link: &AppLink) -> Html {
+    let assignment = form.assignment;
     let oninput = link
         .reads(|event: InputEvent| Some(HomeworkMsg::TypeTitle(browser::prose_of(&event)).into()));
     let tick = |key: &str, title: &str, about: &str| {
@@ -31,7 +34,7 @@ pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -
             </div>
         }
     };
-    let own = assignment.lessons.iter().filter_map(|it| Some(tick(&it.key, it.own.as_ref()?, "")));
+    let own = form.own.iter().filter_map(|it| Some(tick(&it.key, it.own.as_ref()?, "")));
     let on_files = sends_files(|_, bytes| HomeworkMsg::AddOwnLesson(bytes).into(), link);
     html! {
         <>
@@ -59,9 +62,26 @@ pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -
                     <p class="muted">{ words::PRACTICE_ABOUT }</p>
                     { for PracticeKind::ALL.map(|kind| count(kind, assignment.count(kind), link)) }
                 </section>
+                if !form.earlier.is_empty() {
+                    <section class="card">
+                        <h3>{ words::EARLIER }</h3>
+                        <p class="muted">{ words::EARLIER_ABOUT }</p>
+                        { for form.earlier.iter().map(|(number, it)| earlier(*number, it, link)) }
+                    </section>
+                }
             </div>
             { result(assignment, link) }
         </>
+    }
+}
+
+fn earlier(number: usize, assignment: &Assignment, link: &AppLink) -> Html {
+    let title = words::title(&assignment.title);
+    html! {
+        <div class="homework-bar" role="group" aria-label={title.to_owned()} data-testid="earlier-homework">
+            <span><b dir="auto">{ title }</b>{ " " }{ assignment.contents() }</span>
+            <button class="button" onclick={link.sends_once(HomeworkMsg::Reopen(number))}>{ words::REOPEN }</button>
+        </div>
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::super::icons::{Icon, icon};
 use crate::app::LessonMsg;
-use crate::scene::{AnswerForm, AnswerOption, ClockEntry, NodeChoice};
+use crate::app::homework::entry;
+use crate::scene::{AnswerForm, AnswerOption, CounterField, NodeChoice};
 use crate::text::page::{self, lesson as words};
 use crate::ui::attributes::{aria_bool, color_class};
 use crate::ui::browser;
@@ -40,6 +41,7 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
             <fieldset {key} class="answers">
                 <legend class="answers-title">{ words::CLOCK }</legend>
                 { for fields.iter().enumerate().map(|(place, field)| counter(place, field, &link)) }
+                { number_advice(fields.iter().map(|it| &*it.typed)) }
             </fieldset>
         },
         AnswerForm::Number(number) => number_field(number, &link),
@@ -102,9 +104,14 @@ fn node(choice: &NodeChoice, link: &AppLink) -> Html {
 }
 
 /// Renders a stepper for one vector clock entry.
-fn counter(place: usize, field: &ClockEntry, link: &AppLink) -> Html {
-    let ClockEntry { ref actor, color, counter } = *field;
-    let set = |counter| LessonMsg::SetCounter { actor: actor.clone(), counter };
+fn counter(
+    place: usize,
+    CounterField { actor, color, typed }: &CounterField,
+    link: &AppLink,
+) -> Html {
+    let count = entry::count(typed);
+    let counter = count.unwrap_or_default();
+    let set = |to: u64| LessonMsg::SetCounter { actor: actor.clone(), typed: to.to_string() };
     let button = |to: u64, is_more: bool, picture| {
         html! {
             <button type="button" class="stepper-button" disabled={to == counter}
@@ -113,19 +120,18 @@ fn counter(place: usize, field: &ClockEntry, link: &AppLink) -> Html {
             </button>
         }
     };
-    let typed = actor.clone();
+    let name = actor.clone();
     let oninput = link.reads(move |event: InputEvent| {
-        let counter = browser::value_of(&event).parse().ok()?;
-        Some(LessonMsg::SetCounter { actor: typed.clone(), counter }.into())
+        Some(LessonMsg::SetCounter { actor: name.clone(), typed: browser::value_of(&event) }.into())
     });
     html! {
         <div key={place} class={classes!("answer-counter", color.map(color_class))}>
             <label class="pip" translate="no" for={format!("counter-{place}")}>{ actor.clone() }</label>
             { button(counter.saturating_sub(1), false, Icon::Minus) }
-            <input id={format!("counter-{place}")} class="field counter-field" type="number" min="0" max="99"
-                inputmode="numeric" aria-label={words::counter(actor)} value={counter.to_string()}
+            <input id={format!("counter-{place}")} class="field counter-field" inputmode="numeric" autocomplete="off"
+                aria-label={words::counter(actor)} aria-invalid={aria_bool(count.is_none())} value={typed.clone()}
                 data-testid={format!("counter-{place}")} {oninput} />
-            { button(counter + 1, true, Icon::Plus) }
+            { button(counter.saturating_add(1), true, Icon::Plus) }
         </div>
     }
 }
@@ -139,16 +145,17 @@ fn number_field(number: &Rc<str>, link: &AppLink) -> Html {
     html! {
         <label class="answers answer-number">
             { words::NUMBER }
-            <input class="field" type="number" min="0" inputmode="numeric" value={number.clone()}
+            <input class="field" inputmode="numeric" autocomplete="off" value={number.clone()}
                 data-testid="answer-number" {oninput} {onkeydown} />
-            { number_advice(number) }
+            { number_advice([&**number]) }
         </label>
     }
 }
 
-/// Says why `typed` can't be an answer, if so.
-pub(crate) fn number_advice(typed: &str) -> Html {
-    let is_bad = !typed.trim().is_empty() && typed.trim().parse::<u64>().is_err();
+/// Says why the text in these fields can't be an answer, if so. They're text fields, because a number field hides a
+/// word from the page, and changes under the mouse wheel.
+pub(crate) fn number_advice<'a>(fields: impl IntoIterator<Item = &'a str>) -> Html {
+    let is_bad = fields.into_iter().any(|it| entry::count(it).is_none());
     html! {
         <span class="number-advice" role="status" data-testid="number-advice">if is_bad { { words::WHOLE_NUMBER } }</span>
     }
