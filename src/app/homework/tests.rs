@@ -4,6 +4,7 @@ mod course;
 mod notes;
 mod parts;
 mod problems;
+mod released;
 mod sharing;
 mod stops;
 mod teaching;

@@ -42,6 +42,7 @@ fn every_lesson_and_kind_of_question_keeps_its_marks() {
 #[test]
 fn homework_with_a_story_keeps_its_marks() {
     hold_marks("0.9.0/homework", &["--assignment", "0.9.0/homework/assignment.txt"]);
+    hold_marks("0.9.0/teaching", &["--assignment", "0.9.0/teaching/assignment.txt"]);
 }
 
 #[test]
