@@ -6,6 +6,7 @@
 mod known;
 mod labeled;
 mod lines;
+mod migrate;
 mod parse;
 mod print;
 mod results;
@@ -18,6 +19,7 @@ mod tests;
 mod tokens;
 mod typed;
 
+pub(crate) use migrate::migrated;
 pub(crate) use print::{Ending, line_of, print, setup_lines};
 pub(crate) use results::{LineResult, StepResult, results};
 pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students};
@@ -123,6 +125,7 @@ pub(crate) fn read(text: &str) -> Reading {
     let cluster = preamble.cluster(&mut remarks);
     let mut known = Known::of(&cluster.setup().names.nodes, &preamble.clients());
     let parsed = lines::read_steps(&rest, &mut known, false, &mut remarks);
+    let cluster = preamble.with_usual_quorums(cluster, &parsed);
     let values = preamble.values().or_else(|| values_of(&parsed)).unwrap_or(ValueKind::Numbers);
     let places = Places::of(&preamble, &known, &parsed, &mut remarks);
     let (first_key, key) = keys_of(&parsed, places.first_key(), values);

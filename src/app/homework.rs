@@ -111,9 +111,7 @@ impl Homework {
                 let row = self.marking.opened.map(|at| format!("&part={}", at + 1));
                 Page::Marks.link(&code) + &row.unwrap_or_default()
             }
-            Page::Problem => {
-                Page::Problem.link(&crate::link::pack(&self.problem.as_ref()?.problem.text))
-            }
+            Page::Problem => self.problem.as_ref()?.problem.link(),
             Page::Assignment if self.is_subpage() => {
                 self.task_link(Task::Lesson(self.problem.as_ref()?.part?))?
             }

@@ -6,7 +6,8 @@ use crate::dynamo::hash::md5;
 use crate::lesson;
 use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
 use crate::link::{self, Opens, TeachingPage};
-use crate::scenario::{self, json};
+use crate::notation;
+use crate::scenario::{self, Edition, json};
 use crate::scene::PracticeKind;
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
@@ -23,6 +24,9 @@ pub(crate) struct Assignment {
     pub lessons: Vec<SetLesson>,
     /// The number of questions, by the name of their kind.
     practice: BTreeMap<String, u8>,
+    /// The edition that the assignment was begun in. It decides which practice questions a student gets.
+    #[serde(default = "Edition::unnamed", skip_serializing_if = "Edition::is_unnamed")]
+    pub edition: Edition,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,6 +42,9 @@ pub(crate) struct SetLesson {
     /// Whether `text` is a story with answers, and not a lesson.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_story: bool,
+    /// The edition of a story's `text`. A teacher can add a new story to an old assignment, so each has its own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    edition: Option<Edition>,
 }
 
 impl Assignment {
@@ -125,9 +132,12 @@ impl Assignment {
             own: it.own.clone(),
             text: None,
             is_story: it.is_story,
+            edition: None,
         };
         let lessons = self.lessons.iter().map(bare).collect();
-        Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
+        // Without practice questions, the same stories are the same assignment in every edition.
+        let edition = if self.practice.is_empty() { Edition::unnamed() } else { self.edition };
+        Self { title: self.title.clone(), lessons, practice: self.practice.clone(), edition }
     }
 
     /// Returns true if `outline`, from a student's submission, describes this assignment. Unicode text-direction controls
@@ -142,6 +152,7 @@ impl Assignment {
         };
         without_overrides(&self.title) == without_overrides(&outline.title)
             && self.practice == outline.practice
+            && (self.practice.is_empty() || self.edition == outline.edition)
             && self.lessons.len() == outline.lessons.len()
             && self.lessons.iter().zip(&outline.lessons).all(is_same)
     }
@@ -228,7 +239,14 @@ impl SetLesson {
             own: Some(title.to_owned()),
             text: Some(problem.text.clone()),
             is_story: true,
+            edition: Some(Edition::CURRENT),
         }
+    }
+
+    /// Returns a story's text, in the current edition. A hand-in has none.
+    pub(crate) fn story(&self) -> Option<String> {
+        let edition = self.edition.unwrap_or_else(Edition::unnamed);
+        Some(notation::migrated(self.text.as_deref()?, edition))
     }
 
     fn is_new_edition_of(&self, old: &Self) -> bool {
@@ -241,7 +259,7 @@ impl SetLesson {
     pub(crate) fn of_own(text: &str) -> Result<Self, scenario::Problem> {
         let own = Some(lesson::parse(text)?.title().to_owned());
         let text = scenario::as_json(text)?.into_owned();
-        Ok(Self { key: own_key(&text), own, text: Some(text), is_story: false })
+        Ok(Self { key: own_key(&text), own, text: Some(text), ..Self::default() })
     }
 }
 

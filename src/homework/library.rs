@@ -13,8 +13,8 @@ use std::rc::Rc;
 pub(crate) struct Library {
     /// The loaded lessons, or why they failed to load, by the lesson's key.
     lessons: BTreeMap<String, Result<LessonCopy, LoadFailure>>,
-    /// The teacher's stories with answers, by key.
-    problems: BTreeMap<String, Rc<StoryProblem>>,
+    /// The teacher's stories with answers, by key. Each has the assignment's part that it was read from.
+    problems: BTreeMap<String, (SetLesson, Rc<StoryProblem>)>,
     /// The lessons being fetched.
     awaited: BTreeSet<String>,
 }
@@ -81,18 +81,18 @@ impl Library {
     }
 
     fn add_problem(&mut self, set: &SetLesson) {
-        if self.problems.get(&set.key).map(|it| &it.text) == set.text.as_ref() {
+        if self.problems.get(&set.key).is_some_and(|it| it.0 == *set) {
             return;
         }
-        match set.text.as_deref().and_then(|text| StoryProblem::read(text).ok()) {
-            Some(problem) => self.problems.insert(set.key.clone(), Rc::new(problem)),
+        match set.story().and_then(|text| StoryProblem::read(&text).ok()) {
+            Some(problem) => self.problems.insert(set.key.clone(), (set.clone(), Rc::new(problem))),
             None => self.problems.remove(&set.key),
         };
     }
 
     /// Returns an assignment's story with answers. It's there only after [`Self::add_own`].
     pub(crate) fn problem(&self, set: &SetLesson) -> Option<&Rc<StoryProblem>> {
-        if set.is_story { self.problems.get(&set.key) } else { None }
+        if set.is_story { Some(&self.problems.get(&set.key)?.1) } else { None }
     }
 
     /// Returns the library's copy of an assignment's lesson. A teacher's own lesson is there only after

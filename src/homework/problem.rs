@@ -2,16 +2,18 @@
 
 use super::assignment::digest;
 use crate::lesson::Answer;
+use crate::link::{self, TeachingPage};
 use crate::notation::{self, Ending, Reading};
 use crate::question::{Blank, Measure, Solution};
 use crate::scenario::format::QuorumWord;
-use crate::scenario::{LineLabel, Problem, TeacherLine};
+use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
 use crate::scene::ReviewRow;
 use crate::sim::history::History;
 use crate::sim::story::PlayedStory;
 
 use crate::text::page::{self, problem as words};
 use crate::text::question;
+use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 #[derive(Debug)]
@@ -66,7 +68,29 @@ pub(crate) enum Medium {
     Paper,
 }
 
+/// What a problem's link holds. A link of the first edition has only the story's text.
+#[derive(Serialize, Deserialize)]
+struct LinkedStory {
+    edition: u32,
+    story: String,
+}
+
 impl StoryProblem {
+    /// Returns the link that opens this problem by itself.
+    pub fn link(&self) -> String {
+        let linked = LinkedStory { edition: Edition::CURRENT.into(), story: self.text.clone() };
+        TeachingPage::Problem.link(&link::pack(&json::or_panic(json::compact(&linked))))
+    }
+
+    /// Returns the story in the code of a problem's link, in the current edition.
+    pub fn story_in_link(code: &str) -> Result<String, String> {
+        let text = link::unpack(code).map_err(|_| words::DAMAGED)?;
+        match serde_json::from_str::<LinkedStory>(&text) {
+            Ok(linked) => Ok(notation::migrated(&linked.story, linked.edition.try_into()?)),
+            Err(_) => Ok(notation::migrated(&text, Edition::unnamed())),
+        }
+    }
+
     /// Reads a story that has been set already. Returns every mistake with its line.
     pub fn read(text: &str) -> Result<Self, Vec<Problem>> {
         Self::solve(text, false)

@@ -17,7 +17,7 @@ pub enum TeachingPage {
     Homework,
     /// A student's checklist.
     Assignment,
-    /// A story as a problem, for an exercise in class. The code is the story's text.
+    /// A story as a problem, for an exercise in class. The code has the story's text and its edition.
     Problem,
     /// The page that shows one student's submitted work.
     HandIn,

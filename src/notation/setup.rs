@@ -6,7 +6,7 @@ pub(super) use places::{Places, is_usual_for_node};
 
 use super::Remarks;
 use super::known::Known;
-use super::parse::{self, without_aside};
+use super::parse::{self, Parsed, without_aside};
 use super::settings::{self, Given};
 use super::tokens::{Kind, Statement, Token};
 use crate::dynamo::policy::Topology;
@@ -216,6 +216,25 @@ impl Preamble {
             change(*line, &|it| self.applied(given, it));
         }
         scenario
+    }
+
+    /// Lets an R or W that the text leaves out follow N, also an N that one of `steps` sets.
+    pub fn with_usual_quorums(&self, cluster: Scenario, steps: &[Parsed]) -> Scenario {
+        // JSON means what it does in a file.
+        if self.has_field(&["quorum"]) || self.has_field(&["preset"]) && !self.has_rule("n") {
+            return cluster;
+        }
+        let later = steps.iter().flat_map(|it| &it.settings).filter_map(|it| match it {
+            Given::Rule(name, value) if name == "n" => value.parse().ok(),
+            _ => None,
+        });
+        let largest_n = later.fold(cluster.setup().policy.quorum.n, u8::max);
+        cluster.with_usual_quorums(largest_n, &|name| self.has_rule(name))
+    }
+
+    /// Returns the number of the first line that has a setting.
+    pub fn first_line(&self) -> Option<usize> {
+        self.given.first().map(|it| it.0)
     }
 
     fn applied(&self, given: &Given, scenario: &Scenario) -> Result<Scenario, String> {

@@ -5,8 +5,8 @@ mod repair;
 mod slips;
 mod wordings;
 
-use super::{Ending, Reading, print, read, reads_like_story, results};
-use crate::scenario::{self, ProblemKind};
+use super::{Ending, Reading, migrated, print, read, reads_like_story, results};
+use crate::scenario::{self, Edition, ProblemKind};
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::page::story_text::HELP;
 
@@ -51,6 +51,34 @@ fn stories_give_the_textbooks_results() {
         ("Cassandra, R = one; Alice puts 1 via A; Bob gets via A at ALL; Drop the read to B".into(), "timed out"),
     ] {
         assert_eq!(outcomes(&text).last().map(String::as_str), Some(last), "{text}");
+    }
+}
+
+#[test]
+fn an_r_or_w_that_is_left_out_follows_n_where_the_real_system_does() {
+    for (text, [r, w], [old_r, old_w]) in [
+        ("Cassandra", [2, 2], [2, 2]),
+        ("Cassandra, RF = 5", [3, 3], [2, 2]),
+        ("Title: Seven\r\nCassandra\r\nRF = 7, R = one", [1, 4], [1, 2]),
+        ("Cassandra, 5 nodes\nFrom now on: N = 5", [3, 3], [2, 2]),
+        ("Cassandra, RF = 5\nFrom now on: N = 3", [2, 2], [2, 2]),
+        ("Cassandra, RF = 5, consistency = one", [1, 1], [1, 1]),
+        ("Riak, n_val = 4, W = 2", [3, 2], [2, 2]),
+        ("DynamoDB, N = 5", [1, 3], [1, 2]),
+        ("Dynamo, N = 5", [2, 2], [2, 2]),
+        ("MySQL, 5 nodes", [1, 1], [1, 1]),
+        (r#"{"cluster": {"preset": "riak", "quorum": {"n": 5, "r": 2, "w": 2}}}"#, [2, 2], [2, 2]),
+    ] {
+        let counts = |text: &str| {
+            let quorum = good(text).play().0.edge_world().cluster().policy.quorum;
+            [quorum.reads(), quorum.writes()]
+        };
+        assert_eq!(counts(text), [r, w], "{text}");
+        assert_eq!(counts(&migrated(text, Edition::First)), [old_r, old_w], "{text}");
+    }
+    for system in ["Cassandra", "DynamoDB"] {
+        let text = format!("{system}, N = 5; Kill C, D and E; Alice puts 1 via A");
+        assert_ne!(outcomes(&text).last().unwrap(), "saved", "{text}");
     }
 }
 

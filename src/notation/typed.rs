@@ -2,7 +2,7 @@
 
 use super::print::{Printed, TimedActions, reprint};
 use super::tokens::{Label, has_words, label_of, split_comment};
-use super::{LineResult, Reading, read, results};
+use super::{LineResult, Reading, migrated, read, results};
 use crate::scenario::{LineLabel, Scenario};
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, STEPS_MAX};
@@ -76,6 +76,12 @@ impl TypedText {
     /// Returns another wording, with the same waiting lines.
     pub fn reworded(&self, text: Rc<str>) -> Self {
         Self { text, waiting: Rc::clone(&self.waiting), actions: None }
+    }
+
+    /// Returns the text that a saved run keeps, if any.
+    pub fn stored_in(scenario: &Scenario) -> Option<Self> {
+        let (text, edition) = scenario.typed_text()?;
+        Some(Self::read(&migrated(text, edition)))
     }
 
     #[inline(never)]

@@ -66,8 +66,7 @@ impl Edition<'_> {
                 .map_err(|found| Vec::from_iter(found.iter().map(|it| story.block.placed(it))))?;
             all = self.statement(&problem);
             if !self.has_answers {
-                let fragment = || format!("problem={}", link::pack(&problem.text));
-                let link = self.base.map(|base| address(base, &fragment()));
+                let link = self.base.map(|base| address(base, &problem.link()));
                 all.extend(link.map(|it| format!("[{}]({it})", words::ANSWER_ONLINE)));
                 published.withheld.push(stem);
                 return Ok(all);

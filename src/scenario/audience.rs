@@ -23,7 +23,7 @@ fn remove_comments(script: &mut Option<Vec<ScenarioStep>>) {
     for step in script.iter_mut().flatten() {
         step.comment = None;
         if let Action::Story(story) = &mut step.action {
-            story.text = None;
+            (story.text, story.edition) = (None, None);
         }
     }
 }

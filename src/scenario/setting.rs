@@ -3,7 +3,8 @@
 use super::error::{did_you_mean, unknown};
 use super::format::{File, Nodes, Quorum};
 use super::{Changes, Scenario, blank_from, json, parse};
-use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology, TopologyWord};
+use crate::dynamo::policy::{Knob, PRESETS, Policy, System, Topology, TopologyWord};
+use crate::dynamo::quorum::level::Level;
 use crate::limits::NODES_MAX;
 use serde_json::Value;
 
@@ -219,6 +220,26 @@ fn changed(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, String
 }
 
 impl Scenario {
+    /// Lets R and W follow N where the real system's do, unless `is_given` accepts their name. `largest_n` is the most
+    /// replicas that the run ever has. A count that is a majority of that many stays a number.
+    pub(crate) fn with_usual_quorums(self, largest_n: u8, is_given: &dyn Fn(&str) -> bool) -> Self {
+        let system = System::named(self.preset()).unwrap_or_default();
+        let mut policy = self.setup().policy.clone();
+        for (name, level, is_majority) in [
+            ("r", &mut policy.quorum.r, system.reads_a_majority()),
+            ("w", &mut policy.quorum.w, system.writes_a_majority()),
+        ] {
+            let is_short = matches!(*level, Level::Count(it) if it < Level::Quorum.of(largest_n));
+            if is_majority && is_short && !is_given(name) {
+                *level = Level::Quorum;
+            }
+        }
+        if policy == self.setup().policy {
+            return self;
+        }
+        blank_from(&self, Changes { policy: Some(&policy), ..Changes::default() }).unwrap_or(self)
+    }
+
     /// Returns the file's fields, without the script.
     pub(crate) fn head(&self) -> &File {
         &self.head

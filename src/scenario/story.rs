@@ -1,7 +1,7 @@
 //! Converts between a story and its saved form. The script alone decides how a file plays; the story decides how edits
 //! change it.
 
-use super::{LecturePart, Scenario};
+use super::{Edition, LecturePart, Scenario};
 use crate::dynamo::policy::{NodeRules, Policy, Quorum};
 use crate::sim::history::History;
 use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, Story};
@@ -38,9 +38,10 @@ pub(crate) struct ReadStory {
 }
 
 impl Scenario {
-    /// Returns the text that the user typed for this file's run.
-    pub(crate) fn typed_text(&self) -> Option<&str> {
-        self.story.as_ref()?.0.text.as_deref()
+    /// Returns the text that the user typed for this file's run, with its edition.
+    pub(crate) fn typed_text(&self) -> Option<(&str, Edition)> {
+        let story = &self.story.as_ref()?.0;
+        Some((story.text.as_deref()?, story.edition.unwrap_or_else(Edition::unnamed)))
     }
 
     /// Returns the list of steps for `run`, which was played from this file. Uses the file's saved steps if they fit the

@@ -7,7 +7,6 @@ use crate::homework::assignment::SetLesson;
 use crate::homework::problem::{Given, Medium, StoryProblem};
 use crate::homework::work::Answers;
 use crate::lesson::Answer;
-use crate::link::{self, TeachingPage};
 use crate::notation::{self, Ending};
 use crate::notes::Notes;
 use crate::question::Blank;
@@ -61,7 +60,7 @@ pub(in crate::app) fn story_in(file: &str) -> Option<String> {
 pub(in crate::app) fn problem_link(text: Option<String>) -> Result<String, String> {
     let problem =
         StoryProblem::check(&text.ok_or(words::NOT_A_STORY)?).map_err(|it| first_mistakes(&it))?;
-    Ok(TeachingPage::Problem.link(&link::pack(&problem.text)))
+    Ok(problem.link())
 }
 
 /// Reads a file that a teacher adds to an assignment.
@@ -95,7 +94,7 @@ fn problems_in_notes(text: &str) -> Result<Vec<SetLesson>, Vec<Problem>> {
 impl OpenProblem {
     /// Reads the problem in a link's `code`.
     pub(super) fn of_link(code: &str) -> Result<Self, String> {
-        let text = link::unpack(code).map_err(|_| words::DAMAGED)?;
+        let text = StoryProblem::story_in_link(code)?;
         let problem =
             StoryProblem::read(&text).map_err(|it| words::not_opened(&first_mistakes(&it)))?;
         Ok(Self { problem: Rc::new(problem), part: None, answers: Answers::new() })

@@ -10,7 +10,7 @@ use crate::app::runs::labels::distinct_label;
 
 use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
-use crate::scenario::{self, EmbeddedFile, json};
+use crate::scenario::{self, Edition, EmbeddedFile, json};
 
 use crate::text::page::{lecture, teach as words};
 use serde::{Deserialize, Serialize};
@@ -24,6 +24,9 @@ const READY_MADE: [&str; 7] =
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct LecturePlan {
     version: u32,
+    /// The edition that the lecture was begun in. A run with a typed text also has its own.
+    #[serde(default = "Edition::unnamed", skip_serializing_if = "Edition::is_unnamed")]
+    edition: Edition,
     #[serde(default)]
     pub title: String,
     #[serde(rename = "lecture")]
@@ -175,7 +178,13 @@ impl PlanPart {
 
 impl Default for LecturePlan {
     fn default() -> Self {
-        Self { version: 1, title: String::new(), parts: Vec::new(), notes: None }
+        Self {
+            version: 1,
+            edition: Edition::CURRENT,
+            title: String::new(),
+            parts: Vec::new(),
+            notes: None,
+        }
     }
 }
 

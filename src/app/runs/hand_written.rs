@@ -209,7 +209,11 @@ fn apply<'a>(parts: &[&'a str]) -> (Option<Scenario>, Vec<(&'a str, String)>) {
             Err(why) => refused.push((part, why)),
         }
     }
-    (built, refused)
+    let with_quorums = |scenario: Scenario| {
+        let n = scenario.setup().policy.quorum.n;
+        scenario.with_usual_quorums(n, &|name| taken.iter().any(|it| it == name))
+    };
+    (built.map(with_quorums), refused)
 }
 
 fn values_in(part: &str) -> Option<ValueKind> {

@@ -50,6 +50,17 @@ impl System {
     pub(crate) const fn has_keyspace(self) -> bool {
         matches!(self, Self::Cassandra)
     }
+
+    /// Returns true if the real system's gets wait for a majority unless they're told otherwise, whatever N is. Riak's buckets
+    /// default to `quorum`, and the Cassandra preset models that level.
+    pub(crate) const fn reads_a_majority(self) -> bool {
+        matches!(self, Self::Riak | Self::Cassandra)
+    }
+
+    /// Works like [`Self::reads_a_majority`], for puts. DynamoDB's leader waits for a majority of its replicas too.
+    pub(crate) const fn writes_a_majority(self) -> bool {
+        matches!(self, Self::Riak | Self::Cassandra | Self::DynamoDb)
+    }
 }
 
 /// The preset that a cluster switches to when it needs a keyspace.

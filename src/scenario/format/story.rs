@@ -2,7 +2,7 @@
 
 use super::given::given;
 use super::{Cluster, Conditions, File, ScenarioStep};
-use crate::scenario::json;
+use crate::scenario::{Edition, json};
 use crate::sim::summary::hash_of;
 use crate::time::SimDuration;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -28,6 +28,8 @@ pub struct Story {
     pub(crate) part: Option<LecturePart>,
     /// The story as the user typed it, with its comments and any lines that can't be read. It never decides what plays.
     pub(crate) text: Option<String>,
+    /// The edition that `text` was typed in.
+    pub(crate) edition: Option<Edition>,
 }
 
 /// Identifies the part of a lecture that a run was opened from. It stays valid if the lecture's parts are reordered.

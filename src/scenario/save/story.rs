@@ -5,6 +5,7 @@ use super::step::action_under;
 use crate::checked::narrow;
 use crate::dynamo::policy::{Coordinator, Policy};
 use crate::limits::SCENARIO_BYTES_MAX;
+use crate::scenario::Edition;
 use crate::scenario::format::{self, Cluster, story as saved};
 use crate::scenario::story::{StoryToSave, usual_policy};
 use crate::scenario::{Scenario, json};
@@ -56,6 +57,7 @@ pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<forma
         node_rules,
         part: part.cloned(),
         text: text.map(str::to_owned),
+        edition: text.map(|_| Edition::CURRENT),
     })
 }
 

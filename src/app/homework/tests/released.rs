@@ -86,7 +86,12 @@ fn entries(name: &str) -> Vec<Value> {
 }
 
 /// The stories whose text relies on a reading that has changed, each with a part of its text and what that now is.
-const REWORDED: [(&str, &str, &str); 0] = [];
+const REWORDED: [(&str, &str, &str); 4] = [
+    ("Cassandra without W", "Cassandra", "W = 2, R = 2\nCassandra"),
+    ("Riak without R", "Riak", "R = 2\nRiak"),
+    ("A later N", "Cassandra", "W = 2, R = 2\nCassandra"),
+    ("DynamoDB without W", "DynamoDB", "W = 2\nDynamoDB"),
+];
 
 #[test]
 fn a_file_a_link_and_a_stored_run_keep_their_rows_text_and_answers() {
