@@ -5,6 +5,7 @@ mod form;
 mod notes;
 mod parts;
 mod problems;
+mod released;
 mod sharing;
 mod stops;
 mod teaching;
