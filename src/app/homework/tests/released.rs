@@ -165,7 +165,6 @@ fn an_assignment_keeps_its_problems_and_a_students_stored_work() {
     let mut student = Browser::student(code, "Cy");
     for (at, problem) in entries("problems.json").iter().enumerate() {
         student.send(HomeworkMsg::OpenTask(Task::Lesson(at)));
-        student.reload();
         assert_eq!(student.seen_problem(), problem["seen"], "{}", problem["title"]);
         student.send(HomeworkMsg::CloseProblem);
     }
