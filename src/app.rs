@@ -111,6 +111,8 @@ pub(crate) use visit::WatchedVisit;
 pub enum Request {
     /// Sets the URL fragment and copies the full link.
     CopyLink(String),
+    /// Copies the link with this fragment, and leaves the address alone: a reload must still bring the teacher's notes.
+    CopyStudentsLink(String),
     /// Opens the presenter view.
     Present,
     /// Shows the link with this fragment as a full-screen QR code.

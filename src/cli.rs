@@ -101,6 +101,8 @@ enum CliCommand {
         at: Option<SimTime>,
         #[arg(long, value_name = "URL", help = program::BASE)]
         base: Option<String>,
+        #[arg(long, help = program::FOR_STUDENTS)]
+        for_students: bool,
     },
     #[command(about = text::page::marks::program::ABOUT, after_help = text::page::marks::program::AFTER_HELP)]
     Marks(marks::Options),
@@ -140,7 +142,9 @@ pub fn main() -> ExitCode {
         CliCommand::History { file, json } => history::history(&file, json),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Notes(options) => notes::notes(&options),
-        CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
+        CliCommand::Link { file, at, base, for_students } => {
+            link::link(&file, at, base.as_deref(), for_students)
+        }
         CliCommand::Marks(options) => return marks::marks(&options),
         CliCommand::Posters => CommandOutput::default().with_json(&Poster::all()),
         CliCommand::Schema => CommandOutput {

@@ -14,6 +14,8 @@ pub(crate) use {
     publish::{Edition, Published, publish},
 };
 
+pub(crate) use figures::FigureZip;
+
 use crate::limits::{NOTES_BYTES_MAX, NOTES_STORIES_MAX};
 use crate::notation::{self, Reading};
 use crate::question::Review;

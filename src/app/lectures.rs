@@ -5,7 +5,7 @@
 
 mod cues;
 pub(super) mod demo;
-mod notes;
+pub(crate) mod notes;
 pub(crate) mod plan;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod poster;

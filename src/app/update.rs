@@ -14,6 +14,7 @@ use crate::app::lectures::demo::DemoPlayer;
 use crate::app::mode::Mode;
 use crate::app::other_system::{other_systems, replay_on};
 use crate::app::risks::ShowRisk;
+use crate::app::state::header::Reader;
 use crate::app::time_travel::overlay::fit_window_to_explanation;
 use crate::app::time_travel::play::{OPENED_IN_A_BEAT, OPENED_IN_A_FRAME};
 use crate::app::time_travel::window::Window;
@@ -424,6 +425,7 @@ impl Model {
             FileMsg::Replay => return self.replay(),
             FileMsg::ReturnTo(place) => self.return_to(&place),
             FileMsg::Share => self.share(),
+            FileMsg::ShareWithStudents => self.share_with_students(),
             FileMsg::ShowCode => {
                 // The QR code covers the stage.
                 self.run.pause();
@@ -440,10 +442,8 @@ impl Model {
                 self.outbox.requests.extend(preview.map(Request::Exports));
             }
             FileMsg::Embed => self.outbox.requests.push(Request::ShowEmbed(self.embed_link())),
-            FileMsg::Save => {
-                let name = log::file_name().to_owned();
-                self.outbox.requests.push(Request::SaveFile { name, text: self.run.saved_run() });
-            }
+            FileMsg::Save => self.save(Reader::Anyone),
+            FileMsg::SaveForStudents => self.save(Reader::Audience),
             FileMsg::LinkCopied => self.outbox.notify(Tone::Information, log::copied()),
             FileMsg::LocalLinkCopied => {
                 self.outbox.notify(Tone::Warning, crate::text::link::COPIED_LOCAL)
@@ -466,7 +466,7 @@ fn failure_text(failure: BrowserFailure) -> &'static str {
     match failure {
         BrowserFailure::Storage => log::not_remembered(),
         BrowserFailure::Clipboard => log::not_copied(),
-        BrowserFailure::ClipboardInFrame => text::link::NOT_COPIED_IN_FRAME,
+        BrowserFailure::ClipboardWithoutAddress => text::link::NOT_COPIED,
         BrowserFailure::File => log::not_read(),
     }
 }

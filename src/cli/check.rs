@@ -88,7 +88,7 @@ fn problems_of_notes(text: &str) -> Vec<Problem> {
         Ok(notes) => notes,
         Err(errors) => return errors,
     };
-    let crowded = notes.figures(FigureWidth::default()).err().unwrap_or_default();
+    let crowded = notes.crowded_figures(FigureWidth::default());
     let warning = |it: &Problem| Problem::on_line(ProblemKind::Warning, it.line(), it.sentence());
     let mut all = Vec::from_iter(notes.warnings.iter().chain(&crowded).map(warning));
     all.sort_by_key(Problem::line);

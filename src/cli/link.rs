@@ -5,7 +5,8 @@ use super::source::{LoadError, Source};
 use crate::checked::ExpectOrDefault;
 use crate::limits::RUN_BYTES_MAX;
 use crate::link;
-use crate::scenario;
+use crate::scenario::{self, json};
+use crate::text::program;
 use crate::time::SimTime;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -21,22 +22,29 @@ const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'=')
     .remove(b'&');
 
-pub(super) fn link(file: &str, at: Option<SimTime>, base: Option<&str>) -> CommandOutput {
-    written(file, at, base).unwrap_or_else(CommandOutput::from)
+pub(super) fn link(
+    file: &str,
+    at: Option<SimTime>,
+    base: Option<&str>,
+    for_students: bool,
+) -> CommandOutput {
+    written(file, at, base, for_students).unwrap_or_else(CommandOutput::from)
 }
 
 fn written(
     file: &str,
     at: Option<SimTime>,
     base: Option<&str>,
+    for_students: bool,
 ) -> Result<CommandOutput, LoadError> {
     let source = Source::read_text(file)?;
-    let plain = if source.is_notes() {
-        with_time(source.notes_link()?, at)
-    } else if source.is_lecture() {
-        with_time(source.lecture_link()?, at)
+    let name = source.name.clone();
+    let (plain, has_notes) = if source.is_notes() || source.is_lecture() {
+        let lecture = source.lecture()?;
+        let lecture = if for_students { lecture.for_students() } else { lecture };
+        (with_time(source.link_to(&lecture)?, at), lecture.has_speaker_notes())
     } else {
-        to_run(&source.converted()?, at)?
+        to_run(&source.converted()?, at, for_students)?
     };
     let fragment = utf8_percent_encode(&plain, ENCODED);
     let output = match base {
@@ -46,19 +54,36 @@ fn written(
         }
         None => format!("{fragment}\n"),
     };
-    Ok(CommandOutput { output, ..CommandOutput::default() })
+    let mut diagnostics = String::new();
+    if has_notes {
+        diagnostics = format!("{name}: {}\n", program::warning(program::LINK_HAS_NOTES));
+    }
+    Ok(CommandOutput { output, diagnostics, ..CommandOutput::default() })
 }
 
-fn to_run(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
+/// Returns the link to a run or a lesson, and whether it has speaker notes.
+fn to_run(
+    source: &Source,
+    at: Option<SimTime>,
+    for_students: bool,
+) -> Result<(String, bool), LoadError> {
     source.warn(source.story.as_deref().unwrap_or_default());
     let scenario = source.scenario()?;
     // Use the page's memory limit so that the fingerprints match.
     let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
     let fingerprint = history.fingerprint();
-    let json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
+    let mut json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
+    let mut has_notes = false;
+    if let Some(file) = scenario::fields_of(&json) {
+        if for_students {
+            json = json::or_panic(json::compact(&file.for_students())).into();
+        } else {
+            has_notes = file.has_speaker_notes();
+        }
+    }
     // A story is a picture of its end.
     let at = at.or(source.story.as_ref().map(|_| history.edge_world().now()));
-    Ok(link::write(&without_spaces(&json), at, Some(fingerprint)))
+    Ok((link::write(&without_spaces(&json), at, Some(fingerprint)), has_notes))
 }
 
 fn with_time(link: String, at: Option<SimTime>) -> String {
@@ -102,7 +127,7 @@ mod tests {
     fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
         for path in effort::thinned(files(), 31) {
             let file = path.to_str().expect("a name in ASCII");
-            let link = link(file, None, None).output;
+            let link = link(file, None, None, false).output;
             let plain = percent_decode_str(link.trim_end()).decode_utf8().expect("a text");
             // A fingerprint mismatch would show a notice.
             let mut model = opened(&plain);

@@ -38,7 +38,7 @@ pub(super) fn is_implied() -> bool {
 }
 
 pub(super) fn open(file: &str, options: &Options) -> CommandOutput {
-    let link = link::link(file, None, Some(""));
+    let link = link::link(file, None, Some(""), false);
     if link.code == 0 { serve(link.output.trim_end(), options) } else { link }
 }
 

@@ -115,14 +115,13 @@ impl Source {
         reading.faults(&review)
     }
 
-    /// Returns the link that opens course notes as a lecture, or all their errors.
-    pub fn notes_link(&self) -> Result<String, LoadError> {
+    fn lecture_of_notes(&self) -> Result<LecturePlan, LoadError> {
         let notes = Notes::read(&self.text).map_err(|it| self.mistakes(it))?;
         self.warn(&notes.warnings);
         if notes.stories.len() > LECTURE_PARTS_MAX {
             return Err(self.refusal(program::notes::too_many_parts(LECTURE_PARTS_MAX)));
         }
-        LecturePlan::of_notes(&notes).link().map_err(|why| self.refusal(why))
+        Ok(LecturePlan::of_notes(&notes))
     }
 
     /// Reads a file, a link, or standard input for `-`. An existing file takes precedence over a link.
@@ -161,15 +160,22 @@ impl Source {
         FileKind::of(&self.text) == FileKind::Lecture
     }
 
-    /// Returns the link that opens the lecture, or all its errors.
-    pub fn lecture_link(&self) -> Result<String, LoadError> {
+    /// Returns the lecture that a lecture's file or course notes give, or all their errors.
+    pub fn lecture(&self) -> Result<LecturePlan, LoadError> {
+        if self.is_notes() {
+            return self.lecture_of_notes();
+        }
         let mut problems = self.problems(None);
         problems.retain(|problem| problem.kind() == ProblemKind::Error);
         if !problems.is_empty() {
             return Err(LoadError { name: self.name.clone(), why: Why::Faults(problems) });
         }
-        let link = LecturePlan::parse(&self.text).and_then(|plan| plan.link());
-        let link = link.map_err(|why| self.refusal(why))?;
+        LecturePlan::parse(&self.text).map_err(|why| self.refusal(why))
+    }
+
+    /// Returns the link that opens `lecture`, at the part that this source's own link names.
+    pub fn link_to(&self, lecture: &LecturePlan) -> Result<String, LoadError> {
+        let link = lecture.link().map_err(|why| self.refusal(why))?;
         Ok(match self.link.as_ref().map(|read| &read.link.opens) {
             Some(Opens::Teaching(TeachingLink { part: Some(part), .. })) => {
                 format!("{link}&part={part}")

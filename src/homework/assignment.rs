@@ -101,10 +101,8 @@ impl Assignment {
         for text in
             copy.lessons.iter_mut().filter(|it| !it.is_story).filter_map(|it| it.text.as_mut())
         {
-            let Some(file) = scenario::fields_of(text) else { continue };
-            let bare = file.clone().for_students();
-            if bare != file {
-                *text = json::or_panic(json::compact(&bare));
+            if let Some(bare) = for_students(text) {
+                *text = bare;
             }
         }
         copy
@@ -209,8 +207,10 @@ impl SetLesson {
         Self { key: name.to_owned(), ..Self::default() }
     }
 
+    /// Returns true if `key` is this lesson's [`bare_key`], or that of the copy that a QR code gives to students.
     fn has_bare_key(&self, key: &str) -> bool {
-        self.text.as_deref().is_some_and(|text| bare_key(text) == key)
+        let Some(text) = &self.text else { return false };
+        bare_key(text) == key || for_students(text).is_some_and(|it| bare_key(&it) == key)
     }
 
     /// Returns a story with answers as a part of an assignment. `heading` is its title unless it has one.
@@ -236,6 +236,13 @@ impl SetLesson {
         let text = scenario::as_json(text)?.into_owned();
         Ok(Self { key: own_key(&text), own, text: Some(text), ..Self::default() })
     }
+}
+
+/// Returns a lesson's file without its speaker notes and comments, if it has any.
+fn for_students(json: &str) -> Option<String> {
+    let file = scenario::fields_of(json)?;
+    let bare = file.clone().for_students();
+    if bare == file { None } else { Some(json::or_panic(json::compact(&bare))) }
 }
 
 /// Returns the digest that identifies a teacher's own lesson. It doesn't depend on spaces or on the order of fields.

@@ -68,6 +68,10 @@ impl TypedText {
         Self { text: lines.join("\n").into(), waiting: waiting.into(), actions: None }
     }
 
+    pub fn has_comments(&self) -> bool {
+        self.text.lines().any(|line| !split_comment(line).1.trim().is_empty())
+    }
+
     /// Notes that playing the text gave `run`.
     pub fn played_as(self, run: &History) -> Self {
         Self { actions: Some(Rc::new(TimedActions::of(run))), ..self }

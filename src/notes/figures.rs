@@ -66,23 +66,31 @@ pub(crate) fn marked_svg(picture: &Picture) -> Vec<u8> {
 }
 
 impl Notes {
-    /// Draws every story, including those with answers. Returns each picture with its file's stem.
-    pub fn figures(&self, width: FigureWidth) -> Result<Vec<(String, Picture)>, Vec<Problem>> {
-        let (mut figures, mut errors) = (Vec::new(), Vec::new());
-        for story in &self.stories {
-            match story.scenario().and_then(|it| story.draw(&it, width)) {
-                Ok((picture, _)) => figures.push((story.stem.clone(), picture)),
-                Err(error) => errors.push(error),
-            }
-        }
-        if errors.is_empty() { Ok(figures) } else { Err(errors) }
+    /// Lists the stories whose figures don't fit into `width`.
+    pub fn crowded_figures(&self, width: FigureWidth) -> Vec<Problem> {
+        let draw = |story: &NotedStory| story.draw(&story.scenario()?, width);
+        self.stories.iter().filter_map(|it| draw(it).err()).collect()
+    }
+}
+
+/// The figures of a lecture's runs, as SVG files with distinct names.
+#[derive(Default)]
+pub(crate) struct FigureZip {
+    stems: Stems,
+    files: Vec<(String, Vec<u8>)>,
+}
+
+impl FigureZip {
+    /// Draws a run, and names it as in course notes. `title` is its part's, which stands for the run's own.
+    pub fn add(&mut self, run: &Scenario, title: &str, width: FigureWidth) -> Result<(), String> {
+        let own = if run.title().trim().is_empty() { "" } else { title };
+        let stem = self.stems.pick(&[own, run.caption().unwrap_or_default(), title, run.title()]);
+        self.files.push((format!("{stem}.svg"), marked_svg(&draw(run, width)?.0)));
+        Ok(())
     }
 
-    /// Returns a zip of [`Self::figures`] as SVG files, or else the first mistake.
-    pub fn figures_zip(&self, width: FigureWidth) -> Result<Vec<u8>, String> {
-        let figures = self.figures(width).map_err(|errors| errors[0].to_string())?;
-        let files = figures.iter().map(|(stem, it)| (format!("{stem}.svg"), marked_svg(it)));
-        pack_zip(&Vec::from_iter(files)).map_err(|error| error.to_string())
+    pub fn finish(self) -> Result<Vec<u8>, String> {
+        pack_zip(&self.files).map_err(|error| error.to_string())
     }
 }
 
@@ -91,27 +99,31 @@ impl NotedStory {
         scenario::parse(&self.file).map_err(|it| self.block.error(it.sentence()))
     }
 
-    /// Draws the story's end, for the key of its last request. Also returns the time of that end.
     pub(super) fn draw(
         &self,
         scenario: &Scenario,
         width: FigureWidth,
     ) -> Result<(Picture, SimTime), Problem> {
-        let mut history = scenario::play(scenario).history;
-        let time = history.edge_world().now();
-        history.seek_time(time);
-        let world = history.edge_world();
-        let last_key = ExportedStep::all(&history, time).iter().rev().find_map(|it| it.key);
-        let key = last_key.map(|it| world.names().key(it)).or(world.first_key());
-        let (key, view) = (key.cloned().unwrap_or_default(), scenario.view().unwrap_or_default());
-        let selection = Selection::of_key(&history, key, view);
-        let style = FigureStyle { width, caption: scenario.caption(), ..FigureStyle::default() };
-        match figure::draw(&View { history: &history, time, selection: &selection }, &style) {
-            Ok(picture) => Ok((picture, time)),
-            Err(refusal) => {
-                let needed = refusal.wider.map(|it| it.0.to_string());
-                Err(self.block.error(words::too_narrow(&width.to_string(), needed.as_deref())))
-            }
+        draw(scenario, width).map_err(|why| self.block.error(why))
+    }
+}
+
+/// Draws a run's end, for the key of its last request. Also returns the time of that end.
+fn draw(scenario: &Scenario, width: FigureWidth) -> Result<(Picture, SimTime), String> {
+    let mut history = scenario::play(scenario).history;
+    let time = history.edge_world().now();
+    history.seek_time(time);
+    let world = history.edge_world();
+    let last_key = ExportedStep::all(&history, time).iter().rev().find_map(|it| it.key);
+    let key = last_key.map(|it| world.names().key(it)).or(world.first_key());
+    let (key, view) = (key.cloned().unwrap_or_default(), scenario.view().unwrap_or_default());
+    let selection = Selection::of_key(&history, key, view);
+    let style = FigureStyle { width, caption: scenario.caption(), ..FigureStyle::default() };
+    match figure::draw(&View { history: &history, time, selection: &selection }, &style) {
+        Ok(picture) => Ok((picture, time)),
+        Err(refusal) => {
+            let needed = refusal.wider.map(|it| it.0.to_string());
+            Err(words::too_narrow(&width.to_string(), needed.as_deref()))
         }
     }
 }

@@ -3,6 +3,11 @@
 use super::format::{Action, File, LineLabel, ScenarioStep};
 
 impl File {
+    pub(crate) fn has_speaker_notes(&self) -> bool {
+        self.lines.iter().flatten().any(|it| it.label == LineLabel::Note)
+            || self.lesson.iter().flat_map(|it| &it.steps).any(|it| it.note.is_some())
+    }
+
     /// Returns the file without its speaker notes, its comments and its typed text, which has both.
     pub(crate) fn for_students(mut self) -> Self {
         self.comment = None;

@@ -16,7 +16,13 @@ pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this co
     To share links, host the page. A run can go as a file.";
 pub(crate) const FROM_FILE: &str = "This page is a file on your computer, so the link has only the part from the #. \
     To open it, paste it at the end of any Quorumscope page's address.";
-pub(crate) const NOT_COPIED_IN_FRAME: &str =
+pub(crate) const HAS_NOTES: &str = "This link has your speaker notes and comments.";
+pub(crate) const COPY_WITHOUT_NOTES: &str = "Copy it without them";
+pub(crate) const FILE_HAS_NOTES: &str = "This file has your speaker notes and comments.";
+pub(crate) const SAVE_WITHOUT_NOTES: &str = "Save it without them";
+pub(crate) const FOR_STUDENTS: &str =
+    "This is the students' link, without speaker notes or comments.";
+pub(crate) const NOT_COPIED: &str =
     "Couldn't copy the link. Show its QR code and copy the link from there.";
 
 /// Returns advice on how to write the link option `name`, or `None` if there's no such option.

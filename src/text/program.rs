@@ -32,6 +32,9 @@ pub const LINK: &str =
     "Print the URL fragment (the part after #) that opens a scenario in the browser";
 pub const AT: &str = "Open the run at this simulated time, such as 250ms";
 pub const BASE: &str = "Print a full link, using this URL for the page";
+pub const FOR_STUDENTS: &str = "Leave speaker notes and comments out of the link";
+pub const LINK_HAS_NOTES: &str =
+    "this link has your speaker notes; add --for-students for one without them";
 pub const EXPORT: &str = "Export pictures, an animation or the log of a run";
 pub const EXPORT_TO: &str = "What to export";
 pub const EXPORT_AT: &str =

@@ -57,3 +57,17 @@ fn a_mistake_in_any_part_has_its_place_in_the_lecture() {
         assert_eq!(piped(&["link", "-"], &file).code, 2, "{file}");
     }
 }
+
+#[test]
+fn a_link_with_speaker_notes_says_so_and_the_students_has_none() {
+    let story = "Alice puts 1\nSay: Look.\nNote: Wait here.\n";
+    let notes = format!("# Week 1\n\n```story\n{story}```\n");
+    let lecture = PLAIN.replace(r#""quorum"}"#, r#""quorum"}, "note": "Wait here.""#);
+    for text in [story, &notes, &lecture] {
+        let own = piped(&["link", "-"], text);
+        assert!(own.code == 0 && own.complaints.contains("--for-students"), "{own:?}");
+        let students = piped(&["link", "-", "--for-students"], text);
+        let again = quorumscope(&["link", students.output.trim()]);
+        assert_eq!((again.code, &*again.complaints, &*students.complaints), (0, "", ""));
+    }
+}

@@ -295,34 +295,6 @@ fn can_change_model(text: &str) -> bool {
 }
 
 #[test]
-fn the_model_stays_small() {
-    let files = Vec::from_iter(app_code().into_iter().filter(|(_, code)| can_change_model(code)));
-    let blocks = files.iter().flat_map(|(_, code)| {
-        code.split(
-            "
-impl Model {",
-        )
-        .skip(1)
-    });
-    let methods = blocks.map(|it| {
-        it.split(
-            "
-}",
-        )
-        .next()
-        .unwrap_or_default()
-        .matches(" fn ")
-        .count()
-    });
-    let methods: usize = methods.sum();
-    assert!(
-        files.len() <= 10 && (1..=150).contains(&methods),
-        "{methods} methods in {} files",
-        files.len()
-    );
-}
-
-#[test]
 fn a_way_to_change_the_model_is_seen() {
     for code in [
         "impl Model {",

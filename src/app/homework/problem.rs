@@ -7,7 +7,7 @@ use crate::homework::assignment::SetLesson;
 use crate::homework::problem::{Given, Medium, StoryProblem};
 use crate::homework::work::Answers;
 use crate::lesson::Answer;
-use crate::notation::{self, Ending};
+use crate::notation::{self, Ending, TypedText};
 use crate::notes::Notes;
 use crate::question::Blank;
 use crate::scenario::{self, Problem};
@@ -52,7 +52,11 @@ pub(in crate::app) fn first_mistakes(mistakes: &[Problem]) -> String {
 pub(in crate::app) fn story_in(file: &str) -> Option<String> {
     let scenario = scenario::parse(file).ok()?;
     let run = crate::app::state::run::played(&scenario);
-    let printed = notation::print(&scenario, &run, &scenario.story_of(&run), Ending::ForEditing);
+    let played = scenario.story_of(&run);
+    let printed = match TypedText::stored_in(&scenario) {
+        Some(typed) => typed.for_run(&scenario, &run, &played),
+        None => notation::print(&scenario, &run, &played, Ending::ForEditing),
+    };
     if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
 }
 

@@ -1,9 +1,41 @@
-//! Makes a lecture of course notes.
+//! Makes a lecture of course notes, and figures and homework of a lecture.
+//!
+//! The file is read once. From then on the lecture is the only source, so an edit in the page reaches all three.
 
 use super::plan::{LecturePlan, PlanPart, Source};
+use crate::app::homework::problem::{first_mistakes, story_in};
 use crate::checked::ExpectOrDefault;
-use crate::notes::Notes;
+use crate::export::FigureWidth;
+use crate::homework::assignment::{SetLesson, digest};
+use crate::homework::problem::StoryProblem;
+use crate::notes::{FigureZip, Notes};
+use crate::scenario::{self, LineLabel};
+use crate::text::page::{problem, teach as words};
+use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NotesFile {
+    /// Empty if the notes came without a name.
+    pub name: String,
+    pub text: String,
+}
+
+/// The file that a lecture was made of.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct NotesOrigin {
+    pub name: String,
+    /// The digest of the lecture as the file gave it. A draft from 0.9 has none, and so counts as edited.
+    #[serde(default)]
+    digest: String,
+}
+
+impl NotesOrigin {
+    /// Returns true if `lecture`, a lecture's JSON, is still what the file gave.
+    pub fn gave(&self, lecture: &str) -> bool {
+        self.digest == digest(lecture)
+    }
+}
 
 impl LecturePlan {
     /// Returns a lecture with a part for each story.
@@ -15,5 +47,47 @@ impl LecturePlan {
             plan.parts.push(PlanPart::plain(Source::Run(file), &story.title));
         }
         plan
+    }
+
+    /// Records that the file `name` gave the lecture as it is now.
+    pub(in crate::app) fn set_origin(&mut self, name: String) {
+        self.origin = Some(NotesOrigin { name, digest: digest(&self.text()) });
+    }
+
+    /// Lists the parts that play a run, each with its number and its run's file.
+    fn runs(&self) -> impl Iterator<Item = (usize, &PlanPart, &str)> {
+        (1..).zip(&self.parts).filter_map(|(number, part)| Some((number, part, part.run_file()?)))
+    }
+
+    /// Returns a zip with the figure of each run, or else the first mistake.
+    pub(in crate::app) fn figures_zip(&self) -> Result<Vec<u8>, String> {
+        let mut zip = FigureZip::default();
+        for (number, part, file) in self.runs() {
+            let in_part = |why: &str| words::about_part(number, why);
+            let scenario = scenario::parse(file).map_err(|it| in_part(it.sentence()))?;
+            zip.add(&scenario, &part.title, FigureWidth::default()).map_err(|it| in_part(&it))?;
+        }
+        zip.finish()
+    }
+
+    /// Returns a problem for each run that has an `Answer:`, or else the first part's mistakes.
+    pub(in crate::app) fn problems(&self) -> Result<Vec<SetLesson>, String> {
+        let mut problems = Vec::new();
+        for (number, part, file) in self.runs() {
+            let lines = scenario::fields_of(file).and_then(|it| it.lines).unwrap_or_default();
+            if lines.iter().all(|it| it.label != LineLabel::Answer) {
+                continue;
+            }
+            let in_part = |why: &str| words::about_part(number, why);
+            let text = story_in(file).ok_or_else(|| in_part(problem::NOT_A_STORY))?;
+            let mut problem =
+                StoryProblem::check(&text).map_err(|it| in_part(&first_mistakes(&it)))?;
+            // A generated title names the run's steps, which a student mustn't see yet.
+            if !part.title.trim().is_empty() && !words::is_default_title(&part.title) {
+                problem.title.clone_from(&part.title);
+            }
+            problems.push(SetLesson::of_story(&problem, ""));
+        }
+        if problems.is_empty() { Err(words::NO_ANSWERS.to_owned()) } else { Ok(problems) }
     }
 }

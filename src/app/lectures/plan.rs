@@ -5,6 +5,7 @@ mod check;
 mod lines;
 
 use crate::app::examples::{LECTURE, meant_example};
+use crate::app::lectures::notes::NotesOrigin;
 use crate::app::lectures::state::{Contents, Slot};
 use crate::app::runs::labels::distinct_label;
 
@@ -31,15 +32,9 @@ pub(crate) struct LecturePlan {
     pub title: String,
     #[serde(rename = "lecture")]
     pub parts: Vec<PlanPart>,
-    /// The course notes that the lecture was made of. Only its draft keeps them.
+    /// The course notes that the lecture was made of. Only its draft keeps this.
     #[serde(skip)]
-    pub notes: Option<NotesFile>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct NotesFile {
-    pub name: String,
-    pub text: String,
+    pub origin: Option<NotesOrigin>,
 }
 
 #[serde_with::apply(String => #[serde(default, skip_serializing_if = "String::is_empty")])]
@@ -155,7 +150,7 @@ impl PlanPart {
         }
     }
 
-    fn run_file(&self) -> Option<&str> {
+    pub(super) fn run_file(&self) -> Option<&str> {
         if let Source::Run(file) = &self.plays { Some(file.get()) } else { None }
     }
 
@@ -183,7 +178,7 @@ impl Default for LecturePlan {
             edition: Edition::CURRENT,
             title: String::new(),
             parts: Vec::new(),
-            notes: None,
+            origin: None,
         }
     }
 }

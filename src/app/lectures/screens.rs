@@ -126,6 +126,12 @@ impl Screens {
         Some(stops.nth(number.checked_sub(1)?)?.0)
     }
 
+    /// Returns how many of the story's stops have been reached.
+    pub fn stops_reached(&self) -> usize {
+        let shown = self.all.iter().take(self.shown + 1);
+        shown.filter(|it| matches!(it.shows, Shows::Stop(_))).count()
+    }
+
     /// Returns the teacher's words, if a stop is shown.
     pub fn words(&self) -> Option<Rc<str>> {
         let Shows::Stop(line) = self.current()?.shows else { return None };

@@ -1,5 +1,6 @@
 //! The demo on the stage, and its place in a lecture.
 
+use super::plan::LecturePlan;
 use super::screens::{Screens, Shows};
 use crate::app::examples::{LECTURE, LectureScene};
 use crate::app::lectures::stored::StoredChange;
@@ -70,6 +71,14 @@ impl Slot {
             next: link(number + 1),
             next_title: title(number + 1),
         })
+    }
+
+    /// Returns the link to this part of a lecture, without the teacher's notes and comments. `step` is counted from 1.
+    pub(in crate::app) fn students_link(&self, step: Option<usize>) -> Option<String> {
+        let Contents { link, open, .. } = self.contents.as_ref()?;
+        let lecture = LecturePlan::from_code(link.split_once('=')?.1).ok()?;
+        let step = step.map(|it| format!("&step={it}")).unwrap_or_default();
+        Some(format!("{}&part={}{step}", lecture.for_students().link().ok()?, open + 1))
     }
 
     /// Returns a link that opens the previous part at its end. If that part is a lesson, the link's time is ignored.

@@ -10,6 +10,8 @@ use crate::checked::narrow;
 use crate::lesson::{Act, LessonRun, NarratedStep};
 use crate::link;
 use crate::scenario::Moment;
+use crate::scenario::format::File;
+use crate::scenario::{self, json};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -128,6 +130,16 @@ impl OpenLesson {
                 }
             }
         }
+    }
+
+    /// Returns the link to this step without the speaker notes, if the usual link would hold any.
+    pub(in crate::app) fn link_without_notes(&self) -> Option<String> {
+        if !self.name.is_empty() || self.task.is_some() || self.receipt.is_some() {
+            return None;
+        }
+        let file = scenario::fields_of(&self.text).filter(File::has_speaker_notes)?;
+        let text = json::or_panic(json::compact(&file.for_students()));
+        Some(link::to_own_lesson(&text, narrow(self.at + 1)))
     }
 
     pub(in crate::app) fn link(&self) -> Option<String> {

@@ -100,7 +100,7 @@ impl Model {
         let open = self.run.mode.lesson()?;
         let is_own =
             open.keeps_answers() && !open.name.is_empty() && self.lessons.current.slot.is_none();
-        if is_own { self.lesson_link() } else { None }
+        if is_own { self.homework.link_to(open) } else { None }
     }
 
     pub(in crate::app) fn update_lesson(&mut self, msg: LessonMsg) {

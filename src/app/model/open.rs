@@ -3,7 +3,8 @@
 use crate::app::document::Edit;
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::homework::hand_in_link;
-use crate::app::lectures::plan::{LecturePlan, NotesFile, Source};
+use crate::app::lectures::notes::NotesFile;
+use crate::app::lectures::plan::{LecturePlan, Source};
 use crate::app::lectures::state::Slot;
 use crate::app::mode::Mode;
 use crate::app::runs::hand_written::{ReadLink, read_link, read_story};

@@ -2,13 +2,15 @@
 
 use super::open::STEPS_AT_ONCE;
 use crate::app::examples::LECTURE;
+use crate::app::lectures::state::Slot;
 use crate::app::runs::place::Place;
 use crate::app::state::header::Reader;
 use crate::app::state::run::played;
-use crate::app::{Model, Request, Snapshot, Tone};
+use crate::app::{FileMsg, Model, Request, Snapshot, Tone};
 use crate::link;
 use crate::scenario;
 use crate::text;
+use std::rc::Rc;
 
 impl Model {
     /// Serializes the current branch as a scenario.
@@ -16,19 +18,60 @@ impl Model {
         self.run.saved_run()
     }
 
-    /// Has the link copied. Points out a typed line that doesn't play, because whoever opens the link sees its error.
+    /// Has the link copied. Inside a lecture, that's the students' link. Points out a typed line that doesn't play, because
+    /// whoever opens the link sees its error.
     pub(in crate::app) fn share(&mut self) {
+        if self.lecture_slot().is_some() {
+            return self.share_with_students();
+        }
         self.outbox.requests.push(Request::CopyLink(self.link()));
         let text = self.run.document.header().text.as_ref();
         if let Some(line) = text.and_then(|it| it.waiting.first()) {
             self.outbox.notify(Tone::Warning, text::link::stops_before(&line.text));
         }
+        if self.run.has_private_words() && self.own_history().is_none() {
+            self.outbox.notify(Tone::Warning, text::link::HAS_NOTES);
+            let without = vec![FileMsg::ShareWithStudents.into()];
+            self.outbox.notices.add_button(text::link::COPY_WITHOUT_NOTES, without);
+        }
+    }
+
+    pub(in crate::app) fn share_with_students(&mut self) {
+        // A what-if isn't part of the lecture, so its link holds the run.
+        let slot = self.lecture_slot().filter(|_| self.is_in_lesson() || self.way_back().is_none());
+        let link = slot.and_then(|it| it.students_link(self.run.lecture_step()));
+        let link = link.unwrap_or_else(|| self.shortest_link());
+        self.outbox.requests.push(Request::CopyStudentsLink(link));
+        self.outbox.notify(Tone::Information, text::link::FOR_STUDENTS);
+    }
+
+    /// Has the run downloaded as a file for `reader`.
+    pub(in crate::app) fn save(&mut self, reader: Reader) {
+        let text = self.run.document.file(self.run.story_to_save().as_deref(), reader);
+        let name = text::log::file_name().to_owned();
+        self.outbox.requests.push(Request::SaveFile { name, text });
+        // A lesson's run is saved without the lesson.
+        if reader != Reader::Audience && !self.is_in_lesson() && self.run.has_private_words() {
+            self.outbox.notify(Tone::Warning, text::link::FILE_HAS_NOTES);
+            let without = vec![FileMsg::SaveForStudents.into()];
+            self.outbox.notices.add_button(text::link::SAVE_WITHOUT_NOTES, without);
+        }
+    }
+
+    /// Returns the place of what is on the stage in a teacher's lecture, if it has one.
+    fn lecture_slot(&self) -> Option<Rc<Slot>> {
+        let slot = match self.run.mode.demo() {
+            _ if self.is_in_lesson() => self.lessons.current.slot.clone(),
+            Some(demo) => Some(Rc::clone(&demo.slot)),
+            None => self.way_back().map(|it| it.slot),
+        };
+        slot.filter(|it| it.is_in_lecture)
     }
 
     /// Returns a link to the run and playhead. The fingerprint describes the run as the link will open it,
     /// including events due at its final instant that may not have run here yet.
     pub(in crate::app) fn link(&self) -> String {
-        if let Some(link) = self.link_without_run() {
+        if let Some(link) = self.link_without_run(Reader::Anyone) {
             return link;
         }
         let run = self.run.saved_run();
@@ -40,14 +83,14 @@ impl Model {
         self.run.in_current_view(&link::write(&run, Some(self.run.document.time()), fingerprint))
     }
 
-    fn link_without_run(&self) -> Option<String> {
-        self.lesson_link().or_else(|| Some(self.own_history()?.link()))
+    fn link_without_run(&self, reader: Reader) -> Option<String> {
+        self.lesson_link(reader).or_else(|| Some(self.own_history()?.link()))
     }
 
     /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same
     /// version.
     pub(in crate::app) fn shortest_link(&self) -> String {
-        self.link_without_run().unwrap_or_else(|| {
+        self.link_without_run(Reader::Audience).unwrap_or_else(|| {
             self.run.in_current_view(&link::write_shortest(
                 &self.snapshot().run(Reader::Audience),
                 self.run.document.time(),
@@ -58,7 +101,7 @@ impl Model {
     /// Returns the link for embedding the run in another page. An unchanged lecture demo is linked by name, so that it
     /// keeps its cues (the points where playback stops).
     pub(in crate::app) fn embed_link(&self) -> String {
-        if let Some(lesson) = self.lesson_link() {
+        if let Some(lesson) = self.lesson_link(Reader::Audience) {
             return lesson;
         }
         let link = match self.run.cues().lecture().filter(|demo| demo.cue.is_some() || demo.is_over)
@@ -78,8 +121,11 @@ impl Model {
     }
 
     /// Returns the link to the open lesson's current step.
-    pub(super) fn lesson_link(&self) -> Option<String> {
-        self.homework.link_to(self.run.mode.lesson()?)
+    pub(super) fn lesson_link(&self, reader: Reader) -> Option<String> {
+        let open = self.run.mode.lesson()?;
+        let students_link =
+            if reader == Reader::Audience { open.link_without_notes() } else { None };
+        students_link.or_else(|| self.homework.link_to(open))
     }
 
     /// Returns a snapshot of the current run.

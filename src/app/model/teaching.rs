@@ -8,7 +8,7 @@ use crate::app::msg::{HomeworkMsg, TeachMsg};
 use crate::app::teach::Teacher;
 use crate::app::teach::desk::Desk;
 
-use crate::app::homework::problem::{parts_in, problem_link};
+use crate::app::homework::problem::problem_link;
 use crate::app::runs::hand_written::read_story;
 use crate::app::{Keep, Model, Request, Tone};
 use crate::link::{Opens, PageLink, TeachingLink, TeachingPage as Page};
@@ -162,6 +162,9 @@ impl Model {
         let mut teacher = Teacher { desk, run, demo, outbox, page: None };
         act(&mut teacher);
         let page = teacher.page;
+        if let Some(name) = self.desk.just_left_notes() {
+            self.outbox.notify(Tone::Information, teach::copy_of_notes(name));
+        }
         if self.desk.keep() {
             self.outbox.requests.push(Request::Keep(Keep::Drafts));
         }
@@ -185,13 +188,10 @@ impl Model {
                 None => self.outbox.notify(Tone::Error, homework::not_added(problem::NOT_A_STORY)),
             },
             TeachMsg::NotesToHomework => {
-                if let Some(plan) = self.desk.lecture().cloned()
-                    && let Some(notes) = plan.notes
+                if let Some(plan) = self.desk.lecture()
+                    && self.homework.begin(&plan.title, plan.problems(), &mut self.outbox)
                 {
-                    let parts = parts_in(&notes.text);
-                    if self.homework.begin(&plan.title, parts, &mut self.outbox) {
-                        self.show_page(Page::Homework);
-                    }
+                    self.show_page(Page::Homework);
                 }
             }
             TeachMsg::OpenNotes(_) => {

@@ -23,6 +23,8 @@ pub enum FileMsg {
     ReturnTo(String),
     /// Copies a link to this run at the current playhead position.
     Share,
+    /// Copies a link without the teacher's speaker notes and comments.
+    ShareWithStudents,
     /// Shows the share link as a QR code.
     ShowCode,
     Exports(ExportMsg),
@@ -30,6 +32,8 @@ pub enum FileMsg {
     Embed,
     /// Downloads the run as a file.
     Save,
+    /// Downloads the run that a QR code holds.
+    SaveForStudents,
     LinkCopied,
     /// A link was copied, but it only works on this computer.
     LocalLinkCopied,
@@ -50,8 +54,8 @@ pub enum BrowserFailure {
     Storage,
     /// Clipboard access is blocked. The link is still in the address bar.
     Clipboard,
-    /// Clipboard access is blocked, and the page is in an iframe, so there's no address bar to copy the link from.
-    ClipboardInFrame,
+    /// Clipboard access is blocked, and no address bar has the link, as in an iframe.
+    ClipboardWithoutAddress,
     /// The file could not be read.
     File,
 }

@@ -1,6 +1,7 @@
 //! Messages of the Teach page and of the lecture's form.
 
-use crate::app::lectures::plan::{NotesFile, PartEdit};
+use crate::app::lectures::notes::NotesFile;
+use crate::app::lectures::plan::PartEdit;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TeachMsg {

@@ -10,6 +10,8 @@ use crate::app::story::Original;
 use crate::app::story::teacher_lines::follow;
 use crate::limits::CLIENTS_MAX;
 use crate::notation;
+use crate::notation::TypedText;
+use crate::scenario::LineLabel;
 use crate::scene::{Lock, StageView};
 use crate::sim::history::Logged;
 use crate::sim::story::{Author, PlayedStory, with_replies};
@@ -179,6 +181,24 @@ impl OpenRun {
             None => notation::print(header.scenario(), &run, &played, notation::Ending::ForEditing),
         };
         if printed.is_faithful && printed.omitted.is_empty() { Some(printed.text) } else { None }
+    }
+
+    /// Returns true if the run's link holds speaker notes or typed comments.
+    pub(in crate::app) fn has_private_words(&self) -> bool {
+        if let Some(lesson) = self.mode.lesson() {
+            return lesson.link_without_notes().is_some();
+        }
+        let header = self.document.header();
+        header.lines().iter().any(|it| it.label == LineLabel::Note)
+            || header.text.as_ref().is_some_and(TypedText::has_comments)
+    }
+
+    /// Returns the `step=` of a lecture's link that leads to this step of a lesson, or to this stop of a story.
+    pub(in crate::app) fn lecture_step(&self) -> Option<usize> {
+        match self.mode.lesson() {
+            Some(lesson) => Some(lesson.at + 1),
+            None => Some(self.mode.demo()?.screens.stops_reached()).filter(|it| *it > 0),
+        }
     }
 
     /// Serializes the current branch as a scenario.

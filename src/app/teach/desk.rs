@@ -1,6 +1,7 @@
 //! The teacher's drafts. Opening one never replaces another.
 
-use crate::app::lectures::plan::{LecturePlan, NotesFile};
+use crate::app::lectures::notes::NotesOrigin;
+use crate::app::lectures::plan::LecturePlan;
 use crate::scenario::{self, json};
 use crate::text::page::teach as words;
 use serde::{Deserialize, Serialize};
@@ -23,7 +24,7 @@ pub(crate) struct StoredDraft {
     /// The indexes of a lesson's steps whose questions are switched off.
     muted: Vec<usize>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    notes: Option<NotesFile>,
+    notes: Option<NotesOrigin>,
 }
 
 impl StoredDraft {
@@ -34,8 +35,13 @@ impl StoredDraft {
             title: plan.title.clone(),
             text: plan.text(),
             muted: Vec::new(),
-            notes: plan.notes.clone(),
+            notes: plan.origin.clone(),
         }
+    }
+
+    /// Returns the name of the file of notes that the draft was made of, and whether it has been edited since.
+    pub fn origin(&self) -> Option<(&str, bool)> {
+        self.notes.as_ref().map(|it| (it.name.as_str(), !it.gave(&self.text)))
     }
 
     fn lecture(&self) -> Option<LecturePlan> {
@@ -49,7 +55,7 @@ impl StoredDraft {
             return None;
         }
         let mut plan = LecturePlan::parse_as_stored(&self.text).ok()?;
-        plan.notes.clone_from(&self.notes);
+        plan.origin.clone_from(&self.notes);
         Some(plan)
     }
 
@@ -142,8 +148,10 @@ impl Desk {
     }
 
     /// Opens a lecture as a new draft. If an equal draft is already stored, reuses that one.
-    pub(super) fn begin(&mut self, plan: LecturePlan) {
+    pub(super) fn begin(&mut self, mut plan: LecturePlan) {
         let text = plan.text();
+        let equal = self.drafts.iter().find(|draft| draft.text == text);
+        plan.origin = plan.origin.or_else(|| equal?.notes.clone());
         let unused = self
             .drafts
             .iter()
@@ -152,10 +160,16 @@ impl Desk {
             .max()
             .unwrap_or(0)
             .saturating_add(1);
-        self.open = Some((
-            self.drafts.iter().find(|draft| draft.text == text).map_or(unused, |it| it.id),
-            plan,
-        ));
+        self.open = Some((equal.map_or(unused, |it| it.id), plan));
+    }
+
+    /// Returns the name of a file of notes, if the open lecture has just had its first edit since that file gave it. Ask before
+    /// [`Self::keep`].
+    pub(in crate::app) fn just_left_notes(&self) -> Option<&str> {
+        let (name, was_edited) = self.current()?.origin()?;
+        let plan = &self.open.as_ref()?.1;
+        let is_edited = !plan.origin.as_ref()?.gave(&plan.text());
+        if is_edited && !was_edited { Some(name) } else { None }
     }
 
     /// Saves the open lecture as its draft. Returns true if that changed the drafts.
@@ -206,15 +220,14 @@ impl Desk {
             .is_some_and(|(removed, open)| removed.id == open.0)
     }
 
-    /// Opens a lecture that was made of notes. It replaces the draft that came from a file of the same name.
+    /// Opens a lecture that was made of notes. It replaces an unedited draft with the same file name and title, which holds
+    /// nothing but that file's earlier text.
     pub(super) fn begin_or_update(&mut self, plan: LecturePlan) {
-        let name = |notes: &Option<NotesFile>| {
-            notes.as_ref().map(|it| it.name.clone()).filter(|it| !it.is_empty())
-        };
-        let old = self
-            .drafts
-            .iter()
-            .find(|it| name(&it.notes).is_some() && name(&it.notes) == name(&plan.notes));
+        let name = plan.origin.as_ref().map(|it| &it.name).filter(|it| !it.is_empty());
+        let old = self.drafts.iter().find(|draft| {
+            let is_unedited = |it: &NotesOrigin| Some(&it.name) == name && it.gave(&draft.text);
+            draft.title == plan.title && draft.notes.as_ref().is_some_and(is_unedited)
+        });
         let Some(old) = old.cloned() else { return self.begin(plan) };
         let (id, is_new) = (old.id, old != StoredDraft::of(old.id, &plan));
         if is_new {

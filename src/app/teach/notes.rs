@@ -2,9 +2,9 @@
 
 use super::Teacher;
 use crate::app::homework::problem::first_mistakes;
-use crate::app::lectures::plan::{LecturePlan, NotesFile};
+use crate::app::lectures::notes::NotesFile;
+use crate::app::lectures::plan::LecturePlan;
 use crate::app::{FileKind, Msg, Request, TeachMsg, Tone};
-use crate::export::FigureWidth;
 use crate::link::TeachingPage;
 use crate::notes::Notes;
 use crate::scenario;
@@ -21,7 +21,7 @@ pub(crate) fn open_named(name: String, bytes: Vec<u8>, other: fn(Vec<u8>) -> Msg
 }
 
 impl Teacher<'_> {
-    /// Makes a lecture of `file`. It takes the place of the lecture from a file of the same name.
+    /// Makes a lecture of `file`. It takes the place of an unedited lecture from that file.
     pub(super) fn open_notes(&mut self, file: NotesFile) {
         self.outbox.notices.clear();
         let notes = match Notes::read(&file.text) {
@@ -33,7 +33,7 @@ impl Teacher<'_> {
             }
         };
         let mut plan = LecturePlan::of_notes(&notes);
-        plan.notes = Some(file);
+        plan.set_origin(file.name);
         self.desk.begin_or_update(plan);
         self.show_page(TeachingPage::Draft);
         if !notes.warnings.is_empty() {
@@ -42,13 +42,10 @@ impl Teacher<'_> {
     }
 
     pub(super) fn save_figures(&mut self) {
-        let Some(LecturePlan { title, notes: Some(file), .. }) = self.desk.lecture() else {
-            return;
-        };
-        let notes = Notes::read(&file.text).map_err(|it| first_mistakes(&it));
-        match notes.and_then(|it| it.figures_zip(FigureWidth::default())) {
+        let Some(plan) = self.desk.lecture() else { return };
+        match plan.figures_zip() {
             Ok(bytes) => self.outbox.requests.push(Request::SaveBytes {
-                name: homework::file_name(words::FIGURES, title, "zip"),
+                name: homework::file_name(words::FIGURES, &plan.title, "zip"),
                 bytes,
             }),
             Err(why) => self.outbox.notify(Tone::Error, words::no_figures(&why)),

@@ -43,8 +43,7 @@ pub(crate) const ADD_LESSON: &str = "Add a lesson…";
 pub(crate) const ADD_RUN: &str =
     "For your own run, play it in the workbench. Then press Share, and Add to your lecture.";
 pub(crate) const LINK: &str = "The lecture's link";
-pub(crate) const LINK_ABOUT: &str =
-    "It holds everything, including your notes. Copy it again after a change.";
+pub(crate) const LINK_ABOUT: &str = "The link and the file hold everything, including your notes. After a change, copy the link again.";
 pub(crate) const PLAY: &str = "Play the lecture";
 
 pub(crate) const NO_PARTS: &str = "This lecture is empty. Add a scene, a lesson or a run.";
@@ -131,8 +130,30 @@ pub(crate) const SAVE_FIGURES: &str = "Save the figures as a zip";
 pub(crate) const NOTES_TO_HOMEWORK: &str = "Set the questions as homework";
 pub(crate) const UNDO_UPDATE: &str = "Undo the update";
 
+pub(crate) const NO_ANSWERS: &str =
+    "no part has an Answer: line. Add one below an Ask:, such as “Answer: what Bob reads”";
+
+fn notes_name(name: &str) -> &str {
+    if name.is_empty() { "your notes" } else { name }
+}
+
+pub(crate) fn copy_of_notes(name: &str) -> String {
+    let name = notes_name(name);
+    format!("This is now your own copy of {name}. Opening that file again makes another lecture.")
+}
+
+/// Says where a draft comes from, in the list of drafts.
+pub(crate) fn draft_origin(name: &str, is_edited: bool) -> String {
+    let name = notes_name(name);
+    if is_edited { format!("your copy of {name}") } else { format!("from {name}") }
+}
+
+pub(crate) fn about_part(number: usize, why: &str) -> String {
+    format!("part {number}: {why}")
+}
+
 pub(crate) fn from_notes(name: &str, is_updated: bool) -> String {
-    let name = if name.is_empty() { "your notes" } else { name };
+    let name = notes_name(name);
     if is_updated {
         format!("Updated from {name}. The lecture has a new link.")
     } else {

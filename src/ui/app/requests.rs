@@ -89,6 +89,7 @@ impl App {
     pub(super) fn perform(&mut self, request: Request, context: &Context<Self>) {
         match request {
             Request::CopyLink(fragment) => self.copy_link(&fragment, context),
+            Request::CopyStudentsLink(fragment) => Self::copy_students_link(&fragment, context),
             Request::Present => self.show_presenter_view(),
             Request::ShowCode(fragment) => self.code = browser::whole_link(&fragment),
             Request::Exports(preview) => self.shared = Some(Shared::Export(preview.into())),
@@ -124,12 +125,25 @@ impl App {
         }
     }
 
+    /// Puts a link on the clipboard alone. The address bar has the teacher's link, so a failure mustn't point to it.
+    fn copy_students_link(fragment: &str, context: &Context<Self>) {
+        let copying = browser::whole_link(fragment).and_then(|link| browser::copy(&link));
+        context.link().send_future(async {
+            let is_copied = match copying {
+                Some(promise) => JsFuture::from(promise).await.is_ok(),
+                None => false,
+            };
+            let failed = FileMsg::BrowserFailed(BrowserFailure::ClipboardWithoutAddress);
+            PageMsg::App(if is_copied { link_copied() } else { failed }.into())
+        });
+    }
+
     /// Tells the user whether the link was copied.
     pub(super) fn copied(&mut self, is_copied: bool, context: &Context<Self>) {
         let msg = match is_copied {
             true => link_copied(),
             false if browser::is_framed() => {
-                FileMsg::BrowserFailed(BrowserFailure::ClipboardInFrame)
+                FileMsg::BrowserFailed(BrowserFailure::ClipboardWithoutAddress)
             }
             false => FileMsg::BrowserFailed(BrowserFailure::Clipboard),
         };

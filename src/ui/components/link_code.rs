@@ -87,7 +87,7 @@ fn Actions(props: &ActionsProps) -> Html {
         use_callback((props.link.clone(), copied.setter()), |_: MouseEvent, (link, copied)| {
             copy(link, copied.clone())
         });
-    let on_save = link.sends(FileMsg::Save);
+    let on_save = link.sends(FileMsg::SaveForStudents);
     html! {
         <>
             <div class="row">

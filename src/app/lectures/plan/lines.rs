@@ -93,6 +93,17 @@ impl LecturePlan {
         self.parts.iter_mut().for_each(PlanPart::move_texts_into_story);
     }
 
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn has_speaker_notes(&self) -> bool {
+        self.parts.iter().any(|part| match &part.plays {
+            _ if !part.note.trim().is_empty() => true,
+            Source::Run(file) | Source::OwnLesson(file) => {
+                scenario::fields_of(file.get()).is_some_and(|it| it.has_speaker_notes())
+            }
+            Source::Demo(_) | Source::Lesson(_) => false,
+        })
+    }
+
     /// Returns the lecture without its speaker notes and comments.
     pub fn for_students(&self) -> Self {
         let mut plan = self.clone();

@@ -3,7 +3,7 @@
 use super::teach::{lessons, picker};
 use super::{TextField, button, link_field, named_link_field, save, tool_head};
 use crate::app::examples::LECTURE;
-use crate::app::lectures::plan::{LecturePlan, NotesFile, PartEdit, PlanPart};
+use crate::app::lectures::plan::{LecturePlan, PartEdit, PlanPart};
 use crate::app::{Listed, TeachMsg};
 use crate::text::page::{homework, lecture, teach as words};
 use crate::ui::browser;
@@ -42,7 +42,7 @@ pub(super) fn form(
             <div class="set-parts">
                 <TextField label={homework::TITLE} name="lecture-title" value={plan.title.clone()}
                     on_type={link.reads(|title| Some(TeachMsg::TypeTitle(title).into()))} />
-                <>{ for plan.notes.as_ref().map(|it| notes(it, is_updated, link)) }</>
+                <>{ for plan.parts.iter().any(PlanPart::is_own_run).then(|| other_uses(plan, is_updated, link)) }</>
                 <>{ for parts }</>
                 { restore(count) }
                 <section class="card">
@@ -59,11 +59,18 @@ pub(super) fn form(
     }
 }
 
-/// Renders what else the lecture's course notes give.
-fn notes(file: &NotesFile, is_updated: bool, link: &AppLink) -> Html {
+/// Renders what else the lecture's stories give, and which notes they came from.
+fn other_uses(plan: &LecturePlan, is_updated: bool, link: &AppLink) -> Html {
+    let origin = plan.origin.as_ref().map(|it| {
+        if it.gave(&plan.text()) {
+            words::from_notes(&it.name, is_updated)
+        } else {
+            words::copy_of_notes(&it.name)
+        }
+    });
     html! {
         <section class="card" data-testid="lecture-notes">
-            <p role="status">{ words::from_notes(&file.name, is_updated) }</p>
+            if let Some(origin) = origin { <p role="status">{ origin }</p> }
             <div class="row">
                 { button("save-figures", words::SAVE_FIGURES, TeachMsg::SaveFigures.into(), link) }
                 { button("notes-to-homework", words::NOTES_TO_HOMEWORK, TeachMsg::NotesToHomework.into(), link) }

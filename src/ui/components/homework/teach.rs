@@ -68,9 +68,10 @@ fn drafts(desk: &Desk, link: &AppLink) -> Html {
     let row = |draft: &StoredDraft| {
         let title = if draft.title.trim().is_empty() { words::UNTITLED } else { &draft.title };
         let kind = if draft.kind == DraftKind::Lecture { words::LECTURE } else { words::LESSON };
+        let origin = draft.origin().map(|(name, is_edited)| words::draft_origin(name, is_edited));
         html! {
             <div class="homework-bar" role="group" aria-label={title.to_owned()} data-testid="draft">
-                <span><b dir="auto">{ title }</b>{ " · " }{ kind }</span>
+                <span><b dir="auto">{ title }</b>{ " · " }{ origin.as_deref().unwrap_or(kind) }</span>
                 if draft.kind == DraftKind::Lecture {
                     { page_link(TeachingPage::Draft, &draft.id.to_string(), words::EDIT) }
                 } else {
