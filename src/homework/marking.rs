@@ -191,7 +191,13 @@ impl Marking {
         }
         for (kind, count) in self.assignment.practice() {
             let answers = work.practice.get(kind.name());
-            row.parts.push(Some(MarkedPart::of_practice(kind, count, &work.student, answers)));
+            row.parts.push(Some(MarkedPart::of_practice(
+                kind,
+                count,
+                &work.student,
+                assignment.edition,
+                answers,
+            )));
         }
         let Sender { name, issuer, .. } = &row.sender;
         let identity = same_name(&match row.sender.id() {
@@ -230,7 +236,9 @@ impl Marking {
                 found => self.mark_lesson(at, found.map(|found| &receipts[found]), row),
             }
         }
-        let unanswered = |(kind, count)| Some(MarkedPart::of_practice(kind, count, "", None));
+        let unanswered = |(kind, count)| {
+            Some(MarkedPart::of_practice(kind, count, "", self.assignment.edition, None))
+        };
         row.parts.extend(self.assignment.practice().map(unanswered));
         let has_receipt = |lesson: &&SetLesson| keys.contains(&lesson.key);
         let covered = self.assignment.lessons.iter().filter(has_receipt).count();

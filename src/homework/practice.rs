@@ -1,7 +1,8 @@
 //! Generates practice questions. A kind and a seed give the file of a lesson with one question, which then opens like
 //! any other lesson. The file lists only wrong answers; the engine computes the right one.
 //!
-//! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order.
+//! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order. Homework tells
+//! questions apart by their words, so rewording one must keep every fact that it states.
 
 mod clocks;
 mod consistency;
@@ -15,7 +16,7 @@ mod ring;
 use crate::link;
 use crate::scene::{PracticeKind, Withheld};
 use crate::text::page::practice as words;
-use draw::Draw;
+use draw::{Draft, Draw};
 
 /// One practice question.
 #[derive(Clone, Copy, Debug)]
@@ -28,17 +29,15 @@ pub(crate) struct Exercise {
 impl Exercise {
     /// Returns the question and its lesson file.
     pub(crate) fn generate(kind: PracticeKind, seed: u32) -> (Self, String) {
-        let mut draw = Draw::new(seed);
-        let draft = match kind {
-            PracticeKind::Ring => ring::question(&mut draw),
-            PracticeKind::Clocks => clocks::question(&mut draw),
-            PracticeKind::Quorum => quorum::question(&mut draw),
-            PracticeKind::Partition => partition::question(&mut draw),
-            PracticeKind::Merkle => merkle::question(&mut draw),
-            PracticeKind::LastWrite => last_write::question(&mut draw),
-            PracticeKind::Consistency => consistency::question(&mut draw),
-        };
+        let draft = draft(kind, seed);
         (Self { kind, seed, withheld: draft.withheld }, draft.file(&words::title(kind, seed), seed))
+    }
+
+    /// Returns a text that two seeds share if a student would see the same question. It includes the worked answer, which
+    /// states whatever only the picture shows.
+    pub(super) fn wording(kind: PracticeKind, seed: u32) -> String {
+        let step = draft(kind, seed).step;
+        format!("{} {} {}", step["say"], step["ask"], step["after"])
     }
 
     pub fn link(self) -> String {
@@ -55,5 +54,18 @@ impl Exercise {
             Withheld::Failures | Withheld::Sides => [true; 3],
             Withheld::Value => [true, true, false],
         }
+    }
+}
+
+fn draft(kind: PracticeKind, seed: u32) -> Draft {
+    let mut draw = Draw::new(seed);
+    match kind {
+        PracticeKind::Ring => ring::question(&mut draw),
+        PracticeKind::Clocks => clocks::question(&mut draw),
+        PracticeKind::Quorum => quorum::question(&mut draw),
+        PracticeKind::Partition => partition::question(&mut draw),
+        PracticeKind::Merkle => merkle::question(&mut draw),
+        PracticeKind::LastWrite => last_write::question(&mut draw),
+        PracticeKind::Consistency => consistency::question(&mut draw),
     }
 }

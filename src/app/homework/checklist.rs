@@ -9,7 +9,8 @@ use crate::app::outbox::{Outbox, Refusal};
 use crate::app::{Keep, Request};
 use crate::checked::narrow;
 use crate::homework::assignment::Assignment;
-use crate::homework::exercise;
+use crate::homework::exercises;
+use crate::homework::practice::Exercise;
 use crate::homework::work::{Answers, Attempt, HandIn, Work};
 use crate::lesson::{Act, NarratedStep};
 use crate::scene::{Onward, PracticeKind};
@@ -56,6 +57,7 @@ struct TaskLesson<'a> {
     text: String,
     /// The step to resume at, counted from 1.
     step: usize,
+    exercise: Option<Exercise>,
 }
 
 fn is_question(step: &NarratedStep) -> bool {
@@ -149,8 +151,9 @@ impl Homework {
         let work = self.work()?;
         match task {
             Task::Practice(kind, number) => {
-                let (_, text) = exercise(kind, &work.student, number);
-                Some(TaskLesson { name: "", text, step: 1 })
+                let mut all = exercises(kind, &work.student, self.assignment.edition);
+                let (exercise, text) = all.nth(number.checked_sub(1)?.into())?;
+                Some(TaskLesson { name: "", text, step: 1, exercise: Some(exercise) })
             }
             Task::Lesson(at) => {
                 let set = self.assignment.lessons.get(at)?;
@@ -167,7 +170,7 @@ impl Homework {
                     _ => 1,
                 };
                 let name = if set.own.is_some() { "" } else { &set.key };
-                Some(TaskLesson { name, text: copy.text.clone(), step })
+                Some(TaskLesson { name, text: copy.text.clone(), step, exercise: None })
             }
         }
     }
@@ -209,13 +212,11 @@ impl Homework {
         task: Task,
         outbox: &mut Outbox,
     ) -> Option<(OpenLesson, Document, u32)> {
-        let TaskLesson { name, text, step } = self.lesson_of(task)?;
+        let TaskLesson { name, text, step, exercise } = self.lesson_of(task)?;
         let (mut open, document) =
             outbox.accept(OpenLesson::read(name, &text).map_err(Refusal::not_opened))?;
         open.task = Some(task);
-        if let (Task::Practice(kind, number), Some(work)) = (task, self.work()) {
-            open.exercise = Some(exercise(kind, &work.student, number).0);
-        }
+        open.exercise = exercise;
         Some((open, document, narrow(step)))
     }
 

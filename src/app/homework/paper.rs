@@ -7,7 +7,7 @@ use crate::app::open_run::OpenRun;
 use crate::checked::narrow;
 use crate::export;
 use crate::homework::assignment::Assignment;
-use crate::homework::exercise;
+use crate::homework::exercises;
 use crate::homework::library::Library;
 use crate::homework::practice::Exercise;
 use crate::homework::problem::{Given, Medium, Posed, StoryProblem};
@@ -49,7 +49,7 @@ impl Paper {
         } else if let Some((kind, count)) = assignment.practice().nth(at - assignment.lessons.len())
         {
             let version = |name| {
-                let generated = (1..=count).map(|number| exercise(kind, name, number));
+                let generated = exercises(kind, name, assignment.edition).take(count.into());
                 generated.flat_map(|(it, file)| questions("", &file, Some(it))).collect()
             };
             let versions = words::VERSIONS.map(version);

@@ -228,6 +228,29 @@ fn the_marks_are_what_the_cards_told_the_student() {
 }
 
 #[test]
+fn each_edition_marks_the_practice_questions_that_it_asked() {
+    let old = link::pack(r#"{"practice": {"quorum": 2}}"#);
+    let new = set([HomeworkMsg::SetPractice(PracticeKind::Quorum, 2)]);
+    for (assignment, repeats) in [(old, true), (new, false)] {
+        let mut student = Browser::student(&assignment, "Ada Quill");
+        let asked = [1, 2].map(|number| {
+            let task = HomeworkMsg::OpenTask(Task::Practice(PracticeKind::Quorum, number));
+            // Another browser looks the answer up.
+            let mut helper = Browser::student(&assignment, "Ada Quill");
+            helper.send(task.clone());
+            helper.reveal();
+            let LessonPart::Reveals(reveal) = helper.part() else { panic!("no answer") };
+            student.send(task);
+            let say = student.model.lesson().expect("a lesson").card.say.clone();
+            assert!(student.answer(reveal.was.as_deref().expect("an answer")));
+            say
+        });
+        assert_eq!(asked[0] == asked[1], repeats);
+        assert_eq!(marks("", &[&student.hand_in()]), [[2]]);
+    }
+}
+
+#[test]
 fn a_reload_in_a_lesson_keeps_its_results() {
     let text = OWN.replace(r#""steps""#, PUZZLE);
     let work = |reloads: bool| {

@@ -2,12 +2,13 @@
 
 use crate::homework::answer_key::AnswerKey;
 use crate::homework::assignment::SetLesson;
-use crate::homework::exercise;
+use crate::homework::exercises;
 use crate::homework::problem::StoryProblem;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::homework::work::Answers;
 use crate::lesson::{self, Answer};
+use crate::scenario::Edition;
 use crate::scene::{PracticeKind, ReviewRow};
 use crate::text::page::homework as words;
 use crate::text::page::marks::notes;
@@ -71,11 +72,15 @@ impl MarkedPart {
         kind: PracticeKind,
         count: u8,
         student: &str,
+        edition: Edition,
         answers: Option<&Answers>,
     ) -> Self {
+        let last = answers.and_then(|it| it.keys().next_back().copied()).unwrap_or_default();
+        let mut files = exercises(kind, student, edition).take(last);
         let row = |number: u8| {
             let said = answers.and_then(|answers| answers.get(&number.into())?.as_ref());
-            let row = said.and_then(|said| practice_row(kind, student, number, said));
+            let row =
+                files.next().zip(said).and_then(|((_, file), said)| practice_row(&file, said));
             ReviewRow {
                 step: number.into(),
                 ..row.unwrap_or_else(|| ReviewRow {
@@ -106,8 +111,8 @@ impl MarkedPart {
     }
 }
 
-fn practice_row(kind: PracticeKind, student: &str, number: u8, said: &Answer) -> Option<ReviewRow> {
-    let lesson = lesson::parse(&exercise(kind, student, number).1).ok()?;
+fn practice_row(file: &str, said: &Answer) -> Option<ReviewRow> {
+    let lesson = lesson::parse(file).ok()?;
     let asked = AnswerKey::of(Rc::new(lesson)).questions.pop()?;
     let row = asked.row(Some(said));
     let is_right = row.is_right.or(Some(false));
