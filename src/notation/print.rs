@@ -1,6 +1,7 @@
 //! Writes a run as text. It begins with each step's row, reads that back, and spells out only what then plays
 //! differently: first a step's exact start, and as a last resort the step in JSON.
 
+mod changed_setup;
 mod head;
 mod reprint;
 mod teacher_lines;

@@ -36,6 +36,7 @@ impl Scenario {
         (source.setup.names.nodes, source.setup.policy) = (nodes, policy.clone());
         source.head.network = Some(format::Network::Conditions(network(&calm(world))));
         (source.head.title, source.head.about, source.head.lesson) = (None, None, None);
+        (source.head.caption, source.head.comment) = (None, None);
         source.head.view = Some(StageView::Sequence);
         let free = CLIENTS.into_iter().filter(|it| names.is_free(it)).map(str::to_owned);
         let clients = names.clients.iter().map(ToString::to_string).chain(free);

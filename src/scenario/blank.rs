@@ -108,7 +108,7 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
     let is_reshaped = head.cluster.as_ref().is_some_and(|old| shape(old) != shape(&cluster));
     let (cluster, script, lines) = (Some(cluster), None, None);
     let mut file = File { cluster, network, clients, seed, script, lines, ..head.clone() };
-    if !scenario.is_blank() || is_reshaped {
+    if scenario.describes_steps() || is_reshaped {
         // These words applied to the old script, racks or tokens.
         (file.title, file.about, file.caption) = (None, None, None);
     }
@@ -277,6 +277,20 @@ impl Scenario {
         bare(&head.title) == bare(&other.title)
             && bare(&head.about) == bare(&other.about)
             && without_distance(head.network.clone()) == other.network
+    }
+
+    fn describes_steps(&self) -> bool {
+        !self.is_blank() || self.has_words_of_script
+    }
+
+    /// Takes the description and the caption of `earlier`, the setup under which the same steps played before, and its
+    /// title if `takes_title`. A new run from this scenario still drops them, if it would from `earlier`.
+    pub(crate) fn keep_words_of(&mut self, earlier: &Self, takes_title: bool) {
+        let (head, old) = (&mut self.head, &earlier.head);
+        head.title = head.title.take().or_else(|| old.title.clone().filter(|_| takes_title));
+        head.about = head.about.take().or_else(|| old.about.clone());
+        head.caption = head.caption.take().or_else(|| old.caption.clone());
+        self.has_words_of_script |= earlier.describes_steps();
     }
 
     /// Adds a client that the script doesn't use. The name must be valid and free.

@@ -85,6 +85,16 @@ pub(super) fn compile<T>(
     let Scope { names, op_names, watched, .. } = scope;
     setup.names.actors = names.actors;
     let (steps, warnings) = (planned, Vec::new());
-    let scenario = Scenario { head, op_names, setup, steps, so_far, watched, warnings, story };
+    let scenario = Scenario {
+        head,
+        op_names,
+        setup,
+        steps,
+        so_far,
+        watched,
+        warnings,
+        story,
+        has_words_of_script: false,
+    };
     (scenario, lesson)
 }

@@ -30,6 +30,8 @@ pub struct Scenario {
     /// The script's `story` step, which holds the user's saved steps, and a flag. The flag is true if the setup and the
     /// script haven't changed since that step was saved.
     pub(super) story: Option<(Rc<format::Story>, bool)>,
+    /// Whether the title, the description and the caption came from a scenario with a script, and so describe its steps.
+    pub(super) has_words_of_script: bool,
 }
 
 impl Scenario {

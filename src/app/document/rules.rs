@@ -83,16 +83,20 @@ impl Document {
     /// lack.
     pub(in crate::app) fn on_system(&self, preset: &str, key: &str) -> Option<Rc<Header>> {
         let preset = System::named(preset)?.name();
-        let first = self.header.first_system.as_ref().unwrap_or(&self.header);
+        let mut first = Rc::clone(self.header.first_system.as_ref().unwrap_or(&self.header));
+        // The user may have typed comments since the first switch.
+        if let Some(text) = &self.header.text {
+            Rc::make_mut(&mut first).text = Some(text.clone());
+        }
         if first.preset == preset {
-            return Some(Rc::clone(first));
+            return Some(first);
         }
         let rules = Rules::new(first.preset, preset);
         let policy =
             rules.start(&first.setup.policy, first.setup.names.nodes.len(), &mut Vec::new());
         let scenario = scenario::blank_on_system(first.scenario(), preset, &policy, key).ok()?;
         let mut header = first.with(scenario);
-        header.first_system = Some(Rc::clone(first));
+        header.first_system = Some(first);
         Some(Rc::new(header))
     }
 

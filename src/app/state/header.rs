@@ -138,13 +138,15 @@ impl Header {
         }
     }
 
-    /// Returns a copy of this header with the setup of `scenario`. The copy still counts as the same run.
+    /// Returns a copy of this header with the setup of `scenario`. The copy still counts as the same run, so it keeps the
+    /// title, the caption and the teacher's lines.
     pub(in crate::app) fn with(&self, mut scenario: Scenario) -> Self {
         scenario.set_lines(self.lines().to_vec());
+        scenario.keep_words_of(self.scenario(), self.has_own_title);
         self.with_scenario_and_lines(scenario)
     }
 
-    /// Works like [`Self::with`], but also takes the teacher's lines from `scenario`.
+    /// Works like [`Self::with`], but takes the title, the caption and the teacher's lines from `scenario`.
     pub(in crate::app) fn with_scenario_and_lines(&self, scenario: Scenario) -> Self {
         let mut header = Self {
             identity: Rc::clone(&self.identity),

@@ -1,8 +1,8 @@
 //! Brings a typed text up to date with its run. It prints both the text's own run and the current one, and carries the
 //! differences between those two prints over to the typed lines.
 
-use super::{Ending, Owner, Printed, Printer, head, line_of, print_with_steps};
-use crate::notation::tokens::{has_words, label_of, split_comment};
+use super::{Ending, Owner, Printed, Printer, changed_setup, head, line_of, print_with_steps};
+use crate::notation::tokens::{Label, has_words, label_of, split_comment};
 use crate::notation::{Reading, read};
 use crate::scenario::{Scenario, format};
 use crate::sim::command::Command;
@@ -11,12 +11,15 @@ use crate::sim::story::{EVENTS_MAX, PlayedStory, Story};
 use crate::time::SimTime;
 use std::ops::Range;
 
-/// How much of the typed text is replaced by printed lines. Comments and waiting lines always stay.
+/// How much of the typed text is replaced by printed lines. The title, the caption, comments and waiting lines
+/// always stay.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Rewrite {
     ChangedSteps,
     /// The changed steps, and the setup gains the printed lines that are new.
     LongerSetup,
+    /// The changed steps, and the lines of the setup that have a changed setting.
+    ChangedSetup,
     WholeSetup,
     Everything,
 }
@@ -28,9 +31,13 @@ struct Print<'a> {
 }
 
 impl<'a> Print<'a> {
-    fn of(printed: &'a Printed, owners: &[Owner]) -> Self {
+    /// Leaves out a title or a caption that `typed` has too.
+    fn of(printed: &'a Printed, owners: &[Owner], typed: &str) -> Self {
+        let is_typed =
+            |line| is_heading(line) && typed.lines().any(|it| label_of(it) == label_of(line));
         let mut print = Self { setup: Vec::new(), steps: Vec::new() };
-        for (line, owner) in printed.text.lines().zip(owners).filter(|it| !it.0.is_empty()) {
+        let lines = printed.text.lines().zip(owners);
+        for (line, owner) in lines.filter(|it| !it.0.is_empty() && !is_typed(it.0)) {
             if *owner == Owner::Setup { print.setup.push(line) } else { print.steps.push(line) }
         }
         print
@@ -94,16 +101,24 @@ impl<'a> Typed<'a> {
     }
 
     fn setup_lines(&self, old: &Print<'_>, new: &Print<'_>, rewrite: Rewrite) -> Vec<String> {
-        let known = if rewrite == Rewrite::LongerSetup { &old.setup } else { &self.setup };
-        let mut missing =
-            new.setup.iter().filter(|it| rewrite != Rewrite::ChangedSteps && !known.contains(it));
-        let keeps_all = matches!(rewrite, Rewrite::ChangedSteps | Rewrite::LongerSetup);
-        let (mut lines, mut end) = (Vec::new(), 0);
+        let not_in = |known: &[&str]| {
+            Vec::from_iter(new.setup.iter().filter(|it| !known.contains(it)).map(|it| (*it).into()))
+        };
+        let (outdated, missing): (Vec<&str>, Vec<String>) = match rewrite {
+            Rewrite::ChangedSteps => Default::default(),
+            Rewrite::LongerSetup => (Vec::new(), not_in(&old.setup)),
+            Rewrite::ChangedSetup => changed_setup::lines(&self.setup, [&old.setup, &new.setup]),
+            Rewrite::WholeSetup | Rewrite::Everything => {
+                let others = self.setup.iter().filter(|it| !new.setup.contains(it));
+                (others.copied().collect(), not_in(&self.setup))
+            }
+        };
+        let (mut lines, mut end, mut missing) = (Vec::new(), 0, missing.into_iter());
         for line in &self.setup {
-            if keeps_all || !has_words(line) || new.setup.contains(line) {
+            if !outdated.contains(line) || is_never_rewritten(line) {
                 lines.push((*line).to_owned());
             } else if let Some(printed) = missing.next() {
-                lines.push(with_comment_of(line, printed));
+                lines.push(with_comment_of(line, &printed));
             } else {
                 lines.extend(comment_alone(line));
             }
@@ -111,7 +126,7 @@ impl<'a> Typed<'a> {
                 end = lines.len();
             }
         }
-        lines.splice(end..end, missing.map(|it| (*it).to_owned()));
+        lines.splice(end..end, missing);
         lines
     }
 
@@ -122,7 +137,7 @@ impl<'a> Typed<'a> {
         origins: &[Option<usize>],
         rewrite: Rewrite,
     ) -> Vec<String> {
-        let kept = |line: &&str| match rewrite == Rewrite::Everything && has_words(line) {
+        let kept = |line: &&str| match rewrite == Rewrite::Everything && !is_never_rewritten(line) {
             true => comment_alone(line),
             false => Some((*line).to_owned()),
         };
@@ -161,6 +176,15 @@ impl<'a> Typed<'a> {
         lines.extend(unwritten.into_iter().flat_map(|it| it.1).chain(above));
         lines
     }
+}
+
+/// Returns true for a title or a caption. Only typing changes them.
+fn is_heading(line: &str) -> bool {
+    matches!(label_of(line), Some(Label::Title | Label::Caption))
+}
+
+fn is_never_rewritten(line: &str) -> bool {
+    !has_words(line) || is_heading(line)
 }
 
 fn with_comment_of(typed: &str, printed: &str) -> String {
@@ -274,7 +298,7 @@ pub(in crate::notation) fn reprint(
     if before.text == now.text {
         return Printed { text: text.to_owned(), ..now };
     }
-    let (old, new) = (Print::of(&before, &old_owners), Print::of(&now, &new_owners));
+    let (old, new) = (Print::of(&before, &old_owners, text), Print::of(&now, &new_owners, text));
     let (typed, origins) =
         (Typed::of(text, &reading, &old_owners), origins(&old.steps, &new.steps));
     let written = |rewrite| {
@@ -285,11 +309,12 @@ pub(in crate::notation) fn reprint(
         (lines.join("\n") + "\n", readable)
     };
     let is_longer = old.setup != new.setup && old.setup.iter().all(|it| new.setup.contains(it));
-    let gentlest = [Rewrite::ChangedSteps, Rewrite::LongerSetup, Rewrite::WholeSetup]
-        .into_iter()
-        .filter(|it| is_longer || *it != Rewrite::LongerSetup)
-        .map(written)
-        .find(|(text, readable)| plays_as(text, *readable, scenario, run));
+    let gentlest =
+        [Rewrite::ChangedSteps, Rewrite::LongerSetup, Rewrite::ChangedSetup, Rewrite::WholeSetup]
+            .into_iter()
+            .filter(|it| is_longer || *it != Rewrite::LongerSetup)
+            .map(written)
+            .find(|(text, readable)| plays_as(text, *readable, scenario, run));
     let text = gentlest.unwrap_or_else(|| written(Rewrite::Everything)).0;
     Printed { text, ..now }
 }

@@ -139,9 +139,7 @@ fn a_changed_row_rewrites_only_its_line() {
 #[test]
 fn a_changed_setup_rewrites_only_the_setup() {
     let setup = "Dynamo, 3 nodes, N = 3, W = 2, R = 2, strict";
-    // A printed setup lists the clients if one has no step that plays.
-    let with_clients = format!("{setup}\nClients: Alice, Bob");
-    for (text, setup) in [(mended(), setup), (DEMO.to_owned(), with_clients.as_str())] {
+    for text in [mended(), DEMO.to_owned()] {
         let mut model = typed(&text);
         set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 });
         assert_text_everywhere(&mut model, &text.replace("3 nodes, W = 2, R = 1, strict", setup));
