@@ -1,5 +1,6 @@
 //! Lists the editable fields of the step that is open in the list of steps.
 
+use super::teacher_lines::step_past_lines;
 use crate::app::state::steps::{NodeChoice, OpenStep, StepField};
 use crate::app::story::Outline;
 use crate::app::time_travel::naming::event_of;
@@ -9,7 +10,7 @@ use crate::projection::headline::lapses_of_wait;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::names::Names;
-use crate::sim::story::StepId;
+use crate::sim::story::{Direction, StepId};
 use crate::text::log;
 use std::rc::Rc;
 
@@ -78,15 +79,15 @@ impl Outline<'_> {
         let wait = logged
             .filter(|it| matches!(*it.command, Command::Wait(_)))
             .and_then(|it| event_of(run, it));
-        // Any other step about a message follows that message, wherever it is in the list.
-        let is_movable = step.target().is_none() || matches!(**command, Command::Deliver(_));
-        let has_line = |after: usize| original.header.lines().iter().any(|it| it.after == after);
+        let can_move = |direction| {
+            played.story.swapped_by_move(at, direction).is_some()
+                || step_past_lines(original.header.lines(), &played.story, at, direction).is_some()
+        };
         Some(OpenStep {
             id,
             fields: fields(command, names, &nodes),
             timing: step.timing().filter(|_| at > 0),
-            can_move: [at > 0 || has_line(0), at + 1 < steps.len() || has_line(at + 1)]
-                .map(|it| it && is_movable),
+            can_move: [Direction::Earlier, Direction::Later].map(can_move),
             is_setting: logged.is_some()
                 && matches!(**command, Command::Set(_) | Command::Network(_)),
             note: wait.and_then(|at| lapses_of_wait(run, at)).and_then(log::lapsed),

@@ -34,7 +34,7 @@ impl Original {
             RowEdit::Move(direction) => {
                 description = Description::new(words::edit_of(words::MOVE, &name));
                 description.lines =
-                    step_past_lines(self.header.lines(), story.index_of(id)?, direction);
+                    step_past_lines(self.header.lines(), &story, story.index_of(id)?, direction);
                 if description.lines.is_none() {
                     story.shift(id, direction)?;
                 }

@@ -29,12 +29,13 @@ pub(in crate::app) fn follow(
     open: Option<usize>,
 ) -> Vec<TeacherLine> {
     let kept = |step: &RecordedStep| new.index_of(step.id);
-    // Steps that swap places stay between the same lines.
-    if old.steps().len() == new.steps().len() && old.steps().iter().all(|it| kept(it).is_some()) {
-        return lines.to_vec();
-    }
+    let is_reordered =
+        old.steps().len() == new.steps().len() && old.steps().iter().all(|it| kept(it).is_some());
     let place = |after: usize| {
         let (above, below) = old.steps().split_at(after.min(old.steps().len()));
+        if is_reordered {
+            return place_after_move(above, new);
+        }
         if open != Some(after)
             && let Some(next) = below.iter().filter_map(kept).min()
         {
@@ -49,6 +50,16 @@ pub(in crate::app) fn follow(
         TeacherLine { after: least, ..line.clone() }
     });
     placed.collect()
+}
+
+/// Returns the place in `new`, a reordered story, of a line that stood below the steps `above`. Steps that swap places stay
+/// between the same lines, and their messages' steps don't count.
+fn place_after_move(above: &[RecordedStep], new: &Story) -> usize {
+    if above.iter().all(|it| new.index_of(it.id) < Some(above.len())) {
+        return above.len();
+    }
+    let mut places = (0..new.steps().len()).filter(|it| new.steps()[*it].is_movable());
+    places.nth(above.iter().filter(|it| it.is_movable()).count()).unwrap_or(new.steps().len())
 }
 
 /// Returns the lines that stay together with the one at index `at`: a stop, and the answer and notes right below it.
@@ -97,17 +108,25 @@ fn move_group(
     Some(at)
 }
 
-/// Moves the step at index `step` past the lines right beside it. Returns `None` if there are none.
+/// Moves the step at index `step`, with those about its messages, past the lines right beside it. Returns `None` if there
+/// are none.
 pub(super) fn step_past_lines(
     lines: &[TeacherLine],
+    story: &Story,
     step: usize,
     direction: Direction,
 ) -> Option<Vec<TeacherLine>> {
+    if !story.steps()[step].is_movable() {
+        return None;
+    }
+    let end = story.group(step).end;
+    let below = lines.iter().position(|it| (step + 1..=end).contains(&it.after));
     let (own, place) = match direction {
         Direction::Earlier => {
-            (group(lines, lines.iter().rposition(|it| it.after == step)?), step + 1)
+            let above = lines.iter().rposition(|it| it.after == step)?;
+            (group(lines, above), below.map_or(end, |it| lines[it].after))
         }
-        Direction::Later => (group(lines, lines.iter().position(|it| it.after == step + 1)?), step),
+        Direction::Later => (group(lines, below?), step),
     };
     let mut moved = lines.to_vec();
     moved[own].iter_mut().for_each(|it| it.after = place);

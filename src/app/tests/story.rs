@@ -6,6 +6,7 @@ mod frozen;
 mod kept_text;
 mod line;
 mod meaning;
+mod moves;
 mod past;
 mod released;
 mod saved;

@@ -18,13 +18,6 @@ use crate::time::{SimDuration, SimTime};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
-pub(crate) enum Direction {
-    Earlier,
-    Later,
-}
-
 /// A new value for one part of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Revision {
@@ -112,16 +105,6 @@ impl Story {
         self.end.start = Start::WHEN_QUIET;
     }
 
-    pub fn shift(&mut self, id: StepId, direction: Direction) -> Option<()> {
-        let at = self.index_of(id)?;
-        let other = match direction {
-            Direction::Earlier => at.checked_sub(1)?,
-            Direction::Later => Some(at + 1).filter(|it| *it < self.steps.len())?,
-        };
-        self.steps.swap(at, other);
-        Some(())
-    }
-
     pub fn retime(&mut self, id: StepId, timing: Timing) -> Option<()> {
         let at = self.index_of(id)?;
         if self.steps[at].timing()? == timing {
@@ -174,7 +157,7 @@ impl Story {
 }
 
 impl Target {
-    fn is_same(&self, other: &Self) -> bool {
+    pub(super) fn is_same(&self, other: &Self) -> bool {
         // The request tells a message apart in any run, but the ID only in one.
         let name = |it: &Self| (it.request.is_none().then_some(it.id), it.request, it.name);
         name(self) == name(other)
