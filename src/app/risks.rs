@@ -5,18 +5,20 @@ mod tests;
 
 use super::state::header::Header;
 use super::state::run::ReplacedRun;
-use super::{Msg, Panel};
+use super::{Msg, Panel, Snapshot};
 use crate::app::document::Document;
 use crate::app::open_run::OpenRun;
 use crate::check::risks::{Assessment, Risk, RiskAnswer, Survey};
 use crate::dynamo::node::Cluster;
 use crate::projection::caveat;
 use crate::scenario::{Problem, Scenario};
-use crate::sim::history::History;
+use crate::sim::history::{Cursor, History};
 use crate::sim::story::Stop;
 use crate::sim::world::World;
 use crate::text::page::risks as words;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+use strum::VariantArray;
 
 /// How many steps the search for the "What can go wrong?" answers takes in each frame. This many take about 10 ms in a
 /// browser.
@@ -111,15 +113,58 @@ struct Known {
     panel: Rc<RiskPanel>,
 }
 
+/// An example as Show me played it.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+struct Script {
+    /// The risk's index among the questions.
+    risk: usize,
+    requests: usize,
+    commands: usize,
+    /// The cursor at which playback stops.
+    end: u64,
+}
+
+/// The user's run behind an example.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct OwnRun {
+    /// The run as the browser stores it.
+    text: Rc<str>,
+    has_work: bool,
+}
+
+/// What a reload needs to put an example in front of the user's run again.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct StoredExample {
+    script: Script,
+    own: OwnRun,
+    /// The example's title and its number of commands. They tell it from another run that the address may open.
+    name: (String, usize),
+}
+
+impl StoredExample {
+    pub fn own_run(&self) -> &str {
+        &self.own.text
+    }
+
+    pub fn is_of(&self, document: &Document) -> bool {
+        self.name == name(document)
+    }
+}
+
+fn name(document: &Document) -> (String, usize) {
+    (document.title().to_owned(), document.history().commands().len())
+}
+
 /// The "What can go wrong?" example that was most recently put on the stage.
 #[derive(Debug)]
 struct Shown {
-    risk: Risk,
+    script: Script,
     header: Rc<Header>,
-    requests: usize,
+    own: OwnRun,
     /// The example before this one, if the user had added requests to it. Undo leads there before it leads to their run.
     continued: Option<Box<(Self, Box<OpenRun>)>>,
-    /// The place in the run that a reload opens. `None` once the user has changed the example, since it's then stored.
+    /// The place in the run that a reload opens. `None` once a reload opens the example itself: the user has
+    /// changed it, or put its link in the address.
     stored_place: Option<String>,
 }
 
@@ -175,8 +220,50 @@ impl Risks {
         self.shown_as(header)?.stored_place.as_ref()
     }
 
+    /// Notes that a reload now opens the run on the stage.
     pub fn note_stored(&mut self) {
         self.shown.iter_mut().for_each(|it| it.stored_place = None);
+    }
+
+    /// Returns true if `header` belongs to an example, however the user has changed it.
+    pub fn began_as_example(&self, header: &Header) -> bool {
+        self.shown_as(header).is_some()
+    }
+
+    /// Returns true if `header` belongs to an example that stands in front of the user's work.
+    pub fn covers_work(&self, header: &Header) -> bool {
+        self.shown_as(header).is_some_and(|it| it.own.has_work)
+    }
+
+    pub fn stored_example(&self, document: &Document) -> Option<StoredExample> {
+        let Shown { script, own, .. } = self.shown_as(document.header())?;
+        Some(StoredExample { script: *script, own: own.clone(), name: name(document) })
+    }
+
+    /// Notes that a reload has opened `example` as `document`. Returns `run`, the user's own, as the run behind it.
+    pub fn note_reopened(
+        &mut self,
+        example: StoredExample,
+        document: &Document,
+        run: Box<OpenRun>,
+    ) -> ReplacedRun {
+        let (StoredExample { script, own, .. }, header) = (example, Rc::clone(document.header()));
+        self.shown = Some(Shown { script, header, own, continued: None, stored_place: None });
+        ReplacedRun { run, begun_with: script.commands }
+    }
+
+    /// Lets the next action play, if `run` rests at an example's end. Messages may be in flight there, but the user didn't
+    /// pause them.
+    pub fn hold_at_end(&self, run: &mut OpenRun) {
+        let history = run.document.history();
+        let is_at_end =
+            self.shown_as(run.document.header()).is_some_and(|Shown { script, .. }| {
+                history.commands().len() == script.commands
+                    && history.cursor() >= Cursor(script.end)
+            });
+        if is_at_end && run.playback.is_paused() {
+            run.playback.hold();
+        }
     }
 
     /// Takes the example that the user had continued before they opened the one with this `header`.
@@ -207,7 +294,7 @@ impl Risks {
         let shown = self.shown.as_ref()?;
         let is_current =
             shown.header.setup.policy == *policy && Rc::ptr_eq(&shown.header, document.header());
-        if is_current { Some(shown.risk) } else { None }
+        if is_current { Risk::VARIANTS.get(shown.script.risk).copied() } else { None }
     }
 
     /// Keeps the open panel's answers up to date with the settings at the playhead.
@@ -223,7 +310,7 @@ impl Risks {
     /// Returns true if `document` is an example to which the user has added no request.
     pub fn is_example(&self, document: &Document) -> bool {
         self.shown_as(document.header())
-            .is_some_and(|it| requests(document.history()) <= it.requests)
+            .is_some_and(|it| requests(document.history()) <= it.script.requests)
     }
 
     /// Plays the example of `risk`. Returns its header, its run, and where its playback ends.
@@ -246,21 +333,32 @@ impl Risks {
         let is_continued = !self.is_example(&before.document);
         let last =
             self.shown.take().filter(|it| it.header.is_of_same_run(before.document.header()));
-        let (own, continued) = match last.zip(replaced) {
+        let (run, own, continued) = match last.zip(replaced) {
             // Only one is kept here. Those before it are among the earlier runs.
-            Some((last, own)) if is_continued => {
-                (own.run, Some(Box::new((Shown { continued: None, ..last }, before))))
+            Some((last, behind)) if is_continued => {
+                let own = last.own.clone();
+                (behind.run, own, Some(Box::new((Shown { continued: None, ..last }, before))))
             }
-            Some((last, own)) => (own.run, last.continued),
-            None => (before, None),
+            Some((last, behind)) => (behind.run, last.own, last.continued),
+            None => {
+                let text = Snapshot::of(&before, None).text().into();
+                let own = OwnRun { text, has_work: before.has_commands() };
+                (before, own, None)
+            }
         };
-        let (header, requests) = (Rc::clone(example.header()), requests(example.history()));
+        let (header, history) = (Rc::clone(example.header()), example.history());
+        let script = Script {
+            risk: Risk::VARIANTS.iter().take_while(|it| **it != risk).count(),
+            requests: requests(history),
+            commands: history.commands().len(),
+            end: history.edge().0,
+        };
         if let Some(known) = &mut self.known {
             (known.header, known.cluster) =
                 (Rc::clone(&header), Rc::clone(example.world().cluster()));
         }
         self.shown =
-            Some(Shown { risk, header, requests, continued, stored_place: Some(stored_place) });
-        own
+            Some(Shown { script, header, own, continued, stored_place: Some(stored_place) });
+        run
     }
 }

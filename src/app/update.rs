@@ -116,7 +116,7 @@ impl Model {
     fn follow_script(&mut self) {
         self.player().follow_story();
         match self.run.mode {
-            Mode::Workbench => {}
+            Mode::Workbench => self.risks.hold_at_end(&mut self.run),
             Mode::FirstMinute(_) => self.intro().follow_first_minute(),
             Mode::Lesson(_) => self.tutor().follow_lesson(),
             Mode::Demo(_) => {

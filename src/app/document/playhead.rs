@@ -31,6 +31,15 @@ impl Document {
         self.time = self.history.world().now();
     }
 
+    /// Goes back to `cursor`, unless that lies before the instant on screen.
+    pub(in crate::app) fn seek_within_instant(&mut self, cursor: Cursor) {
+        let here = self.history.cursor();
+        self.history.seek(cursor.min(here));
+        if self.history.next_at() != Some(self.time) {
+            self.history.seek(here);
+        }
+    }
+
     pub(in crate::app) fn seek_to_edge(&mut self) {
         self.history.seek(self.history.edge());
         self.time = self.time.max(self.history.world().now());

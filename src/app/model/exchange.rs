@@ -113,10 +113,9 @@ impl Model {
         true
     }
 
-    /// Returns true if a "What can go wrong?" example is showing, and has replaced a run that had commands.
+    /// Returns true if a "What can go wrong?" example is showing, changed or not, and has replaced a run that had commands.
     pub(crate) fn has_run_behind_example(&self) -> bool {
-        self.risks.is_example(&self.run.document)
-            && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
+        self.risks.covers_work(self.run.document.header()) && self.replaced.is_some()
     }
 
     /// Plays the example of `risk`, in front of the user's own run.

@@ -325,7 +325,16 @@ impl Model {
             opening.place = Some(text.to_owned());
             return;
         }
-        let Ok(place) = serde_json::from_str::<Place>(text) else { return };
+        let Ok(mut place) = serde_json::from_str::<Place>(text) else { return };
+        if let Some(example) = place.example.take() {
+            if !example.is_of(&self.run.document) {
+                return;
+            }
+            let mut behind = Self::new();
+            behind.open_text(example.own_run());
+            let own = Box::new(behind.run);
+            self.replaced = Some(self.risks.note_reopened(example, &self.run.document, own));
+        }
         if matches!(self.run.mode, Mode::Workbench)
             && let Some(mut scene) = place.reopen_scene(&self.run.document)
         {

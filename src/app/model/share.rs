@@ -19,6 +19,8 @@ impl Model {
     /// Has the link copied. Points out a typed line that doesn't play, because whoever opens the link sees its error.
     pub(in crate::app) fn share(&mut self) {
         self.outbox.requests.push(Request::CopyLink(self.link()));
+        // The link goes into the address too.
+        self.risks.note_stored();
         let text = self.run.document.header().text.as_ref();
         if let Some(line) = text.and_then(|it| it.waiting.first()) {
             self.outbox.notify(Tone::Warning, text::link::stops_before(&line.text));
@@ -84,14 +86,18 @@ impl Model {
 
     /// Returns a snapshot of the current run.
     pub fn snapshot(&self) -> Snapshot {
-        Snapshot::of(&self.run, self.bookmark.as_ref())
+        let mut snapshot = Snapshot::of(&self.run, self.bookmark.as_ref());
+        snapshot.place.is_example = self.risks.began_as_example(&snapshot.header);
+        snapshot
     }
 
     /// Serializes the playhead, drafts and view of the run that a reload opens.
     pub fn place(&self) -> String {
         let loading = self.run.opening.as_ref().and_then(|it| it.place.as_ref());
         let kept = loading.or_else(|| self.risks.stored_place(self.run.document.header()));
-        kept.cloned().unwrap_or_else(|| Place::of(&self.run, self.bookmark.as_ref()).text())
+        let example = self.risks.stored_example(&self.run.document);
+        kept.cloned()
+            .unwrap_or_else(|| Place::for_reload(&self.run, self.bookmark.as_ref(), example).text())
     }
 
     /// Asks the browser to store the run on the stage, if it has changed. A lesson's run isn't stored, because it's restored

@@ -1,7 +1,7 @@
 //! Keeps earlier runs when a new one overwrites the run in the browser's storage.
 
 use super::labels::distinct_label;
-use super::place::split_stored;
+use super::place::{Place, split_stored};
 use crate::app::Snapshot;
 use crate::app::state::header::Header;
 use crate::link::{self, Opens};
@@ -11,6 +11,8 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 const RUNS_MAX: usize = 8;
+/// How many examples that the user has changed are kept. They have places of their own, so they push no other run out.
+const EXAMPLES_MAX: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct EarlierRun {
@@ -130,16 +132,32 @@ impl EarlierRuns {
                 self.displaced += 1;
             }
         }
-        self.runs.truncate(RUNS_MAX);
+        // The run behind an example waits here, in an extra place. Back to my run leads to it, so it needs no notice.
+        let stores_example = is_example(text);
+        let mut places = [RUNS_MAX + usize::from(stores_example), EXAMPLES_MAX];
+        self.runs.retain(|it| {
+            let free = &mut places[usize::from(is_example(&it.text))];
+            free.checked_sub(1).map(|left| *free = left).is_some()
+        });
         let is_opened = run.is_none_or(|run| run.header.is_opened);
-        self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
+        let has_displaced = self.runs[..self.displaced].iter().any(|it| !is_example(&it.text));
+        let has_way_back = run.is_some() && stores_example;
+        has_displaced && !has_way_back && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Drops the oldest run to free storage space. Returns false if there is none to drop. A run that the current save
+    /// Drops the oldest example, or else the oldest run, to free storage space. Returns false if there is none to drop. A run that the current save
     /// overwrites is never dropped, since this list has its only copy.
     pub(crate) fn drop_oldest(&mut self) -> bool {
-        self.runs.len() > self.displaced && self.runs.pop().is_some()
+        let mut spare = self.displaced..self.runs.len();
+        let example = spare.clone().rfind(|at| is_example(&self.runs[*at].text));
+        example.or(spare.next_back()).map(|at| self.runs.remove(at)).is_some()
     }
+}
+
+/// Returns true if the run stored in `text` began as an example of "What can go wrong?".
+fn is_example(text: &str) -> bool {
+    let place = split_stored(text).0.and_then(|it| serde_json::from_str::<Place>(&it).ok());
+    place.is_some_and(|it| it.is_example)
 }
 
 /// Extracts the scenario file from a run that was stored as a link.

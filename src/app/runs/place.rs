@@ -9,11 +9,13 @@ use crate::app::lectures::stored::StoredWhatIf;
 use crate::app::mode::Mode;
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
+use crate::app::risks::StoredExample;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
 use crate::dynamo::ids::OpId;
 use crate::scenario::{self, json};
 use crate::scene::{StageView, ValueKind};
+use crate::sim::history::Cursor;
 use crate::sim::story::Stop;
 use crate::time::SimTime;
 use base64::Engine;
@@ -24,6 +26,9 @@ use std::rc::Rc;
 #[derive(Debug, Serialize, Deserialize)]
 pub(in crate::app) struct Place {
     at_us: u64,
+    /// The playhead's cursor, if more happens at the same instant. A step can begin just as the one before it ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cursor: Option<u64>,
     drafts: Vec<Rc<Draft>>,
     view: Option<StageView>,
     /// The key that the picture shows.
@@ -47,6 +52,15 @@ pub(in crate::app) struct Place {
     /// The screen at which a teacher's story waits in a lecture.
     #[serde(skip_serializing_if = "Option::is_none")]
     screen: Option<usize>,
+    /// Whether the run began as an example of "What can go wrong?".
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_example: bool,
+    /// The example with the user's run behind it. Only a reload keeps it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub example: Option<StoredExample>,
+    /// The index of the open row in Steps. Only a reload keeps it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    open_row: Option<usize>,
 }
 
 impl Place {
@@ -54,8 +68,11 @@ impl Place {
         let what_if = StoredWhatIf::of(run, bookmark);
         let bookmark = run.cues().way_back(bookmark).or_else(|| bookmark.cloned());
         let bookmark = bookmark.filter(|it| !it.slot.is_in_lecture);
+        let (history, time) = (run.document.history(), run.document.time());
+        let is_within_instant = !history.is_at_edge() && history.next_at() == Some(time);
         Self {
-            at_us: run.document.time().as_us(),
+            at_us: time.as_us(),
+            cursor: is_within_instant.then_some(history.cursor().0),
             drafts: run.editor.drafts().to_vec(),
             view: Some(run.selection.view),
             key: Some(Rc::clone(&run.selection.key)),
@@ -66,7 +83,20 @@ impl Place {
             what_if,
             screen: run.mode.demo().and_then(|it| it.screen_at(run.document.here())),
             scene: bookmark.and_then(|it| Some((it.slot.demo?, it.at.as_us()))),
+            is_example: false,
+            example: None,
+            open_row: None,
         }
+    }
+
+    /// Returns the place with what a tab keeps only for its own reload.
+    pub(in crate::app) fn for_reload(
+        run: &OpenRun,
+        bookmark: Option<&Bookmark>,
+        example: Option<StoredExample>,
+    ) -> Self {
+        let index = |id| run.outline().step_list().rows.iter().position(|it| it.id == id);
+        Self { example, open_row: run.steps.open.and_then(index), ..Self::of(run, bookmark) }
     }
 
     pub(in crate::app) fn text(&self) -> String {
@@ -135,6 +165,7 @@ impl Place {
         run.pause();
         run.document.run_on_to(SimTime(self.at_us));
         DemoPlayer { run, outbox }.seek_to_cue();
+        self.cursor.into_iter().for_each(|it| run.document.seek_within_instant(Cursor(it)));
         self.screen.into_iter().for_each(|it| DemoPlayer { run, outbox }.show_screen(it));
         // Up to 0.5.0, a client drafted a cart even for a key that holds text. That becomes the text to put.
         for draft in self.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
@@ -155,6 +186,9 @@ impl Place {
         }
         if let Some(key) = self.key {
             run.look_at(key);
+        }
+        if let Some(row) = self.open_row {
+            run.steps.open = run.outline().step_list().rows.get(row).map(|it| it.id);
         }
     }
 }

@@ -1,24 +1,43 @@
 //! Whatever the user does, a reload, a new tab and a link bring back what was on the screen.
 
-use super::live::{ALICE, BOB, click, workbench};
+mod examples;
+mod tab;
+mod typed_lines;
+
+use super::live::{ALICE, BOB, workbench};
 use crate::app::examples::LECTURE;
-use crate::app::risks::ShowRisk;
-use crate::app::runs::earlier::EarlierRuns;
-use crate::app::state::story_text::StoryText;
-use crate::app::story::{RowEdit, StoryMsg, TextMsg};
+use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, Model, Msg, Panel, Snapshot, TimeMsg,
-    ViewMsg, update, update_lazily,
+    BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Panel, TimeMsg, ViewMsg,
+    update,
 };
 use crate::check::risks::Risk;
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::effort;
-use crate::scene::{Lock, StageView};
+use crate::scene::StageView;
+use crate::sim::story::Direction;
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::BTreeSet;
 use strum::VariantArray;
+use tab::{Reopening, Tab, text_of};
+
+/// A story in words that the page wouldn't print, so a rewritten line shows.
+const STORY: &str = "\
+title: Shopping
+caption: Two carts meet.
+# the cluster
+6 nodes
+W=2
+R=2
+clients: Alice, Bob
+say: Watch the carts
+Alice adds rice  # first
+";
+
+/// The steps that the user types later, in such words too.
+const TYPED_STEPS: [&str; 2] = ["Bob reads  # aloud", "C goes down"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 enum Action {
@@ -29,6 +48,7 @@ enum Action {
     Choose,
     Fault,
     EditRow,
+    OpenRow,
     WhatIf,
     Undo,
     Example,
@@ -37,67 +57,9 @@ enum Action {
     NameBranch,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
-enum Reopening {
-    Reload,
-    NewTab,
-    Link,
-}
-
-/// A tab that stores its run as the page does.
-#[derive(Default)]
-struct Tab {
-    model: Model,
-    earlier: EarlierRuns,
-    stored: Option<String>,
-}
-
 impl Tab {
-    fn store(&mut self, run: &Snapshot, text: String) {
-        self.earlier.make_room(Some(run), &text, self.stored.as_deref());
-        self.stored = Some(text);
-    }
-
-    fn send(&mut self, msg: impl Into<Msg>) {
-        if let (_, Some(run)) = update_lazily(&mut self.model, msg.into()) {
-            self.store(&run, run.text());
-        }
-    }
-
-    fn play(&mut self, msg: impl Into<Msg>) {
-        self.send(msg);
-        click(&mut self.model, TimeMsg::JumpToEnd);
-    }
-
-    fn store_screen(&mut self) {
-        let run = self.model.snapshot();
-        if let Some(text) = self.earlier.newer_text(&run, self.stored.as_deref()) {
-            self.store(&run, text);
-        }
-    }
-
-    fn reopened(&mut self, how: Reopening) -> Self {
-        self.store_screen();
-        let stored = self.stored.clone().expect("a stored run");
-        let text = if how == Reopening::Link { self.model.link() } else { stored.clone() };
-        let mut tab = Self { model: workbench(&text), ..Self::default() };
-        if how == Reopening::Reload {
-            tab.send(FileMsg::ReturnTo(self.model.place()));
-        }
-        tab.earlier.adopt(&stored);
-        tab.stored = Some(stored);
-        tab
-    }
-
-    fn type_line(&mut self, line: &str) {
-        let text = format!("{}\n{line}\n", text_of(&self.model).trim_end());
-        for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Close] {
-            self.send(msg);
-        }
-        assert!(text_of(&self.model).contains(line));
-    }
-
-    fn act(&mut self, action: Action, random: &mut TestRng) {
+    /// Does `action`. Returns the typed lines that it may rewrite.
+    fn act(&mut self, action: Action, random: &mut TestRng) -> &'static [&'static str] {
         let client = pick(random, &[ALICE, BOB]);
         match action {
             Action::Put => self.play(Msg::Client(client, ClientMsg::PutProposed)),
@@ -123,35 +85,48 @@ impl Tab {
                 self.play(pick(random, &[ClusterMsg::Crash(2), ClusterMsg::RestartAll]));
             }
             Action::EditRow => {
-                if let Some(row) = self.model.run().outline().step_list().rows.get(1) {
-                    self.play(StoryMsg::Edit(row.id, RowEdit::Remove));
+                let row = self.model.run().outline().step_list().rows.get(1).map(|it| it.id);
+                let edit = pick(random, &[RowEdit::Remove, RowEdit::Move(Direction::Later)]);
+                if let Some(row) = row {
+                    self.play(StoryMsg::Edit(row, edit.clone()));
+                }
+                if edit == RowEdit::Remove {
+                    return &TYPED_STEPS;
+                }
+            }
+            Action::OpenRow => {
+                if let Some(row) = self.model.run().outline().step_list().rows.first() {
+                    self.send(StoryMsg::Toggle(row.id));
                 }
             }
             Action::WhatIf => {
                 let quorum = ClusterMsg::SetQuorum { n: 3, r: pick(random, &[1, 3]), w: 2 };
-                self.play(StoryMsg::FromStart(Box::new(quorum.into())));
+                let cluster = ClusterDraft { nodes: "7".to_owned(), ..ClusterDraft::default() };
+                let changes: [(Msg, &[&str]); 3] = [
+                    (quorum.into(), &["R=2"]),
+                    (FileMsg::BuildCluster(cluster).into(), &["6 nodes"]),
+                    (ClusterMsg::SetSloppy(false).into(), &[]),
+                ];
+                let (change, affected) = pick(random, &changes);
+                self.play(change.for_setup());
+                return affected;
             }
             Action::Undo if self.model.history().commands().len() > 1 => self.send(BranchMsg::Undo),
             Action::Undo => {}
-            Action::TypeLine => {
-                self.type_line(pick(random, &["Bob reads  # aloud", "C goes down"]))
-            }
+            Action::TypeLine => self.type_line(pick(random, &TYPED_STEPS)),
             Action::MistypeLine => self.type_line(pick(random, &["Alice putts figs", "Kill Z"])),
             Action::NameBranch => {
                 let branch = pick(random, &self.model.branches().branches).id;
                 self.send(BranchMsg::Rename(branch, format!("mine {}", random.next_u32())));
             }
             Action::Example => {
-                self.send(ViewMsg::OpenPanel(Panel::Risks));
-                while self.model.risk_panel().is_some_and(|it| it.rows.is_empty()) {
-                    self.send(CompareMsg::Work);
-                }
-                self.store_screen();
-                self.play(ShowRisk(Risk::PutFails));
+                self.show(Risk::PutFails);
+                self.play(TimeMsg::Pause);
                 assert!(self.model.has_run_behind_example());
                 self.send(ViewMsg::OpenPanel(Panel::Home));
             }
         }
+        &[]
     }
 }
 
@@ -159,11 +134,21 @@ fn pick<T: Clone>(random: &mut TestRng, all: &[T]) -> T {
     all[random.next_u32() as usize % all.len()].clone()
 }
 
-/// Returns what the **Text** panel would show.
-fn text_of(model: &Model) -> String {
-    let story = model.document().story();
-    // A locked text isn't played, which spares time.
-    StoryText::of(model.header(), model.history(), &story, Some(Lock::TooLong)).text.to_string()
+/// Lists the lines of the run's text that are still in the words of `STORY` and `TYPED_STEPS`.
+fn typed_lines(model: &Model) -> Vec<&'static str> {
+    let text = text_of(model);
+    let typed = |line| STORY.lines().chain(TYPED_STEPS).find(|it| *it == line);
+    text.lines().filter_map(typed).collect()
+}
+
+/// Checks that each typed line of `before` is still there, except for one of `affected`.
+fn assert_keeps(before: Vec<&str>, model: &Model, affected: &[&str], case: &str) {
+    let mut lost = before;
+    for line in typed_lines(model) {
+        lost.iter().position(|it| *it == line).map(|at| lost.remove(at));
+    }
+    let is_fine = lost.len() <= 1 && lost.iter().all(|it| affected.contains(it));
+    assert!(is_fine, "{case} lost {lost:?} in\n{}", text_of(model));
 }
 
 /// Returns the first bad line of the typed text, and those below it.
@@ -180,7 +165,8 @@ fn shared(model: &Model) -> Vec<String> {
     rows.chain([text_of(model), rest]).collect()
 }
 
-/// Returns what only this browser keeps: the clients' forms, the view, the key and the named branches.
+/// Returns what only this browser keeps: the clients' forms, the view, the key, the named branches and the steps
+/// that have begun.
 fn private(model: &Model) -> String {
     let (selection, history) = (&model.run.selection, model.history());
     let branches = BTreeSet::from_iter(history.named_branches().map(|(name, end)| {
@@ -189,7 +175,7 @@ fn private(model: &Model) -> String {
         format!("{:?}", (name, &branch.beginning().cluster().policy.quorum, commands))
     }));
     let (view, key, blind) = (selection.view, &selection.key, &selection.blind_clients);
-    format!("{:?}", (model.drafts(), view, key, blind, branches))
+    format!("{:?}", (model.drafts(), view, key, blind, branches, history.done().len()))
 }
 
 /// Reopens the tab's run, and checks that it's the same and goes on in the same way.
@@ -219,15 +205,20 @@ fn what_reopens_is_what_was_on_the_screen() {
     for seed in 0..effort::small_or(8, 40) {
         let random = &mut TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
         let (mut tab, mut done) = (Tab::default(), Vec::new());
+        if seed % 4 > 0 {
+            tab.type_text(STORY);
+            assert_eq!(typed_lines(&tab.model).len(), STORY.lines().count());
+        }
         tab.play(Msg::Client(ALICE, ClientMsg::Put));
         for _ in 0..16 {
             let action = pick(random, Action::VARIANTS);
-            let waiting = waiting_lines(&tab.model);
-            tab.act(action, random);
+            let (waiting, typed) = (waiting_lines(&tab.model), typed_lines(&tab.model));
+            let affected = tab.act(action, random);
             done.push(action);
             if !matches!(action, Action::Undo | Action::Example) {
                 let text = text_of(&tab.model);
                 assert!(waiting.iter().all(|it| text.contains(it)), "seed {seed}: {done:?}");
+                assert_keeps(typed, &tab.model, affected, &format!("seed {seed}: {done:?}"));
             }
             if action == Action::Example || pick(random, &[true, false]) {
                 let how = pick(random, Reopening::VARIANTS);
@@ -240,6 +231,27 @@ fn what_reopens_is_what_was_on_the_screen() {
     assert_eq!(actions.len(), Action::VARIANTS.len(), "{reached:?}");
     if !effort::is_small() {
         assert_eq!(reached.len(), actions.len() * Reopening::VARIANTS.len(), "{reached:?}");
+    }
+}
+
+#[test]
+fn a_step_after_a_reload_goes_in_below_the_open_row() {
+    let get = || Msg::Client(BOB, ClientMsg::Get);
+    let put = || Msg::Client(ALICE, ClientMsg::PutProposed);
+    for (row, how) in (0..3).flat_map(|it| [(it, Reopening::Reload), (it, Reopening::NewTab)]) {
+        let mut tab = Tab::default();
+        [put(), put(), get()].into_iter().for_each(|it| tab.play(it));
+        let list = |tab: &Tab| tab.model.run().outline().step_list();
+        tab.send(StoryMsg::Toggle(list(&tab).rows[row].id));
+        let mut copy = tab.reopened(how);
+        assert_eq!(list(&copy).begun, row + 1, "{how:?}");
+        assert_eq!(copy.model.scene().headline, tab.model.scene().headline, "{how:?}");
+        if how == Reopening::Reload {
+            assert_eq!(list(&copy).open.map(|it| it.id), Some(list(&copy).rows[row].id));
+        }
+        tab.play(get());
+        copy.play(get());
+        assert_eq!(shared(&copy.model), shared(&tab.model), "{how:?} at row {row}");
     }
 }
 
