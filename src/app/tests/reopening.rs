@@ -134,21 +134,20 @@ fn pick<T: Clone>(random: &mut TestRng, all: &[T]) -> T {
     all[random.next_u32() as usize % all.len()].clone()
 }
 
-/// Lists the lines of the run's text that are still in the words of `STORY` and `TYPED_STEPS`.
-fn typed_lines(model: &Model) -> Vec<&'static str> {
-    let text = text_of(model);
+/// Lists the lines of `text` that are still in the words of `STORY` and `TYPED_STEPS`.
+fn typed_lines(text: &str) -> Vec<&'static str> {
     let typed = |line| STORY.lines().chain(TYPED_STEPS).find(|it| *it == line);
     text.lines().filter_map(typed).collect()
 }
 
-/// Checks that each typed line of `before` is still there, except for one of `affected`.
-fn assert_keeps(before: Vec<&str>, model: &Model, affected: &[&str], case: &str) {
+/// Checks that each typed line of `before` is still in `text`, except for one of `affected`.
+fn assert_keeps(before: Vec<&str>, text: &str, affected: &[&str], case: &str) {
     let mut lost = before;
-    for line in typed_lines(model) {
+    for line in typed_lines(text) {
         lost.iter().position(|it| *it == line).map(|at| lost.remove(at));
     }
     let is_fine = lost.len() <= 1 && lost.iter().all(|it| affected.contains(it));
-    assert!(is_fine, "{case} lost {lost:?} in\n{}", text_of(model));
+    assert!(is_fine, "{case} lost {lost:?} in\n{text}");
 }
 
 /// Returns the first bad line of the typed text, and those below it.
@@ -207,18 +206,18 @@ fn what_reopens_is_what_was_on_the_screen() {
         let (mut tab, mut done) = (Tab::default(), Vec::new());
         if seed % 4 > 0 {
             tab.type_text(STORY);
-            assert_eq!(typed_lines(&tab.model).len(), STORY.lines().count());
+            assert_eq!(typed_lines(&text_of(&tab.model)).len(), STORY.lines().count());
         }
         tab.play(Msg::Client(ALICE, ClientMsg::Put));
         for _ in 0..16 {
             let action = pick(random, Action::VARIANTS);
-            let (waiting, typed) = (waiting_lines(&tab.model), typed_lines(&tab.model));
+            let (waiting, typed) = (waiting_lines(&tab.model), typed_lines(&text_of(&tab.model)));
             let affected = tab.act(action, random);
             done.push(action);
             if !matches!(action, Action::Undo | Action::Example) {
                 let text = text_of(&tab.model);
                 assert!(waiting.iter().all(|it| text.contains(it)), "seed {seed}: {done:?}");
-                assert_keeps(typed, &tab.model, affected, &format!("seed {seed}: {done:?}"));
+                assert_keeps(typed, &text, affected, &format!("seed {seed}: {done:?}"));
             }
             if action == Action::Example || pick(random, &[true, false]) {
                 let how = pick(random, Reopening::VARIANTS);

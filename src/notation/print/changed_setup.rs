@@ -1,9 +1,11 @@
 //! Finds the typed lines of a setup that a changed setting outdates, and the lines to write instead.
 
+use super::head::is_same;
 use crate::limits::LINK_SETTINGS_MAX;
-use crate::notation::Remarks;
 use crate::notation::settings::{self, Given};
 use crate::notation::tokens::{Kind, Label, Statement, Token, label_of, statements};
+use crate::notation::{Remarks, read};
+use crate::sim::setup::Setup;
 use serde_json::{Map, Value};
 
 /// What a setting decides, however it's worded.
@@ -57,25 +59,41 @@ fn parts(line: &str) -> Vec<String> {
     parts
 }
 
+fn has_any(line: &str, among: &[Topic]) -> bool {
+    topics(line).iter().any(|it| among.contains(it))
+}
+
+/// Returns the printed `lines` without their settings about the topics in `said`.
+fn without(lines: &[&str], said: &[Topic]) -> Vec<String> {
+    let unsaid = |line: &&str| {
+        let mut own = parts(line);
+        own.retain(|it| !has_any(it, said));
+        own.join(", ")
+    };
+    lines.iter().map(unsaid).collect()
+}
+
 /// Returns the lines of `typed` that no longer hold, and the lines that replace them. `old` is the print of the typed
-/// setup, and `new` that of the changed one.
+/// setup. `new` is that of the changed `setup`, and `steps` that of its steps.
 pub(super) fn lines<'a>(
     typed: &[&'a str],
-    [old, new]: [&[&str]; 2],
+    [old, new, steps]: [&[&str]; 3],
+    setup: &Setup,
 ) -> (Vec<&'a str>, Vec<String>) {
     let [before, after] = [old, new].map(|all| Vec::from_iter(all.iter().flat_map(|it| parts(it))));
     let differences =
         before.iter().chain(&after).filter(|it| !before.contains(it) || !after.contains(it));
     let mut wanted = Vec::from_iter(differences.flat_map(|it| topics(it)));
-    let has_any = |line: &str, among: &[Topic]| topics(line).iter().any(|it| among.contains(it));
-    let (outdated, kept): (Vec<&str>, Vec<&str>) =
-        typed.iter().partition(|it| has_any(it, &wanted));
-    wanted.extend(outdated.iter().flat_map(|it| topics(it)));
-    let said = Vec::from_iter(kept.iter().flat_map(|it| topics(it)));
-    let unsaid = |line: &&str| {
-        let mut own = parts(line);
-        own.retain(|it| !has_any(it, &said));
-        own.join(", ")
+    // A print can differ where the setup doesn't. It lists the clients only if one has no step, for example.
+    let holds = |line: &str| {
+        let others = without(new, &topics(line)).join("\n");
+        let reading = read(&[&others, line, &steps.join("\n")].join("\n"));
+        reading.remarks.first_error().is_none() && is_same(setup, reading.scenario.setup())
     };
-    (outdated, new.iter().map(unsaid).filter(|it| has_any(it, &wanted)).collect())
+    let (outdated, kept): (Vec<&str>, Vec<&str>) =
+        typed.iter().partition(|it| has_any(it, &wanted) && !holds(it));
+    wanted.extend(outdated.iter().flat_map(|it| topics(it)));
+    let mut missing = without(new, &Vec::from_iter(kept.iter().flat_map(|it| topics(it))));
+    missing.retain(|it| has_any(it, &wanted));
+    (outdated, missing)
 }

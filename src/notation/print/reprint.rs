@@ -7,6 +7,7 @@ use crate::notation::{Reading, read};
 use crate::scenario::{Scenario, format};
 use crate::sim::command::Command;
 use crate::sim::history::History;
+use crate::sim::setup::Setup;
 use crate::sim::story::{EVENTS_MAX, PlayedStory, Story};
 use crate::time::SimTime;
 use std::ops::Range;
@@ -100,14 +101,21 @@ impl<'a> Typed<'a> {
         typed
     }
 
-    fn setup_lines(&self, old: &Print<'_>, new: &Print<'_>, rewrite: Rewrite) -> Vec<String> {
+    fn setup_lines(
+        &self,
+        [old, new]: [&Print<'_>; 2],
+        setup: &Setup,
+        rewrite: Rewrite,
+    ) -> Vec<String> {
         let not_in = |known: &[&str]| {
             Vec::from_iter(new.setup.iter().filter(|it| !known.contains(it)).map(|it| (*it).into()))
         };
         let (outdated, missing): (Vec<&str>, Vec<String>) = match rewrite {
             Rewrite::ChangedSteps => Default::default(),
             Rewrite::LongerSetup => (Vec::new(), not_in(&old.setup)),
-            Rewrite::ChangedSetup => changed_setup::lines(&self.setup, [&old.setup, &new.setup]),
+            Rewrite::ChangedSetup => {
+                changed_setup::lines(&self.setup, [&old.setup, &new.setup, &new.steps], setup)
+            }
             Rewrite::WholeSetup | Rewrite::Everything => {
                 let others = self.setup.iter().filter(|it| !new.setup.contains(it));
                 (others.copied().collect(), not_in(&self.setup))
@@ -302,7 +310,7 @@ pub(in crate::notation) fn reprint(
     let (typed, origins) =
         (Typed::of(text, &reading, &old_owners), origins(&old.steps, &new.steps));
     let written = |rewrite| {
-        let mut lines = typed.setup_lines(&old, &new, rewrite);
+        let mut lines = typed.setup_lines([&old, &new], scenario.setup(), rewrite);
         lines.extend(typed.step_lines([&old.steps, &new.steps], &origins, rewrite));
         let readable = lines.len();
         lines.extend(typed.waiting.iter().map(|it| (*it).to_owned()));

@@ -2,7 +2,7 @@
 
 use super::tab::{Reopening, Tab, text_of};
 use crate::app::story::{RowEdit, StoryMsg};
-use crate::app::tests::live::{ALICE, workbench};
+use crate::app::tests::live::{ALICE, BOB, workbench};
 use crate::app::{ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg};
 use crate::scenario;
 use crate::sim::network_preset::NetworkPreset;
@@ -87,6 +87,16 @@ fn from_the_start_rewrites_only_its_line() {
     tab.send(StoryMsg::Edit(last, RowEdit::ToSetup));
     assert!(text_of(&tab.model).contains("R = 3"));
     assert_keeps(&tab.model, &["R=1"]);
+}
+
+#[test]
+fn a_list_of_clients_stays_when_its_last_client_gets_a_step() {
+    let mut tab = Tab::default();
+    tab.type_text("R=1\nclients: Alice, Bob\nAlice puts 1\n");
+    tab.play(Msg::Client(BOB, ClientMsg::Get));
+    tab.send(Msg::from(ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 }).for_setup());
+    let text = text_of(&tab.model);
+    assert!(text.contains("R = 2\nclients: Alice, Bob\n"), "{text}");
 }
 
 #[test]
