@@ -165,6 +165,23 @@ test('Back to my run passes an example that the user continued', async ({ page }
   await putKeepsItems(page);
 });
 
+test("a shared example reloads whole, in front of the user's run", async ({ page }) => {
+  const own = await playRead(page);
+  await showMe(page, 'back-in-time');
+  await finish(page);
+  await reveal(page, 'steps');
+  const example = await screen(page);
+  await press(page, 'share');
+  await expect(page).toHaveURL(/run=/);
+  await reload(page);
+  await reveal(page, 'steps');
+  await shows(page, example);
+  await press(page, 'back-to-my-run');
+  await reveal(page, 'steps');
+  await shows(page, own);
+  await putKeepsItems(page);
+});
+
 test.describe('a reload during a what-if', () => {
   test("keeps the scene's bar, and its way back", async ({ page }) => {
     await open(page, { calm, fragment: 'example=textbook' });
