@@ -71,3 +71,30 @@ fn why_blames_the_fast_clock_that_a_driver_still_counts_up_from() {
     let output = piped(&["why", "-"], story).output;
     assert!(output.lines().any(|it| it.contains("Ann's clock") && it.contains("fast")), "{output}");
 }
+
+#[test]
+fn a_follower_gets_the_writes_that_it_missed_in_order_and_before_it_serves_them() {
+    let puts = "Ann puts p = 1; Right after: Ann puts q = 2; Right after: Ann puts r = 3";
+    let dropped = puts.replacen(';', "; Drop the write to C;", 1);
+    for seed in 1..=6 {
+        for steps in [format!("Kill C; {puts}; Restart C"), dropped.clone()] {
+            let story = format!("MySQL, seed = {seed}; {steps}; Wait 5 s; Bo gets r via C");
+            let log = piped(&["export", "-", "--to", "log.csv"], &story).output;
+            let outcomes =
+                log.lines().filter_map(|it| it.split_once(",outcome,\"C ")).map(|it| it.1);
+            let keys =
+                outcomes.flat_map(|it| it.split(' ')).filter(|it| ["p", "q", "r"].contains(it));
+            assert_eq!(Vec::from_iter(keys), ["p", "q", "r"], "{story}\n{log}");
+        }
+    }
+    let story = format!("MySQL; {dropped}; Meanwhile, 738 ms later: Bo gets r via C");
+    let log = piped(&["run", "-"], &story).output;
+    let before = &log[..log.find("C coordinates").expect(&log)];
+    let applied = before.lines().rfind(|it| it.contains("to r ")).expect(&log);
+    assert!(log.contains("reads r: 3") && applied.contains("A's log"), "{log}");
+    snapshot::sentence(
+        "causes: a missed write",
+        applied.split_once(" s  ").expect(&log).1,
+        &["C", "A"],
+    );
+}

@@ -75,6 +75,12 @@ impl EventContext<'_> {
         matches!(flight.envelope.message, Message::Compare { .. }).then_some(flight.envelope.from)
     }
 
+    /// Returns the sender of the hint or the resent write that caused this event, if one did.
+    pub(super) fn handoff_sender(&self) -> Option<Endpoint> {
+        let envelope = &self.cause()?.flight()?.envelope;
+        (envelope.message.kind() == MessageKind::Handoff).then_some(envelope.from)
+    }
+
     /// Returns the kind of repair whose message caused this event.
     pub(super) fn repair(&self) -> Option<Errand> {
         match self.cause()?.flight()?.envelope.message.kind() {

@@ -262,8 +262,9 @@ impl TraceIndex {
             HintFate::Kept if uses_log => {
                 (Importance::Step, None, log::kept_in_log(node, key, target))
             }
+            // Confirmations arrive late and in any order, so `on_stored` reports the write itself.
             HintFate::Delivered if uses_log => {
-                (Importance::Outcome, None, log::got_from_log(node, key, target))
+                (Importance::Detail, None, log::confirmed_from_log(node, key, target))
             }
             _ if uses_log => (Importance::Step, None, log::log_redirected(node, key, target)),
             HintFate::Kept => {
@@ -289,7 +290,7 @@ impl TraceIndex {
             Some(mark) => self.push_landmark(context, importance, mark, text),
             None => self.push_line(context, importance, text),
         }
-        if *fate == HintFate::Delivered {
+        if *fate == HintFate::Delivered && !uses_log {
             self.pin_repair(subject, CardTone::Idle);
         }
     }
@@ -323,8 +324,15 @@ impl TraceIndex {
                 errand,
             });
         }
-        match (kind, replica.is_stand_in()) {
-            (Some(RequestKind::Get), _) => {
+        // A write from the leader's log also releases the later ones that waited for it.
+        let leader = context.handoff_sender().filter(|_| self.has_log());
+        match (leader, kind, replica.is_stand_in()) {
+            (Some(leader), ..) => {
+                let text = log::got_from_log(context.names.endpoint(leader), name, node);
+                self.push_line(context, Importance::Outcome, text);
+                self.pin_repair(Subject::CatchUp(replica.holder, key), CardTone::Idle);
+            }
+            (_, Some(RequestKind::Get), _) => {
                 self.push_landmark(
                     context,
                     Importance::Step,
@@ -333,11 +341,11 @@ impl TraceIndex {
                 );
                 self.pin_repair(Subject::CatchUp(replica.holder, key), CardTone::Idle);
             }
-            (_, true) => {
+            (.., true) => {
                 let text = log::hint_stored(node, name, context.node(replica.primary));
                 self.push_landmark(context, Importance::Step, LandmarkKind::HintStored, text);
             }
-            (None, false) => match context.exchange_peer() {
+            (_, None, false) => match context.exchange_peer() {
                 Some(_) if self.mended_in_bulk.contains(&key) => {
                     self.push_line(context, Importance::Detail, log::mended(node, name));
                 }
@@ -348,7 +356,7 @@ impl TraceIndex {
                 }
                 None => self.push_line(context, Importance::Detail, log::hint_received(node, name)),
             },
-            (Some(_), false) => {
+            (_, Some(_), false) => {
                 let what = self.newest(key, record);
                 self.push_line(context, Importance::Detail, log::stored(node, name, &what));
             }

@@ -109,6 +109,10 @@ pub fn kept_in_log(leader: &str, key: &str, follower: &str) -> String {
     )
 }
 
+pub(crate) fn confirmed_from_log(leader: &str, key: &str, follower: &str) -> String {
+    format!("{leader} hears that {follower} has caught up on {key}.")
+}
+
 pub fn got_from_log(leader: &str, key: &str, follower: &str) -> String {
     format!("{follower} gets a missed write to {key} from {leader}'s log.")
 }
