@@ -11,6 +11,7 @@ mod print;
 mod results;
 mod settings;
 mod setup;
+mod spoken;
 mod steps;
 mod suggest;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -20,7 +21,7 @@ mod typed;
 
 pub(crate) use print::{Ending, line_of, print, setup_lines};
 pub(crate) use results::{LineResult, StepResult, results};
-pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students};
+pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_private};
 
 use crate::limits::TEACHER_LINES_MAX;
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};

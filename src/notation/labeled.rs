@@ -1,7 +1,7 @@
 //! Reads the teacher's lines, such as `Ask:` and `Caption:`. They can stand anywhere, and play nothing.
 
 use super::tokens::{Label, Statement, split_comment};
-use super::{Reading, Remarks};
+use super::{Reading, Remarks, spoken};
 use crate::limits::TEACHER_LINES_MAX;
 use crate::scenario::{LineLabel, Problem, TeacherLine, did_you_mean};
 use crate::scene::StageView;
@@ -45,7 +45,7 @@ impl LabeledLines {
         if self.lines.len() >= TEACHER_LINES_MAX as usize {
             return Err(text::question::too_many_lines(TEACHER_LINES_MAX));
         }
-        let mut line = TeacherLine::new(0, label, text);
+        let mut line = TeacherLine::new(0, label, &spoken::read(label, text)?);
         if Label::Line(label).has_comment() {
             let whole = line.to_string();
             line = TeacherLine::new(

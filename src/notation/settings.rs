@@ -130,6 +130,11 @@ pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
                 rest = &rest[count..];
             }
             None if first.is(GLUE) => rest = others,
+            None if first.is("allow_mult")
+                && others.iter().take(2).any(|it| it.is("false/off")) =>
+            {
+                return Some(Err(words::NO_ALLOW_MULT.to_owned()));
+            }
             None if all.is_empty() => return None,
             None => {
                 let own =

@@ -3,6 +3,7 @@
 mod limits;
 mod repair;
 mod slips;
+mod spoken;
 mod wordings;
 
 use super::{Ending, Reading, print, read, reads_like_story, results};

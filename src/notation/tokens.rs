@@ -222,7 +222,12 @@ pub(super) fn split_comment(line: &str) -> (&str, &str) {
 
 /// Returns the label that a line begins with.
 pub(super) fn label_of(line: &str) -> Option<Label> {
-    labeled(without_markers(line)).map(|it| it.0)
+    labeled_line(line).map(|it| it.0)
+}
+
+/// Returns the label that a line begins with, and the rest of the line.
+pub(super) fn labeled_line(line: &str) -> Option<(Label, String)> {
+    labeled(without_markers(line))
 }
 
 /// Returns true if a line has more than a comment.

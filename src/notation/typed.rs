@@ -1,8 +1,8 @@
 //! The text that the user typed for a run, with its wording, its comments and the lines that can't be read.
 
 use super::print::{Printed, TimedActions, reprint};
-use super::tokens::{Label, has_words, label_of, split_comment};
-use super::{LineResult, Reading, read, results};
+use super::tokens::{Label, has_words, label_of, labeled_line, split_comment};
+use super::{LineResult, Reading, read, results, spoken};
 use crate::scenario::{LineLabel, Scenario};
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, STEPS_MAX};
@@ -100,6 +100,15 @@ impl TypedText {
     #[inline(never)]
     pub fn for_run(&self, scenario: &Scenario, run: &History, played: &PlayedStory) -> Printed {
         reprint(&self.text, self.actions.as_deref(), scenario, run, played)
+    }
+}
+
+/// Returns true if a line has an answer, a speaker note or a comment.
+pub(crate) fn is_private(line: &str) -> bool {
+    match labeled_line(line) {
+        Some((Label::Line(LineLabel::Answer | LineLabel::Note), _)) => true,
+        Some((Label::Line(label), text)) if spoken::read(label, &text).is_err() => true,
+        _ => !split_comment(line).1.is_empty(),
     }
 }
 

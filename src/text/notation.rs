@@ -12,6 +12,7 @@ pub(crate) const OPEN_QUOTE: &str = "a quote isn't closed; end the name or the v
 pub(crate) const LATE_TITLE: &str = "a story has one title; put it on the first line";
 pub(crate) const ONLY_AT_START: &str =
     "this can't change during a run; move it above the first step";
+pub(crate) const NO_ALLOW_MULT: &str = "Riak's “allow_mult = false” isn't modeled; leave it out to keep siblings, or write “last write wins” for one value";
 pub(crate) const ONE_SIDE: &str = "a split needs two sides; write “Split: A, B | C” or “Cut off C”";
 pub(crate) const ONE_ITEM: &str = "a set takes one item at a time; write a line for each";
 pub(crate) const REMOVES_KEY: &str =
@@ -249,6 +250,18 @@ pub(crate) fn unknown_view(name: &str, known: &[&str], suggestion: &str) -> Stri
 
 pub(crate) fn view(name: &str) -> String {
     format!("View: {name}")
+}
+
+pub(crate) fn label_in_words(inner: &str, label: &str) -> String {
+    format!(
+        "“{inner}:” needs a line of its own; to show it to students, put quotes around all the words after “{label}:”"
+    )
+}
+
+pub(crate) fn comment_in_words(label: &str) -> String {
+    format!(
+        "students would see this comment; move it to a line of its own, or put quotes around all the words after “{label}:”"
+    )
 }
 
 pub(crate) fn caption(text: &str) -> String {

@@ -1,5 +1,6 @@
 //! Prints the teacher's lines among a story's steps.
 
+use crate::notation::spoken;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::story::{StepId, Story};
 
@@ -18,6 +19,8 @@ pub(super) fn insert(printed: &mut Vec<(String, Owner)>, lines: &[TeacherLine], 
         let follows = |(_, owner): &(String, Owner)| matches!(owner, Owner::Step(id) if story.index_of(*id) >= Some(line.after));
         let indent = if line.label == LineLabel::Answer { "  " } else { "" };
         let place = printed.iter().position(follows).unwrap_or(printed.len());
+        let text = spoken::typed(line.label, &line.text.replace(char::is_control, " "));
+        let line = TeacherLine { text, ..*line };
         printed.insert(place, (format!("{indent}{line}"), Owner::Teacher(at)));
     }
 }

@@ -96,8 +96,10 @@ fn ttl(scope: &mut Scope<'_>, put: &Put, value: &Value, place: &Place<'_>) -> Op
             \"last-write-wins\" to the cluster";
         scope.cluster_error(place, sentence);
     } else if ttl == SimDuration::ZERO {
-        scope
-            .error(place, "ttl must be greater than zero; to remove the value now, use \"delete\"");
+        scope.error(
+            place,
+            "ttl must be greater than zero; for a value that never expires, leave it out",
+        );
     }
     Some(within_a_run(scope, ttl, place))
 }

@@ -16,7 +16,7 @@ A at 10, B at 80, C at 150, D at 200, E at 290
 k at 160
 Ask: Which nodes store k?
 Answer: the replicas of k
-Say: Now E fails. # SAID
+Say: Now E fails, as SAID.
 Kill E
 Ask: Is it saved?
 Answer: whether Alice's put is saved
