@@ -18,6 +18,8 @@ mod zip;
 
 pub(crate) use csv::cell as csv_cell;
 pub(crate) use figure::{FigureFile, FigureStyle, FigureWidth};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use log::is_log;
 pub use palette::{Color, Look};
 pub use picture::{Element, Paint, Picture};
 #[cfg(not(target_arch = "wasm32"))]

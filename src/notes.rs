@@ -1,17 +1,21 @@
 //! Course notes: ordinary Markdown, in which a code block marked `story` holds a story (docs/reference/notes.md).
 //!
 //! `outline` finds the blocks, `figures` names and draws them, and `publish` writes the Markdown that has the figures.
+//! `stamps` lets the program recognize what it wrote.
 
 mod figures;
 mod outline;
 #[cfg(not(target_arch = "wasm32"))]
 mod publish;
+#[cfg(not(target_arch = "wasm32"))]
+mod stamps;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {
-    figures::{MARKER, marked_svg},
+    figures::commented_svg,
     outline::only_story,
-    publish::{Edition, Published, publish},
+    publish::{Edition, Figure, Published, picture_prefix, publish},
+    stamps::{MarkdownStamp, PictureStamp},
 };
 
 use crate::limits::{NOTES_BYTES_MAX, NOTES_STORIES_MAX};
@@ -22,6 +26,7 @@ use crate::sort::Sorted;
 use crate::text::notes as words;
 use figures::Stems;
 use outline::{Block, Outline};
+use std::ops::Range;
 
 /// Course notes whose stories have no mistakes.
 #[derive(Debug)]
@@ -31,6 +36,8 @@ pub(crate) struct Notes {
     pub stories: Vec<NotedStory>,
     /// Likely slips, such as a skipped step, each with its line in the Markdown file.
     pub warnings: Vec<Problem>,
+    /// The stories in HTML comments that have private lines. No edition includes them.
+    hidden: Vec<Range<usize>>,
 }
 
 #[derive(Debug)]
@@ -79,15 +86,15 @@ impl Notes {
         if text.len() > NOTES_BYTES_MAX as usize {
             return Err(vec![Problem::without_place(words::too_large(NOTES_BYTES_MAX))]);
         }
-        let Outline { title, blocks, mut warnings } = Outline::of(text);
+        let Outline { title, blocks, hidden, mut errors, mut warnings } = Outline::of(text);
         if let Some(block) = blocks.get(NOTES_STORIES_MAX) {
             return Err(vec![block.error(words::too_many_stories(NOTES_STORIES_MAX))]);
         }
-        if blocks.is_empty() {
+        if blocks.is_empty() && errors.is_empty() {
             warnings.push(Problem::without_place(words::NO_STORY));
             return Err(warnings);
         }
-        let (mut stories, mut errors, mut stems) = (Vec::new(), Vec::new(), Stems::default());
+        let (mut stories, mut stems) = (Vec::new(), Stems::default());
         for block in blocks {
             match NotedStory::read(block, tries_seeds, &mut stems, &mut warnings) {
                 Ok(story) => stories.push(story),
@@ -96,7 +103,7 @@ impl Notes {
         }
         errors.order_by_key(Problem::line);
         warnings.order_by_key(Problem::line);
-        if errors.is_empty() { Ok(Self { title, stories, warnings }) } else { Err(errors) }
+        if errors.is_empty() { Ok(Self { title, stories, warnings, hidden }) } else { Err(errors) }
     }
 }
 

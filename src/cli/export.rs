@@ -1,9 +1,10 @@
 //! `quorumscope export`: writes pictures, an animation or the log of a run.
 
+mod guard;
 mod warnings;
 
 use super::CommandOutput;
-use super::output::OutputFile;
+use super::output::{OldFile, OutputFile, Replaceable};
 use super::source::Source;
 use crate::export::{
     Content, ExportedStep, FORMATS, FigureFile, FigureStyle, FigureWidth, Format, Look, Part,
@@ -95,7 +96,7 @@ pub(super) fn export(options: &Options) -> CommandOutput {
         Err(error) => return error.into(),
     };
     let mut said = CommandOutput::default();
-    let written = output_file(options, &source).and_then(|file| {
+    let written = output_file(options).and_then(|file| {
         write(&render(options, &source, &scenario, &mut said.diagnostics)?, file.as_ref())
     });
     match written {
@@ -104,23 +105,10 @@ pub(super) fn export(options: &Options) -> CommandOutput {
     }
 }
 
-fn output_file<'a>(
-    options: &'a Options,
-    source: &Source,
-) -> Result<Option<OutputFile<'a>>, Box<dyn Error>> {
+fn output_file(options: &Options) -> Result<Option<Replaceable<'_>>, Box<dyn Error>> {
     let Some(path) = &options.output else { return Ok(None) };
-    let (file, input) = (OutputFile::check(path)?, Path::new(&options.file));
-    let is_scenario = if input.is_file() {
-        file.is(input)
-    } else {
-        // A pipe doesn't tell where its text came from.
-        let name = path.to_str().filter(|name| *name != "-" && path.is_file());
-        name.is_some_and(|name| Source::read_quietly(name).is_ok_and(|old| old.text == source.text))
-    };
-    if is_scenario {
-        return Err(program::output::the_scenario(path, options.to.name()).into());
-    }
-    Ok(Some(file))
+    let rule = |old: &OldFile<'_>| guard::check(old, Path::new(&options.file), options.to.name());
+    Ok(Some(OutputFile::check(path)?.guard(rule)?))
 }
 
 fn render(
@@ -232,7 +220,7 @@ fn record(series: Series) -> Result<Vec<u8>, Box<dyn Error>> {
     Ok(recording.file().map_err(explain)?)
 }
 
-fn write(bytes: &[u8], file: Option<&OutputFile<'_>>) -> Result<(), Box<dyn Error>> {
+fn write(bytes: &[u8], file: Option<&Replaceable<'_>>) -> Result<(), Box<dyn Error>> {
     if let Some(file) = file {
         return Ok(file.write(bytes)?);
     }

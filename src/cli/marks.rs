@@ -93,13 +93,14 @@ fn deliver(options: &Options) -> Result<ExitCode, String> {
         said.code = FAULT;
     }
     let Some(output) = output else { return Ok(said.print_with(&bytes)) };
-    if let Some(sentence) = guard::check(&output, &bytes, &inputs.files, options)? {
+    let (output, caveat) = guard::check(output, &bytes, &inputs.files, options)?;
+    if let Some(sentence) = caveat {
         said.diagnostics += &(warning(&sentence) + "\n");
     }
     if has_marks {
         output.write(&bytes)?;
     } else {
-        said.diagnostics += &(left_alone(output.path) + "\n");
+        said.diagnostics += &(left_alone(output.path()) + "\n");
     }
     Ok(said.print())
 }

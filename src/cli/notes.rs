@@ -1,13 +1,16 @@
 //! `quorumscope notes`: writes course notes with a figure or a problem in place of each story.
 
-use super::output::OutputFile;
+mod folder;
+
+use super::output::{OutputFile, Replaceable};
 use super::source::{LoadError, Source};
 use super::{CommandOutput, FAULT};
-use crate::export::{FigureWidth, Picture, Resvg};
-use crate::notes::{self, Edition, MARKER, Notes, Published};
-use crate::scenario;
+use crate::export::{FigureWidth, Resvg};
+use crate::notes::{self, Edition, Figure, Notes, PictureStamp, Published};
 use crate::text::program::{self, notes as words, output};
 use clap::ValueEnum;
+use folder::{Folder, OldPicture, stem_of};
+use std::borrow::Cow;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf, is_separator};
@@ -28,6 +31,12 @@ pub(super) struct Options {
     width: Option<FigureWidth>,
 }
 
+impl Options {
+    fn output_name(&self) -> Cow<'_, str> {
+        self.output.file_name().unwrap_or_default().to_string_lossy()
+    }
+}
+
 #[derive(Clone, Copy, Debug, Default, ValueEnum)]
 enum PictureFormat {
     #[default]
@@ -43,10 +52,13 @@ impl PictureFormat {
         }
     }
 
-    fn encode(self, pictures: &[Picture]) -> Result<Vec<Vec<u8>>, Box<dyn Error>> {
+    /// Encodes the figures of the Markdown file `name`.
+    fn encode(self, figures: &[Figure], name: &str) -> Result<Vec<Vec<u8>>, Box<dyn Error>> {
+        let all =
+            figures.iter().map(|it| (&it.picture, PictureStamp::comment(name, it.is_solution)));
         match self {
-            Self::Svg => Ok(pictures.iter().map(notes::marked_svg).collect()),
-            Self::Png => Resvg::new()?.commented_pngs(pictures, MARKER),
+            Self::Svg => Ok(all.map(|it| notes::commented_svg(it.0, &it.1)).collect()),
+            Self::Png => Resvg::new()?.commented_pngs(&Vec::from_iter(all)),
         }
     }
 
@@ -56,27 +68,28 @@ impl PictureFormat {
 }
 
 pub(super) fn notes(options: &Options) -> CommandOutput {
-    let Published { markdown, pictures, withheld } = match published(options) {
+    let folder = Folder::of(&options.output);
+    let published = match published(options, &folder) {
         Ok(published) => published,
         Err(error) => return error.into(),
     };
-    let (path, figures) = (&options.output, pictures.len());
     let mut said = CommandOutput::default();
-    match write(options, markdown, pictures) {
-        Ok(changed) => said.output = words::summary(path, figures, changed) + "\n",
+    match write(options, &folder, &published) {
+        Ok(changed) => {
+            said.output = words::summary(&options.output, published.figures.len(), changed) + "\n";
+            if !options.answers {
+                remove_solutions(options, &folder, &published, &mut said);
+            }
+        }
         Err(refusals) => {
             said.code = FAULT;
             said.diagnostics = refusals.iter().map(|it| program::unwritten(it) + "\n").collect();
         }
     }
-    for format in PictureFormat::value_variants() {
-        let old = withheld.iter().map(|it| format.beside(path, it)).filter(|it| is_ours(it));
-        said.diagnostics.extend(old.map(|it| program::warning(&words::old_solution(&it)) + "\n"));
-    }
     said
 }
 
-fn published(options: &Options) -> Result<Published, LoadError> {
+fn published(options: &Options, folder: &Folder<'_>) -> Result<Published, LoadError> {
     let source = Source::read_text(&options.file)?;
     let notes = Notes::check(&source.text).map_err(|it| source.mistakes(it))?;
     source.warn(&notes.warnings);
@@ -84,7 +97,8 @@ fn published(options: &Options) -> Result<Published, LoadError> {
         has_answers: options.answers,
         base: options.base.as_deref(),
         width: options.width.unwrap_or_default(),
-        name: &options.output.file_stem().unwrap_or_default().to_string_lossy(),
+        name: &stem_of(&options.output),
+        taken: &folder.taken,
         extension: options.to.extension(),
     };
     let mut published =
@@ -98,32 +112,40 @@ fn published(options: &Options) -> Result<Published, LoadError> {
 /// Writes the files that differ, and returns their number. Writes none if one of them is refused.
 fn write(
     options: &Options,
-    markdown: String,
-    pictures: Vec<(String, Picture)>,
+    folder: &Folder<'_>,
+    published: &Published,
 ) -> Result<usize, Vec<String>> {
-    let path = &options.output;
-    let (stems, pictures): (Vec<String>, Vec<Picture>) = pictures.into_iter().unzip();
-    let encoded =
-        options.to.encode(&pictures).map_err(|it| vec![program::not_drawn(&it.to_string())])?;
+    let (path, figures) = (&options.output, &published.figures);
+    let encoded = options.to.encode(figures, &options.output_name());
+    let encoded = encoded.map_err(|it| vec![program::not_drawn(&it.to_string())])?;
     prepare(path).map_err(|it| vec![it])?;
-    let mut files = Vec::from_iter(stems.iter().map(|it| options.to.beside(path, it)).zip(encoded));
-    let is_foreign = |it: &&PathBuf| fs::symlink_metadata(it).is_ok() && !is_ours(it);
-    let foreign = files.iter().map(|it| &it.0).filter(is_foreign);
-    let refusals = Vec::from_iter(foreign.map(|it| words::not_our_picture(it)));
+    let mut files =
+        Vec::from_iter(figures.iter().map(|it| options.to.beside(path, &it.stem)).zip(encoded));
+    // The Markdown comes last, so that it never shows a missing picture.
+    files.push((path.clone(), published.markdown.clone().into_bytes()));
+    files.retain(|(path, new)| !(path.is_file() && fs::read(path).is_ok_and(|old| old == *new)));
+    let (mut checked, mut refusals) = (Vec::new(), Vec::new());
+    for (own, bytes) in &files {
+        let file = if own == path {
+            OutputFile::check(path).and_then(|it| it.guard(|old| folder.check_markdown(old)))
+        } else {
+            picture_file(own)
+        };
+        match file {
+            Ok(file) => checked.push((file, bytes)),
+            Err(refusal) => refusals.push(refusal),
+        }
+    }
     if !refusals.is_empty() {
         return Err(refusals);
     }
-    // The Markdown comes last, so that it never shows a missing picture.
-    files.push((path.clone(), markdown.into_bytes()));
-    files.retain(|(path, new)| !fs::read(path).is_ok_and(|old| old == *new));
-    let checked: Result<Vec<_>, _> = files.iter().map(|it| OutputFile::check(&it.0)).collect();
-    for (file, (_, bytes)) in checked.map_err(|it| vec![it])?.iter().zip(&files) {
+    for (file, bytes) in checked {
         file.write(bytes).map_err(|it| vec![it])?;
     }
     Ok(files.len())
 }
 
-/// Creates the output's folder. Fails if the output isn't a regular file, or holds anyone's notes.
+/// Creates the output's folder. Fails if the output isn't a regular file.
 fn prepare(path: &Path) -> Result<(), String> {
     let name = path.to_string_lossy();
     if name == "-" || name.ends_with(is_separator) || path.file_name().is_none() {
@@ -136,17 +158,47 @@ fn prepare(path: &Path) -> Result<(), String> {
     if path.exists() && !path.is_file() {
         return Err(words::not_a_file(path));
     }
-    // Published notes have no stories. So this also protects the input, behind any link or pipe.
-    let old = fs::read(path).unwrap_or_default();
-    if scenario::text_of(&old).is_ok_and(|it| notes::has_story(&it)) {
-        return Err(words::has_stories(path));
-    }
     Ok(())
 }
 
-/// Returns true if the path is a picture that this command wrote. A symbolic link never is, since it may lead out of the
-/// folder.
-fn is_ours(path: &Path) -> bool {
-    let has_marker = |bytes: Vec<u8>| bytes.windows(MARKER.len()).any(|it| it == MARKER.as_bytes());
-    fs::symlink_metadata(path).is_ok_and(|it| it.is_file()) && fs::read(path).is_ok_and(has_marker)
+/// Fails if something other than a picture of course notes is at `path`. A symbolic link may lead out of the folder.
+fn picture_file(path: &Path) -> Result<Replaceable<'_>, String> {
+    let refusal = || words::not_our_picture(path);
+    if fs::symlink_metadata(path).is_ok_and(|it| !it.is_file()) {
+        return Err(refusal());
+    }
+    OutputFile::check(path)?
+        .guard(|old| PictureStamp::read(&old.bytes).map(drop).ok_or_else(refusal))
+}
+
+/// Deletes the solutions that earlier runs left beside the students' edition. Warns of each picture that only may be one,
+/// or that was made for another file.
+fn remove_solutions(
+    options: &Options,
+    folder: &Folder<'_>,
+    published: &Published,
+    said: &mut CommandOutput,
+) {
+    for OldPicture { path, stem, stamp } in folder.pictures() {
+        let is_own = stamp.may_belong_to(&options.output_name());
+        let is_solution = stamp.is_solution || published.withheld.contains(&stem);
+        // A story may have got its question and another name since.
+        let may_be_solution = is_own
+            && !published.withheld.is_empty()
+            && published.figures.iter().all(|it| it.stem != stem);
+        let line = if is_solution && is_own {
+            match fs::remove_file(path) {
+                Ok(()) => program::warning(&words::deleted_solution(path)),
+                Err(error) => {
+                    said.code = FAULT;
+                    words::undeleted_solution(path, &error)
+                }
+            }
+        } else if is_solution || may_be_solution {
+            program::warning(&words::old_solution(path))
+        } else {
+            continue;
+        };
+        said.diagnostics += &(line + "\n");
+    }
 }

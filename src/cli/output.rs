@@ -1,5 +1,9 @@
 //! Writes the file that `--output` names. A write that fails leaves the old file as it was.
 
+mod guard;
+
+pub(super) use guard::{OldFile, Replaceable, read};
+
 use crate::text::program::output as words;
 use std::fs::{self, File, Metadata};
 use std::io::{self, ErrorKind, Read, Seek, Write};
@@ -9,7 +13,7 @@ use tempfile::{Builder, NamedTempFile};
 /// The most symbolic links that are followed in one path. Linux has the same limit.
 const LINKS_MAX: usize = 40;
 
-/// The file that `--output` names, checked to be writable when the command began.
+/// The file that `--output` names, checked to be writable when the command began. Only [`Self::guard`] leads to a write.
 pub(super) struct OutputFile<'a> {
     pub path: &'a Path,
     /// The regular file at the end of any symbolic links, which may be new. `None` for a pipe or a device.
@@ -47,14 +51,6 @@ impl<'a> OutputFile<'a> {
             && other.is_file()
             && same_file::is_same_file(self.path, other).unwrap_or_default()
     }
-
-    pub fn write(&self, bytes: &[u8]) -> Result<(), String> {
-        let written = match &self.target {
-            Some(target) => replace(target, bytes),
-            None => fs::write(self.path, bytes),
-        };
-        written.map_err(|error| failure(self.path, &error))
-    }
 }
 
 fn is_out_of_reach(error: &io::Error) -> bool {
@@ -72,7 +68,7 @@ fn failure(path: &Path, error: &io::Error) -> String {
     words::failed(path, error, advice)
 }
 
-fn folder_of(path: &Path) -> &Path {
+pub(super) fn folder_of(path: &Path) -> &Path {
     // `parent` ignores a final slash.
     if path.to_string_lossy().ends_with(is_separator) {
         return path;

@@ -5,7 +5,7 @@ use crate::projection::{View, whole_log};
 use crate::scene::{Importance, LogLine};
 
 /// The header row. It starts with a byte order mark, which Excel needs to read the file as UTF-8.
-const HEADER: &str = "\u{feff}time_us,event,level,text\r\n";
+pub(super) const HEADER: &str = "\u{feff}time_us,event,level,text\r\n";
 
 /// Lists every log line up to the playhead, including details.
 pub(super) fn log(view: &View<'_>) -> String {

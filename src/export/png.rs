@@ -38,10 +38,10 @@ impl Resvg {
         Ok(Self(FontdbResolver::new(|| with_system_fonts(font))))
     }
 
-    /// Paints on every core. Each file has `comment` as plain text.
-    pub fn commented_pngs(&self, pictures: &[Picture], comment: &str) -> Encoded<Vec<Vec<u8>>> {
-        let job = |it: &Picture| Job {
-            comment: Some(comment.to_owned()),
+    /// Paints on every core. Each file has its comment as plain text.
+    pub fn commented_pngs(&self, pictures: &[(&Picture, String)]) -> Encoded<Vec<Vec<u8>>> {
+        let job = |(it, comment): &(&Picture, String)| Job {
+            comment: Some(comment.clone()),
             ..self.prepare(it, it.png_size())
         };
         self.encode_all(&Vec::from_iter(pictures.iter().map(job)), SMALL)

@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 
 /// The words in every picture file of course notes. The program replaces no picture without them, so never reword them.
-pub(crate) const MARKER: &str = "Made by quorumscope notes, which may replace this file.";
+pub(super) const MARKER: &str = "Made by quorumscope notes, which may replace this file.";
 
 /// The longest part of a file name. Two of them stay well below the 255 bytes that file systems allow.
 const SLUG_BYTES_MAX: usize = 60;
@@ -26,6 +26,11 @@ impl Stems {
     pub fn pick(&mut self, names: &[&str]) -> String {
         let own = names.iter().map(|it| slug(it)).find(|it| !it.is_empty());
         let own = own.unwrap_or_else(|| UNNAMED.to_owned());
+        self.numbered(own)
+    }
+
+    /// Returns a new stem: `own`, with a number if that's taken.
+    pub fn numbered(&mut self, own: String) -> String {
         let (mut stem, mut number) = (own.clone(), self.0.get(&own).copied().unwrap_or(1));
         while self.0.contains_key(&stem) || is_device(&stem) {
             number += 1;
@@ -60,9 +65,9 @@ fn is_device(stem: &str) -> bool {
         || is_port && (stem.starts_with("com") || stem.starts_with("lpt"))
 }
 
-/// Returns the picture as an SVG file that has the marker.
-pub(crate) fn marked_svg(picture: &Picture) -> Vec<u8> {
-    format!("{}<!-- {MARKER} -->\n", picture.svg()).into_bytes()
+/// Returns the picture as an SVG file that ends in `comment`.
+pub(crate) fn commented_svg(picture: &Picture, comment: &str) -> Vec<u8> {
+    format!("{}<!-- {comment} -->\n", picture.svg()).into_bytes()
 }
 
 impl Notes {
@@ -81,7 +86,8 @@ impl Notes {
     /// Returns a zip of [`Self::figures`] as SVG files, or else the first mistake.
     pub fn figures_zip(&self, width: FigureWidth) -> Result<Vec<u8>, String> {
         let figures = self.figures(width).map_err(|errors| errors[0].to_string())?;
-        let files = figures.iter().map(|(stem, it)| (format!("{stem}.svg"), marked_svg(it)));
+        let files =
+            figures.iter().map(|(stem, it)| (format!("{stem}.svg"), commented_svg(it, MARKER)));
         pack_zip(&Vec::from_iter(files)).map_err(|error| error.to_string())
     }
 }

@@ -1,17 +1,38 @@
 //! Finds the title and the story blocks of a Markdown text.
 
+mod fence;
+mod front_matter;
+mod strays;
+
+pub(super) use fence::{has_story_fence, opens_story};
+
+use crate::notation;
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::notes as words;
+use fence::{Fence, LANGUAGE, language, marks_story};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
+use strays::Region;
 
-const LANGUAGE: &str = "story";
-const FENCES: [&str; 2] = ["```", "~~~"];
+/// What begins a box or a tab in MkDocs, or a definition in pandoc. Each comes with a list's marker of the same length.
+const BOXES: [(&str, &str); 7] = [
+    ("!!! ", "-   "),
+    ("??? ", "-   "),
+    ("???+ ", "-   x"),
+    ("=== ", "-   "),
+    (": ", "- "),
+    (":\t", "-\t"),
+    ("~ ", "- "),
+];
 
 #[derive(Default)]
 pub(super) struct Outline {
     pub title: String,
     pub blocks: Vec<Block>,
+    /// The stories in HTML comments that have private lines.
+    pub hidden: Vec<Range<usize>>,
+    /// The stories that can't be read, and mustn't be published as text.
+    pub errors: Vec<Problem>,
     /// The blocks that were probably meant as stories, but aren't.
     pub warnings: Vec<Problem>,
 }
@@ -30,26 +51,6 @@ pub(super) struct Block {
     pub is_closed: bool,
 }
 
-/// Returns the language in what follows a fence. pandoc writes it as `{.story}`, and mdBook adds options after a comma.
-fn language(info: &str) -> &str {
-    let info = info.trim_start_matches(|it: char| it.is_whitespace() || matches!(it, '{' | '.'));
-    let is_end = |it: char| it.is_whitespace() || matches!(it, ',' | '{' | '}');
-    info.split(is_end).next().unwrap_or_default()
-}
-
-/// Returns true if the line is an opening fence marked `story`.
-pub(super) fn opens_story(line: &str) -> bool {
-    let line = line.trim_start();
-    FENCES.iter().any(|it| line.starts_with(it))
-        && language(line.trim_start_matches(['`', '~'])).eq_ignore_ascii_case(LANGUAGE)
-}
-
-/// Returns true if some line has a fence marked `story`. It doesn't parse the text, so the fence may be quoted.
-pub(super) fn has_story_fence(text: &str) -> bool {
-    text.split(['\n', '\r'])
-        .any(|line| FENCES.iter().filter_map(|it| line.find(it)).any(|at| opens_story(&line[at..])))
-}
-
 /// Returns the story, if the text is one story block and nothing else. Empty lines above it keep its line numbers.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn only_story(text: &str) -> Option<String> {
@@ -63,48 +64,73 @@ impl Outline {
     #[inline(never)]
     pub fn of(text: &str) -> Self {
         let text = without_lone_returns(text);
-        let (start, title) = front_matter(&text);
+        let (start, title) = front_matter::read(&text);
         let mut outline = Self { title, ..Self::default() };
-        let parser = Parser::new_ext(&text[start..], Options::ENABLE_HEADING_ATTRIBUTES);
-        let mut events =
-            parser.into_offset_iter().map(|(event, at)| (event, start + at.start..start + at.end));
+        let parsed = with_lists_for_boxes(&text);
+        let options = Options::ENABLE_HEADING_ATTRIBUTES | Options::ENABLE_FOOTNOTES;
+        let mut events = Parser::new_ext(&parsed[start..], options)
+            .into_offset_iter()
+            .map(|(event, at)| (event, start + at.start..start + at.end));
         let (mut heading, mut lines) = (String::new(), LineCounter::default());
+        let mut regions = vec![(0..start, Region::Verbatim)];
         while let Some((event, range)) = events.next() {
-            match event {
+            let region = match event {
                 Event::Start(Tag::Heading { .. }) => {
-                    heading = inner_text(&mut events).0.trim().to_owned();
+                    heading = inner_text(&mut events, &parsed, &text).0.trim().to_owned();
                     if outline.title.is_empty() {
                         outline.title.clone_from(&heading);
                     }
+                    continue;
                 }
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                     let line = lines.line_at(&text, range.start);
-                    let name = language(&info).to_ascii_lowercase();
-                    if name == LANGUAGE {
-                        let (own, end) = inner_text(&mut events);
-                        let is_closed = is_closed(&text, &range, end);
-                        let heading = heading.clone();
+                    let (own, end) = inner_text(&mut events, &parsed, &text);
+                    let is_closed = is_closed(&text, &range, end);
+                    if marks_story(&info) {
+                        let (range, heading) = (range.clone(), heading.clone());
                         outline.blocks.push(Block { range, line, text: own, heading, is_closed });
-                    } else if name.len() <= LANGUAGE.len() + 1
-                        && strsim::osa_distance(&name, LANGUAGE) == 1
-                    {
-                        outline.warn(line, words::misspelled(&name));
+                        Region::Story
+                    } else {
+                        outline.check_spelling(line, &info, &own);
+                        Region::of_fenced(&info, is_closed)
                     }
+                }
+                Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))
+                    if has_story_fence(&text[range.clone()]) =>
+                {
+                    Region::of_indented(&text[start..range.start])
                 }
                 Event::Start(Tag::HtmlBlock) => {
-                    let html = text[range.clone()].trim_start();
-                    if !html.starts_with("<!--") && has_story_fence(html) {
-                        outline.warn(lines.line_at(&text, range.start), words::INSIDE_HTML);
-                    }
+                    let is_comment = text[range.clone()].trim_start().starts_with("<!--");
+                    if is_comment { Region::Comment } else { Region::Html }
                 }
-                _ => {}
-            }
+                _ => continue,
+            };
+            regions.push((range, region));
         }
+        outline.find_strays(&text, &regions);
         outline
     }
 
-    fn warn(&mut self, line: usize, sentence: impl Into<String>) {
-        self.warnings.push(Problem::on_line(ProblemKind::Warning, line, sentence));
+    /// Reports a code block whose language is one typo away from `story`.
+    fn check_spelling(&mut self, line: usize, info: &str, code: &str) {
+        let name = language(info).to_ascii_lowercase();
+        if name.len() > LANGUAGE.len() + 1 || strsim::osa_distance(&name, LANGUAGE) != 1 {
+            return;
+        }
+        if code.lines().any(notation::is_private) {
+            self.refuse(line, words::misspelled(&name));
+        } else {
+            self.warnings.push(Problem::on_line(
+                ProblemKind::Warning,
+                line,
+                words::misspelled(&name),
+            ));
+        }
+    }
+
+    fn refuse(&mut self, line: usize, sentence: impl Into<String>) {
+        self.errors.push(Problem::on_line(ProblemKind::Error, line, sentence));
     }
 }
 
@@ -128,19 +154,37 @@ fn without_lone_returns(text: &str) -> String {
     Vec::from_iter(text.split("\r\n").map(|it| it.replace('\r', "\n"))).join("\r\n")
 }
 
-/// Reads to the end of a heading, a code block or front matter. Returns its plain text, and the offset where that ends.
+/// Turns each of [`BOXES`] into a list's item, whose content is indented in the same way. No offset changes. The parser's
+/// own definitions would also take in Quarto's `:::`.
+fn with_lists_for_boxes(text: &str) -> String {
+    let mut changed = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        let own = line.trim_start_matches([' ', '\t', '>']);
+        let found = BOXES.iter().find_map(|(sign, marker)| {
+            Some((*marker, own.strip_prefix(sign).filter(|it| !it.trim().is_empty())?))
+        });
+        let (marker, rest) = found.unwrap_or(("", own));
+        changed.extend([&line[..line.len() - own.len()], marker, rest]);
+    }
+    changed
+}
+
+/// Reads to the end of a heading or a code block in `parsed`. Returns its plain text as `typed` has it, and the offset
+/// where that ends.
 fn inner_text<'a>(
     events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>,
+    parsed: &str,
+    typed: &str,
 ) -> (String, Option<usize>) {
     let (mut text, mut end) = (String::new(), None);
     for (event, range) in events {
         match event {
             Event::Text(part) | Event::Code(part) => {
-                text += &part;
                 end = Some(range.end);
+                text += if parsed[range.clone()] == *part { &typed[range] } else { &part };
             }
             Event::SoftBreak | Event::HardBreak => text.push(' '),
-            Event::End(TagEnd::Heading(_) | TagEnd::CodeBlock | TagEnd::MetadataBlock(_)) => break,
+            Event::End(TagEnd::Heading(_) | TagEnd::CodeBlock) => break,
             _ => {}
         }
     }
@@ -153,30 +197,5 @@ fn is_closed(text: &str, range: &Range<usize>, content_end: Option<usize>) -> bo
         Some(end) => text.get(end..range.end),
         None => text[range.clone()].split_once('\n').map(|it| it.1),
     };
-    rest.is_some_and(|rest| FENCES.iter().any(|it| rest.contains(it)))
-}
-
-/// Returns where the front matter ends, and its title. Only the first block counts, because Marp separates slides with
-/// the same three dashes.
-fn front_matter(text: &str) -> (usize, String) {
-    if !text.starts_with("---") && !text.starts_with("+++") {
-        return (0, String::new());
-    }
-    let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS
-        | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
-    let Some((Event::Start(Tag::MetadataBlock(_)), range)) =
-        Parser::new_ext(text, options).into_offset_iter().next()
-    else {
-        return (0, String::new());
-    };
-    let title = text[range.clone()].lines().find_map(|line| {
-        let value = line.strip_prefix("title")?.trim_start().strip_prefix([':', '='])?.trim();
-        let unquoted = |quote| value.strip_prefix(quote)?.strip_suffix(quote);
-        // A title of several lines begins with one of these signs. The first heading stands in for it.
-        if value.starts_with(['>', '|']) {
-            return None;
-        }
-        Some(unquoted('"').or(unquoted('\'')).unwrap_or(value))
-    });
-    (range.end, title.unwrap_or_default().to_owned())
+    rest.and_then(Fence::in_line).is_some()
 }

@@ -1,8 +1,9 @@
-//! Writes course notes again, with each story replaced by its figure or by its problem. Every other byte stays.
+//! Writes course notes again, with each story replaced by its figure or by its problem. The prose stays as it is.
 
 mod markdown;
 
-use super::figures::slug;
+use super::figures::{Stems, slug};
+use super::stamps::MarkdownStamp;
 use super::{NotedStory, Notes};
 use crate::export::{FigureWidth, Picture};
 use crate::homework::problem::{Given, Medium, StoryProblem};
@@ -11,7 +12,8 @@ use crate::scenario::format::File;
 use crate::scenario::{self, Problem, json};
 use crate::text::notes as words;
 use crate::time::SimTime;
-use markdown::{address, escaped, splice};
+use markdown::{LINE_BREAK, address, alternative_text, escaped, first_line_end, splice};
+use std::collections::BTreeSet;
 
 /// What the published notes include, and how their pictures are named.
 pub(crate) struct Edition<'a> {
@@ -22,6 +24,8 @@ pub(crate) struct Edition<'a> {
     pub width: FigureWidth,
     /// The output's name without its extension. It begins each picture's name, so that several notes can share a folder.
     pub name: &'a str,
+    /// The stems of other notes' pictures in that folder.
+    pub taken: &'a BTreeSet<String>,
     /// The pictures' extension.
     pub extension: &'a str,
 }
@@ -29,10 +33,23 @@ pub(crate) struct Edition<'a> {
 #[derive(Default)]
 pub(crate) struct Published {
     pub markdown: String,
-    /// The pictures that `markdown` shows, each with its file's stem.
-    pub pictures: Vec<(String, Picture)>,
+    /// The pictures that `markdown` shows.
+    pub figures: Vec<Figure>,
     /// The stems of the pictures that only the edition with answers has.
     pub withheld: Vec<String>,
+}
+
+pub(crate) struct Figure {
+    /// Its file's name, without an extension.
+    pub stem: String,
+    pub picture: Picture,
+    /// Whether its story has an `Answer:`.
+    pub is_solution: bool,
+}
+
+/// Returns what begins the names of the pictures for the output `name`, which has no extension.
+pub(crate) fn picture_prefix(name: &str) -> String {
+    format!("{}-", slug(name)).trim_start_matches('-').to_owned()
 }
 
 /// Publishes `notes`, which were read from `text`. Fails with every figure that doesn't fit the width.
@@ -42,13 +59,21 @@ pub(crate) fn publish(
     edition: &Edition<'_>,
 ) -> Result<Published, Vec<Problem>> {
     let (mut published, mut errors, mut replaced) = (Published::default(), Vec::new(), Vec::new());
+    let (prefix, mut stems) = (picture_prefix(edition.name), Stems::default());
+    for stem in edition.taken {
+        stems.numbered(stem.clone());
+    }
     for story in &notes.stories {
-        match edition.paragraphs(story, &mut published) {
+        let stem = stems.numbered(format!("{prefix}{}", story.stem));
+        match edition.paragraphs(story, stem, &mut published) {
             Ok(paragraphs) => replaced.push((story.block.range.clone(), paragraphs.join("\n\n"))),
             Err(found) => errors.extend(found),
         }
     }
+    replaced.extend(notes.hidden.iter().map(|it| (it.clone(), String::new())));
+    replaced.sort_by_key(|it| it.0.start);
     published.markdown = splice(text, &replaced);
+    MarkdownStamp::add(&mut published.markdown, first_line_end(text));
     if errors.is_empty() { Ok(published) } else { Err(errors) }
 }
 
@@ -57,9 +82,9 @@ impl Edition<'_> {
     fn paragraphs(
         &self,
         story: &NotedStory,
+        stem: String,
         published: &mut Published,
     ) -> Result<Vec<String>, Vec<Problem>> {
-        let stem = format!("{}-{}", slug(self.name), story.stem).trim_start_matches('-').to_owned();
         let mut all = Vec::new();
         if story.has_answers {
             let problem = StoryProblem::read(&story.text)
@@ -75,7 +100,7 @@ impl Edition<'_> {
         }
         let (paragraph, picture) = self.figure(story, &stem).map_err(|it| vec![it])?;
         all.push(paragraph);
-        published.pictures.push((stem, picture));
+        published.figures.push(Figure { stem, picture, is_solution: story.has_answers });
         Ok(all)
     }
 
@@ -83,7 +108,8 @@ impl Edition<'_> {
     fn figure(&self, story: &NotedStory, stem: &str) -> Result<(String, Picture), Problem> {
         let scenario = story.scenario()?;
         let (picture, end) = story.draw(&scenario, self.width)?;
-        let mut paragraph = format!("![{}]({stem}.{})", escaped(&picture.title), self.extension);
+        let mut paragraph =
+            format!("![{}]({stem}.{})", alternative_text(&picture.title), self.extension);
         if let Some(base) = self.base {
             paragraph = format!("[{paragraph}]({})", address(base, &live_run(story, end)?));
         }
@@ -91,7 +117,7 @@ impl Edition<'_> {
         if let Some(caption) = scenario.caption().map(escaped)
             && !caption.is_empty()
         {
-            paragraph += &format!("\\\n*{caption}*");
+            paragraph += &format!("{LINE_BREAK}*{caption}*");
         }
         Ok((paragraph, picture))
     }
@@ -104,12 +130,12 @@ impl Edition<'_> {
             all.push(format!("**{title}**"));
         }
         let setup = Vec::from_iter(problem.setup(0).iter().map(|it| escaped(it)));
-        all.push(format!("{} {}", words::SETUP, setup.join("\\\n")));
+        all.push(format!("{} {}", words::SETUP, setup.join(LINE_BREAK)));
         for (at, question) in problem.questions.iter().enumerate() {
             let is_step = |it: &Given| matches!(it, Given::Step { .. });
             let given = problem.given(at, Medium::Paper);
             for lines in given.chunk_by(|one, next| is_step(one) && is_step(next)) {
-                all.push(Vec::from_iter(lines.iter().map(line_of)).join("\n"));
+                all.push(Vec::from_iter(lines.iter().map(line_of)).join(LINE_BREAK));
             }
             all.push(format!("**{}** {}", words::question(at + 1), escaped(&question.asks)));
             if self.has_answers {
@@ -126,7 +152,8 @@ impl Edition<'_> {
 
 fn line_of(given: &Given) -> String {
     match given {
-        Given::Step { number, text, .. } => format!("{number}. {}", escaped(text)),
+        // Python-Markdown and kramdown would number every list from 1.
+        Given::Step { number, text, .. } => escaped(&format!("{number}. {text}")),
         Given::Say(text) => escaped(text),
     }
 }

@@ -7,13 +7,16 @@ pub(crate) const UNCLOSED: &str =
 pub(crate) const EMPTY: &str =
     "this story is empty; write a step such as “Alice puts 1”, or remove the block";
 pub(crate) const INSIDE_HTML: &str =
-    "a story here is part of the HTML, so it stays as text; add an empty line above its fence";
+    "this story is part of the HTML, so it can't be read; add an empty line above its fence";
+pub(crate) const OUT_OF_REACH: &str = "this story can't be read here; move it out of the block around it, with its fence at the start of a line; to publish its source, put it inside a longer fence marked “text”";
+pub(crate) const NOT_A_FENCE: &str =
+    "a story can't be marked this way; put it between a line “```story” and a line “```”";
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use published::{ANSWER, ANSWER_ONLINE, SETUP, question};
 
 pub(crate) fn misspelled(language: &str) -> String {
-    format!("this block is marked “{language}”, so it stays as text; did you mean “story”?")
+    format!("this block is marked “{language}”, so it isn't played; did you mean “story”?")
 }
 
 pub(crate) fn too_large(bytes_most: u32) -> String {

@@ -1,11 +1,13 @@
 //! Tests course notes: `quorumscope notes`, and what the other commands do with them.
 
 mod commands;
+mod earlier;
 mod editions;
 mod files;
 mod markdown;
+mod strays;
 
-use crate::{Ended, quorumscope};
+use crate::{Ended, piped, quorumscope};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::fs;
 use std::path::PathBuf;
@@ -43,11 +45,22 @@ impl Folder {
         quorumscope(&[&["notes", &input, "-o", &output], options].concat())
     }
 
-    /// Publishes notes that have no mistakes, and returns the Markdown.
+    /// Publishes notes that have no mistakes, and returns the Markdown above its stamp.
     fn published(&self, notes: &str, options: &[&str]) -> String {
         let ended = self.publish(notes, options);
         assert_eq!((ended.code, &*ended.complaints), (0, ""), "{notes}");
-        self.read("out/w.md")
+        let markdown = self.read("out/w.md");
+        markdown[..markdown.rfind("<!--").unwrap()].trim_end().to_owned()
+    }
+
+    /// Publishes the notes as `out/NAME`.
+    fn publish_as(&self, name: &str, notes: &str, options: &[&str]) -> Ended {
+        let output = self.path(&format!("out/{name}"));
+        piped(&[&["notes", "-", "-o", &output], options].concat(), notes)
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.path(name), text).unwrap();
     }
 
     fn read(&self, name: &str) -> String {

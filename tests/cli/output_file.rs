@@ -80,6 +80,73 @@ impl Desk {
 }
 
 #[test]
+fn no_command_replaces_prose_a_gradebook_a_story_or_its_input() {
+    let desk = Desk::new("work");
+    let story = "Title: Café\nAlice puts 1 via A\nBob gets\n";
+    let notes = format!("# Week 1\n\n```story\n{story}```\n");
+    desk.write("in.md", &notes);
+    desk.write("other.md", &notes);
+    desk.write("prose.md", "# Week 1\n\nWritten by hand.\n");
+    desk.write("prose", "Written by hand.");
+    desk.write("scenario.txt", RUN);
+    desk.write("mistaken.txt", "Alice puts 1\nKill Z\n");
+    for name in ["story.txt", "story.csv", "story.svg", "story.zip", "story.md"] {
+        desk.write(name, story);
+    }
+    let latin =
+        |text: &str| Vec::from_iter(text.chars().map(|it| u8::try_from(it).expect("Latin-1")));
+    let wide = Vec::from_iter(format!("\u{feff}{story}").encode_utf16().flat_map(u16::to_le_bytes));
+    for (name, bytes) in
+        [("latin.md", latin(&notes)), ("latin.txt", latin(story)), ("wide.txt", wide)]
+    {
+        fs::write(desk.0.join(name), bytes).expect("a writable file");
+    }
+    let works = "prose.md prose book.csv form.csv class/ada.txt run.json scenario.txt in.md other.md latin.md \
+        story.txt story.csv story.svg story.zip story.md mistaken.txt latin.txt wide.txt";
+    let exports = ["log.txt", "log.csv", "stage.svg", "figure.png", "steps.zip", "run.gif"];
+    let exports = exports.map(|it| format!("export story.txt --to {it}"));
+    let others = ["notes in.md", "notes in.md --answers", "marks class", FILL];
+    for command in exports.iter().map(String::as_str).chain(others) {
+        for output in works.split(' ').filter(|it| (command, *it) != (FILL, "book.csv")) {
+            desk.refuses(command, output);
+        }
+    }
+    let writers = desk.succeeds("--help").output;
+    let writers = writers.lines().filter_map(|it| it.strip_prefix("  ")?.split(' ').next());
+    let writes = |it: &&str| desk.run(&format!("help {it}")).output.contains("--output");
+    assert_eq!(
+        Vec::from_iter(writers.filter(writes)),
+        ["export", "notes", "marks"],
+        "try each above"
+    );
+}
+
+#[test]
+fn every_command_fills_an_empty_file_and_replaces_its_own_result() {
+    let desk = Desk::new("own");
+    desk.write("in.md", "```story\nAlice puts 1\n```\n");
+    for command in [LOG, "export run.json --to log.csv", "notes in.md", "marks class", FILL] {
+        desk.write("result", " \n");
+        desk.succeeds(&format!("{command} -o result"));
+        assert_ne!(desk.read("result").trim(), "");
+        desk.succeeds(&format!("{command} -o result"));
+    }
+}
+
+#[test]
+fn an_export_replaces_another_file_with_its_extension() {
+    let desk = Desk::new("extension");
+    for (format, output) in [("log.txt", "a.TXT"), ("log.csv", "a.csv"), ("stage.svg", "a.svg")] {
+        desk.write(output, "old,1\nolder,2\n");
+        for input in ["run.json", "story=Bo+puts+2;Kill+A;Wait+2+h;Bo+gets", "run.json"] {
+            let command = format!("export {input} --to {format}");
+            desk.succeeds(&format!("{command} -o {output}"));
+            assert_eq!(desk.read(output), desk.succeeds(&command).output);
+        }
+    }
+}
+
+#[test]
 fn no_spelling_of_an_input_is_replaced() {
     let desk = Desk::new("inputs");
     for (command, input) in [
@@ -143,11 +210,16 @@ fn without_a_mark_nothing_is_written() {
 fn a_refusal_says_what_to_write() {
     let desk = Desk::new("sentences");
     desk.write("set.txt", "#lesson=quorum");
+    desk.write("in.md", "```story\nAlice puts 1\n```\n");
     for (name, command, output) in [
         ("the scenario", LOG, "run.json"),
         ("a hand-in", "marks form.csv", "form.csv"),
         ("another file", "marks class/bo.txt", "class/late.txt"),
         ("the assignment", "marks class --assignment set.txt", "set.txt"),
+        ("a story", LOG, "in.md"),
+        ("another format", LOG, "book.csv"),
+        ("a gradebook", "export run.json --to log.csv", "book.csv"),
+        ("prose", "notes in.md", "class/late.txt"),
         ("a folder", LOG, "class"),
         ("a missing folder", LOG, "slides/log.txt"),
     ] {
@@ -231,11 +303,15 @@ mod unix {
         let desk = Desk::new("failed");
         desk.write("linked.csv", &desk.read("book.csv"));
         fs::hard_link(desk.0.join("linked.csv"), desk.0.join("twin.csv")).expect("a link");
+        desk.write("old.svg", "<svg/>");
+        desk.write("linked.svg", "<svg/>");
+        fs::hard_link(desk.0.join("linked.svg"), desk.0.join("twin.svg")).expect("a link");
         let before = desk.files();
-        for command in [FILL, "export run.json --to stage.svg"] {
-            for (output, blocks) in
-                [("book.csv", 0), ("book.csv", 1), ("linked.csv", 1), ("new", 1)]
-            {
+        for (command, old, linked) in [
+            (FILL, "book.csv", "linked.csv"),
+            ("export run.json --to stage.svg", "old.svg", "linked.svg"),
+        ] {
+            for (output, blocks) in [(old, 0), (old, 1), (linked, 1), ("new", 1)] {
                 let limit = format!("trap '' XFSZ; ulimit -f {blocks}");
                 let command =
                     command.replace("book.csv", if output == "new" { "book.csv" } else { output });
@@ -297,9 +373,12 @@ mod unix {
             assert!(desk.about(link).is_symlink());
             assert_eq!(desk.read(&format!("class/{target}")), log);
         }
-        fs::hard_link(desk.0.join("book.csv"), desk.0.join("hard")).expect("a link");
-        desk.succeeds(&format!("{LOG} -o hard"));
-        assert_eq!(desk.read("book.csv"), log);
+        desk.write("old.txt", "old");
+        fs::hard_link(desk.0.join("old.txt"), desk.0.join("hard.txt")).expect("a link");
+        desk.succeeds(&format!("{LOG} -o hard.txt"));
+        assert_eq!(desk.read("old.txt"), log);
+        symlink("class/scan.pdf", desk.0.join("scan.txt")).expect("a link");
+        desk.refuses(LOG, "scan.txt");
         for (command, input) in [(LOG, "run.json"), ("marks class", "class/late.txt")] {
             symlink(input, desk.0.join("soft")).expect("a link");
             desk.refuses(command, "soft");
@@ -333,9 +412,10 @@ mod unix {
         desk.set_mode("class", 0o755);
         assert_eq!((ended.code, desk.read("class/log.txt")), (0, log.clone()));
         // Root may write anyway.
-        desk.set_mode("book.csv", 0o444);
-        let may_write = fs::File::options().write(true).open(desk.0.join("book.csv")).is_ok();
-        let ended = desk.run(&format!("{LOG} -o book.csv"));
-        assert_eq!((ended.code == 0, desk.read("book.csv") == log), (may_write, may_write));
+        desk.write("old.txt", "old");
+        desk.set_mode("old.txt", 0o444);
+        let may_write = fs::File::options().write(true).open(desk.0.join("old.txt")).is_ok();
+        let ended = desk.run(&format!("{LOG} -o old.txt"));
+        assert_eq!((ended.code == 0, desk.read("old.txt") == log), (may_write, may_write));
     }
 }

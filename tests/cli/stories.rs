@@ -1,6 +1,6 @@
 //! Stories as the input of every command, and `quorumscope story`.
 
-use super::{piped, quorumscope};
+use super::{piped, quorumscope, snapshot};
 use serde_json::Value;
 
 const STALE: &str = "W = 2, R = 1, strict\nAlice puts 1 via A\nAlice puts 2 via A\n  Drop the write to C\nBob gets via C\n";
@@ -65,5 +65,21 @@ fn only_blocking_repair_keeps_a_direct_get_from_going_back_in_time() {
         let example = report("-", &risk["scenario"].to_string());
         let requests = example["ops"].as_array().expect("the requests");
         assert!(requests.len() > 2 && requests.iter().all(|it| it["coordinator"] == it["client"]));
+    }
+}
+
+#[test]
+fn a_refused_line_gets_advice_that_fits_it() {
+    for (name, story, data) in [
+        ("allow_mult", "Riak, allow_mult = false\nAnn puts 1", "allow_mult"),
+        ("allow_mult", "Riak\nallow_mult = false\nAnn puts 1", "allow_mult"),
+        ("a ttl of 0", "Cassandra\nAnn puts 1 for 0 s", "ttl"),
+        ("an answer on its question's line", "Ask: Why? Answer: what Bo reads\nBo gets", "Answer:"),
+        ("a comment on a question's line", "Ask: Why? # easy\nBo gets", "Ask:"),
+    ] {
+        let ended = piped(&["check", "-"], story);
+        assert_eq!((ended.code, ended.complaints.lines().count()), (2, 1), "{ended:?}");
+        let sentence = ended.complaints.trim_end().splitn(3, ": ").last().expect("a sentence");
+        snapshot::sentence(&format!("program: {name}"), sentence, &[data]);
     }
 }

@@ -1,13 +1,19 @@
-//! Writes Markdown that CommonMark, GitHub and pandoc all read alike.
+//! Writes Markdown that CommonMark, GitHub, pandoc, Python-Markdown and kramdown all read alike.
 
 use crate::sim::names::contained;
 use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::ops::Range;
 
+/// Ends a line within a paragraph. Only some renderers take a backslash for this.
+pub(super) const LINE_BREAK: &str = "  \n";
 /// The signs that can be markup anywhere in a line. pandoc adds math, citations, attributes and raised text.
 const MARKUP: &str = "\\`*_[]<>&#|~^$@{}";
 /// The signs that can begin a list, a rule, a definition or pandoc's title block.
 const LINE_MARKUP: &str = "-+=:%(";
+/// The signs that every renderer lets a backslash escape. The others become entities.
+const ESCAPABLE: &str = "\\`*_#+-.";
+/// The words that Marp obeys in a picture's alternative text, alone or before a colon.
+const MARP_COMMANDS: &str = "bg w width h height blur brightness contrast drop-shadow grayscale hue-rotate invert opacity saturate sepia";
 /// The characters that would end a link's destination.
 const IN_BASE: &AsciiSet =
     &CONTROLS.add(b' ').add(b'(').add(b')').add(b'<').add(b'>').add(b'"').add(b'\\').add(b'`');
@@ -26,10 +32,34 @@ pub(super) fn escaped(text: &str) -> String {
         let begins_block = ends_label || at == 0 && LINE_MARKUP.contains(letter);
         // pandoc and mdBook turn two hyphens into a dash.
         let makes_dash = letter == '-' && markdown.ends_with('-');
-        if MARKUP.contains(letter) || begins_block || makes_dash {
-            markdown.push('\\');
+        match letter {
+            _ if !MARKUP.contains(letter) && !begins_block && !makes_dash => markdown.push(letter),
+            _ if ESCAPABLE.contains(letter) => markdown.extend(['\\', letter]),
+            _ => markdown += &entity(letter),
         }
-        markdown.push(letter);
+    }
+    markdown
+}
+
+fn entity(letter: char) -> String {
+    match letter {
+        '&' => "&amp;".to_owned(),
+        '<' => "&lt;".to_owned(),
+        '>' => "&gt;".to_owned(),
+        _ => format!("&#{};", u32::from(letter)),
+    }
+}
+
+/// Works like [`escaped`], and puts an invisible word joiner before each word that Marp would obey.
+pub(super) fn alternative_text(text: &str) -> String {
+    let mut markdown = String::new();
+    for word in escaped(text).split_inclusive(char::is_whitespace) {
+        let name = word.trim_end().split(':').next().unwrap_or_default();
+        let is_size = name.ends_with('%') && name.starts_with(|it: char| it.is_ascii_digit());
+        if is_size || MARP_COMMANDS.split(' ').any(|it| it == name) {
+            markdown += &entity('\u{2060}');
+        }
+        markdown += word;
     }
     markdown
 }
@@ -49,11 +79,18 @@ pub(super) fn splice(text: &str, replaced: &[(Range<usize>, String)]) -> String 
         let block = text[range.clone()].trim_end_matches(['\n', '\r']);
         let (marks, line_end) = (&text[start..range.start], first_line_end(block));
         // Later lines repeat a quote's marks, and have spaces in place of a list's.
-        let margin = marks.replace(|it| !is_margin(it), " ");
+        let mut margin = marks.replace(|it| !is_margin(it), " ");
+        // A footnote's lines are indented less than its label is long.
+        if marks.contains("]:") {
+            margin = last_line(block).chars().take_while(|it| is_margin(*it)).collect();
+        }
         let empty_line = margin.trim_end();
         markdown += &text[done..start];
-        // A fence can interrupt a paragraph, and our paragraphs can't.
-        if marks == margin && has_words(last_line(&markdown)) {
+        // A fence can interrupt a paragraph, and our paragraphs can't. An empty line would end an empty item, though.
+        let above = last_line(&markdown).trim_end();
+        let is_empty_item =
+            above.len() < margin.len() && above.split(is_margin).all(is_list_marker);
+        if marks == margin && has_words(above) && !is_empty_item {
             markdown += &format!("{empty_line}{line_end}");
         }
         for (at, line) in new.split('\n').enumerate() {
@@ -77,18 +114,23 @@ fn is_margin(letter: char) -> bool {
     matches!(letter, '>' | ' ' | '\t')
 }
 
+fn is_list_marker(word: &str) -> bool {
+    matches!(word, "" | "-" | "+" | "*")
+        || word.strip_suffix(['.', ')']).is_some_and(|it| it.parse::<u32>().is_ok())
+}
+
 fn has_words(line: &str) -> bool {
     !line.chars().all(is_margin)
 }
 
-/// Returns the last line of a text that is empty or ends in a line break.
+/// Returns the last line of a text, without its line break.
 fn last_line(text: &str) -> &str {
     let text = text.strip_suffix('\n').unwrap_or(text);
     let text = text.strip_suffix('\r').unwrap_or(text);
     text.rsplit(['\n', '\r']).next().unwrap_or_default()
 }
 
-fn first_line_end(text: &str) -> &'static str {
+pub(super) fn first_line_end(text: &str) -> &'static str {
     let rest = text.trim_start_matches(|it| it != '\n' && it != '\r');
     ["\r\n", "\r"].into_iter().find(|it| rest.starts_with(it)).unwrap_or("\n")
 }

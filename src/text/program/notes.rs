@@ -20,6 +20,20 @@ pub(crate) fn has_stories(path: &Path) -> String {
     )
 }
 
+pub(crate) fn not_our_markdown(path: &Path) -> String {
+    let path = path.display();
+    format!(
+        "{path}: this doesn't look like an earlier result, and the notes would replace it; name a new file, such as --output out/notes.md, or move this one away"
+    )
+}
+
+pub(crate) fn edited(path: &Path) -> String {
+    let path = path.display();
+    format!(
+        "{path}: this earlier result was edited; move the edits to your notes and delete it, or give --output a new file"
+    )
+}
+
 pub(crate) fn not_a_file(path: &Path) -> String {
     let path = path.display();
     format!("{path}: the pictures go beside a file; name one, such as --output out/notes.md")
@@ -37,6 +51,15 @@ pub(crate) fn old_solution(path: &Path) -> String {
     format!(
         "{path} is from an earlier run, and may give an answer away; delete it before you publish"
     )
+}
+
+pub(crate) fn deleted_solution(path: &Path) -> String {
+    let path = path.display();
+    format!("{path} showed an answer, so it was deleted; publish --answers in another folder")
+}
+
+pub(crate) fn undeleted_solution(path: &Path, error: &std::io::Error) -> String {
+    format!("{}: {error}; it shows an answer, so delete it before you publish", path.display())
 }
 
 pub(crate) fn summary(path: &Path, figures: usize, changed: usize) -> String {

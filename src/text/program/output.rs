@@ -30,6 +30,22 @@ pub(crate) fn the_scenario(path: &Path, format: &str) -> String {
     protected(path, "this is the scenario that you're exporting", format)
 }
 
+pub(crate) fn a_story(path: &Path, format: &str) -> String {
+    protected(path, "this is a story or a scenario, and the export would replace it", format)
+}
+
+pub(crate) fn a_class(path: &Path, format: &str) -> String {
+    protected(path, "this has students' work or marks, and the export would replace it", format)
+}
+
+pub(crate) fn another_format(path: &Path, format: &str) -> String {
+    protected(path, "this file has content, and its extension isn't the export's", format)
+}
+
+pub(crate) fn unread(path: &Path, error: &io::Error) -> String {
+    failed(path, error, "this file can't be checked, so name a new one with --output")
+}
+
 pub(crate) fn the_assignment(path: &Path) -> String {
     protected(path, "this is the assignment", "marks.csv")
 }

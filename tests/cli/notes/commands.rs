@@ -26,8 +26,15 @@ fn a_link_opens_a_lecture_with_a_part_for_each_story() {
         Vec::from_iter(lecture["lecture"].as_array().unwrap().iter().map(|it| &it["title"]));
     assert_eq!(titles, ["The ring", "\"Own\" \\"]);
     assert_eq!(lecture["title"], "Week");
-    for matter in ["---\ntitle: 'A: b'\n---\n", "+++\ntitle = \"A: b\"\n+++\n"] {
-        assert_eq!(lecture_of(&format!("{matter}{notes}"))["title"], "A: b");
+    for (fence, line, title) in [
+        ("---", "title: 'A: b'", "A: b"),
+        ("---", "title: 'Bo''s # 1' # draft", "Bo's # 1"),
+        ("---", "title: C#'s week # draft", "C#'s week"),
+        ("---", "title: # none", "Week"),
+        ("---", "title: >\n  Folded", "Week"),
+        ("+++", r#"title = "A: \"b\"" # "draft""#, "A: \"b\""),
+    ] {
+        assert_eq!(lecture_of(&format!("{fence}\n{line}\n{fence}\n{notes}"))["title"], title);
     }
     assert_eq!(piped(&["link", "-"], &block(PUT).repeat(65)).code, 2);
 }

@@ -34,9 +34,6 @@ fn the_edition_with_answers_adds_them_and_the_figure() {
     assert!(shown.text.contains(" 4\n") && shown.text.contains("secret caption"), "{}", shown.text);
     assert!(!shown.text.contains("secret note") && !shown.text.contains("secret comment"));
     assert_eq!(shown.images, ["w-counting.svg"]);
-    // The students' edition then names the solution that is still there.
-    let ended = folder.publish(&block(PROBLEM), &[]);
-    assert!(ended.code == 0 && ended.complaints.contains("w-counting.svg"), "{ended:?}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::{Folder, PUT, block, lines_in, rendered};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-const FIGURE: &str = "![C](w-c.svg)\\\n*C*";
+const FIGURE: &str = "![C](w-c.svg)  \n*C*";
 
 #[test]
 fn every_byte_around_a_story_stays() {
@@ -31,7 +31,7 @@ fn a_quoted_story_is_left_alone() {
     let indented = story.replace('\n', "\n    ");
     let quoted = format!("````text\n{story}````\n\n    {indented}\n\n<!--\n{story}-->\n\n");
     let notes = quoted.clone() + &block(&format!("Caption: C\n{PUT}"));
-    assert_eq!(Folder::new("quoted").published(&notes, &[]), format!("{quoted}{FIGURE}\n"));
+    assert_eq!(Folder::new("quoted").published(&notes, &[]), format!("{quoted}{FIGURE}"));
 }
 
 #[test]
@@ -75,8 +75,8 @@ fn a_figure_and_a_problem_stay_in_their_list_or_quote() {
             let inner = format!("{above}{story}below").replace('\n', &format!("\n{margin}"));
             let markdown = folder.published(&format!("{first}{inner}\n"), &["--answers"]);
             let found = depths(&markdown);
-            // The setup, the question, the answer and the figure.
-            assert_eq!(found.len(), above.lines().count() + 5, "{markdown}");
+            // The setup, the step, the question, the answer and the figure.
+            assert_eq!(found.len(), above.lines().count() + 6, "{markdown}");
             assert!(found.iter().all(|it| it.1 == depth), "{markdown}");
             assert_eq!(found.last().unwrap().0, "below");
         }
@@ -125,7 +125,48 @@ fn a_block_that_is_open_or_empty_is_a_mistake() {
 #[test]
 fn a_block_that_almost_is_a_story_gets_a_warning() {
     let story = block(PUT);
-    let notes = format!("{story}\n```stroy\n{PUT}\n```\n\n<details>\n{story}</details>\n");
+    let notes = format!("{story}\n```stroy\n{PUT}\n```\n");
     let ended = Folder::new("almost").publish(&notes, &[]);
-    assert_eq!((ended.code, lines_in(&ended.complaints)), (0, vec![5, 9]));
+    assert_eq!((ended.code, lines_in(&ended.complaints)), (0, vec![5]));
+}
+
+#[test]
+fn a_figure_stays_in_an_item_whose_first_line_is_empty() {
+    let folder = Folder::new("empty-item");
+    for (marker, margin) in [("-", "  "), ("12)", "    "), ("> *", ">   ")] {
+        let notes =
+            format!("{marker}\n{margin}```story\n{margin}Caption: C\n{margin}{PUT}\n{margin}```\n");
+        let wanted = format!("{marker}\n{FIGURE}").replace('\n', &format!("\n{margin}"));
+        assert_eq!(folder.published(&notes, &[]), wanted);
+    }
+}
+
+/// Python-Markdown and kramdown show a backslash before other signs and at a line's end, and number every list from 1.
+#[test]
+fn the_markdown_needs_nothing_that_only_commonmark_has() {
+    let signs = String::from_iter(('!'..='~').filter(char::is_ascii_punctuation));
+    // The renderer curls quotes.
+    let signs = signs.replace(['"', '\''], "");
+    let story = format!(
+        "Caption: a{signs}\nA at 10, B at 20, C at 30\n{PUT}\nAsk: = or :?\nAnswer: what Bob reads\nBob gets\n\
+        Ask: And now?\nAnswer: what A holds\nKill B"
+    );
+    let markdown = Folder::new("portable").published(&block(&story), &["--answers"]);
+    let escapes = markdown.replace("\\\\", "");
+    assert!(
+        escapes.split('\\').skip(1).all(|it| it.starts_with(['`', '*', '_', '#', '+', '-', '.']))
+    );
+    assert!(!Parser::new(&markdown).any(|it| matches!(it, Event::Start(Tag::List(_)))));
+    let shown = rendered(&markdown).text;
+    assert!(shown.contains("3. Kill B") && shown.contains(&signs), "{shown}");
+}
+
+#[test]
+fn marp_finds_no_command_in_the_alternative_text() {
+    let caption = "In contrast w:2 is 50% of bg";
+    let markdown =
+        Folder::new("marp").published(&block(&format!("Caption: {caption}\n{PUT}")), &[]);
+    let words = Vec::from_iter(markdown[2..markdown.find(']').unwrap()].split(' '));
+    assert!(["contrast", "w:2", "50%", "bg"].iter().all(|it| !words.contains(it)), "{words:?}");
+    assert_eq!(rendered(&markdown).text.replace('\u{2060}', "").matches(caption).count(), 2);
 }
