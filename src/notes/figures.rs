@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 
 /// The words in every picture file of course notes. The program replaces no picture without them, so never reword them.
-pub(crate) const MARKER: &str = "Made by quorumscope notes, which may replace this file.";
+pub(super) const MARKER: &str = "Made by quorumscope notes, which may replace this file.";
 
 /// The longest part of a file name. Two of them stay well below the 255 bytes that file systems allow.
 const SLUG_BYTES_MAX: usize = 60;
@@ -26,6 +26,11 @@ impl Stems {
     pub fn pick(&mut self, names: &[&str]) -> String {
         let own = names.iter().map(|it| slug(it)).find(|it| !it.is_empty());
         let own = own.unwrap_or_else(|| UNNAMED.to_owned());
+        self.numbered(own)
+    }
+
+    /// Returns a new stem: `own`, with a number if that's taken.
+    pub fn numbered(&mut self, own: String) -> String {
         let (mut stem, mut number) = (own.clone(), self.0.get(&own).copied().unwrap_or(1));
         while self.0.contains_key(&stem) || is_device(&stem) {
             number += 1;
@@ -60,9 +65,9 @@ fn is_device(stem: &str) -> bool {
         || is_port && (stem.starts_with("com") || stem.starts_with("lpt"))
 }
 
-/// Returns the picture as an SVG file that has the marker.
-pub(crate) fn marked_svg(picture: &Picture) -> Vec<u8> {
-    format!("{}<!-- {MARKER} -->\n", picture.svg()).into_bytes()
+/// Returns the picture as an SVG file that ends in `comment`.
+pub(crate) fn commented_svg(picture: &Picture, comment: &str) -> Vec<u8> {
+    format!("{}<!-- {comment} -->\n", picture.svg()).into_bytes()
 }
 
 impl Notes {
@@ -85,7 +90,7 @@ impl FigureZip {
     pub fn add(&mut self, run: &Scenario, title: &str, width: FigureWidth) -> Result<(), String> {
         let own = if run.title().trim().is_empty() { "" } else { title };
         let stem = self.stems.pick(&[own, run.caption().unwrap_or_default(), title, run.title()]);
-        self.files.push((format!("{stem}.svg"), marked_svg(&draw(run, width)?.0)));
+        self.files.push((format!("{stem}.svg"), commented_svg(&draw(run, width)?.0, MARKER)));
         Ok(())
     }
 
