@@ -1,6 +1,6 @@
 //! The words that students see never take in an answer, a note or a comment by accident.
 
-use super::{Ending, good, print, read};
+use super::{Edition, Ending, good, migrated, print, read};
 
 fn story(line: &str) -> String {
     format!("Alice puts 1 via A\n{line}\nBob gets via B")
@@ -34,6 +34,7 @@ fn a_private_part_is_a_mistake_unless_the_words_are_in_quotes() {
         let (label, text) = line.split_once(": ").unwrap();
         let quoted = story(&format!("{label}: \"{}\"", text.replace('"', "\"\"")));
         assert_eq!(words(&quoted), text);
+        assert_eq!(words(&migrated(&story(line), Edition::First)), text);
         let mut reading = good(&quoted);
         let (run, played) = reading.play();
         assert_eq!(words(&print(&reading.scenario, &run, &played, Ending::ForEditing).text), text);

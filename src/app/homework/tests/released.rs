@@ -86,7 +86,12 @@ fn entries(name: &str) -> Vec<Value> {
 }
 
 /// The stories whose text relies on a reading that has changed, each with a part of its text and what that now is.
-const REWORDED: [(&str, &str, &str); 4] = [
+const REWORDED: [(&str, &str, &str); 5] = [
+    (
+        "Two keys",
+        "Is this a question? Answer: yes or no",
+        "\"Is this a question? Answer: yes or no\"",
+    ),
     ("Cassandra without W", "Cassandra", "W = 2, R = 2\nCassandra"),
     ("Riak without R", "Riak", "R = 2\nRiak"),
     ("A later N", "Cassandra", "W = 2, R = 2\nCassandra"),

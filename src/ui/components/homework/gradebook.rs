@@ -48,7 +48,7 @@ fn result(grading: &Grading, marking: &Marking, link: &AppLink) -> Option<Html> 
     let mut filled = grading.gradebook.fill(grading.column?, marking, grading.choices);
     if let Some(refusal) = filled.refusal {
         let sentence = match refusal {
-            Refusal::NeedsAssignment => words::NEEDS_ASSIGNMENT,
+            Refusal::NeedsAssignment => words::WAITS_FOR_ASSIGNMENT,
             Refusal::TakesLabels => words::TAKES_LABELS,
         };
         return Some(
