@@ -30,9 +30,9 @@ pub(super) fn check(old: &OldFile<'_>, input: &Path, format: &str) -> Result<(),
     }
     // Classes are handed in as zips too.
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let may_be_work = matches!(extension, "txt" | "csv" | "zip");
-    if may_be_work && Submission::read(&name, &old.bytes).iter().any(Submission::is_work)
-        || may_be_work && Gradebook::read(&old.bytes).is_ok()
+    let has_work = || Submission::read(&name, &old.bytes).iter().any(Submission::is_work);
+    if matches!(extension, "txt" | "csv" | "zip")
+        && (has_work() || Gradebook::read(&old.bytes).is_ok())
     {
         return Err(words::a_class(path, format));
     }
