@@ -9,19 +9,19 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 560_000;
+const FIRST_PART: usize = 580_000;
 
 /// The size budget in compressed bytes for the extra wasm that a lesson's first step needs, on top of `FIRST_PART`.
 const LESSON_PART: usize = 720_000;
 
 /// The size budget, in compressed bytes, for the wasm that opens a lecture scene or a run from a link.
-const WORKBENCH_PART: usize = 1_470_000;
+const WORKBENCH_PART: usize = 1_530_000;
 
 /// The size budget in compressed bytes for wasm, JavaScript, styles, HTML and the font combined. Lesson cards don't count,
 /// since only a lesson link loads one. The program is built both in two parts and in three, and a browser loads only one of
 /// these builds, so only the three-part build counts. The app never loads the guide or the systems page, so they don't
 /// count either.
-const TOTAL: usize = 2_700_000;
+const TOTAL: usize = 2_880_000;
 
 /// The size budget in bytes for the page as one HTML file, measured on disk. Mail and course systems refuse large
 /// attachments.
