@@ -239,12 +239,13 @@ fn a_question_that_could_be_marked_wrongly_is_refused_on_its_line() {
 #[test]
 fn the_teachers_lines_change_no_fingerprint_and_survive_a_file_and_printing() {
     let words = "Öl; \"x\" # <b>1</b> // 終";
+    let quoted = format!("\"{}\"", words.replace('"', "\"\""));
     for seed in 0..25 {
         let story = RandomStory::of(seed);
         let plain = format!("{}\n{}", story.setup, story.steps.join("\n"));
         let spoken =
             Vec::from_iter(story.steps.iter().map(|it| {
-                format!("Say: {words}\nNote: {words}\nAsk: {words}\nView: quorum\n{it}")
+                format!("Say: {quoted}\nNote: {words}\nAsk: {quoted}\nView: quorum\n{it}")
             }));
         let spoken = format!("{}\n{}", story.setup, spoken.join("\n"));
         assert_eq!(report(&plain)["fingerprint"], report(&spoken)["fingerprint"]);
@@ -252,7 +253,8 @@ fn the_teachers_lines_change_no_fingerprint_and_survive_a_file_and_printing() {
             scenario::parse(&notation::to_file(&spoken).expect("a story").0).expect("a file");
         let run = scenario::play(&scenario).history;
         let printed = notation::print(&scenario, &run, &scenario.story_of(&run), Ending::AsPlayed);
-        assert_eq!(printed.text.matches(words).count(), 3 * story.steps.len());
+        let kept = scenario.lines().iter().filter(|it| it.text == words);
+        assert_eq!(kept.count(), 3 * story.steps.len());
         assert_eq!(
             notation::read(&printed.text).scenario.lines(),
             scenario.lines(),

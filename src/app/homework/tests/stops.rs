@@ -107,7 +107,7 @@ fn a_line_is_typed_moved_and_removed_and_undo_brings_it_back() {
     assert_eq!(teacher.lines().0, [1, 1, 1, 1, 3, 3, 3, 4]);
     teacher.send(StoryMsg::Edit(teacher.step(1), RowEdit::Move(Direction::Earlier)));
     assert_eq!(teacher.lines().0, [1, 2, 2, 2, 3, 3, 3, 4]);
-    assert_eq!(teacher.text(), STORY.replace("All have it.", "All; # have it") + "\n");
+    assert_eq!(teacher.text(), STORY.replace("All have it.", "\"All; # have it\"") + "\n");
     teacher.send(StoryMsg::EditLine(1, LineEdit::Remove));
     assert!(!teacher.text().contains("SECRET note") && teacher.text().contains("SECRET comment"));
     teacher.send(BranchMsg::Undo);
