@@ -9,6 +9,7 @@ use crate::scenario::{self, json};
 use crate::text::program;
 use crate::time::SimTime;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use std::io::{IsTerminal, stderr};
 
 /// Characters that a shell, chat app or mail client might interpret or treat as the end of the link.
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
@@ -28,7 +29,12 @@ pub(super) fn link(
     base: Option<&str>,
     for_students: bool,
 ) -> CommandOutput {
-    written(file, at, base, for_students).unwrap_or_else(CommandOutput::from)
+    match written(file, at, base, for_students) {
+        // The reminder is for a person. A script may take any output on standard error for a failure.
+        Ok(said) if !stderr().is_terminal() => CommandOutput { diagnostics: String::new(), ..said },
+        Ok(said) => said,
+        Err(error) => error.into(),
+    }
 }
 
 fn written(
@@ -109,7 +115,7 @@ fn without_spaces(json: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{link, without_spaces};
+    use super::{link, without_spaces, written};
     use crate::app::{FileMsg, Model, Request, update};
     use crate::effort;
     use crate::tests::scenarios::files;
@@ -136,6 +142,22 @@ mod tests {
             };
             let again = opened(&shared);
             assert_eq!(again.document().title(), model.document().title(), "{file}");
+        }
+    }
+
+    #[test]
+    fn a_link_with_speaker_notes_says_so() {
+        for (file, has_notes) in [
+            ("examples/week4.md", true),
+            ("lessons/ring.json", true),
+            ("tests/released/0.4.0/lecture/lecture.json", true),
+            ("#story=Alice puts 1%0ASay: Look.%0ANote: Wait.", true),
+            ("#story=Alice puts 1%0ASay: Look.", false),
+        ] {
+            for for_students in [false, true] {
+                let said = written(file, None, None, for_students).ok().expect(file);
+                assert_eq!(!said.diagnostics.is_empty(), has_notes && !for_students, "{file}");
+            }
         }
     }
 

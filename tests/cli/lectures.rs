@@ -1,5 +1,6 @@
 //! A lecture's file or link, in place of a scenario.
 
+use crate::packed::{run_of, unpack};
 use crate::{piped, quorumscope};
 use serde_json::Value;
 
@@ -59,15 +60,19 @@ fn a_mistake_in_any_part_has_its_place_in_the_lecture() {
 }
 
 #[test]
-fn a_link_with_speaker_notes_says_so_and_the_students_has_none() {
+fn the_students_link_has_no_speaker_notes() {
     let story = "Alice puts 1\nSay: Look.\nNote: Wait here.\n";
     let notes = format!("# Week 1\n\n```story\n{story}```\n");
     let lecture = PLAIN.replace(r#""quorum"}"#, r#""quorum"}, "note": "Wait here.""#);
     for text in [story, &notes, &lecture] {
-        let own = piped(&["link", "-"], text);
-        assert!(own.code == 0 && own.complaints.contains("--for-students"), "{own:?}");
-        let students = piped(&["link", "-", "--for-students"], text);
-        let again = quorumscope(&["link", students.output.trim()]);
-        assert_eq!((again.code, &*again.complaints, &*students.complaints), (0, "", ""));
+        let has_notes = |words: &[&str]| {
+            let link = piped(words, text).output;
+            let lecture = link.trim_end().strip_prefix("lecture=");
+            lecture.map_or_else(|| run_of(&link), unpack).contains("Wait here.")
+        };
+        assert!(
+            has_notes(&["link", "-"]) && !has_notes(&["link", "-", "--for-students"]),
+            "{text}"
+        );
     }
 }
