@@ -444,15 +444,15 @@ impl Model {
             FileMsg::Embed => self.outbox.requests.push(Request::ShowEmbed(self.embed_link())),
             FileMsg::Save => self.save(Reader::Anyone),
             FileMsg::SaveForStudents => self.save(Reader::Audience),
-            FileMsg::LinkCopied => self.outbox.notify(Tone::Information, log::copied()),
+            FileMsg::LinkCopied => {
+                self.outbox.notices.show_copied(Tone::Information, log::copied())
+            }
             FileMsg::LocalLinkCopied => {
-                self.outbox.notify(Tone::Warning, crate::text::link::COPIED_LOCAL)
+                self.outbox.notices.show_copied(Tone::Warning, crate::text::link::COPIED_LOCAL)
             }
             FileMsg::FragmentCopied => {
-                self.outbox.notify(
-                    Tone::Warning,
-                    format!("{} {}", log::copied(), crate::text::link::FROM_FILE),
-                );
+                let text = format!("{} {}", log::copied(), crate::text::link::FROM_FILE);
+                self.outbox.notices.show_copied(Tone::Warning, &text);
             }
             FileMsg::BrowserFailed(failure) => {
                 self.outbox.notices.show_once(Tone::Warning, failure_text(failure))

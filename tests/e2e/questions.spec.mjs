@@ -43,6 +43,23 @@ test('a clicker shows each question before its answer, and any stop is one press
   await expect(headline).toContainText('Which vector');
 });
 
+test('a link says that it has notes, and Share inside a lecture has none', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await open(page, { fragment, calm: true });
+  await press(page, 'share');
+  await expect.poll(copied).toBe(page.url());
+  await expect(page.getByTestId('notice-button')).toBeVisible();
+  await page.getByTestId('add-to-lecture').click();
+  const students = await page.getByTestId('students-link-field').inputValue();
+  await page.getByTestId('play-lecture').click();
+  await expect(page.locator('.caption-text')).toHaveText('Both have seen <b>D1</b>.');
+  await page.keyboard.press('v');
+  await press(page, 'share');
+  await expect.poll(copied).toBe(`${students}&part=1&step=1`);
+  expect(page.url()).not.toContain(students);
+});
+
 test('a story is set, answered on a phone by keyboard, and marked', async ({ page, browser }) => {
   await open(page, { fragment, calm: true });
   await press(page, 'share');

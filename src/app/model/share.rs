@@ -5,6 +5,7 @@ use crate::app::examples::LECTURE;
 use crate::app::lectures::state::Slot;
 use crate::app::runs::place::Place;
 use crate::app::state::header::Reader;
+use crate::app::state::notices::Topic;
 use crate::app::state::run::played;
 use crate::app::{FileMsg, Model, Request, Snapshot, Tone};
 use crate::link;
@@ -28,11 +29,16 @@ impl Model {
         // The link goes into the address too.
         self.risks.note_stored();
         let text = self.run.document.header().text.as_ref();
-        if let Some(line) = text.and_then(|it| it.waiting.first()) {
-            self.outbox.notify(Tone::Warning, text::link::stops_before(&line.text));
+        let waiting = text.and_then(|it| it.waiting.first());
+        let mut remarks = Vec::from_iter(waiting.map(|it| text::link::stops_before(&it.text)));
+        let has_notes = self.run.has_private_words() && self.own_history().is_none();
+        if has_notes {
+            remarks.push(text::link::HAS_NOTES.to_owned());
         }
-        if self.run.has_private_words() && self.own_history().is_none() {
-            self.outbox.notify(Tone::Warning, text::link::HAS_NOTES);
+        if !remarks.is_empty() {
+            self.outbox.notices.show_about(Topic::Link, Tone::Warning, remarks.join(" ").into());
+        }
+        if has_notes {
             let without = vec![FileMsg::ShareWithStudents.into()];
             self.outbox.notices.add_button(text::link::COPY_WITHOUT_NOTES, without);
         }
@@ -44,7 +50,8 @@ impl Model {
         let link = slot.and_then(|it| it.students_link(self.run.lecture_step()));
         let link = link.unwrap_or_else(|| self.shortest_link());
         self.outbox.requests.push(Request::CopyStudentsLink(link));
-        self.outbox.notify(Tone::Information, text::link::FOR_STUDENTS);
+        let remark = text::link::FOR_STUDENTS.into();
+        self.outbox.notices.show_about(Topic::Link, Tone::Information, remark);
     }
 
     /// Has the run downloaded as a file for `reader`.

@@ -163,7 +163,7 @@ impl Model {
         act(&mut teacher);
         let page = teacher.page;
         if let Some(name) = self.desk.just_left_notes() {
-            self.outbox.notify(Tone::Information, teach::copy_of_notes(name));
+            self.outbox.notify(Tone::Information, teach::now_a_copy(name));
         }
         if self.desk.keep() {
             self.outbox.requests.push(Request::Keep(Keep::Drafts));

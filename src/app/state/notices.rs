@@ -28,6 +28,8 @@ pub(in crate::app) enum Topic {
     Sloppy,
     /// The notice that a long run is loading.
     Loading,
+    /// What the user should know about the link that the browser is copying.
+    Link,
 }
 
 /// A button or field that acts on the run, identified by the kind of message that it sends.
@@ -152,6 +154,20 @@ impl Notices {
         // Loading goes on, whatever the user does next.
         if matches!(topic, Topic::Loading) && self.control.is_some() {
             self.answers.pop();
+        }
+    }
+
+    /// Says that a link was copied. The page shows one notice at a time, so this one takes in what was said about that link.
+    pub fn show_copied(&mut self, tone: Tone, text: &str) {
+        let Some(remark) = self.about(Topic::Link).cloned() else {
+            return self.show(tone, text.into());
+        };
+        self.withdraw(Topic::Link);
+        let tone = if remark.tone == Tone::Information { tone } else { remark.tone };
+        self.show(tone, format!("{text} {}", remark.text).into());
+        if let Some(button) = self.button.take_if(|it| it.notice == remark.id) {
+            // The first message dismisses the old notice.
+            self.add_button(button.label, button.messages[1..].to_vec());
         }
     }
 

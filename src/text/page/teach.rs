@@ -137,9 +137,13 @@ fn notes_name(name: &str) -> &str {
     if name.is_empty() { "your notes" } else { name }
 }
 
-pub(crate) fn copy_of_notes(name: &str) -> String {
+pub(crate) fn now_a_copy(name: &str) -> String {
     let name = notes_name(name);
-    format!("This is now your own copy of {name}. Opening that file again makes another lecture.")
+    format!("This lecture is now your own copy. Opening {name} again makes another.")
+}
+
+pub(crate) fn copy_of_notes(name: &str) -> String {
+    format!("Copied from {}, and edited here.", notes_name(name))
 }
 
 /// Says where a draft comes from, in the list of drafts.

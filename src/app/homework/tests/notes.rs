@@ -216,7 +216,11 @@ fn a_link_or_a_file_with_notes_says_so_and_offers_one_without() {
         let requests = update(&mut teacher.model, FileMsg::Share);
         let [Request::CopyLink(link)] = &requests[..] else { panic!("{requests:?}") };
         assert_eq!(contents(link).contains("SECRET"), has_notes, "{text}");
-        assert_eq!(teacher.model.outbox.notices.button().is_some(), has_notes, "{text}");
+        // The page shows only the newest notice.
+        teacher.send(FileMsg::LinkCopied);
+        let offer = teacher.model.outbox.notices.button().map(|it| it.notice);
+        assert_eq!(teacher.model.notices().len(), 1, "{text}");
+        assert_eq!(offer.is_some(), has_notes, "{text}");
         students_link(&mut teacher, FileMsg::ShareWithStudents);
         students_link(&mut teacher, FileMsg::ShowCode);
         for msg in [FileMsg::Save, FileMsg::SaveForStudents] {
