@@ -3,10 +3,10 @@
 //!
 //! The caller owns a [`LessonRun`]: the history, the current time, and the operations behind the file's ids
 //! (`p1`, `g1`). [`Lesson::begin`] creates one for any step. Most queries take its
-//! [`Moment`](crate::scenario::Moment).
+//! [`ScriptMoment`](crate::scenario::Moment).
 //!
 //! - [`Lesson::predict`] computes a question's options by playing its steps in a copy of the run. After the
-//!   steps play in the real run, [`Question::outcome`] returns the actual result.
+//!   steps play in the real run, [`LessonQuestion::outcome`] returns the actual result.
 //! - [`Lesson::perform`] returns a [`Performance`](crate::scenario::Performance), which plays steps at the
 //!   caller's pace. Call `next_at` and `go_on` until `is_over`, then read back `now` and `operations`. Pace
 //!   doesn't affect the run. After leaving the live edge, drop it and restart the step.
@@ -53,7 +53,7 @@ use crate::scenario::format::MoveWord;
 use crate::scenario::format::ShowWord;
 use crate::scenario::{Claims, OpIndex, Scenario, Script};
 use crate::stage_view::{Chart, RungWord, StageView};
-use answer::Measure;
+use answer::LessonMeasure;
 use keys::StepKeys;
 
 /// A validated lesson.
@@ -109,18 +109,18 @@ pub enum Act {
     /// Plays a script.
     Do(Script),
     /// Asks for a prediction, then plays a script.
-    Ask(Question),
+    Ask(LessonQuestion),
     /// Gives the learner a task.
     You(Task),
 }
 
 /// A question that asks the learner to predict a result.
 #[derive(Clone, Debug)]
-pub struct Question {
+pub struct LessonQuestion {
     pub text: Text,
     /// The steps that play after the learner answers.
     pub script: Script,
-    measure: Measure,
+    measure: LessonMeasure,
     others: Vec<Other>,
     /// The index of the lesson step that asks this question.
     number: u16,
@@ -252,7 +252,7 @@ impl NarratedStep {
     /// Returns the script that this step plays automatically, if any.
     pub fn script(&self) -> Option<&Script> {
         match &self.act {
-            Act::Do(script) | Act::Ask(Question { script, .. }) => Some(script),
+            Act::Do(script) | Act::Ask(LessonQuestion { script, .. }) => Some(script),
             Act::Tell | Act::You(_) => None,
         }
     }

@@ -9,7 +9,7 @@ mod menu;
 mod scope;
 mod solve;
 
-pub(crate) use measure::Measure;
+pub(crate) use measure::StoryMeasure;
 pub(crate) use menu::Offer;
 pub(crate) use solve::Solver;
 
@@ -22,7 +22,7 @@ use std::ops::Range;
 
 /// An `Ask:` with its `Answer:`.
 #[derive(Clone, Debug)]
-pub(crate) struct Question {
+pub(crate) struct StoryQuestion {
     /// The index of the `Ask:` among the teacher's lines.
     pub ask: usize,
     /// The index of the `Answer:`.
@@ -35,7 +35,7 @@ pub(crate) struct Question {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Solution {
-    pub measure: Measure,
+    pub measure: StoryMeasure,
     pub right: Choice,
     pub blank: Blank,
 }
@@ -61,7 +61,7 @@ pub(crate) enum Blank {
 /// A story's questions with their answers, and the mistakes in the teacher's lines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Review {
-    pub questions: Vec<Question>,
+    pub questions: Vec<StoryQuestion>,
     /// The lines that are empty or out of place, by index, each with the cause.
     misplaced: Vec<(usize, String)>,
 }
@@ -116,7 +116,7 @@ impl Solver<'_> {
                 Some(ask) => {
                     let scope = Scope::below(lines[ask].after, &lines[ask + 1..], steps.len());
                     let (steps, solution) = self.solve(&line.text, &scope);
-                    review.questions.push(Question { ask, answer: at, steps, solution });
+                    review.questions.push(StoryQuestion { ask, answer: at, steps, solution });
                 }
             }
         }

@@ -54,7 +54,7 @@ pub(crate) use format::story::LecturePart;
 pub(crate) use format::{LineLabel, TeacherLine};
 pub(crate) use place::Place;
 pub use play::{CheckedExpectation, Played, play, play_at_most};
-pub(crate) use play::{LiveScript, Moment, Performance, Player, play_within};
+pub(crate) use play::{LiveScript, Performance, Player, ScriptMoment, play_within};
 pub use rate::DriftRate;
 pub(crate) use read::{LessonParts, read_as};
 #[cfg(not(target_arch = "wasm32"))]

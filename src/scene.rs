@@ -49,7 +49,7 @@ pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
 pub(crate) use classic::Classic;
-pub(crate) use compare::{Measure, SettingCell, SettingsTable};
+pub(crate) use compare::{SettingCell, SettingsTable, ShopperProblem};
 pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};

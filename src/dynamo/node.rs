@@ -359,7 +359,16 @@ impl Node {
             Message::ReplicaGet { op, key, replica, cells, digest, part, n, version, clock_us } => {
                 let (op, key, replica, cells) = (*op, *key, *replica, cells.as_ref());
                 let (digest, part, n, clock_us) = (*digest, *part, *n, *clock_us);
-                let get = replica::Question { op, key, replica, cells, digest, part, n, clock_us };
+                let get = replica::ReplicaGetFields {
+                    op,
+                    key,
+                    replica,
+                    cells,
+                    digest,
+                    part,
+                    n,
+                    clock_us,
+                };
                 self.serve_get(env, envelope.from, get, *version, effects);
             }
             Message::ReplicaDigest { op, replica, digest, .. } => {

@@ -4,7 +4,7 @@ use super::assignment::digest;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::notation::{self, Ending, Reading};
-use crate::question::{Blank, Measure, Solution};
+use crate::question::{Blank, Solution, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
 use crate::scene::ReviewRow;
@@ -150,7 +150,8 @@ impl StoryProblem {
         );
         keys.dedup();
         let names_keys = keys.iter().any(|it| *it != reading.values.usual_key());
-        let asks_replicas = questions.iter().any(|it| it.solution.measure == Measure::Replicas);
+        let asks_replicas =
+            questions.iter().any(|it| it.solution.measure == StoryMeasure::Replicas);
         let has_own_ring =
             reading.scenario.head().cluster.as_ref().is_some_and(|it| it.tokens.is_some());
         Self {
@@ -192,7 +193,9 @@ impl StoryProblem {
     /// Returns the setup's lines. They omit an R or W that the question at index `first`, or a later one, asks for.
     pub fn setup(&self, first: usize) -> Vec<String> {
         let is_asked = |word| {
-            self.questions[first..].iter().any(|it| it.solution.measure == Measure::Quorum(word))
+            self.questions[first..]
+                .iter()
+                .any(|it| it.solution.measure == StoryMeasure::Quorum(word))
         };
         let is_shown = |setting: &&String| {
             !(setting.starts_with("R = ") && is_asked(QuorumWord::SmallestR)

@@ -1,6 +1,6 @@
 //! Measures a run to answer a lesson's questions.
 
-use super::Question;
+use super::LessonQuestion;
 use super::consistency::{self, HistoryMeasure};
 use super::estimate::Estimate;
 use super::keys;
@@ -18,7 +18,7 @@ use crate::scenario::format::{
     Clock, FactWord, KeysWord, Millionths, ModelWord, OutcomeWord, QuorumWord, RelationWord,
     TrafficWord, Value,
 };
-use crate::scenario::{Claims, Moment, Observed, OpIndex};
+use crate::scenario::{Claims, Observed, OpIndex, ScriptMoment};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::preview::KeysChoice;
@@ -74,7 +74,7 @@ pub enum AnswerForm {
 
 /// The quantity that a question asks about.
 #[derive(Clone, Debug)]
-pub(super) enum Measure {
+pub(super) enum LessonMeasure {
     Operation(OpIndex, FactWord),
     Node(NodeId, Rc<str>, FactWord),
     PreferenceList(Rc<str>),
@@ -107,18 +107,18 @@ pub(super) struct Beginning {
     pub at: SimTime,
 }
 
-impl Question {
+impl LessonQuestion {
     pub fn form(&self) -> AnswerForm {
         self.measure.form()
     }
 
     /// Returns the actual answer after the question's steps have played.
-    pub fn outcome(&self, prediction: &Prediction, moment: &Moment<'_>) -> Answer {
+    pub fn outcome(&self, prediction: &Prediction, moment: &ScriptMoment<'_>) -> Answer {
         self.measure.of(moment, prediction.began)
     }
 }
 
-impl Measure {
+impl LessonMeasure {
     pub fn form(&self) -> AnswerForm {
         match self {
             Self::PreferenceList(_)
@@ -147,7 +147,7 @@ impl Measure {
         }
     }
 
-    pub fn of(&self, moment: &Moment<'_>, began: Beginning) -> Answer {
+    pub fn of(&self, moment: &ScriptMoment<'_>, began: Beginning) -> Answer {
         let run = moment.observed();
         match self {
             Self::Operation(op, fact) => match run.op(*op) {

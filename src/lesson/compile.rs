@@ -7,7 +7,7 @@ use super::keys::StepKeys;
 use super::stop::Stop;
 use super::table;
 use super::text::Text;
-use super::{Act, Lesson, Look, NarratedStep, Other, OtherSource, Puzzle, Question, Task};
+use super::{Act, Lesson, LessonQuestion, Look, NarratedStep, Other, OtherSource, Puzzle, Task};
 use super::{Press, Recap};
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
@@ -153,7 +153,7 @@ fn step(
             let measure = measure(scope, given.measure.as_ref()?, &place.field("measure"))?;
             let wrong = wrong_answers(scope, &measure, others, changed, place);
             let number = saturate::<u16>(number);
-            Act::Ask(Question { text, script, measure, others: wrong, number })
+            Act::Ask(LessonQuestion { text, script, measure, others: wrong, number })
         }
         (None, Some(text)) => Act::You(task(scope, given, (text, hint), place)?),
         (None, None) => script.map_or(Act::Tell, Act::Do),
@@ -184,7 +184,7 @@ fn step(
 /// Compiles a question's wrong answers. `changed` has, for each answer, the compiled steps of its `if` field.
 fn wrong_answers(
     scope: &mut Scope<'_>,
-    measure: &super::Measure,
+    measure: &super::LessonMeasure,
     others: &[OtherAnswer],
     changed: Vec<Option<Script>>,
     place: &Place<'_>,

@@ -1,14 +1,14 @@
 //! What the Keys view shows during a lesson step. Its texts and its answer read the same [`Placed`] as the picture.
 
-use super::answer::{Answer, Measure};
+use super::answer::{Answer, LessonMeasure};
 use super::estimate::Estimate;
 use super::text::listed;
-use super::{Act, Lesson, NarratedStep, Question};
+use super::{Act, Lesson, LessonQuestion, NarratedStep};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Copies;
 use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::format::{KeysShown, KeysWord, LessonStep};
-use crate::scenario::{Moment, Observed, Place, Scope, nearest_names};
+use crate::scenario::{Observed, Place, Scope, ScriptMoment, nearest_names};
 use crate::sim::preview::KeysChoice;
 use crate::sim::preview::Placed;
 use crate::sort::Gather;
@@ -70,7 +70,7 @@ impl NarratedStep {
             Act::Ask(question) => {
                 question.text.read_keys(before);
                 question.others.iter_mut().for_each(|other| other.because.read_keys(after));
-                if let Measure::Keys(_, choice) = &mut question.measure {
+                if let LessonMeasure::Keys(_, choice) = &mut question.measure {
                     *choice = after;
                 }
             }
@@ -84,8 +84,9 @@ impl NarratedStep {
 
     /// Returns the nodes that explain the step's answer, such as the busiest node. Empty unless the step asks about the
     /// Keys view.
-    pub(crate) fn nodes_behind_answer(&self, moment: &Moment<'_>) -> BTreeSet<NodeId> {
-        let Act::Ask(Question { measure: Measure::Keys(word, choice), .. }) = &self.act else {
+    pub(crate) fn nodes_behind_answer(&self, moment: &ScriptMoment<'_>) -> BTreeSet<NodeId> {
+        let Act::Ask(LessonQuestion { measure: LessonMeasure::Keys(word, choice), .. }) = &self.act
+        else {
             return BTreeSet::new();
         };
         let placed = &Placed::of(moment.observed().history(), *choice);

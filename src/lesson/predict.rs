@@ -3,12 +3,12 @@
 use super::answer::{Answer, AnswerForm, Beginning};
 use super::run::LessonRun;
 use super::text::Text;
-use super::{Lesson, Other, OtherSource, Question};
+use super::{Lesson, LessonQuestion, Other, OtherSource};
 use crate::checked::{ExpectOrDefault, narrow};
 use crate::dynamo::ids::ClientId;
 use crate::limits::OPTIONS_MAX;
 use crate::scenario::format::RelationWord;
-use crate::scenario::{Moment, Script};
+use crate::scenario::{Script, ScriptMoment};
 use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sort::Sorted;
@@ -80,7 +80,7 @@ impl Prediction {
 
 impl Lesson {
     /// Computes the right and wrong answers from the current state of the run.
-    pub fn predict(&self, question: &Question, moment: &Moment<'_>) -> Prediction {
+    pub fn predict(&self, question: &LessonQuestion, moment: &ScriptMoment<'_>) -> Prediction {
         let Measured { answer: right, began, about } = self.measured(question, None, moment);
         let form = question.form();
         let mut choices = vec![Choice { answer: right.clone(), because: None }];
@@ -115,9 +115,9 @@ impl Lesson {
     /// Plays `first` and then the question's steps in a copy of the run, and measures the result.
     fn measured(
         &self,
-        question: &Question,
+        question: &LessonQuestion,
         first: Option<&Script>,
-        moment: &Moment<'_>,
+        moment: &ScriptMoment<'_>,
     ) -> Measured {
         let mut copy = LessonRun::aside(moment);
         if let Some(script) = first {
@@ -132,7 +132,7 @@ impl Lesson {
     }
 
     /// Shuffles deterministically, so that the same link always shows the same order.
-    fn shuffle(&self, question: &Question, choices: &mut [Choice]) {
+    fn shuffle(&self, question: &LessonQuestion, choices: &mut [Choice]) {
         let purpose = StreamPurpose::Options(question.number);
         let mut stream = Stream::new(self.scenario.setup().seed, purpose);
         for last in (1..choices.len()).rev() {

@@ -7,7 +7,7 @@ use crate::dynamo::policy::{Knob, Policy};
 use crate::dynamo::value::Value;
 use crate::scenario::Claims;
 use crate::scenario::format::{Amount, Bounds, MoveWord};
-use crate::scenario::{Moment, Script};
+use crate::scenario::{Script, ScriptMoment};
 use crate::sim::command::{Area, ClientOp, Command};
 use crate::sim::flight::Handling;
 use crate::sim::traffic::LatencyGoal;
@@ -89,7 +89,7 @@ const LOOKS_MAX: u32 = 50_000;
 
 impl Puzzle {
     /// Judges the current state. The result is only final once the cluster is idle; see [`Self::foresee`].
-    pub fn judge(&self, moment: &Moment<'_>) -> Judgment {
+    pub fn judge(&self, moment: &ScriptMoment<'_>) -> Judgment {
         let findings = moment.findings(&self.expect);
         let has_names = findings.len() == self.names.len();
         let failed = findings.into_iter().enumerate().filter(|(_, finding)| !finding.held);
@@ -116,7 +116,7 @@ impl Puzzle {
 
     /// Predicts the result if the learner stops now, by advancing a copy of the run until it's idle and
     /// judging it.
-    pub fn foresee(&self, lesson: &Lesson, moment: &Moment<'_>) -> Judgment {
+    pub fn foresee(&self, lesson: &Lesson, moment: &ScriptMoment<'_>) -> Judgment {
         let LessonRun { mut history, mut at, operations } = LessonRun::aside(moment);
         for _ in 0..LOOKS_MAX {
             if history.world().is_quiet() || !history.step() {
@@ -132,7 +132,7 @@ impl Puzzle {
     }
 
     /// Returns the puzzle's tests. [`Self::judge`] plays each test's steps in a copy of the run at `moment`.
-    pub(crate) fn test_cases(&self, moment: &Moment<'_>) -> Vec<TestCase> {
+    pub(crate) fn test_cases(&self, moment: &ScriptMoment<'_>) -> Vec<TestCase> {
         let scripts = self.expect.trial_scripts(moment.operations().len()).into_iter().enumerate();
         let title = |at: usize| self.tests.get(at).map(|title| title.fill(moment));
         scripts.map(|(at, (index, script))| TestCase { index, title: title(at), script }).collect()

@@ -1,9 +1,9 @@
 //! Starts and advances the run behind a lesson.
 
-use super::{Act, Lesson, Question, Task};
+use super::{Act, Lesson, LessonQuestion, Task};
 use crate::dynamo::ids::OpId;
 use crate::limits::LESSON_STEPS_MAX;
-use crate::scenario::{self, Moment, Performance, Script};
+use crate::scenario::{self, Performance, Script, ScriptMoment};
 use crate::sim::history::History;
 use crate::time::SimTime;
 
@@ -30,7 +30,7 @@ impl Lesson {
                 _ if at == step => {}
                 Act::You(Task { show: script, .. })
                 | Act::Do(script)
-                | Act::Ask(Question { script, .. }) => drop(run.play(self, script)),
+                | Act::Ask(LessonQuestion { script, .. }) => drop(run.play(self, script)),
                 Act::Tell => {}
             }
         }
@@ -45,8 +45,13 @@ impl Lesson {
     }
 
     /// Returns a view of the run at time `at`. `operations` lists the operations that the lesson's file has started so far.
-    pub fn moment<'a>(&self, history: &'a History, at: SimTime, operations: &[OpId]) -> Moment<'a> {
-        Moment::new(&self.scenario, history, at, operations)
+    pub fn moment<'a>(
+        &self,
+        history: &'a History,
+        at: SimTime,
+        operations: &[OpId],
+    ) -> ScriptMoment<'a> {
+        ScriptMoment::new(&self.scenario, history, at, operations)
     }
 
     /// Starts `script` at time `at`. If `history` already has events after `at`, they stay on another branch.
@@ -61,14 +66,14 @@ impl Lesson {
     }
 
     /// Returns true if the learner has completed the task.
-    pub fn is_done(&self, task: &Task, moment: &Moment<'_>) -> bool {
+    pub fn is_done(&self, task: &Task, moment: &ScriptMoment<'_>) -> bool {
         moment.findings(&task.until).iter().all(|finding| finding.held)
     }
 }
 
 impl LessonRun {
     /// Returns an independent copy of the run up to `moment`.
-    pub(super) fn aside(moment: &Moment<'_>) -> Self {
+    pub(super) fn aside(moment: &ScriptMoment<'_>) -> Self {
         Self {
             history: moment.observed().history().aside(),
             at: moment.at(),
@@ -86,7 +91,7 @@ impl LessonRun {
         performance
     }
 
-    pub fn moment(&self, lesson: &Lesson) -> Moment<'_> {
+    pub fn moment(&self, lesson: &Lesson) -> ScriptMoment<'_> {
         lesson.moment(&self.history, self.at, &self.operations)
     }
 }

@@ -1,6 +1,6 @@
 //! Decides what a lesson has introduced so far, and what it has switched off.
 
-use super::{Act, Lesson, Question, Task, Text};
+use super::{Act, Lesson, LessonQuestion, Task, Text};
 use crate::dynamo::policy::{Knob, Policy};
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
@@ -71,7 +71,7 @@ impl Lesson {
     pub(crate) fn has_said(&self, word: &str, part: usize) -> bool {
         self.steps.iter().take(part + 1).any(|step| {
             let asks = match &step.act {
-                Act::Ask(Question { text, .. }) | Act::You(Task { text, .. }) => Some(text),
+                Act::Ask(LessonQuestion { text, .. }) | Act::You(Task { text, .. }) => Some(text),
                 Act::Tell | Act::Do(_) => None,
             };
             step.say.iter().chain(asks).chain(&step.after).any(|text| text.has_word(word))

@@ -2,7 +2,7 @@
 
 use super::{Lesson, LessonRun, Text};
 use crate::dynamo::ids::Endpoint;
-use crate::scenario::{Moment, OpIndex, Place, Scope, Script, format};
+use crate::scenario::{OpIndex, Place, Scope, Script, ScriptMoment, format};
 use crate::sim::flight::{Flight, FlightId};
 use crate::sim::trace::{TraceKind, place};
 use crate::time::SimTime;
@@ -40,7 +40,7 @@ impl Stop {
         &self,
         lesson: &Lesson,
         script: &Script,
-        start: &Moment<'_>,
+        start: &ScriptMoment<'_>,
     ) -> Option<DecidingMessage> {
         let mut run = LessonRun::aside(start);
         let first = run.history.world().trace_length();

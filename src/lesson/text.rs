@@ -1,12 +1,12 @@
 //! Text templates for lessons.
 
-use super::answer::{Answer, Beginning, Measure};
+use super::answer::{Answer, Beginning, LessonMeasure};
 use super::keys::KeysFact;
 use super::traffic::TrafficFact;
 use crate::checked::ExpectOrDefault;
 use crate::limits::{LESSON_LETTERS_MAX, LESSON_SENTENCES_MAX};
 use crate::scenario::format::{FactWord, Value};
-use crate::scenario::{Moment, OpIndex, Place, Scope};
+use crate::scenario::{OpIndex, Place, Scope, ScriptMoment};
 use crate::sim::names::{balanced, without_overrides};
 use crate::sim::preview::KeysChoice;
 use std::collections::BTreeSet;
@@ -155,7 +155,7 @@ impl Text {
     }
 
     /// Fills in the placeholders. Values that aren't known yet appear as "...".
-    pub fn fill(&self, moment: &Moment<'_>) -> String {
+    pub fn fill(&self, moment: &ScriptMoment<'_>) -> String {
         let run = moment.observed();
         let quorum = run.world().cluster().policy.quorum;
         let parts = self.0.iter().map(|part| match part {
@@ -235,13 +235,13 @@ fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
     }
 }
 
-fn said(moment: &Moment<'_>, op: OpIndex, what: OfOperation) -> Option<String> {
+fn said(moment: &ScriptMoment<'_>, op: OpIndex, what: OfOperation) -> Option<String> {
     let (run, record) = (moment.observed(), moment.operation(op)?);
     let name = |node| run.name(node);
     match what {
         OfOperation::Fact(fact) => {
             let began = Beginning { event: 0, at: moment.at() };
-            let answer = Measure::Operation(op, fact).of(moment, began);
+            let answer = LessonMeasure::Operation(op, fact).of(moment, began);
             (answer != Answer::Outcome(crate::scenario::format::OutcomeWord::Pending))
                 .then(|| answer.to_string())
         }

@@ -1,8 +1,8 @@
 //! Chooses the stage's view for each part of a lesson.
 
-use super::answer::Measure;
+use super::answer::LessonMeasure;
 use super::consistency::HistoryMeasure;
-use super::{Act, Lesson, Look, NarratedStep, Question};
+use super::{Act, Lesson, LessonQuestion, Look, NarratedStep};
 use crate::check::consistency::{Consistency, Judged, LADDER};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scenario::Script;
@@ -63,7 +63,9 @@ impl Lesson {
 
     fn history_measure(&self, part: usize) -> Option<&HistoryMeasure> {
         match &self.steps.get(part)?.act {
-            Act::Ask(Question { measure: Measure::Consistency(measure), .. }) => Some(measure),
+            Act::Ask(LessonQuestion { measure: LessonMeasure::Consistency(measure), .. }) => {
+                Some(measure)
+            }
             _ => None,
         }
     }
@@ -105,7 +107,7 @@ impl Lesson {
     /// Returns true if step `part` asks how the 99th-percentile latency of puts changed, and plays no script.
     pub(crate) fn asks_tail(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(NarratedStep { act: Act::Ask(question), .. })
-        if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
+        if matches!(question.measure, LessonMeasure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
     }
 
     /// Returns true if the step at index `part` plays a script or asks about a request, so the requests' key belongs on
@@ -130,7 +132,7 @@ impl Lesson {
     /// anything first.
     pub(crate) fn asks_order(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(NarratedStep { act: Act::Ask(question), setup: None, .. })
-            if matches!(question.measure, Measure::Relation(..)) && question.script.is_empty())
+            if matches!(question.measure, LessonMeasure::Relation(..)) && question.script.is_empty())
     }
 }
 
@@ -143,7 +145,9 @@ impl NarratedStep {
             _ => None,
         });
         let (one, other) = match self.act {
-            Act::Ask(Question { measure: Measure::Relation(one, other), .. }) => (one, other),
+            Act::Ask(LessonQuestion { measure: LessonMeasure::Relation(one, other), .. }) => {
+                (one, other)
+            }
             _ => (lit.next()?, lit.next()?),
         };
         Some([*operations.get(one as usize)?, *operations.get(other as usize)?])

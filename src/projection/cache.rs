@@ -17,7 +17,7 @@ use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Moment, ViewCache};
+use super::views::{self, ViewCache, ViewMoment};
 use super::{
     client_card, clients, latest_versions, links, message_panel, network, nodes, panels, partition,
     waits,
@@ -252,7 +252,7 @@ impl SceneCache {
         let extras = &self.extras;
         let omitted = self.omitted(selection);
         let moment =
-            Moment { index: &index, history, selection, key, live, lost, now, extras, omitted };
+            ViewMoment { index: &index, history, selection, key, live, lost, now, extras, omitted };
         let facts = Rc::new(Facts::of(moment, &groups));
         let picture = views::draw(moment, &facts, &blank, &mut self.views);
         let mut stage = still_stage(selection, &picture);

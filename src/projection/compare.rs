@@ -8,7 +8,7 @@ use crate::check::sweep::{Plan, Rate, Setting, Sweep, Tally};
 use crate::checked::narrow;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Measure, SettingCell, SettingsTable};
+use crate::scene::{SettingCell, SettingsTable, ShopperProblem};
 use crate::sim::command::Command;
 use crate::text::page::compare::{self as words, Staleness};
 use crate::text::page::{risks, shop};
@@ -122,7 +122,7 @@ fn cell(setting: Setting, tally: Option<&Tally>) -> SettingCell {
         let count = if is_unread { words::ALL_FAILED.to_owned() } else { words::count(rate) };
         let share = words::share(rate);
         let is_severe = rate.count > 0 && is_severe_kind;
-        cell.measures.push(Measure {
+        cell.measures.push(ShopperProblem {
             name,
             share,
             count,

@@ -20,7 +20,7 @@ use super::nodes::NodeReader;
 use super::partition::Groups;
 use super::request::{QuorumProgress, RequestView};
 use super::shop;
-use super::views::Moment;
+use super::views::ViewMoment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
     Activity, Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState,
@@ -98,8 +98,8 @@ pub(super) struct ClientRow {
 
 /// Returns the request that the picture is about. Returns `None` for an old failure that isn't selected, or if a lesson
 /// has moved past all requests so far.
-fn latest_request(moment: Moment<'_>) -> Option<RequestView<'_>> {
-    let Moment { index, history, selection, extras, .. } = moment;
+fn latest_request(moment: ViewMoment<'_>) -> Option<RequestView<'_>> {
+    let ViewMoment { index, history, selection, extras, .. } = moment;
     let latest = RequestView::of(index, history.trace(), selection.request)?;
     let is_old_failure =
         selection.request.is_none() && latest.is_old_failure(index, history.trace());
@@ -108,8 +108,8 @@ fn latest_request(moment: Moment<'_>) -> Option<RequestView<'_>> {
 }
 
 impl Facts {
-    pub fn of(moment: Moment<'_>, groups: &Groups) -> Self {
-        let Moment { index, history, selection, key, lost, now, extras, .. } = moment;
+    pub fn of(moment: ViewMoment<'_>, groups: &Groups) -> Self {
+        let ViewMoment { index, history, selection, key, lost, now, extras, .. } = moment;
         let world = history.world();
         let trace = history.trace();
         let focus = &extras.focus;
@@ -195,7 +195,7 @@ impl Facts {
         }
     }
 
-    fn add_keys_due(&mut self, moment: Moment<'_>) {
+    fn add_keys_due(&mut self, moment: ViewMoment<'_>) {
         for row in self.nodes.iter_mut().filter(|row| row.shows_key_count) {
             let counts = super::key_count::after_wipe(moment.history, NodeId(row.glyph.id));
             row.keys_due = counts.map(|(_, due)| due);
@@ -216,7 +216,7 @@ impl Facts {
         }
     }
 
-    fn add_roles(&mut self, moment: Moment<'_>) {
+    fn add_roles(&mut self, moment: ViewMoment<'_>) {
         let world = moment.history.world();
         let kept_hops = hops::KeptHops::read(moment, self.request.as_ref());
         self.hops = kept_hops.hops;
@@ -301,7 +301,7 @@ impl Facts {
 
 /// Returns how many whole days a node's last outage lasted. Returns `None` if it lasted less than a day, if the node isn't
 /// back yet, or if two requests have begun since its return.
-fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> Option<u64> {
+fn days_away(ViewMoment { index, history, omitted, .. }: ViewMoment<'_>, node: u16) -> Option<u64> {
     const DAY_US: u64 = 86_400_000_000;
     let world = history.world();
     let outages = index.outages.get(usize::from(node)).filter(|_| omitted.has(Omit::Panels))?;
@@ -314,7 +314,7 @@ fn days_away(Moment { index, history, omitted, .. }: Moment<'_>, node: u16) -> O
 
 /// Returns true if the request still matters to the picture. That's so while it's running or selected, if the last command
 /// was any request, or if the user hasn't acted since it ended.
-fn is_current(Moment { index, history, selection, .. }: Moment<'_>, op: OpId) -> bool {
+fn is_current(ViewMoment { index, history, selection, .. }: ViewMoment<'_>, op: OpId) -> bool {
     let is_last_command = history.last_done().is_some_and(|it| it.command.request().is_some());
     let Some(end) = index.ledger.get(op).and_then(|it| it.completed_event) else { return true };
     if is_last_command || selection.request == Some(op.0) {

@@ -38,7 +38,7 @@ use std::rc::Rc;
 
 /// One step of a run, as a view sees it.
 #[derive(Clone, Copy)]
-pub(super) struct Moment<'a> {
+pub(super) struct ViewMoment<'a> {
     /// The trace index of the whole branch, so a view can reserve space for what comes after the cursor.
     pub index: &'a TraceIndex,
     pub history: &'a History,
@@ -55,7 +55,7 @@ pub(super) struct Moment<'a> {
     pub omitted: Omissions,
 }
 
-impl Moment<'_> {
+impl ViewMoment<'_> {
     /// Returns one kind of value that describes all of the run's keys. It decides whether texts say "carts" or "keys".
     fn all_values(&self) -> ValueKind {
         ValueKind::of_all_keys(self.history).unwrap_or(self.extras.values)
@@ -92,7 +92,7 @@ pub(super) struct ViewCache {
 
 /// Draws the selected view on a blank stage.
 pub(super) fn draw(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Rc<Facts>,
     stage: &Layout,
     cache: &mut ViewCache,

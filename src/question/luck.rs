@@ -1,6 +1,6 @@
 //! Refuses the questions whose answers depend on the random seed, so that no mark depends on luck.
 
-use super::{Measure, Review, Solver};
+use super::{Review, Solver, StoryMeasure};
 use crate::scenario::TeacherLine;
 use crate::sim::ledger::Ledger;
 use crate::sim::story::{EVENTS_MAX, Story};
@@ -38,14 +38,14 @@ impl Review {
     }
 }
 
-fn advice(story: &Story, measure: &Measure) -> &'static str {
+fn advice(story: &Story, measure: &StoryMeasure) -> &'static str {
     let mut requests = story.steps().iter().filter_map(|it| it.command.request());
     let picks_nodes =
         !story.setup.policy.clients_ask_replicas() && requests.any(|it| it.via.is_none());
     let setup = &story.setup;
     let has_random_ring = setup.positions.given_ring().is_none()
         && setup.names.nodes.len() > setup.policy.quorum.n.into();
-    if *measure == Measure::Replicas || has_random_ring {
+    if *measure == StoryMeasure::Replicas || has_random_ring {
         words::PLACE_THE_RING
     } else if picks_nodes {
         words::ADD_VIA

@@ -5,7 +5,7 @@ use crate::sim::command::{ClientOp, Invocation};
 
 /// What an `Answer:` line measures. Names are as the teacher typed them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Measure {
+pub(crate) enum StoryMeasure {
     /// The values that a get returns.
     Read(Subject),
     /// The values that the node with this name stores.
@@ -55,34 +55,34 @@ impl RequestKind {
     }
 }
 
-type Build = fn(&[&str]) -> Measure;
+type Build = fn(&[&str]) -> StoryMeasure;
 
 /// The wordings, in lower case. Each `*` stands for a name, and the first wording that fits counts.
 const FORMS: [(&str, Build); 21] = [
-    ("what * reads", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
-    ("what * gets", |it| Measure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
-    ("what * holds", |it| Measure::Held(unquoted(it[0]))),
-    ("whether * is saved", |it| Measure::Success(Subject::read(it[0]))),
-    ("whether * is acknowledged", |it| Measure::Success(Subject::read(it[0]))),
-    ("whether * succeeds", |it| Measure::Success(Subject::read(it[0]))),
-    ("replicas", |_| Measure::Replicas),
-    ("who answers *", |it| Measure::Answerers(Subject::read(it[0]))),
-    ("who holds a hint for *", |it| Measure::Hints(unquoted(it[0]))),
-    ("who holds *", |it| Measure::Holders(Subject::read(it[0]))),
-    ("clock of *", |it| Measure::Clock(Subject::read(it[0]))),
-    ("vector clock of *", |it| Measure::Clock(Subject::read(it[0]))),
-    ("how * and * compare", |it| Measure::Order(Subject::read(it[0]), Subject::read(it[1]))),
-    ("number of siblings", |_| Measure::Siblings),
-    ("how many siblings", |_| Measure::Siblings),
-    ("smallest r", |_| Measure::Quorum(QuorumWord::SmallestR)),
-    ("smallest w", |_| Measure::Quorum(QuorumWord::SmallestW)),
-    ("how many may be down for puts", |_| Measure::Quorum(QuorumWord::SpareForPuts)),
-    ("how many may be down for writes", |_| Measure::Quorum(QuorumWord::SpareForPuts)),
-    ("how many may be down for gets", |_| Measure::Quorum(QuorumWord::SpareForGets)),
-    ("how many may be down for reads", |_| Measure::Quorum(QuorumWord::SpareForGets)),
+    ("what * reads", |it| StoryMeasure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
+    ("what * gets", |it| StoryMeasure::Read(Subject::Request(unquoted(it[0]), RequestKind::Get))),
+    ("what * holds", |it| StoryMeasure::Held(unquoted(it[0]))),
+    ("whether * is saved", |it| StoryMeasure::Success(Subject::read(it[0]))),
+    ("whether * is acknowledged", |it| StoryMeasure::Success(Subject::read(it[0]))),
+    ("whether * succeeds", |it| StoryMeasure::Success(Subject::read(it[0]))),
+    ("replicas", |_| StoryMeasure::Replicas),
+    ("who answers *", |it| StoryMeasure::Answerers(Subject::read(it[0]))),
+    ("who holds a hint for *", |it| StoryMeasure::Hints(unquoted(it[0]))),
+    ("who holds *", |it| StoryMeasure::Holders(Subject::read(it[0]))),
+    ("clock of *", |it| StoryMeasure::Clock(Subject::read(it[0]))),
+    ("vector clock of *", |it| StoryMeasure::Clock(Subject::read(it[0]))),
+    ("how * and * compare", |it| StoryMeasure::Order(Subject::read(it[0]), Subject::read(it[1]))),
+    ("number of siblings", |_| StoryMeasure::Siblings),
+    ("how many siblings", |_| StoryMeasure::Siblings),
+    ("smallest r", |_| StoryMeasure::Quorum(QuorumWord::SmallestR)),
+    ("smallest w", |_| StoryMeasure::Quorum(QuorumWord::SmallestW)),
+    ("how many may be down for puts", |_| StoryMeasure::Quorum(QuorumWord::SpareForPuts)),
+    ("how many may be down for writes", |_| StoryMeasure::Quorum(QuorumWord::SpareForPuts)),
+    ("how many may be down for gets", |_| StoryMeasure::Quorum(QuorumWord::SpareForGets)),
+    ("how many may be down for reads", |_| StoryMeasure::Quorum(QuorumWord::SpareForGets)),
 ];
 
-impl Measure {
+impl StoryMeasure {
     /// Reads an `Answer:` line's words. Also returns the key that they pick, if any.
     pub(super) fn read(text: &str) -> Option<(Self, Option<String>)> {
         let text = text.replace(['’', '‘'], "'").replace(['“', '”'], "\"");

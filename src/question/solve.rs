@@ -1,7 +1,7 @@
 //! Measures a story's run at the moment when a question's steps are over.
 
 use super::choices::{self, Reader};
-use super::measure::{Measure, Subject};
+use super::measure::{StoryMeasure, Subject};
 use super::scope::{Scope, find_node};
 use super::{Blank, Choice, Solution};
 use crate::check::judge;
@@ -31,7 +31,7 @@ pub(crate) struct Solver<'a> {
 }
 
 /// The moment at which one question is measured.
-struct Moment<'a> {
+struct Measurement<'a> {
     solver: &'a Solver<'a>,
     world: Rc<World>,
     /// How many steps have played.
@@ -62,7 +62,7 @@ impl Solver<'_> {
         scope: &Scope,
         steps: &mut Range<usize>,
     ) -> Result<Solution, String> {
-        let (measure, key) = Measure::read(text).ok_or_else(|| words::unknown_form(text))?;
+        let (measure, key) = StoryMeasure::read(text).ok_or_else(|| words::unknown_form(text))?;
         let picked = key.map(|it| self.find_key(&it)).transpose()?;
         for subject in measure.subjects() {
             if self.find_step(subject, picked, scope)? >= steps.end {
@@ -70,7 +70,7 @@ impl Solver<'_> {
             }
         }
         let measure_after = |steps: usize| {
-            Moment { solver: self, world: self.world_after(steps), steps, picked, scope }
+            Measurement { solver: self, world: self.world_after(steps), steps, picked, scope }
                 .measure(&measure)
         };
         let (right, mut blank) = measure_after(steps.end)?;
@@ -89,25 +89,28 @@ impl Solver<'_> {
     /// prepare the next question, and would mislead a student who reads them as part of this one.
     fn earlier_ends(
         &self,
-        measure: &Measure,
+        measure: &StoryMeasure,
         key: Option<&Rc<str>>,
         scope: &Scope,
         steps: &Range<usize>,
     ) -> Vec<usize> {
         let all = self.played.story.steps();
         let last_needed = match measure {
-            Measure::Read(_) | Measure::Success(_) | Measure::Clock(_) | Measure::Order(..) => {
+            StoryMeasure::Read(_)
+            | StoryMeasure::Success(_)
+            | StoryMeasure::Clock(_)
+            | StoryMeasure::Order(..) => {
                 measure.subjects().iter().filter_map(|it| self.find_step(it, key, scope).ok()).max()
             }
-            Measure::Replicas | Measure::Quorum(_) => steps
+            StoryMeasure::Replicas | StoryMeasure::Quorum(_) => steps
                 .clone()
                 .rfind(|at| matches!(all[*at].command.area(), Area::Members | Area::Rules)),
             // Any later step can change what nodes hold, or deliver a late answer.
-            Measure::Held(_)
-            | Measure::Answerers(_)
-            | Measure::Holders(_)
-            | Measure::Hints(_)
-            | Measure::Siblings => return Vec::new(),
+            StoryMeasure::Held(_)
+            | StoryMeasure::Answerers(_)
+            | StoryMeasure::Holders(_)
+            | StoryMeasure::Hints(_)
+            | StoryMeasure::Siblings => return Vec::new(),
         };
         let first = last_needed.map_or(0, |it| it + 1).max(steps.start);
         (first..steps.end).filter(|at| !super::is_during_request(&all[*at])).collect()
@@ -122,11 +125,11 @@ impl Solver<'_> {
     }
 }
 
-impl Moment<'_> {
-    fn measure(&self, measure: &Measure) -> Result<Filled, String> {
+impl Measurement<'_> {
+    fn measure(&self, measure: &StoryMeasure) -> Result<Filled, String> {
         let world = &*self.world;
         Ok(match measure {
-            Measure::Read(get) => {
+            StoryMeasure::Read(get) => {
                 let get = self.finished(get)?;
                 let found = get.record.iter().flat_map(|it| it.values());
                 let values = if get.is_acknowledged() { Some(found.collect()) } else { None };
@@ -136,7 +139,7 @@ impl Moment<'_> {
                     Reader::Client,
                 )
             }
-            Measure::Held(node) => {
+            StoryMeasure::Held(node) => {
                 let (node, name) = (find_node(node, world)?, self.key_name()?);
                 let (store, key) =
                     (world.hosts()[usize::from(node.0)].node.store(), self.key()?.id);
@@ -144,26 +147,26 @@ impl Moment<'_> {
                 let values = copies.filter(|it| it.0 == key).flat_map(|it| it.1.values()).collect();
                 choices::of_values(Some(values), &self.writes_to(name), Reader::Node)
             }
-            Measure::Success(request) => {
+            StoryMeasure::Success(request) => {
                 let request = self.finished(request)?;
                 choices::of_success(request.is_acknowledged(), request.kind)
             }
-            Measure::Replicas => {
+            StoryMeasure::Replicas => {
                 let cluster = world.cluster();
                 self.nodes(cluster.view.ring.primaries(self.key()?, cluster.policy.quorum.n))
             }
-            Measure::Answerers(request) => self.nodes(self.answerers(self.finished(request)?)),
-            Measure::Holders(write) => self.nodes(self.write(write)?.holders(world)),
-            Measure::Hints(node) => self.nodes(self.hint_holders(find_node(node, world)?)),
-            Measure::Clock(write) => self.clock(write)?,
-            Measure::Order(one, other) => {
+            StoryMeasure::Answerers(request) => self.nodes(self.answerers(self.finished(request)?)),
+            StoryMeasure::Holders(write) => self.nodes(self.write(write)?.holders(world)),
+            StoryMeasure::Hints(node) => self.nodes(self.hint_holders(find_node(node, world)?)),
+            StoryMeasure::Clock(write) => self.clock(write)?,
+            StoryMeasure::Order(one, other) => {
                 choices::of_order(self.order(one, other)?, &one.name(), &other.name())
             }
-            Measure::Siblings => {
+            StoryMeasure::Siblings => {
                 let whole = judge::whole(world, self.key()?);
                 choices::of_number(whole.map_or(0, |it| it.values().count() as u64))
             }
-            Measure::Quorum(word) => choices::of_number(quorum_number(*word, world)?.into()),
+            StoryMeasure::Quorum(word) => choices::of_number(quorum_number(*word, world)?.into()),
         })
     }
 

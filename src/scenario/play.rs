@@ -13,7 +13,7 @@ mod restore;
 mod trial;
 
 pub(crate) use live::LiveScript;
-pub use moment::Moment;
+pub use moment::ScriptMoment;
 pub use performance::Performance;
 pub use player::Player;
 pub(super) use trial::trial;

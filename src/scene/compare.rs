@@ -27,7 +27,7 @@ pub(crate) struct SettingCell {
     /// The cell's results: failures, stale reads and lost writes, in that order. Empty until the replay has finished. In a
     /// table of consistency levels, there are always four entries instead: the level's name, its latencies, how it fares
     /// without the last data center, and the stale reads there. Each has a value in `share` and a caption in `count`.
-    pub measures: Vec<Measure>,
+    pub measures: Vec<ShopperProblem>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
     /// Whether the setting rules out stale reads under the run's faults. If it doesn't, a replay without stale reads may be
@@ -43,7 +43,7 @@ pub(crate) struct SettingCell {
 
 /// One kind of problem that shoppers had, such as stale reads, and how often it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Measure {
+pub(crate) struct ShopperProblem {
     pub name: &'static str,
     /// The share of visits that went wrong, such as "3.2%" or "none". A visit is one shopper's read, put and reload.
     pub share: String,

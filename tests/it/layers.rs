@@ -232,7 +232,7 @@ fn the_ring_and_the_pieces_draw_only_from_the_table_of_facts() {
     files.push(root.join("views/ring.rs"));
     for file in files {
         let text = std::fs::read_to_string(&file).expect("a text");
-        for word in [".store()", "Health::", ".primaries(", "World", "Moment", "TraceIndex"] {
+        for word in [".store()", "Health::", ".primaries(", "World", "ViewMoment", "TraceIndex"] {
             assert!(!text.contains(word), "{} uses {word}", file.display());
         }
     }

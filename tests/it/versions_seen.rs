@@ -36,7 +36,7 @@ use std::rc::Rc;
 type Known = BTreeMap<OpId, Vec<Rc<Version>>>;
 
 /// What the page draws and what the engine holds, for one key at one step.
-struct Moment<'a> {
+struct ShownRun<'a> {
     history: &'a History,
     world: &'a World,
     ledger: &'a Ledger,
@@ -97,7 +97,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
             let selection = Selection { key: Rc::clone(name), ..Selection::default() };
             let time = history.world().now();
             let scene = cache.scene(&View { history, time, selection: &selection });
-            let moment = Moment {
+            let moment = ShownRun {
                 history,
                 world: history.world(),
                 ledger: &ledger,
@@ -143,7 +143,7 @@ fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
     reconcile::of_answers(world.cluster().policy.versioning_of_copies(), records)
 }
 
-impl Moment<'_> {
+impl ShownRun<'_> {
     fn check(&self, seen: &mut BTreeSet<&'static str>) {
         let panel = &self.scene.versions;
         if self.copies().iter().any(|copy| copy.crdt.is_some()) {
@@ -205,7 +205,7 @@ impl Moment<'_> {
     }
 
     fn check_clients(&self, seen: &mut BTreeSet<&'static str>) {
-        let Moment { what, world, ledger, key, scene, .. } = self;
+        let ShownRun { what, world, ledger, key, scene, .. } = self;
         for (client, card) in world.clients().iter().zip(&scene.clients) {
             assert_eq!(card.key, scene.versions.key, "{what}");
             if !world.cluster().policy.has_leaders() {
@@ -269,7 +269,7 @@ impl Moment<'_> {
     }
 
     fn check_offsets(&self, seen: &mut BTreeSet<&'static str>) {
-        let Moment { what, world, scene, .. } = self;
+        let ShownRun { what, world, scene, .. } = self;
         for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
             let offset_us = host.node.skew_us() + self.drifted_us(host.node.id());
             assert_eq!(glyph.offset_us, offset_us, "{what}");
@@ -286,7 +286,7 @@ impl Moment<'_> {
     }
 
     fn check_rows(&self, _: &mut BTreeSet<&'static str>) {
-        let Moment { what, world, key, scene, .. } = self;
+        let ShownRun { what, world, key, scene, .. } = self;
         let panel = &scene.replicas;
         let holds_nothing = panel.rows.iter().all(|row| row.siblings.is_empty());
         // A stand-in may have a version that no primary has.

@@ -1,6 +1,6 @@
 //! What the class sees of a teacher's story between two presses: its stops, its results and its answers.
 
-use crate::question::{Measure, Review, Solver};
+use crate::question::{Review, Solver, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::scene::{StageView, Withheld};
@@ -154,7 +154,7 @@ impl Screens {
         Some(headline.into())
     }
 
-    fn measure_at(&self, screen: &Screen) -> Option<&Measure> {
+    fn measure_at(&self, screen: &Screen) -> Option<&StoryMeasure> {
         let Shows::Stop(ask) = screen.shows else { return None };
         Some(
             &self.review.questions.iter().find(|it| it.ask == ask)?.solution.as_ref().ok()?.measure,
@@ -164,10 +164,10 @@ impl Screens {
     /// Returns what the picture must leave out, because the shown question asks for it.
     pub fn withheld(&self) -> Option<Withheld> {
         match self.measure_at(&self.current()?)? {
-            Measure::Replicas => Some(Withheld::Replicas),
-            Measure::Order(..) => Some(Withheld::Order),
-            Measure::Quorum(QuorumWord::SmallestR) => Some(Withheld::R),
-            Measure::Quorum(QuorumWord::SmallestW) => Some(Withheld::W),
+            StoryMeasure::Replicas => Some(Withheld::Replicas),
+            StoryMeasure::Order(..) => Some(Withheld::Order),
+            StoryMeasure::Quorum(QuorumWord::SmallestR) => Some(Withheld::R),
+            StoryMeasure::Quorum(QuorumWord::SmallestW) => Some(Withheld::W),
             _ => None,
         }
     }
@@ -176,7 +176,7 @@ impl Screens {
     pub fn asks_order_soon(&self) -> bool {
         let Some(current) = self.current() else { return false };
         let mut coming = self.all[self.shown..].iter().take_while(|it| it.cue <= current.cue + 1);
-        coming.any(|it| matches!(self.measure_at(it), Some(Measure::Order(..))))
+        coming.any(|it| matches!(self.measure_at(it), Some(StoryMeasure::Order(..))))
     }
 
     /// Returns the speaker notes of the shown screen's stop. The first stop also has those above it.

@@ -10,7 +10,7 @@ use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::homework::spoken::spoken;
 use crate::lesson::{Act, Missing, NarratedStep, Press, Text};
-use crate::scenario::Moment;
+use crate::scenario::ScriptMoment;
 use crate::scenario::format::MoveWord;
 use crate::scene::{
     HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PuzzleCard, Reveal,
@@ -99,7 +99,7 @@ impl OpenLesson {
         Some(&self.lesson.steps().get(self.at)?.stop.as_ref()?.say)
     }
 
-    fn card_part(&self, run: &OpenRun, lessons: &Lessons, moment: &Moment<'_>) -> LessonPart {
+    fn card_part(&self, run: &OpenRun, lessons: &Lessons, moment: &ScriptMoment<'_>) -> LessonPart {
         if let Some(review) = self.phase.review() {
             return LessonPart::Reviews(review.clone());
         }
@@ -170,7 +170,7 @@ impl OpenLesson {
     fn question_part(
         &self,
         step: &NarratedStep,
-        moment: &Moment<'_>,
+        moment: &ScriptMoment<'_>,
         is_asking_why: bool,
     ) -> LessonPart {
         let Some(Quiz { prediction, draft, hands: votes, .. }) = self.phase.quiz() else {
@@ -291,7 +291,11 @@ fn menu_moves(pad: &Pad, allowed: &[MoveWord], values: ValueKind) -> Rc<str> {
 }
 
 /// Returns the text that follows a step's script.
-fn explanation(open: &OpenLesson, step: &NarratedStep, moment: &Moment<'_>) -> Option<Rc<str>> {
+fn explanation(
+    open: &OpenLesson,
+    step: &NarratedStep,
+    moment: &ScriptMoment<'_>,
+) -> Option<Rc<str>> {
     if open.is_off_script() {
         return Some(words::OFF_SCRIPT.into());
     }

@@ -9,7 +9,7 @@ use crate::app::{LessonMsg, Request};
 use crate::checked::narrow;
 use crate::lesson::{Act, LessonRun, NarratedStep};
 use crate::link;
-use crate::scenario::Moment;
+use crate::scenario::ScriptMoment;
 use crate::scenario::format::File;
 use crate::scenario::{self, json};
 use crate::sim::history::History;
@@ -61,7 +61,7 @@ impl OpenLesson {
     }
 
     /// Returns the run's state at `time`, in a form that resolves the lesson's names for requests.
-    pub(super) fn moment<'a>(&'a self, history: &'a History, time: SimTime) -> Moment<'a> {
+    pub(super) fn moment<'a>(&'a self, history: &'a History, time: SimTime) -> ScriptMoment<'a> {
         self.lesson.moment(history, time, &self.operations)
     }
 
@@ -81,7 +81,7 @@ impl OpenLesson {
         &'a self,
         history: &'a History,
         time: SimTime,
-    ) -> Moment<'a> {
+    ) -> ScriptMoment<'a> {
         match self.described(history) {
             Some(run) => run.moment(&self.lesson),
             None => self.moment(history, time),

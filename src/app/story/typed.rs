@@ -6,7 +6,7 @@ use crate::app::document::Edit;
 use crate::app::state::story_text::TypedSteps;
 use crate::app::story::{Outline, Revised, StoryEditor};
 use crate::notation::{self, Reading, Sequel, TypedText};
-use crate::question::Measure;
+use crate::question::StoryMeasure;
 use crate::scenario::{LineLabel, TeacherLine};
 use crate::sim::command::Command;
 use crate::sim::story::{RecordedStep, Start};
@@ -66,7 +66,7 @@ impl StoryEditor<'_> {
             TypedSteps::new(text, setup.into_iter().chain(rows).collect(), &reading.remarks);
         let mut answers =
             reading.teacher_lines.iter().map(|it| &it.1).filter(|it| it.label == LineLabel::Answer);
-        if let Some(unknown) = answers.find(|it| !Measure::is_known(&it.text))
+        if let Some(unknown) = answers.find(|it| !StoryMeasure::is_known(&it.text))
             && typed.error.is_none()
         {
             typed.error = Some(words::sentence(&question::unknown_form(&unknown.text)));

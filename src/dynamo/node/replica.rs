@@ -36,7 +36,7 @@ impl Incoming<'_> {
 }
 
 /// The fields of a `ReplicaGet`.
-pub(super) struct Question<'a> {
+pub(super) struct ReplicaGetFields<'a> {
     pub op: OpId,
     pub key: Key,
     pub replica: Replica,
@@ -199,11 +199,11 @@ impl Node {
         &self,
         env: Env<'_>,
         from: Endpoint,
-        get: Question<'_>,
+        get: ReplicaGetFields<'_>,
         version: RingVersion,
         effects: &mut Effects,
     ) {
-        let Question { op, key, replica, cells, digest, part, n, clock_us } = get;
+        let ReplicaGetFields { op, key, replica, cells, digest, part, n, clock_us } = get;
         let (n, is_own) = (n.min(env.cluster.policy.quorum.n), !replica.is_stand_in());
         if is_own && self.view.refuses_read(self.id, key, n, version) {
             return self.refuse_old(from, Some(op), key, replica, effects);

@@ -1,10 +1,10 @@
 //! Plays a question to find answers that are duplicates or can't be picked.
 
 use super::Inspection;
-use crate::lesson::answer::{Answer, AnswerForm, Measure};
+use crate::lesson::answer::{Answer, AnswerForm, LessonMeasure};
 use crate::lesson::predict::{LeftOut, Prediction};
 use crate::lesson::run::LessonRun;
-use crate::lesson::{Lesson, OtherSource, Question, traffic};
+use crate::lesson::{Lesson, LessonQuestion, OtherSource, traffic};
 use crate::scenario::Place;
 use crate::scenario::format::Value;
 use serde::Serialize;
@@ -13,7 +13,7 @@ impl Inspection<'_> {
     pub(super) fn ask(
         &mut self,
         lesson: &Lesson,
-        question: &Question,
+        question: &LessonQuestion,
         run: &mut LessonRun,
         place: &Place<'_>,
     ) {
@@ -22,7 +22,7 @@ impl Inspection<'_> {
         self.check_nodes_to_pick(&prediction, run, &place.field("measure"));
         let performance = run.play(lesson, &question.script);
         self.performed(&performance, &question.script, run, place, "do");
-        if let Measure::Traffic(word) = question.measure
+        if let LessonMeasure::Traffic(word) = question.measure
             && let Some(lack) = traffic::lack(run.moment(lesson).observed(), word)
         {
             self.fault(&place.field("measure"), lack);
@@ -41,7 +41,7 @@ impl Inspection<'_> {
     fn check_answers(
         &mut self,
         lesson: &Lesson,
-        question: &Question,
+        question: &LessonQuestion,
         prediction: &Prediction,
         place: &Place<'_>,
     ) {

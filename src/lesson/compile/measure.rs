@@ -2,7 +2,7 @@
 
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
-use crate::lesson::answer::{Answer, Measure, hashes, hundredths};
+use crate::lesson::answer::{Answer, LessonMeasure, hashes, hundredths};
 use crate::lesson::consistency::HistoryMeasure;
 use crate::lesson::{keys, traffic};
 use crate::scenario::format::{
@@ -19,7 +19,7 @@ pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: &format::Prediction,
     place: &Place<'_>,
-) -> Option<Measure> {
+) -> Option<LessonMeasure> {
     let head = one_form(scope, given, place)?;
     let field = &place.field(head);
     Some(match head {
@@ -32,12 +32,12 @@ pub(super) fn measure(
                 Holders => scope.writing_op(name, field),
                 _ => scope.op(name, field),
             };
-            Measure::Operation(op, fact)
+            LessonMeasure::Operation(op, fact)
         }
         "node" => {
             let node = scope.node(given.node.as_deref()?, field);
             let key = scope.used_key(given.key.as_deref(), place);
-            Measure::Node(
+            LessonMeasure::Node(
                 node,
                 key,
                 fact(scope, given, &[FactWord::Values, FactWord::Clock], place)?,
@@ -47,30 +47,32 @@ pub(super) fn measure(
             let key = scope.used_named_key(given.verdict.as_deref()?, field);
             use FactWord::{Linearizable, LostAcknowledgedWrites, Regular, StaleReads};
             let facts = [Linearizable, Regular, StaleReads, LostAcknowledgedWrites];
-            Measure::Verdict(key, fact(scope, given, &facts, place)?)
+            LessonMeasure::Verdict(key, fact(scope, given, &facts, place)?)
         }
         "preference_list" => {
-            Measure::PreferenceList(scope.key(given.preference_list.as_deref(), place))
+            LessonMeasure::PreferenceList(scope.key(given.preference_list.as_deref(), place))
         }
-        "quorum" => Measure::Quorum(given.quorum?),
+        "quorum" => LessonMeasure::Quorum(given.quorum?),
         "served" => {
             let ids = given.served.as_ref()?;
             if ids.is_empty() {
                 scope.error(field, "the list is empty; name an operation of each client");
             }
             let ops = ids.iter().enumerate().map(|(at, id)| scope.op(id, &field.item(at)));
-            Measure::Served(ops.collect())
+            LessonMeasure::Served(ops.collect())
         }
-        "compared" => Measure::Compared,
-        "consistency" => {
-            Measure::Consistency(HistoryMeasure::compile(scope, given.consistency.as_ref()?, field))
-        }
+        "compared" => LessonMeasure::Compared,
+        "consistency" => LessonMeasure::Consistency(HistoryMeasure::compile(
+            scope,
+            given.consistency.as_ref()?,
+            field,
+        )),
         "relation" => {
             let two = given.relation.as_ref()?;
             if two.a == two.b {
                 scope.error(field, "a version is always equal to itself; name two operations");
             }
-            Measure::Relation(
+            LessonMeasure::Relation(
                 scope.writing_op(&two.a, &field.field("a")),
                 scope.writing_op(&two.b, &field.field("b")),
             )
@@ -78,12 +80,14 @@ pub(super) fn measure(
         "ring" => {
             let ring = given.ring.as_ref()?;
             let node = ring.node.as_deref().map(|name| scope.node(name, &field.field("node")));
-            Measure::Ring(node, ring.copies.unwrap_or_default())
+            LessonMeasure::Ring(node, ring.copies.unwrap_or_default())
         }
-        "moved" => Measure::Moved(given.moved.as_ref()?.copies.unwrap_or_default()),
-        "keys" => Measure::Keys(given.keys?, KeysChoice::default()),
-        "traffic" => Measure::Traffic(given.traffic?),
-        _ => Measure::Holds(scope.claims(std::slice::from_ref(given.holds.as_ref()?), field)?),
+        "moved" => LessonMeasure::Moved(given.moved.as_ref()?.copies.unwrap_or_default()),
+        "keys" => LessonMeasure::Keys(given.keys?, KeysChoice::default()),
+        "traffic" => LessonMeasure::Traffic(given.traffic?),
+        _ => {
+            LessonMeasure::Holds(scope.claims(std::slice::from_ref(given.holds.as_ref()?), field)?)
+        }
     })
 }
 
@@ -118,12 +122,16 @@ fn one_form(
     Some(form.head)
 }
 
-fn count(scope: &mut Scope<'_>, given: &format::Prediction, place: &Place<'_>) -> Option<Measure> {
+fn count(
+    scope: &mut Scope<'_>,
+    given: &format::Prediction,
+    place: &Place<'_>,
+) -> Option<LessonMeasure> {
     let op = given.op.as_deref();
     let place_of_op = &place.field("op");
     match given.count? {
         CountedWord::Siblings => {
-            Some(Measure::Siblings(scope.used_key(given.key.as_deref(), place)))
+            Some(LessonMeasure::Siblings(scope.used_key(given.key.as_deref(), place)))
         }
         CountedWord::Messages => {
             let op = op.map(|name| scope.op(name, place_of_op));
@@ -135,13 +143,13 @@ fn count(scope: &mut Scope<'_>, given: &format::Prediction, place: &Place<'_>) -
                 let sentence = format!("unknown message kind; the kinds are {names}");
                 scope.error(&place.field("kind"), sentence);
             }
-            Some(Measure::Messages(op, known.flatten()))
+            Some(LessonMeasure::Messages(op, known.flatten()))
         }
         CountedWord::Holders => {
             if op.is_none() {
                 scope.error(place, "counting holders needs \"op\", the id of the write");
             }
-            op.map(|name| Measure::Holders(scope.writing_op(name, place_of_op)))
+            op.map(|name| LessonMeasure::Holders(scope.writing_op(name, place_of_op)))
         }
     }
 }
@@ -164,7 +172,7 @@ fn fact(
 
 fn fraction(
     scope: &mut Scope<'_>,
-    measure: &Measure,
+    measure: &LessonMeasure,
     given: &Value,
     place: &Place<'_>,
 ) -> Option<Answer> {
@@ -179,34 +187,36 @@ fn fraction(
 /// Parses a literal answer as the type that `measure` produces.
 pub(super) fn literal(
     scope: &mut Scope<'_>,
-    measure: &Measure,
+    measure: &LessonMeasure,
     given: &Value,
     place: &Place<'_>,
 ) -> Option<Answer> {
     let outcome = || read::<OutcomeWord>(given).map(Answer::Outcome);
     let (answer, expected) = match measure {
         // A lone text would otherwise be read as a list of one value.
-        Measure::Operation(_, FactWord::Values)
+        LessonMeasure::Operation(_, FactWord::Values)
             if *given == "unknown" || *given == "unavailable" =>
         {
             return outcome();
         }
-        Measure::Operation(_, FactWord::Values) | Measure::Node(_, _, FactWord::Values) => {
+        LessonMeasure::Operation(_, FactWord::Values)
+        | LessonMeasure::Node(_, _, FactWord::Values) => {
             let values = scenario::read_value::<Vec<format::Value>>(given, "values");
             let values =
                 values.map(|values| values.into_iter().map(format::Value::sorted).collect());
             (values.map(Answer::Values).or_else(outcome), "a list of values such as [[\"milk\"]]")
         }
-        Measure::Operation(_, FactWord::Clock) | Measure::Node(_, _, FactWord::Clock) => {
+        LessonMeasure::Operation(_, FactWord::Clock)
+        | LessonMeasure::Node(_, _, FactWord::Clock) => {
             let clock = read::<Clock>(given);
             for name in clock.iter().flat_map(Clock::keys) {
                 scope.check_actor(name, &place.field(name));
             }
             (clock.map(without_zeros).map(Answer::Clock), "a clock such as {\"A\": 1}")
         }
-        Measure::PreferenceList(_)
-        | Measure::Keys(KeysWord::Takers, _)
-        | Measure::Operation(_, FactWord::Acks | FactWord::Holders) => {
+        LessonMeasure::PreferenceList(_)
+        | LessonMeasure::Keys(KeysWord::Takers, _)
+        | LessonMeasure::Operation(_, FactWord::Acks | FactWord::Holders) => {
             let names = read::<Vec<String>>(given);
             for (at, name) in names.iter().flatten().enumerate() {
                 scope.node(name, &place.item(at));
@@ -214,35 +224,35 @@ pub(super) fn literal(
             let nodes = names.map(|names| Answer::Nodes(names.into_iter().collect()));
             (nodes, "a list of nodes such as [\"A\", \"B\"]")
         }
-        Measure::Operation(..) | Measure::Node(..) => {
+        LessonMeasure::Operation(..) | LessonMeasure::Node(..) => {
             (outcome(), "an outcome: ok, unavailable, unknown, pending or not-leader")
         }
-        Measure::Relation(..) => {
+        LessonMeasure::Relation(..) => {
             let relation = read::<RelationWord>(given).map(Answer::Relation);
             (relation, "before, after, equal or concurrent")
         }
-        Measure::Messages(..)
-        | Measure::Quorum(_)
-        | Measure::Siblings(_)
-        | Measure::Holders(_)
-        | Measure::Verdict(_, FactWord::StaleReads | FactWord::LostAcknowledgedWrites) => {
+        LessonMeasure::Messages(..)
+        | LessonMeasure::Quorum(_)
+        | LessonMeasure::Siblings(_)
+        | LessonMeasure::Holders(_)
+        | LessonMeasure::Verdict(_, FactWord::StaleReads | FactWord::LostAcknowledgedWrites) => {
             (read::<u64>(given).map(Answer::Number), "a number")
         }
-        Measure::Ring(..) | Measure::Moved(_) => {
+        LessonMeasure::Ring(..) | LessonMeasure::Moved(_) => {
             (fraction(scope, measure, given, place), "a fraction such as 0.25")
         }
-        Measure::Served(_) => {
+        LessonMeasure::Served(_) => {
             (read(given).map(Answer::Clients), "a list of clients such as [\"Alice\"]")
         }
-        Measure::Compared => {
+        LessonMeasure::Compared => {
             (read(given).map(hashes), "each hash's first and last leaf, such as [[1, 4], [1, 2]]")
         }
-        Measure::Keys(word, _) => keys::literal(*word, given),
-        Measure::Traffic(word) => traffic::literal(*word, given),
-        Measure::Consistency(HistoryMeasure { model: None, .. }) => {
+        LessonMeasure::Keys(word, _) => keys::literal(*word, given),
+        LessonMeasure::Traffic(word) => traffic::literal(*word, given),
+        LessonMeasure::Consistency(HistoryMeasure { model: None, .. }) => {
             (read(given).map(Answer::Model), "linearizable, sequential, causal, pram or none")
         }
-        Measure::Verdict(..) | Measure::Holds(_) | Measure::Consistency(_) => {
+        LessonMeasure::Verdict(..) | LessonMeasure::Holds(_) | LessonMeasure::Consistency(_) => {
             (read::<bool>(given).map(Answer::Is), "true or false")
         }
     };
@@ -253,10 +263,10 @@ pub(super) fn literal(
 }
 
 /// Returns an error message if no ring could give the answer `part` for this measure, such as a share of the keys above 1.
-fn out_of_range(measure: &Measure, part: Millionths) -> Option<&'static str> {
+fn out_of_range(measure: &LessonMeasure, part: Millionths) -> Option<&'static str> {
     let one = Millionths(Millionths::ONE);
     match measure {
-        Measure::Ring(None, _) => {
+        LessonMeasure::Ring(None, _) => {
             (part < one).then_some("the largest share can't be below the mean; write 1 or more")
         }
         _ => (part > one).then_some("a share must be between 0 and 1; write a third as 0.33"),

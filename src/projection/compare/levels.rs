@@ -4,7 +4,7 @@ use crate::check::sweep::{Setting, Sweep};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::policy::Quorum;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Measure, SettingCell, SettingsTable};
+use crate::scene::{SettingCell, SettingsTable, ShopperProblem};
 use crate::text::log;
 use crate::text::page::compare::{self as common, levels as words};
 use crate::time::SimDuration;
@@ -47,7 +47,7 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
     let (setting, far) = (sweep.plan.settings[at], centers.name(centers.last()));
     let tally = sweep.tallies.get(at);
     let outage = tally.and(sweep.outages.get(at));
-    let measure = |[share, count]: [String; 2], is_zero, is_severe| Measure {
+    let measure = |[share, count]: [String; 2], is_zero, is_severe| ShopperProblem {
         name: "",
         share,
         count,

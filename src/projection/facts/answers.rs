@@ -6,15 +6,15 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::live_versions::{Source, items};
 use crate::projection::request::QuorumProgress;
-use crate::projection::views::{Moment, quorum};
+use crate::projection::views::{ViewMoment, quorum};
 use crate::scene::{HeldValue, RequestKind, StageView};
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::{self, pieces as words, ring::Errand};
 use std::rc::Rc;
 
 impl Facts {
-    pub(super) fn add_answers(&mut self, moment: Moment<'_>) {
-        let Moment { index, history, selection, key, .. } = moment;
+    pub(super) fn add_answers(&mut self, moment: ViewMoment<'_>) {
+        let ViewMoment { index, history, selection, key, .. } = moment;
         let request = match selection.view {
             StageView::Ring => self.request.clone(),
             StageView::Quorum => quorum::shown_read(moment),
@@ -76,7 +76,7 @@ impl Facts {
 
 /// Returns the last full answer of each replica that counted toward the get's quorum.
 fn counted_answers<'a>(
-    moment: Moment<'a>,
+    moment: ViewMoment<'a>,
     get: &QuorumProgress,
 ) -> Vec<(Replica, Option<&'a Record>)> {
     let events = moment.index.operations.get(&get.op).into_iter().flat_map(|it| &it.events);
@@ -102,7 +102,7 @@ fn has_same_writes(one: &Record, other: &Record) -> bool {
 
 /// Formats a replica's earlier answer to a get. The text differs from that of the node's current versions, `now`.
 fn value_of(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     source: Source<'_>,
     answer: Option<&Record>,
     now: &[&Rc<Version>],

@@ -6,7 +6,7 @@ use crate::dynamo::message::{Envelope, Message, Outcome, Purpose};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{FlightRole, Omit, RequestKind, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, Loss};
@@ -59,8 +59,8 @@ pub(super) struct KeptHops {
 }
 
 impl KeptHops {
-    pub fn read(moment: Moment<'_>, request: Option<&QuorumProgress>) -> Self {
-        let Moment { history, index, extras, .. } = moment;
+    pub fn read(moment: ViewMoment<'_>, request: Option<&QuorumProgress>) -> Self {
+        let ViewMoment { history, index, extras, .. } = moment;
         let trace = history.trace();
         let invoked = request.and_then(|it| index.operations.get(&it.op)).map(|it| it.event);
         let first = match (
@@ -99,7 +99,12 @@ impl KeptHops {
         self.hops.push(hop);
     }
 
-    fn read_request(&mut self, moment: Moment<'_>, request: &QuorumProgress, event: &TraceEvent) {
+    fn read_request(
+        &mut self,
+        moment: ViewMoment<'_>,
+        request: &QuorumProgress,
+        event: &TraceEvent,
+    ) {
         let is_own = |flight: &Flight| {
             let message = &flight.envelope.message;
             message.op() == Some(request.op) && role(message) != FlightRole::Repair
@@ -160,7 +165,7 @@ impl KeptHops {
     }
 
     /// Adds a note to a node if `event` delivers a message about the key late, because it was held or delayed.
-    fn read_delay(&mut self, moment: Moment<'_>, event: &TraceEvent) -> Option<()> {
+    fn read_delay(&mut self, moment: ViewMoment<'_>, event: &TraceEvent) -> Option<()> {
         let TraceKind::Delivered(flight) = &event.kind else { return None };
         let op = flight.resumed.and(flight.envelope.message.op())?;
         let due = find(moment.history.trace(), flight.event)?.flight()?.ends_at?;
@@ -177,7 +182,7 @@ impl KeptHops {
         Some(())
     }
 
-    fn read_repair(&mut self, moment: Moment<'_>, event: &TraceEvent) {
+    fn read_repair(&mut self, moment: ViewMoment<'_>, event: &TraceEvent) {
         match &event.kind {
             TraceKind::Noted(node, Note::Stored { key, before, record, .. })
                 if *key == moment.key.id =>
@@ -209,7 +214,7 @@ impl KeptHops {
         }
     }
 
-    fn note(&mut self, moment: Moment<'_>, node: NodeId, errand: Errand) {
+    fn note(&mut self, moment: ViewMoment<'_>, node: NodeId, errand: Errand) {
         if is_taught(moment, errand) {
             self.errands.push((node, errand));
         }
@@ -218,7 +223,7 @@ impl KeptHops {
 
 /// Returns true if this kind of activity, such as a handoff or a repair, may be shown. It's false if the open lesson hasn't
 /// introduced it yet.
-fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
+fn is_taught(moment: ViewMoment<'_>, errand: Errand) -> bool {
     !moment.omitted.has(match errand {
         Errand::Forward => Omit::Forwarding,
         Errand::Handoff => Omit::Handoff,

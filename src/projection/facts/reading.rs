@@ -4,7 +4,7 @@ use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::version::Version;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::sim::client::{Client, OpKind, covers};
 use crate::sim::command::{ClientOp, WriteContext};
 use crate::text::page::version_view::Knowledge;
@@ -22,8 +22,8 @@ pub(crate) struct Reading {
 }
 
 impl Reading {
-    pub(in crate::projection) fn of(moment: Moment<'_>, client: &Client) -> Self {
-        let Moment { index, history, selection, key, extras, .. } = moment;
+    pub(in crate::projection) fn of(moment: ViewMoment<'_>, client: &Client) -> Self {
+        let ViewMoment { index, history, selection, key, extras, .. } = moment;
         let now = history.world().trace_length();
         let last = client.context(key.id);
         let pending = client.pending.values().rfind(|it| it.key == key.id);
@@ -81,7 +81,7 @@ impl Reading {
     }
 }
 
-fn newest_in(moment: Moment<'_>, context: &VectorClock) -> Vec<Rc<Version>> {
+fn newest_in(moment: ViewMoment<'_>, context: &VectorClock) -> Vec<Rc<Version>> {
     let mut newest: Vec<Rc<Version>> = Vec::new();
     for written in moment.index.versions.get(&moment.key.id).into_iter().flatten() {
         if written.event < moment.history.world().trace_length()

@@ -6,7 +6,7 @@ use crate::dynamo::policy::Repeats;
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::shop::{Outage, on_stage};
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{NodeLook, NodeState, Withheld};
 use crate::sim::history::History;
 use crate::sim::traffic::Shop;
@@ -74,8 +74,8 @@ pub(crate) struct RingFacts {
 }
 
 impl RingFacts {
-    pub(in crate::projection) fn of(moment: Moment<'_>, facts: &Facts) -> Self {
-        let Moment { history, selection, key, .. } = moment;
+    pub(in crate::projection) fn of(moment: ViewMoment<'_>, facts: &Facts) -> Self {
+        let ViewMoment { history, selection, key, .. } = moment;
         let world = history.world();
         let those = |is_meant: fn(&NodeRow) -> bool| {
             facts.nodes.iter().filter(|row| is_meant(row)).map(|row| NodeId(row.glyph.id)).collect()

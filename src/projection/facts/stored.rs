@@ -5,7 +5,7 @@ use crate::dynamo::ids::{Key, KeyId, NodeId};
 use crate::dynamo::node::Node;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::page::ring::LogState;
@@ -20,8 +20,8 @@ pub(crate) fn replicas(world: &World, key: Key) -> Vec<NodeId> {
 /// Returns the key's replicas, and every other node that ever stores the key or answers for it on this branch. That
 /// includes the future, so that the nodes don't move in the picture between steps. They're in ring order, grouped by data
 /// center.
-pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<NodeId> {
-    let Moment { index, history, selection, .. } = moment;
+pub(in crate::projection) fn holders(moment: ViewMoment<'_>, facts: &Facts) -> Vec<NodeId> {
+    let ViewMoment { index, history, selection, .. } = moment;
     let edge = history.edge_world();
     // The key may not be in use yet at the cursor.
     let key = edge.names().key_or_unused(&selection.key);
@@ -69,7 +69,10 @@ pub(crate) fn copies(world: &World, node: NodeId, key: KeyId) -> Vec<&Rc<Record>
 }
 
 /// Returns the Paxos proposal that a node has accepted, but not seen committed.
-pub(in crate::projection) fn unfinished_on(moment: Moment<'_>, node: NodeId) -> Option<&Record> {
+pub(in crate::projection) fn unfinished_on(
+    moment: ViewMoment<'_>,
+    node: NodeId,
+) -> Option<&Record> {
     let acceptor = moment.history.world().node(node)?.store().acceptor(moment.key.id)?;
     acceptor.unfinished().map(AsRef::as_ref)
 }

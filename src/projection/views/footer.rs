@@ -1,7 +1,7 @@
 //! Places the clients and a row of nodes below a picture, with room between them so that no message crosses the
 //! picture. Sizes are in unscaled CSS pixels.
 
-use super::Moment;
+use super::ViewMoment;
 use crate::projection::block::{ALL, Block};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
@@ -36,7 +36,7 @@ const DETAILS: [Detail; 5] = [
 /// Lays out a view with its footer. Returns the layout, and the area left for the view's picture. `least` gives the
 /// picture's minimum height for a given width.
 pub(super) fn place(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Facts,
     stage: &Layout,
     least: &dyn Fn(f64) -> f64,

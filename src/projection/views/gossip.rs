@@ -8,7 +8,7 @@ mod painter;
 mod place;
 mod switches;
 
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::news::{Silence, Spread, Topic, period};
@@ -27,8 +27,8 @@ pub(in crate::projection) fn next_change(selection: &Selection, now: SimTime) ->
     (selection.view == StageView::Gossip).then(next)
 }
 
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
-    let Moment { history, selection, now, .. } = moment;
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+    let ViewMoment { history, selection, now, .. } = moment;
     let world = history.world();
     // The picture mustn't depend on the frame in which it was drawn.
     let now = world.now().max(SimTime(now.as_us() / REDRAW_US * REDRAW_US));

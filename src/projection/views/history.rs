@@ -9,7 +9,7 @@ mod place;
 mod proof;
 mod replicas;
 
-use super::{Arranged, Memo, Moment};
+use super::{Arranged, Memo, ViewMoment};
 use crate::check::consistency::{LADDER, RunHistory};
 use crate::check::why::Question;
 use crate::dynamo::ids::{KeyId, OpId};
@@ -49,7 +49,7 @@ struct Subject {
 }
 
 impl Subject {
-    fn of(moment: Moment<'_>, facts: &Facts, cache: &mut HistoryCache) -> Self {
+    fn of(moment: ViewMoment<'_>, facts: &Facts, cache: &mut HistoryCache) -> Self {
         let focus = &moment.extras.history;
         let mut replicas = None;
         let (bars, mut rows) = match &focus.typed {
@@ -159,7 +159,7 @@ impl Subject {
 impl HistoryCache {
     fn run(
         &mut self,
-        Moment { index, history, key, extras, omitted, .. }: Moment<'_>,
+        ViewMoment { index, history, key, extras, omitted, .. }: ViewMoment<'_>,
     ) -> Rc<RunHistory> {
         let (until, focus) = (history.world().trace_length(), &extras.focus);
         let ops = || index.ledger.iter().filter(|op| op.invoked_event < until);
@@ -189,7 +189,7 @@ impl HistoryCache {
 }
 
 pub(super) fn draw(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Facts,
     stage: &Layout,
     cache: &mut HistoryCache,

@@ -9,18 +9,18 @@ mod middle;
 mod place;
 mod stats;
 
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::projection::layout::Layout;
 use crate::scene::{Drawing, Hue, Mark, Omit, Role};
 use crate::sim::preview::{Placed, TypicalLoads};
 use stats::KeyStats;
 
 pub(super) fn draw(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     stage: &Layout,
     typical: &mut TypicalLoads,
 ) -> Option<Arranged> {
-    let Moment { history, selection, .. } = moment;
+    let ViewMoment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| moment.omitted.has(Omit::Verdict) || placed.keys.is_empty());
     let stats = KeyStats::of(&placed, moment, typical);

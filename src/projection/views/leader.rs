@@ -1,7 +1,7 @@
 //! The picture of a single leader, which hashes nothing: the leader above its followers, each with its log.
 
 use super::sheet::{arrow, polyline, take_top};
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
@@ -35,7 +35,7 @@ const DETAILS: [Detail; 5] = [
     Detail { clients: ClientStyle::Line, disc: 26.0, cart_stack: 45.0 },
 ];
 
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let world = moment.history.world();
     let leader = world.newest_leader().unwrap_or(NodeId(0));
     let first = facts.replicas.first().copied().unwrap_or(leader);

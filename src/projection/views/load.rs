@@ -6,7 +6,7 @@ mod columns;
 mod plot;
 
 use super::sheet::{take_top, text};
-use super::{Arranged, Memo, Moment};
+use super::{Arranged, Memo, ViewMoment};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout};
 use crate::projection::load::{load, scored};
@@ -91,8 +91,12 @@ fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> 
     Some(places)
 }
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) -> Option<Arranged> {
-    let Moment { history, selection, extras, .. } = moment;
+pub(super) fn draw(
+    moment: ViewMoment<'_>,
+    stage: &Layout,
+    cache: &mut LoadCache,
+) -> Option<Arranged> {
+    let ViewMoment { history, selection, extras, .. } = moment;
     let is_narrated = !selection.offers_settings;
     let (focus, has_score) = (&extras.focus, extras.focus.chart.is_some());
     let wanted = Wanted {

@@ -3,7 +3,7 @@
 
 mod arrangement;
 
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::NodeId;
@@ -43,7 +43,7 @@ pub(crate) fn nodes_at<'a>(
     })
 }
 
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let world = moment.history.world();
     let selection = moment.selection;
     let all = world.cluster().data_centers.as_ref()?;

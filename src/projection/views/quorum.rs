@@ -10,7 +10,7 @@ mod paint;
 mod place;
 mod verdict;
 
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
 use crate::projection::pieces::cart_stack::CartStacks;
@@ -23,12 +23,12 @@ use verdict::Conclusion;
 
 /// Returns the quorum of the get that the Quorum view explains. Unlike the Ring view, the Quorum view keeps showing that
 /// get after the user's next action.
-pub(in crate::projection) fn shown_read(moment: Moment<'_>) -> Option<QuorumProgress> {
+pub(in crate::projection) fn shown_read(moment: ViewMoment<'_>) -> Option<QuorumProgress> {
     let bands = Bands::of(moment);
     if bands.is_read_first() { None } else { Some(bands.read?.quorum) }
 }
 
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let bands = Bands::of(moment);
     let verdict = Conclusion::of(moment, facts, &bands);
     let row = stored::holders(moment, facts);

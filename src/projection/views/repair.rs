@@ -8,7 +8,7 @@ mod story;
 mod trees;
 mod window;
 
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::dynamo::ids::Key;
 use crate::projection::layout::Layout;
 use crate::scene::{Drawing, ShownTrees, TreePlace};
@@ -16,7 +16,7 @@ use pair::Pair;
 use std::rc::Rc;
 use window::Window;
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, stage: &Layout) -> Option<Arranged> {
     let pair = Pair::of(moment)?;
     let (window, choice) = (Window::of(&pair), moment.selection.repair);
     let [pinned, pointed] =

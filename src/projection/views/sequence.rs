@@ -21,7 +21,7 @@ mod spacing;
 mod story;
 mod window;
 
-use super::{Moment, notice};
+use super::{ViewMoment, notice};
 use crate::dynamo::ids::KeyId;
 use crate::projection::facts::Facts;
 use crate::projection::facts::key_trace::Reader;
@@ -134,8 +134,13 @@ impl Spacings {
 pub(super) struct SequenceCache(Option<(Source, Reader, Spacings)>);
 
 impl SequenceCache {
-    pub fn draw(&mut self, moment: Moment<'_>, facts: &Rc<Facts>, stage: &Layout) -> Rc<Picture> {
-        let Moment { history, selection, extras, .. } = moment;
+    pub fn draw(
+        &mut self,
+        moment: ViewMoment<'_>,
+        facts: &Rc<Facts>,
+        stage: &Layout,
+    ) -> Rc<Picture> {
+        let ViewMoment { history, selection, extras, .. } = moment;
         let world = history.world();
         // The key may not be in use yet at the cursor.
         let key = history.edge_world().names().key_or_unused(&selection.key).id;

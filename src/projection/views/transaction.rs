@@ -7,7 +7,7 @@ mod paint;
 mod rounds;
 
 use super::sheet::Sheet;
-use super::{Arranged, Moment, footer};
+use super::{Arranged, ViewMoment, footer};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::scene::Omit;
@@ -17,7 +17,7 @@ use crate::sort::Sorted;
 use rounds::Transaction;
 
 pub(super) fn draw(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Facts,
     stage: &Layout,
     transactions: &[Transaction<'_>],
@@ -34,8 +34,8 @@ pub(super) fn draw(
 
 /// Picks the transaction to show and the one that competes with it, in the order they began. It starts from the inspected
 /// request, or else the key's last write or serial read. Returns `None` if that request doesn't use Paxos.
-pub(super) fn shown(moment: Moment<'_>) -> Option<Vec<Transaction<'_>>> {
-    let Moment { index, history, selection, .. } = moment;
+pub(super) fn shown(moment: ViewMoment<'_>) -> Option<Vec<Transaction<'_>>> {
+    let ViewMoment { index, history, selection, .. } = moment;
     if !history.beginning().cluster().policy.offers.paxos {
         return None;
     }

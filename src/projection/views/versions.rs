@@ -18,7 +18,7 @@ mod times;
 mod verdict;
 
 use super::sheet::{NOTE, Sheet, Slot};
-use super::{Arranged, Moment, footer};
+use super::{Arranged, ViewMoment, footer};
 use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, MARGIN};
 use crate::scene::{Anchor, Area, Drawing, Omit, Order};
@@ -35,7 +35,7 @@ const HEIGHT_LEAST: f64 = 110.0;
 const SPARSE: (f64, f64) = (520.0, 280.0);
 const ZOOM_MAX: f64 = 1.3;
 
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let lineage = Lineage::of(moment, facts);
     let least = HEIGHT_LEAST.max(match lineage.order {
         _ if moment.index.ledger.is_merging(moment.key.id) => 0.0,
@@ -152,7 +152,7 @@ fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Compa
     }
 }
 
-const fn empty(moment: Moment<'_>) -> &'static str {
+const fn empty(moment: ViewMoment<'_>) -> &'static str {
     if moment.extras.purpose.is_export() { words::EMPTY } else { labels::VERSIONS_EMPTY }
 }
 

@@ -5,7 +5,7 @@ mod fates;
 mod latency;
 
 use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
-use super::{Arranged, Moment};
+use super::{Arranged, ViewMoment};
 use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::Layout;
@@ -27,7 +27,7 @@ struct Opening {
     totals: Totals,
 }
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<Arranged> {
+pub(super) fn draw(moment: ViewMoment<'_>, stage: &Layout, chart: Chart) -> Option<Arranged> {
     let (layout, room) = stage.fit(&[()], 1, |layout, ()| place(layout))?;
     let mut sheet = Sheet::new(&layout, room);
     let (whole, focus) = (sheet.whole().inset(4.0, 0.0), &moment.extras.focus);
@@ -87,7 +87,7 @@ fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {
 
 /// Returns the last `most` periods with simulated shoppers' traffic, oldest first. Includes a period that the lesson's step
 /// is about to play.
-fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
+fn openings(moment: ViewMoment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
     let (history, focus) = (moment.history, &moment.extras.focus);
     let (done, is_open) = (history.done().len(), history.world().shop().is_some_and(Shop::is_open));
     let played = history.openings().map(|(at, seconds)| (at + 1, history.visits_in(seconds)));
@@ -110,7 +110,7 @@ fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
 
 /// Returns a chart's title in a long and a short form. The title describes the cluster after the run's first `commands`
 /// commands. The count may include a lesson's upcoming commands.
-fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
+fn title(moment: ViewMoment<'_>, chart: Chart, commands: usize) -> [String; 2] {
     let history = moment.history;
     let (mut policy, mut pause) = (&history.beginning().cluster().policy, SimDuration::ZERO);
     let (mut down, mut slow) = (Vec::<NodeId>::new(), Vec::new());

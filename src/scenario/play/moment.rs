@@ -10,12 +10,12 @@ use crate::time::SimTime;
 
 /// A point in a run, with the file's operation names resolved. It's rebuilt from the history, so it's correct
 /// after seeking or branching.
-pub struct Moment<'a> {
+pub struct ScriptMoment<'a> {
     pub(super) history: &'a History,
     pub(super) script: ScriptState,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> ScriptMoment<'a> {
     /// Creates a view of the run at `at`. `ops` lists the operations started so far, in file order.
     pub fn new(scenario: &Scenario, history: &'a History, at: SimTime, ops: &[OpId]) -> Self {
         let script = ScriptState {

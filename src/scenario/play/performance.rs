@@ -1,7 +1,7 @@
 //! Plays script steps on the caller's history, at the caller's pace.
 
 use super::performer::Performer;
-use super::{CheckedExpectation, Moment};
+use super::{CheckedExpectation, ScriptMoment};
 use crate::dynamo::ids::OpId;
 use crate::limits::TRIAL_STEPS_MAX;
 use crate::scenario::compiled::{Scenario, Script};
@@ -42,7 +42,7 @@ impl Performance {
         let mut ops = ops.to_vec();
         // Keep the indexes aligned: skipping steps leaves too few operations, and "show me" adds extra ones.
         ops.resize(script.begun, OpId(u32::MAX));
-        let Moment { script: state, .. } = Moment::new(scenario, history, at, &ops);
+        let ScriptMoment { script: state, .. } = ScriptMoment::new(scenario, history, at, &ops);
         Self { script: script.clone(), performer: Performer::new(state), is_over: false }
     }
 

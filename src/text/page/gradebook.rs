@@ -30,7 +30,8 @@ pub(crate) const TOO_MANY_CELLS: &str =
     "This sheet has too many cells. Export fewer columns, to stay well under a million cells.";
 pub(crate) const NEEDS_ASSIGNMENT: &str =
     "These totals leave out your own problems and lessons. Paste the assignment's link above.";
-pub(crate) const WAITS_FOR_ASSIGNMENT: &str = "No mark is filled in until you paste the assignment's link.";
+pub(crate) const WAITS_FOR_ASSIGNMENT: &str =
+    "No mark is filled in until you paste the assignment's link.";
 pub(crate) const TAKES_LABELS: &str = "This column takes the labels of a Moodle scale, not numbers. Set its grade type to Point, and export it again.";
 pub(crate) const CONFLICT: &str =
     "Its ids and names don't point to the same student. Enter this mark yourself.";

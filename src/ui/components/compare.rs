@@ -1,7 +1,7 @@
 //! The card that compares settings of R and W, and the button that opens it.
 
 use crate::app::{CompareMsg, ComparePanel, CompareState};
-use crate::scene::{Measure, SettingCell, SettingsTable};
+use crate::scene::{SettingCell, SettingsTable, ShopperProblem};
 use crate::text::page::compare::{MEASURES, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
@@ -148,7 +148,7 @@ fn cell(cell: &SettingCell, lead: usize, is_dense: bool) -> (Html, u8) {
     let latency = |(request, ms): (&'static str, &String)| {
         html! { <span class="compare-latency">{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
     };
-    let other = |it: &Measure| {
+    let other = |it: &ShopperProblem| {
         html! { <span class={classes!(it.is_severe.then_some("is-severe"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
     };
     let others = cell.measures.iter().enumerate().filter(|(at, it)| *at != lead && !it.is_zero);
@@ -168,7 +168,7 @@ fn cell(cell: &SettingCell, lead: usize, is_dense: bool) -> (Html, u8) {
 }
 
 fn level(cell: &SettingCell) -> Html {
-    let part = |it: &Measure| {
+    let part = |it: &ShopperProblem| {
         let class = if it.is_severe {
             "is-severe"
         } else if it.is_zero {

@@ -1,6 +1,6 @@
 //! The latest versions of a key: live, superseded and lost versions.
 
-use super::{Moment, assert_clock, shows};
+use super::{ShownRun, assert_clock, shows};
 use crate::check::judge;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::version::{Record, Version};
@@ -8,7 +8,7 @@ use crate::scene::{ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter,
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-impl Moment<'_> {
+impl ShownRun<'_> {
     /// Returns true if only a copy's clock still shows that `version` was superseded. That happens when truncation drops
     /// `version` from its successor's clock.
     fn is_forgotten(&self, version: &Version) -> bool {
@@ -23,7 +23,7 @@ impl Moment<'_> {
     pub(super) fn check_live(&self, panel: &VersionsPanel, seen: &mut BTreeSet<&'static str>) {
         let live: Vec<&VersionGlyph> = panel.versions.iter().filter(|one| one.live).collect();
         let held = self.held();
-        let Moment { what, .. } = self;
+        let ShownRun { what, .. } = self;
         for glyph in &live {
             let is_it = |version: &&&Rc<Version>| {
                 let has_stamp = glyph.stamp_us.is_none_or(|stamp| stamp == version.timestamp_us);
@@ -80,7 +80,7 @@ impl Moment<'_> {
     }
 
     pub(super) fn check_clocks(&self, panel: &VersionsPanel, seen: &mut BTreeSet<&'static str>) {
-        let Moment { what, world, .. } = self;
+        let ShownRun { what, world, .. } = self;
         let is_shared = panel.order == Order::Clocks && panel.live > 1;
         assert_eq!(is_shared, !panel.shared_clock.is_empty(), "{what}");
         for glyph in &panel.versions {
@@ -116,14 +116,14 @@ impl Moment<'_> {
                 let mut entries = other.clock.entries.iter();
                 let descends = entries.all(|entry| counter(entry) >= entry.counter);
                 let is_over = descends && one.clock != other.clock;
-                let Moment { what, .. } = self;
+                let ShownRun { what, .. } = self;
                 assert_eq!(version.supersedes(older), is_over, "{what}: {version:?}, {older:?}");
             }
         }
     }
 
     pub(super) fn check_lost(&self, panel: &VersionsPanel, seen: &mut BTreeSet<&'static str>) {
-        let Moment { what, world, ledger, key, .. } = self;
+        let ShownRun { what, world, ledger, key, .. } = self;
         let verdict = judge::judge(ledger, world, world.now(), *key, self.initial.as_ref());
         let verdict = verdict.expect("a verdict");
         let lost: Vec<u32> = verdict.lost_acknowledged_writes.iter().map(|lost| lost.0).collect();

@@ -35,8 +35,12 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
         };
         let place = format!("{name}, event {}", line.event);
         claims.check_words(run, &place, &headline.text);
-        let moment =
-            Moment { history: &history, ledger: &ledger, scene: &scene, headline: &headline };
+        let moment = ShownHeadline {
+            history: &history,
+            ledger: &ledger,
+            scene: &scene,
+            headline: &headline,
+        };
         for (kind, is_true) in headline.text.split(". ").filter_map(|it| moment.judge(it)) {
             claims.check(kind, is_true, &place, &headline.text);
         }
@@ -57,7 +61,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     }
 }
 
-struct Moment<'a> {
+struct ShownHeadline<'a> {
     history: &'a History,
     ledger: &'a Ledger,
     scene: &'a Scene,
@@ -68,7 +72,7 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
     Some(text.strip_prefix(start)?.split_once(end)?.0)
 }
 
-impl Moment<'_> {
+impl ShownHeadline<'_> {
     fn world(&self) -> &World {
         self.history.world()
     }

@@ -5,7 +5,7 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::projection::clocks::order;
 use crate::projection::facts::stored;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
 use crate::scene::NodeState;
 use crate::sim::command::Command;
@@ -33,7 +33,12 @@ pub(super) struct ChangedLinks {
 
 impl Reader {
     /// Records a command as a note on a lane or as a remark. `before` is the world just before the command.
-    pub(super) fn read_command(&mut self, moment: Moment<'_>, command: &Command, before: &World) {
+    pub(super) fn read_command(
+        &mut self,
+        moment: ViewMoment<'_>,
+        command: &Command,
+        before: &World,
+    ) {
         let is_shown = |key: Option<&Rc<str>>| key.is_none_or(|it| *it == moment.selection.key);
         let mut tell = |nodes: &[NodeId], what| self.tell(moment, nodes, Incident::Told(what));
         match command {
@@ -147,14 +152,14 @@ impl Reader {
 
     /// Notes a promotion on the node's lane, unless the node now leads. A node that leads gets a note about its takeover
     /// instead.
-    fn read_promotion(&mut self, moment: Moment<'_>, node: NodeId) {
+    fn read_promotion(&mut self, moment: ViewMoment<'_>, node: NodeId) {
         if self.world.node(node).is_none_or(|it| !it.leads()) {
             self.tell(moment, &[node], Incident::Told(Intervention::Promote));
         }
     }
 
     /// Starts the lanes of the nodes that have joined since `before`, and returns the first of those nodes.
-    fn read_joins(&mut self, moment: Moment<'_>, before: &World) -> Option<NodeId> {
+    fn read_joins(&mut self, moment: ViewMoment<'_>, before: &World) -> Option<NodeId> {
         let added = self.world.hosts().iter().skip(before.hosts().len());
         let (joiners, now) = (Vec::from_iter(added.map(|it| it.node.id())), self.now());
         for &node in &joiners {
@@ -167,7 +172,7 @@ impl Reader {
         joiners.first().copied()
     }
 
-    pub(super) fn has_lane(&self, moment: Moment<'_>, owner: Endpoint) -> bool {
+    pub(super) fn has_lane(&self, moment: ViewMoment<'_>, owner: Endpoint) -> bool {
         let key = self.world.names().key_or_unused(&moment.selection.key);
         self.key_trace.entrances.iter().any(|(known, _)| *known == end(owner))
             || matches!(owner, Endpoint::Node(node) if stored::replicas(&self.world, key).contains(&node))
@@ -175,7 +180,7 @@ impl Reader {
 
     /// Puts a note about `incident` on the lane of each of `nodes`. The nodes without a lane are named in a remark
     /// instead.
-    pub(super) fn tell(&mut self, moment: Moment<'_>, nodes: &[NodeId], incident: Incident) {
+    pub(super) fn tell(&mut self, moment: ViewMoment<'_>, nodes: &[NodeId], incident: Incident) {
         self.remark_on_others(moment, nodes, &words::incident(incident, self.world.names()));
         for &node in nodes {
             if self.has_lane(moment, node.into()) {
@@ -184,7 +189,7 @@ impl Reader {
         }
     }
 
-    fn tell_of(&mut self, moment: Moment<'_>, end: Endpoint, incident: Incident) {
+    fn tell_of(&mut self, moment: ViewMoment<'_>, end: Endpoint, incident: Incident) {
         match end {
             Endpoint::Node(node) => self.tell(moment, &[node], incident),
             Endpoint::Client(_) => self.report(end, incident),
@@ -192,7 +197,7 @@ impl Reader {
     }
 
     /// Adds a note for each drifting clock that says how far it's off at `now`.
-    pub(super) fn tell_drifted(&mut self, moment: Moment<'_>, now: SimTime) {
+    pub(super) fn tell_drifted(&mut self, moment: ViewMoment<'_>, now: SimTime) {
         let world = Rc::clone(&self.world);
         for (of, clock) in world.clocks() {
             let offset_us = clock.rounded_offset_us(now);
@@ -204,7 +209,7 @@ impl Reader {
 
     /// Adds `note` as a remark on the diagram if any of `nodes` has no lane to show it on. The remark names all of `nodes`,
     /// those without a lane first. Those with a lane keep it from now on, even if the key moves away.
-    fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
+    fn remark_on_others(&mut self, moment: ViewMoment<'_>, nodes: &[NodeId], note: &str) {
         let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
             nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));
         shown.iter().for_each(|&node| self.enter(node.into()));

@@ -3,7 +3,7 @@
 use super::{Entry, Partition, Reader, Span};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::partition::Groups;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::sim::world::World;
 use crate::text::page::sequence::remarks as words;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ fn one_way(world: &World, sides: &[Vec<Endpoint>]) -> Option<String> {
 }
 
 impl Reader {
-    pub(super) fn read_partition(&mut self, moment: Moment<'_>, world: &World) {
+    pub(super) fn read_partition(&mut self, moment: ViewMoment<'_>, world: &World) {
         let (sides, now) = (Groups::of(world).all().to_vec(), self.now());
         let one_way = one_way(world, &sides);
         let label = one_way.as_deref().unwrap_or(words::PARTITION).to_owned();

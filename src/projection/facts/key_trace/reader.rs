@@ -10,7 +10,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::projection::clocks;
 use crate::projection::facts::stored;
 use crate::projection::request::RequestView;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::why::end;
 use crate::scene::{Order, QuorumResult};
 use crate::sim::command::ClientOp;
@@ -107,7 +107,7 @@ impl Reader {
     }
 
     /// Reads the trace's new events up to the cursor, and adds them to the `KeyTrace`.
-    pub fn catch_up(&mut self, moment: Moment<'_>) {
+    pub fn catch_up(&mut self, moment: ViewMoment<'_>) {
         let trace = moment.history.trace();
         let mut rest = &trace[place(trace, self.next)..];
         while let [first, later @ ..] = rest {
@@ -151,7 +151,7 @@ impl Reader {
         }
     }
 
-    fn read(&mut self, moment: Moment<'_>, event: &TraceEvent) {
+    fn read(&mut self, moment: ViewMoment<'_>, event: &TraceEvent) {
         let history = moment.history;
         // The visits before a watched one have left copies, but no events.
         let is_visit = history.watched().is_some() && matches!(event.kind, TraceKind::Invoked(..));
@@ -205,7 +205,7 @@ impl Reader {
         }
     }
 
-    fn read_note(&mut self, moment: Moment<'_>, node: NodeId, note: &Note) {
+    fn read_note(&mut self, moment: ViewMoment<'_>, node: NodeId, note: &Note) {
         let now = self.now();
         match note {
             Note::Stored { key, replica, record, .. } if *key == self.key => {
@@ -346,7 +346,7 @@ impl Reader {
         });
     }
 
-    fn end_call(&mut self, Moment { index, history, .. }: Moment<'_>, op: OpId) {
+    fn end_call(&mut self, ViewMoment { index, history, .. }: ViewMoment<'_>, op: OpId) {
         let Some(at) = self.key_trace.call_of(op).filter(|it| self.pending_calls.contains(it))
         else {
             return;
@@ -410,7 +410,7 @@ impl Reader {
     }
 
     /// Records a message's arrival. Call it after the arrival's effects have been read.
-    fn arrive(&mut self, moment: Moment<'_>, flight: &Rc<Flight>) {
+    fn arrive(&mut self, moment: ViewMoment<'_>, flight: &Rc<Flight>) {
         let has_counted = self.has_counted;
         let has_changed_copy = self.column.entries.iter().any(|it| matches!(it, Entry::Holds(_)));
         // Even a handoff that brings nothing new makes its sender drop the hint.

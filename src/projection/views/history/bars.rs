@@ -1,6 +1,6 @@
 //! The requests of a typed history or of a run, in the same form.
 
-use super::{BARS_MAX, Moment};
+use super::{BARS_MAX, ViewMoment};
 use crate::check::consistency::notation::TypedHistory;
 use crate::check::consistency::{Access, Request, RunHistory};
 use crate::checked::narrow;
@@ -73,7 +73,7 @@ pub(super) struct Ending {
 impl Ending {
     /// Returns the contents of the last picture in an exported series. Returns `None` outside a series, or if one picture
     /// can't hold all of the run's requests.
-    pub fn of(Moment { index, history, extras, .. }: Moment<'_>) -> Option<Self> {
+    pub fn of(ViewMoment { index, history, extras, .. }: ViewMoment<'_>) -> Option<Self> {
         extras.sequence.series_start?;
         let ops = Vec::from_iter(index.ledger.iter().filter(|op| !op.is_partial));
         let has_keys = ops.windows(2).any(|pair| pair[0].key != pair[1].key);
@@ -116,7 +116,7 @@ fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
 
 /// Returns the color of the version that a request wrote or read, as in the list of versions. If several writes share a
 /// color, only the newest write's version gets it.
-fn version_color(moment: Moment<'_>, ops: &[OpRecord], of: &OpRecord) -> Option<VersionLetter> {
+fn version_color(moment: ViewMoment<'_>, ops: &[OpRecord], of: &OpRecord) -> Option<VersionLetter> {
     let letter = |write: OpId| {
         let mut versions = moment.index.versions.get(&of.key)?.iter();
         Some(versions.find(|it| !it.mixed && it.version.origin == write)?.letter)
@@ -179,7 +179,7 @@ impl Bars {
         }
     }
 
-    pub fn of_run(moment: Moment<'_>, facts: &Facts, run: &RunHistory) -> Self {
+    pub fn of_run(moment: ViewMoment<'_>, facts: &Facts, run: &RunHistory) -> Self {
         let (world, focus) = (moment.history.world(), &moment.extras.focus);
         let names = world.names();
         let keys = run.ops.iter().map(|op| &**names.key(op.key));

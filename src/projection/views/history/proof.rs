@@ -1,6 +1,6 @@
 //! The verdict for each consistency guarantee, with the requests and the sentence that prove it.
 
-use super::Moment;
+use super::ViewMoment;
 use super::bars::Bars;
 use crate::check::consistency::{
     Conflict, Consistency, Judged, LADDER, Link, Order, Request, RunHistory, Rung, Unfit,
@@ -153,7 +153,7 @@ pub(super) fn of_typed(typed: &Judged, bars: &Bars, is_export: bool) -> Vec<Row>
     LADDER.map(row).into()
 }
 
-pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<Row> {
+pub(super) fn of_run(moment: ViewMoment<'_>, run: &RunHistory, bars: &Bars) -> Vec<Row> {
     let world = moment.history.world();
     let session =
         |guarantee, at: usize, kept, broken: fn(words::Said<'_>, words::Said<'_>) -> String| {

@@ -1,6 +1,6 @@
 //! The numbers that the picture and its headline share, and which of them the headline is about.
 
-use super::Moment;
+use super::ViewMoment;
 use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
@@ -65,8 +65,12 @@ fn tense(placed: &Placed<'_>) -> Tense {
 }
 
 impl<'a> KeyStats<'a> {
-    pub(super) fn of(placed: &'a Placed<'a>, moment: Moment<'_>, known: &mut TypicalLoads) -> Self {
-        let (Moment { history, omitted, .. }, values) = (moment, moment.all_values());
+    pub(super) fn of(
+        placed: &'a Placed<'a>,
+        moment: ViewMoment<'_>,
+        known: &mut TypicalLoads,
+    ) -> Self {
+        let (ViewMoment { history, omitted, .. }, values) = (moment, moment.all_values());
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let choice = placed.choice;
         let (cluster, tense) = (placed.world.cluster(), tense(placed));
@@ -155,7 +159,7 @@ impl<'a> KeyStats<'a> {
     /// own headline stays.
     pub(super) fn headline(
         &self,
-        Moment { history, selection, extras, .. }: Moment<'_>,
+        ViewMoment { history, selection, extras, .. }: ViewMoment<'_>,
     ) -> Option<Headline> {
         let line = |text: String, tone| {
             Some(Headline { cure: None, text: text.into(), tone, question: None })

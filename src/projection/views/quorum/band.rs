@@ -1,6 +1,6 @@
 //! Which nodes counted for a request, as its coordinator reported them up to the cursor.
 
-use super::super::Moment;
+use super::super::ViewMoment;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
@@ -69,7 +69,7 @@ struct Attempt<'a> {
 
 /// Returns the name of the client that will next read the selected key in this lesson step. If `is_read` is false, returns
 /// the next writer instead.
-pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
+pub(super) fn upcoming(moment: ViewMoment<'_>, is_read: bool) -> Option<&str> {
     let mut requests = moment.extras.focus.upcoming_requests();
     let next =
         requests.find(|it| it.key == moment.selection.key && it.operation.is_read() == is_read)?;
@@ -79,8 +79,8 @@ pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
 impl<'a> Bands<'a> {
     /// Picks the key's last write and last read, or the inspected request and its counterpart. A stale read's
     /// counterpart is the write that it missed.
-    pub fn of(moment: Moment<'a>) -> Self {
-        let Moment { index, history, selection, key, .. } = moment;
+    pub fn of(moment: ViewMoment<'a>) -> Self {
+        let ViewMoment { index, history, selection, key, .. } = moment;
         let now = history.world().trace_length();
         let begun = || index.ledger.iter().filter(|it| it.key == key.id && it.invoked_event < now);
         let reads = || begun().filter(|it| it.kind == OpKind::Get && !index.is_transaction(it.op));
@@ -144,7 +144,7 @@ impl<'a> Bands<'a> {
 }
 
 impl<'a> Band<'a> {
-    fn of(moment: Moment<'a>, record: &'a OpRecord) -> Option<Self> {
+    fn of(moment: ViewMoment<'a>, record: &'a OpRecord) -> Option<Self> {
         let (world, trace) = (moment.history.world(), moment.history.trace());
         let operation = moment.index.operations.get(&record.op)?;
         let mut request = &operation.request;

@@ -1,6 +1,6 @@
 //! Splits the bands by data center. Each gets its name and its own count, in line with its replicas.
 
-use super::super::Moment;
+use super::super::ViewMoment;
 use super::super::sheet::line;
 use super::band::Band;
 use super::paint::{Painter, Side};
@@ -24,7 +24,7 @@ fn share(all: &DataCenters, band: &Band<'_>, center: u8) -> Share {
 }
 
 /// Returns one sentence for each data center, for screen readers.
-pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
+pub(super) fn described(moment: ViewMoment<'_>, band: &Band<'_>) -> Vec<String> {
     let Some(all) = moment.history.world().several_centers() else { return Vec::new() };
     let sentence = |id| words::share(all.name(id), share(all, band, id)).swap_remove(0) + ".";
     all.copies().ids().map(sentence).collect()
@@ -33,7 +33,7 @@ pub(super) fn described(moment: Moment<'_>, band: &Band<'_>) -> Vec<String> {
 /// Returns a sentence that says whether the next read's quorum must overlap the quorum of `write`. Returns `None` unless
 /// the read quorum is counted per data center.
 pub(super) fn next_read(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     write: &Band<'_>,
     replicas: &[NodeId],
 ) -> Option<String> {

@@ -11,7 +11,7 @@ use crate::projection::layout::{Layout, Stall, tenths};
 use crate::projection::pieces::slots::Slots;
 use crate::projection::pieces::{GAP, TEXT, TEXT_LARGE};
 use crate::projection::typeset::Font;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, QuorumResult, Role, Shape};
 use crate::text::page::quorum as words;
 
@@ -22,7 +22,7 @@ pub(super) enum Side {
 }
 
 pub(super) struct Painter<'a> {
-    pub moment: Moment<'a>,
+    pub moment: ViewMoment<'a>,
     pub facts: &'a Facts,
     pub layout: &'a Layout,
     pub places: &'a Places,

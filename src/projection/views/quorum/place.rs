@@ -5,7 +5,7 @@ use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{ClientStyle, Layout, Rank};
 use crate::projection::pieces::cart_stack::Flank;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{Area, Omit};
 
 #[derive(Default)]
@@ -45,7 +45,7 @@ const NARROW: f64 = 320.0;
 pub(super) fn arrange(
     stage: &Layout,
     row: &[NodeId],
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
 ) -> Option<(Layout, Places)> {
     let has_centers = moment.history.world().several_centers().is_some();
     let has_verdict = !moment.omitted.has(Omit::Sentences);

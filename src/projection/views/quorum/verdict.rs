@@ -1,6 +1,6 @@
 //! Says whether the two bands overlap, and what that meant for the read.
 
-use super::super::Moment;
+use super::super::ViewMoment;
 use super::band::{Band, Bands, Member, ReplyContent};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{MessageKind, Outcome};
@@ -24,7 +24,7 @@ pub(super) struct Conclusion {
 }
 
 impl Conclusion {
-    pub fn of(moment: Moment<'_>, facts: &Facts, bands: &Bands<'_>) -> Self {
+    pub fn of(moment: ViewMoment<'_>, facts: &Facts, bands: &Bands<'_>) -> Self {
         let world = moment.history.world();
         let names = world.names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
@@ -112,7 +112,7 @@ fn read_alone(world: &World, read: &Band<'_>) -> (Hue, Vec<String>) {
     (hue, sentences)
 }
 
-fn write_alone(moment: Moment<'_>, facts: &Facts, write: &Band<'_>) -> (Hue, Vec<String>) {
+fn write_alone(moment: ViewMoment<'_>, facts: &Facts, write: &Band<'_>) -> (Hue, Vec<String>) {
     let world = moment.history.world();
     let (hue, mut sentences) = status(world, write);
     let (policy, replicas) = (&world.cluster().policy, &facts.replicas);
@@ -157,7 +157,7 @@ struct Pair<'a> {
 }
 
 impl Pair<'_> {
-    fn verdict(&self, moment: Moment<'_>) -> (Hue, Vec<String>) {
+    fn verdict(&self, moment: ViewMoment<'_>) -> (Hue, Vec<String>) {
         let Self { names, bands, write, read } = *self;
         let (writing, reader) = (request(names, write), request(names, read).client);
         let got = result(read);
@@ -207,7 +207,7 @@ impl Pair<'_> {
     /// Explains why a read's result doesn't include the write.
     fn unseen<'a>(
         &'a self,
-        moment: Moment<'_>,
+        moment: ViewMoment<'_>,
         got: &'a str,
         senders: &'a [&'a str],
         [for_write, for_read]: &'a [Vec<&'a str>; 2],
@@ -251,7 +251,7 @@ impl Pair<'_> {
 
     /// Returns the name of a client that saw the write before this pair's read began. If several reads saw it, uses the
     /// latest.
-    fn earlier_witness(&self, moment: Moment<'_>) -> Option<&str> {
+    fn earlier_witness(&self, moment: ViewMoment<'_>) -> Option<&str> {
         let (write, read) = (self.write.record, self.read.record);
         let has_it = |copy: &Record| match copy.crdt {
             Some(_) => write.is_in(copy),
@@ -267,7 +267,7 @@ impl Pair<'_> {
     }
 
     /// Returns true if the read saw the write only thanks to read repair: every node that returned it had got it that way.
-    fn is_due_to_repair(&self, moment: Moment<'_>) -> bool {
+    fn is_due_to_repair(&self, moment: ViewMoment<'_>) -> bool {
         let trace = moment.history.trace();
         let carrier = |member: &Member<'_>| {
             let stores = self.write.record.stores_before(member.event);

@@ -12,14 +12,14 @@ use crate::projection::pieces::cart::{Chip, ChipStyle};
 use crate::projection::pieces::listing::clarified;
 use crate::projection::pieces::{GAP_SMALL, TEXT_SMALL};
 use crate::projection::typeset::Font;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{take_top, text};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
 use crate::text::page::carts::{REST, is_count_of_rest};
 use crate::text::page::repair as words;
 
 pub(super) fn draw(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     pair: &Pair<'_>,
     pointed: Option<TreePlace>,
     layout: &Layout,
@@ -57,7 +57,7 @@ pub(super) fn draw(
 /// Draws one replica's cart as chips below its name, as the other views do. `side` picks one of the two compared replicas.
 /// Returns `None` unless `keys` has exactly one key and the cart fits.
 fn chips(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     pair: &Pair<'_>,
     side: usize,
     keys: &[Key],
@@ -101,7 +101,7 @@ fn chips(
 /// Returns one replica's copy of a key as lines of text. If the copy doesn't fit, each sibling gets one line with the part
 /// that differs from the others.
 fn value_lines(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     pair: &Pair<'_>,
     (side, key): (usize, Key),
     font: Font,
@@ -135,7 +135,7 @@ fn value_lines(
 /// Draws one replica's carts as lines of text: as many as fit, then a count of the rest. `side` picks one of the two
 /// compared replicas. A cart wraps below its name if it's long or the only one.
 fn lines(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     pair: &Pair<'_>,
     side: usize,
     keys: &[Key],

@@ -7,7 +7,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::version::Record;
 use crate::projection::facts::stored;
 use crate::projection::key_count;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{Omit, TreeFound, TreePlace, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
@@ -48,7 +48,7 @@ pub(super) struct Shown<'a> {
 }
 
 impl<'a> Pair<'a> {
-    pub(super) fn of(moment: Moment<'a>) -> Option<Self> {
+    pub(super) fn of(moment: ViewMoment<'a>) -> Option<Self> {
         let world = moment.history.world();
         let ids = choose(moment)?;
         let nodes: [&Node; 2] = [world.node(ids[0])?, world.node(ids[1])?];
@@ -187,7 +187,7 @@ fn tree<'a>(
 /// Returns each node's old copies: those overwritten since `nodes[initiator]` began its latest anti-entropy comparison.
 /// Each copy is as it was before its first change, or `None` if the node had no copy.
 fn replaced(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     nodes: [NodeId; 2],
     initiator: usize,
 ) -> [BTreeMap<KeyId, Option<&Record>>; 2] {
@@ -208,7 +208,7 @@ fn replaced(
 
 /// Picks the two replicas to show. It prefers the pair from the user's latest anti-entropy command or selection. Until the
 /// user selects a pair, it falls back on the pair from the latest routine anti-entropy round.
-fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId; 2]> {
+fn choose(ViewMoment { history, selection, key, .. }: ViewMoment<'_>) -> Option<[NodeId; 2]> {
     let (world, choice) = (history.world(), selection.repair);
     let exists = |pair: &[NodeId; 2]| {
         pair[0] != pair[1] && pair.iter().all(|node| world.node(*node).is_some())
@@ -240,7 +240,7 @@ struct Recent {
 }
 
 impl Recent {
-    fn of(moment: Moment<'_>, nodes: [NodeId; 2]) -> Self {
+    fn of(moment: ViewMoment<'_>, nodes: [NodeId; 2]) -> Self {
         let mut recent = Self::default();
         let side_of = |node: &NodeId| nodes.iter().position(|one| one == node);
         let mut has_wiped = false;

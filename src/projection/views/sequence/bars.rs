@@ -10,7 +10,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::projection::facts::key_trace::Call;
 use crate::projection::pieces::slots::{self, Slots, Tally};
 use crate::projection::request::{Condition, QuorumProgress, RequestView};
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{Slot, Style};
 use crate::projection::why::end;
 use crate::scene::{CardTone, Hue, Mark, QuorumResult, Role};
@@ -54,7 +54,7 @@ impl Painter<'_> {
 
     /// Draws a request's bar. The text of its result may extend to the x coordinate `limit`.
     fn bar(&mut self, call: &Call, limit: f64) -> Option<()> {
-        let (Moment { index, history, .. }, window) = (self.context.moment, self.window);
+        let (ViewMoment { index, history, .. }, window) = (self.context.moment, self.window);
         let (op, ended) = (call.request.op, window.end_of(call.span));
         let quorum = match ended {
             Some(_) => call.quorum.clone()?,

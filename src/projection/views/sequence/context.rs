@@ -3,11 +3,11 @@
 use super::excerpt::Excerpt;
 use crate::projection::facts::key_trace::KeyTrace;
 use crate::projection::layout::Layout;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 
 #[derive(Clone, Copy)]
 pub(super) struct DiagramContext<'a> {
-    pub moment: Moment<'a>,
+    pub moment: ViewMoment<'a>,
     pub key_trace: &'a KeyTrace,
     pub layout: &'a Layout,
     pub excerpt: Option<Excerpt>,

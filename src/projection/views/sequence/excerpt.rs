@@ -6,7 +6,7 @@ use super::labels::Label;
 use crate::dynamo::message::{Message, MessageKind, MessageRole, RequestBody};
 use crate::projection::facts::key_trace::{Holding, KeyTrace, ToldFlight};
 use crate::projection::layout::Layout;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
 use crate::text::page::sequence::{Incident, NO_COPY};
 
@@ -24,7 +24,7 @@ pub(super) struct Excerpt {
 
 impl Excerpt {
     pub fn of(
-        moment: Moment<'_>,
+        moment: ViewMoment<'_>,
         key_trace: &KeyTrace,
         past: usize,
         stage: &Layout,

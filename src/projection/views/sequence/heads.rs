@@ -9,7 +9,7 @@ use crate::projection::layout::{Layout, MARGIN};
 use crate::projection::partition::Split;
 use crate::projection::picture::{Picture, Setting};
 use crate::projection::pieces::{client, disc};
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::Style;
 use crate::projection::ways::Arcs;
 use crate::scene::{
@@ -48,7 +48,7 @@ fn disc_start(layout: &Layout) -> f64 {
 }
 
 impl Heads {
-    pub fn of(moment: Moment<'_>, stage: &Layout) -> Self {
+    pub fn of(moment: ViewMoment<'_>, stage: &Layout) -> Self {
         let world = moment.history.edge_world();
         let names = world.names();
         let widest =

@@ -12,7 +12,7 @@ use crate::projection::live_versions::LiveVersions;
 use crate::projection::pieces::{TEXT, TEXT_LARGE};
 use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
 use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
 use crate::sim::command::Seed;
@@ -124,7 +124,7 @@ impl DiagramContext<'_> {
 
     /// Returns true if the acknowledged `write` is gone, or if its items were dropped by a put whose client never saw it.
     pub fn is_lost(self, write: OpId) -> bool {
-        let Moment { index, history, lost, .. } = self.moment;
+        let ViewMoment { index, history, lost, .. } = self.moment;
         let pins = index.pins.before(history.world().trace_length());
         lost.contains(&write) || pins.iter().any(|pin| pin.subject == Subject::LostUpdate(write))
     }

@@ -5,7 +5,7 @@ use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
 use crate::projection::facts::key_trace::{Column, Entry};
 use crate::projection::pieces::disc::TARGET;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::projection::views::sheet::{Slot, Style};
 use crate::scene::{Anchor, Hue, Purpose, Role, StageAction};
 use crate::text::page::sequence::{self as words, remarks};
@@ -88,7 +88,8 @@ impl Painter<'_> {
 
     /// Adds the button that shows the whole figure, if the page has room for it above the first lane.
     fn offer_figure(&mut self, left: f64) {
-        let (Moment { extras, selection, .. }, layout) = (self.context.moment, self.context.layout);
+        let (ViewMoment { extras, selection, .. }, layout) =
+            (self.context.moment, self.context.layout);
         let Some(first) = self.lanes.all.first() else { return };
         let style = SMALL.hued(Hue::Accent);
         let top = first.top() - LINE - 2.0;

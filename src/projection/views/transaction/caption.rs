@@ -1,6 +1,6 @@
 //! The sentence under a transaction's picture, and its description for screen readers.
 
-use super::Moment;
+use super::ViewMoment;
 use super::rounds::Transaction;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
@@ -11,14 +11,14 @@ use crate::scene::Omit;
 use crate::text::page::conditions as words;
 use crate::time::SimDuration;
 
-pub(super) fn client_of(moment: Moment<'_>, op: OpId) -> &str {
+pub(super) fn client_of(moment: ViewMoment<'_>, op: OpId) -> &str {
     let names = moment.history.world().names();
     moment.index.ledger.get(op).map_or("", |record| names.client(record.client))
 }
 
 /// Returns how a request ended for its client and how long it took, as of the moment on screen.
 pub(super) fn result(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     transaction: &Transaction<'_>,
 ) -> Option<(Outcome, SimDuration)> {
     let record = transaction.record;
@@ -26,7 +26,7 @@ pub(super) fn result(
     Some((record.outcome?, record.completed_at?.since(record.invoked_at)))
 }
 
-pub(super) fn of(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> String {
+pub(super) fn of(moment: ViewMoment<'_>, transactions: &[Transaction<'_>]) -> String {
     let point = || {
         let of_rival =
             transactions.iter().rev().find_map(|transaction| rivalry(moment, transaction));
@@ -42,7 +42,7 @@ pub(super) fn of(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> String
     }
 }
 
-fn voters_of(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
+fn voters_of(moment: ViewMoment<'_>, transaction: &Transaction<'_>) -> Option<String> {
     let all = moment.history.edge_world().several_centers()?;
     let operation = moment.index.operations.get(&transaction.record.op)?;
     let center = all.center_of(operation.coordinator?);
@@ -51,7 +51,7 @@ fn voters_of(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String
 
 /// Returns a sentence saying that the transaction's Paxos proposal is unfinished. Returns `None` unless a replica still
 /// holds the proposal, the coordinator has dropped the transaction, and nobody has committed the proposal.
-fn abandoned(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
+fn abandoned(moment: ViewMoment<'_>, transaction: &Transaction<'_>) -> Option<String> {
     let (world, op) = (moment.history.world(), transaction.record.op);
     let round = transaction.begun(world.trace_length()).last()?;
     let is_made = transaction.record.made.is_some_and(|(_, event)| event < world.trace_length());
@@ -61,7 +61,7 @@ fn abandoned(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String
         .then(|| words::unfinished(client_of(moment, op)))
 }
 
-fn rivalry(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
+fn rivalry(moment: ViewMoment<'_>, transaction: &Transaction<'_>) -> Option<String> {
     let (now, client) =
         (moment.history.world().trace_length(), client_of(moment, transaction.record.op));
     let other = |op: OpId| Some(client_of(moment, op)).filter(|other| *other != client);
@@ -72,7 +72,7 @@ fn rivalry(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> 
     finished.map(|writer| words::finished(client, writer)).or_else(overtaken)
 }
 
-fn ending(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
+fn ending(moment: ViewMoment<'_>, transaction: &Transaction<'_>) -> Option<String> {
     let (outcome, took) = result(moment, transaction)?;
     let commit = transaction.rounds.last().filter(|last| last.phase == Phase::Commit);
     match (outcome, commit) {
@@ -93,7 +93,7 @@ fn ending(moment: Moment<'_>, transaction: &Transaction<'_>) -> Option<String> {
 }
 
 pub(super) fn description(
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     transactions: &[Transaction<'_>],
     caption: &str,
 ) -> String {

@@ -2,7 +2,7 @@
 
 mod ballots;
 
-use super::Moment;
+use super::ViewMoment;
 use super::caption::{client_of, result};
 use super::rounds::{LEAD, Round, Transaction};
 use crate::checked::narrow;
@@ -85,7 +85,7 @@ impl Grid {
 
 struct Painter<'a, 'b> {
     sheet: &'a mut Sheet<'b>,
-    moment: Moment<'a>,
+    moment: ViewMoment<'a>,
     facts: &'a Facts,
     grid: Grid,
     /// The number of trace events up to the cursor.
@@ -94,7 +94,7 @@ struct Painter<'a, 'b> {
 }
 
 /// Returns the nodes that need a lane: coordinators that aren't replicas, then the replicas.
-fn nodes(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> Vec<NodeId> {
+fn nodes(moment: ViewMoment<'_>, transactions: &[Transaction<'_>]) -> Vec<NodeId> {
     let names = moment.history.edge_world().names();
     let key = names.key_or_unused(&moment.selection.key);
     let mut nodes = stored::replicas(moment.history.world(), key);
@@ -115,7 +115,7 @@ fn nodes(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> Vec<NodeId> {
 }
 
 /// Returns the picture's minimum height: all lanes, the shortest headings, and one line of text below.
-pub(super) fn least_height(moment: Moment<'_>, transactions: &[Transaction<'_>]) -> f64 {
+pub(super) fn least_height(moment: ViewMoment<'_>, transactions: &[Transaction<'_>]) -> f64 {
     2.0 * HEADINGS[0]
         + LINE
         + PITCH.0 * (transactions.len() + nodes(moment, transactions).len()) as f64
@@ -123,7 +123,7 @@ pub(super) fn least_height(moment: Moment<'_>, transactions: &[Transaction<'_>])
 
 pub(super) fn paint(
     sheet: &mut Sheet<'_>,
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Facts,
     transactions: &[Transaction<'_>],
     caption: &str,
@@ -444,12 +444,12 @@ impl Painter<'_, '_> {
 }
 
 /// Returns true if the client got a reply, rather than giving up by itself.
-fn got_reply(moment: Moment<'_>, transaction: &Transaction<'_>) -> bool {
+fn got_reply(moment: ViewMoment<'_>, transaction: &Transaction<'_>) -> bool {
     let end = transaction.record.completed_event.and_then(|end| find(moment.history.trace(), end));
     end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))
 }
 
-fn ending(moment: Moment<'_>, outcome: Outcome, record: &OpRecord) -> (&'static str, Hue) {
+fn ending(moment: ViewMoment<'_>, outcome: Outcome, record: &OpRecord) -> (&'static str, Hue) {
     let is_wrong =
         moment.index.stale.contains_key(&record.op) || moment.index.odd_read(record.op).is_some();
     match (outcome, record.kind) {

@@ -1,6 +1,6 @@
 //! Reads a transaction's round trips from the whole branch, and gives each a column.
 
-use super::Moment;
+use super::ViewMoment;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::{DecisionStep, Note};
 use crate::dynamo::paxos::{Ballot, Phase, writer_of};
@@ -86,7 +86,7 @@ impl Round<'_> {
 }
 
 impl<'a> Transaction<'a> {
-    pub fn of(moment: Moment<'a>, record: &'a OpRecord) -> Option<Self> {
+    pub fn of(moment: ViewMoment<'a>, record: &'a OpRecord) -> Option<Self> {
         let trace = moment.history.whole_trace();
         let (mut rounds, mut open): (Vec<Round<'a>>, Vec<NodeId>) = (Vec::new(), Vec::new());
         let events = moment.index.operations.get(&record.op)?.events.iter();
@@ -151,7 +151,7 @@ impl<'a> Transaction<'a> {
 }
 
 fn begun<'a>(
-    moment: Moment<'a>,
+    moment: ViewMoment<'a>,
     event: &TraceEvent,
     node: NodeId,
     step: &'a DecisionStep,
@@ -184,7 +184,7 @@ fn begun<'a>(
 
 /// Returns a ballot's rank among the key's ballots, to show as its number. A real ballot is a timestamp, too long to
 /// compare at a glance.
-pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
+pub(super) fn number(moment: ViewMoment<'_>, ballot: Ballot) -> usize {
     let requests = moment.index.ledger.iter().filter(|it| it.key == moment.key.id);
     let events =
         requests.filter_map(|it| moment.index.operations.get(&it.op)).flat_map(|it| &it.events);

@@ -1,6 +1,6 @@
 //! The key's versions on the whole branch, and what the engine says about them at the cursor.
 
-use super::Moment;
+use super::ViewMoment;
 use super::entry::Entry;
 use super::verdict::needs_dots;
 use crate::checked::narrow;
@@ -28,7 +28,7 @@ use std::rc::Rc;
 const IDLE_COUNTERS_MAX: usize = 4;
 
 pub(super) struct Lineage<'a> {
-    pub moment: Moment<'a>,
+    pub moment: ViewMoment<'a>,
     pub facts: &'a Facts,
     /// Each client's context. Empty without clocks.
     pub readings: Vec<Reading>,
@@ -52,8 +52,8 @@ pub(super) struct Lineage<'a> {
 }
 
 impl<'a> Lineage<'a> {
-    pub fn of(moment: Moment<'a>, facts: &'a Facts) -> Self {
-        let Moment { index, key, .. } = moment;
+    pub fn of(moment: ViewMoment<'a>, facts: &'a Facts) -> Self {
+        let ViewMoment { index, key, .. } = moment;
         let world: &World = moment.history.world();
         let order = order(world);
         // A write that made no version has no timestamp to draw.
@@ -437,7 +437,7 @@ impl<'a> Lineage<'a> {
     /// Returns true if any version on this branch has a gap in its clock. Its counters then cover writes that its writer
     /// hadn't seen.
     pub fn has_skipped_numbers(&self) -> bool {
-        let Moment { index, history, selection, .. } = self.moment;
+        let ViewMoment { index, history, selection, .. } = self.moment;
         // The key may not be in use yet at the cursor.
         let key = history.edge_world().names().key_or_unused(&selection.key);
         let mut all = index.versions.get(&key.id).into_iter().flatten();

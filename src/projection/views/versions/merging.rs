@@ -5,7 +5,7 @@
 mod columns;
 mod tags;
 
-use super::Moment;
+use super::ViewMoment;
 use crate::check::merging::{Updates, surviving};
 use crate::dynamo::crdt::{Crdt, DataType};
 use crate::dynamo::ids::NodeId;
@@ -42,7 +42,7 @@ struct Copies<'a> {
 }
 
 /// Draws the key's copies if it's a set or a counter. Returns `None` for any other key.
-pub(super) fn draw(moment: Moment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> Option<Drawing> {
+pub(super) fn draw(moment: ViewMoment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> Option<Drawing> {
     let until = moment.history.world().trace_length();
     let data_type = moment.index.ledger.data_type(moment.key.id, until);
     if data_type == DataType::Plain {
@@ -68,7 +68,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> O
 }
 
 /// Returns each distinct state of the key's set or counter, with the nodes that hold it.
-fn held(moment: Moment<'_>, facts: &Facts) -> Vec<Side> {
+fn held(moment: ViewMoment<'_>, facts: &Facts) -> Vec<Side> {
     let (world, key) = (moment.history.world(), moment.key.id);
     let mut sides: Vec<Side> = Vec::new();
     for host in world.hosts() {
@@ -97,7 +97,7 @@ fn merge_of(sides: &[Side]) -> Option<Rc<Crdt>> {
 }
 
 impl<'a> Copies<'a> {
-    fn of(moment: Moment<'a>, facts: &Facts, data_type: DataType) -> Option<Self> {
+    fn of(moment: ViewMoment<'a>, facts: &Facts, data_type: DataType) -> Option<Self> {
         let (world, key) = (moment.history.world(), moment.key.id);
         let updates = Updates { ledger: &moment.index.ledger, key, until: world.trace_length() };
         let all = held(moment, facts);

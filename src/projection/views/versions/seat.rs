@@ -1,6 +1,6 @@
 //! The Versions view of a seat under a leader: who has it, and what each client asked and heard.
 
-use super::Moment;
+use super::ViewMoment;
 use crate::checked::truncate;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::version::Record;
@@ -22,7 +22,7 @@ const LARGE: Style = Style { size: 17.0, weight: 700, ..VALUE };
 /// A request, its result and the result's hue.
 type Row = (String, String, Hue);
 
-pub(super) fn draw(moment: Moment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> {
+pub(super) fn draw(moment: ViewMoment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> {
     let has_leaders = moment.history.world().cluster().policy.has_leaders();
     let is_one_log = has_leaders && moment.live.siblings().next().is_none();
     let name = words::name(seat_number(&moment.selection.key).filter(|_| is_one_log)?);
@@ -75,7 +75,7 @@ fn draw_seat(sheet: &mut Sheet<'_>, room: Slot, name: &str, holder: Option<&str>
 
 /// Lists the requests so far for the shown key, which stands for a seat to book. The upcoming requests of a lesson's step
 /// follow.
-fn rows(moment: Moment<'_>) -> Vec<Row> {
+fn rows(moment: ViewMoment<'_>) -> Vec<Row> {
     let world = moment.history.world();
     let sent = moment
         .index
@@ -100,7 +100,7 @@ fn rows(moment: Moment<'_>) -> Vec<Row> {
     sent.map(|request| row(moment, request)).chain(upcoming).collect()
 }
 
-fn row(moment: Moment<'_>, request: &OpRecord) -> Row {
+fn row(moment: ViewMoment<'_>, request: &OpRecord) -> Row {
     let (world, is_read) = (moment.history.world(), request.kind == OpKind::Get);
     let client = world.names().client(request.client);
     let asks = if request.is_delete() {

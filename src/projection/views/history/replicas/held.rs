@@ -7,7 +7,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
 use crate::projection::facts::stored;
-use crate::projection::views::Moment;
+use crate::projection::views::ViewMoment;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind};
@@ -77,7 +77,7 @@ struct Followed {
 impl Replicas {
     /// Reads what each replica held over time. Returns `None` if the requests have several keys, or if a copy changed
     /// without a trace event, as it does when a disk is wiped.
-    pub fn of(moment: Moment<'_>, run: &RunHistory) -> Option<Self> {
+    pub fn of(moment: ViewMoment<'_>, run: &RunHistory) -> Option<Self> {
         let (world, key) = (moment.history.world(), run.ops.first()?.key);
         let now = world.trace_length();
         let place = world.names().key_or_unused(world.names().key(key));
@@ -138,7 +138,7 @@ impl Replicas {
 
     /// Records what each replica holds at `event`. If a replica's value or state has changed, a new segment begins on its
     /// band in the History view.
-    fn note(&mut self, moment: Moment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
+    fn note(&mut self, moment: ViewMoment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
         let policy = &moment.history.world().cluster().policy;
         let copies = all.iter().filter_map(|it| it.copy.as_ref());
         let waits = policy.has_leaders() && policy.quorum.writes() > 1;

@@ -1,7 +1,7 @@
 //! Draws a counter's copies as rows, with one column for each node that counts. A leader has one number
 //! instead, so it gets a row for each increment.
 
-use super::super::Moment;
+use super::super::ViewMoment;
 use super::{CONTRAST, Copies, LINE, heading, paragraph};
 use crate::check::merging::Fault;
 use crate::checked::truncate;
@@ -50,7 +50,7 @@ pub(super) fn draw(
     sheet: &mut Sheet<'_>,
     room: Slot,
     copies: &Copies<'_>,
-    moment: Moment<'_>,
+    moment: ViewMoment<'_>,
     facts: &Facts,
 ) -> String {
     let Some(counter) = copies.merged.counter() else { return String::new() };
