@@ -72,8 +72,7 @@ impl Remarks {
     }
 }
 
-/// The result of parsing a story (a setup and steps, as text). It holds the setup, the steps up to the first bad line, and
-/// the errors and warnings.
+/// The result of parsing a story. It holds the setup, the steps up to the first bad line, and the errors and warnings.
 #[derive(Clone, Debug)]
 pub(crate) struct Reading {
     /// The setup that the text describes, as a scenario without a script.
@@ -117,7 +116,7 @@ fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
     all
 }
 
-/// Parses a whole story (a setup and its steps, as text).
+/// Parses a whole story.
 pub(crate) fn read(text: &str) -> Reading {
     let mut remarks = Remarks::default();
     let mut all = statements(text, &mut remarks);
@@ -271,8 +270,7 @@ impl Reading {
     }
 }
 
-/// Converts a story (a setup and its steps, as text) to a scenario file. Returns the file and its warnings, or else all
-/// errors.
+/// Converts a story to a scenario file. Returns the file and its warnings, or else all errors.
 pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
     let mut reading = read(text);
     if reading.remarks.first_error().is_none() {

@@ -77,7 +77,7 @@ use serde::de::DeserializeOwned;
 use std::borrow::Cow;
 use written::WrittenValue;
 
-/// The cluster that the workbench (the page's free-play tab) starts with.
+/// The cluster that the workbench starts with.
 pub(crate) const WORKBENCH: &str = include_str!("../runs/sandbox.json");
 
 /// Parses and validates a scenario.

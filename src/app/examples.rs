@@ -61,12 +61,10 @@ pub struct LectureScene {
     pub example: Example,
     pub(super) labels: &'static [&'static str],
     pub(super) note: &'static str,
-    /// The start time of each cue (the part of the scene that one press plays). It matches the `at` field of the cue's
-    /// first step.
+    /// The start time of each cue. It matches the `at` field of the cue's first step.
     pub(super) cues_ms: &'static [u64],
     pub(super) points: Points,
-    /// A fixed headline for each cue (the part of the scene that one press plays). A scene has these if the run's own
-    /// headline would change too often to read.
+    /// A fixed headline for each cue. A scene has these if the run's own headline would change too often to read.
     pub(super) meanwhile: &'static [&'static str],
     /// The view that the scene opens in on a projector. It's chosen so that a class can see why things happen. On other
     /// screens, the scene opens in its file's own view.

@@ -39,10 +39,10 @@ struct Before {
     window: TimeWindow,
 }
 
-/// The page's caption for the shopper's visit (a get, a put and a second get) that the user is watching.
+/// The page's caption for the shopper's visit that the user is watching.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WatchedVisit {
-    /// The second of the run in which the visit (one shopper's get, put and second get) began.
+    /// The second of the run in which the visit began.
     pub second: u64,
     pub title: String,
 }

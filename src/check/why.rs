@@ -211,8 +211,8 @@ impl Inquiry {
         self.suggestions.push(Suggestion::new(change, Listing::Always));
     }
 
-    /// Advances the explanation by running one fork (a replay with one change) for at most `steps` simulator steps.
-    /// `history` must still be on the branch that was asked about; its cursor may have moved.
+    /// Advances the explanation by running one fork for at most `steps` simulator steps. `history` must still be on the
+    /// branch that was asked about; its cursor may have moved.
     pub fn advance(&mut self, history: &History, steps: u32) {
         if self.running.is_none() {
             let next = self.judge().or_else(|| self.untried_suggestion().cloned());

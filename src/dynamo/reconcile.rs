@@ -20,7 +20,7 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// A client's write, before the coordinator gives it a dot (its own entry in the vector clock).
+/// A client's write, before the coordinator gives it a dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientWrite<'a> {
     pub origin: OpId,

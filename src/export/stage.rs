@@ -77,8 +77,8 @@ pub(super) struct Slide {
     unit: i32,
     /// The extra room below the stage for tall carts, which hang over the stage's bottom edge however tall the stage is.
     spare: i32,
-    /// A lower bound on the picture's `unit` of length. It's set if the stage (the cluster's drawing) fits no slide size.
-    /// The picture then grows around the stage.
+    /// A lower bound on the picture's `unit` of length. It's set if the stage fits no slide size. The picture then grows
+    /// around the stage.
     outer_unit: i32,
     /// The width beyond 16:9 that a still picture needs for its sequence diagram.
     widening: i32,

@@ -95,7 +95,7 @@ pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
 }
 
 impl LessonWork {
-    /// Returns the work as a receipt (a record of the answers and the solution), updated to the lesson's current revision.
+    /// Returns the work as a receipt, updated to the lesson's current revision.
     pub fn receipt(&self, key: &str) -> Receipt {
         let given = self.answers.iter().filter_map(|(step, said)| Some((*step, said.clone()?)));
         let mut receipt = Receipt {

@@ -149,8 +149,8 @@ impl SceneCache {
         }
     }
 
-    /// Builds only the scene's stage (the cluster's picture), without the panels. The first-visit introduction needs
-    /// nothing more, so the panels' code can load later.
+    /// Builds only the scene's stage, without the panels. The first-visit introduction needs nothing more, so the panels'
+    /// code can load later.
     pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
         let step = match self.step.take() {
             Some(step) if step.holds(view) => step,

@@ -30,8 +30,8 @@ pub(super) fn order_under(policy: &Policy) -> Order {
     }
 }
 
-/// Returns true if the version's dot (its own write's clock entry) must be shown apart from its clock. That's so if the
-/// policy uses dots, and a plain vector clock would include writes that the writer never saw.
+/// Returns true if the version's dot must be shown apart from its clock. That's so if the policy uses dots, and a plain
+/// vector clock would include writes that the writer never saw.
 fn needs_dot(order: Order, version: &Version) -> bool {
     order == Order::Events && !version.is_contiguous()
 }

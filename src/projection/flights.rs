@@ -27,13 +27,13 @@ use std::rc::Rc;
 
 /// How long the cross for a lost message stays visible.
 pub const CROSS: SimDuration = SimDuration::from_ms(15);
-/// The font size of a message's pill (its label), in unscaled CSS pixels. `PILL_HEIGHT` and the horizontal `PILL_PADDING`
-/// use the same unit.
+/// The font size of a message's pill, in unscaled CSS pixels. `PILL_HEIGHT` and the horizontal `PILL_PADDING` use the same
+/// unit.
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 23.0;
 const PILL_PADDING: f64 = 6.0;
 const PILL_WEIGHT: u16 = 600;
-/// The maximum width of a message's pill (its label) when it shows values, in unscaled CSS pixels.
+/// The maximum width of a message's pill when it shows values, in unscaled CSS pixels.
 const PILL_WIDTH_MAX: f64 = 200.0;
 /// Decides when a message's label may use a longer text. The longer text must stay readable for at least this share of the
 /// distance that the shortest text does.
@@ -44,11 +44,11 @@ const PILLS_MAX: usize = 80;
 const QUEUE: u16 = 130;
 /// The last position in a link's queue of held messages. Any further messages are drawn on top of each other there.
 const QUEUE_MAX: u16 = 3;
-/// The grid step for finding a free spot for a message's pill (its label) beside its route, in unscaled CSS pixels.
+/// The grid step for finding a free spot for a message's pill beside its route, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
-/// The presenter view moves overlapping pills (the labels of messages) aside if there are at most this many messages. With
-/// more, it shrinks the pills.
+/// The presenter view moves overlapping pills aside if there are at most this many messages. With more, it shrinks the
+/// pills.
 const REFUGEES_MAX: usize = 12;
 
 /// A message with its route and label computed.
@@ -72,13 +72,13 @@ pub struct Prepared {
     /// A position beside the route for the message's label. It's used when a lesson has paused at this message and the
     /// route has no room.
     aside: Option<Point>,
-    /// Free positions on and beside the message's route, in the presenter view. If the message's pill (its label) would
-    /// overlap something, it moves to one of them instead of shrinking.
+    /// Free positions on and beside the message's route, in the presenter view. If the message's pill would overlap
+    /// something, it moves to one of them instead of shrinking.
     refuges: Rc<[Point]>,
     /// How far `course` reaches from sender to recipient, in thousandths of the distance. It's less than 1,000 if a
     /// partition stops the message early.
     way: u16,
-    /// The width and height of the message's pill (its label), in tenths of a CSS pixel.
+    /// The width and height of the message's pill, in tenths of a CSS pixel.
     pill: (i32, i32),
 }
 
@@ -213,7 +213,7 @@ impl Preparing<'_> {
         }
     }
 
-    /// Finds a spot where the message's pill (its label) covers nothing, as near as possible to the middle of its route.
+    /// Finds a spot where the message's pill covers nothing, as near as possible to the middle of its route.
     fn find_room_beside(&self, this: &Prepared) -> Option<Point> {
         let middle = this.course.at(0.5).point();
         let step = self.layout.units(ASIDE_STEP);
@@ -399,7 +399,7 @@ pub fn pill_font(layout: &Layout) -> Font {
     Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
 }
 
-/// Returns the width and height of a message's pill (its label) with this text, in tenths of a CSS pixel.
+/// Returns the width and height of a message's pill with this text, in tenths of a CSS pixel.
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
     (width, tenths(PILL_HEIGHT * layout.scale))

@@ -26,8 +26,7 @@ use crate::sim::world::Health;
 use crate::text::why::Wording;
 use crate::text::{log, page};
 
-/// The inputs for writing headlines (the text that says what has just happened): a run at its cursor, and the key on
-/// display.
+/// The inputs for writing headlines: a run at its cursor, and the key on display.
 #[derive(Clone, Copy)]
 pub(crate) struct Headlines<'a> {
     pub index: &'a TraceIndex,

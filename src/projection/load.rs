@@ -212,7 +212,7 @@ fn bottleneck(
 }
 
 /// Returns a bottleneck if only extra jobs, from retries or hinted handoff, keep the nodes at capacity. `usual` is the
-/// normal number of jobs per visit (one shopper's get, put and reload).
+/// normal number of jobs per visit.
 fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
     let [visits, _, failed] = load.visits.map(u64::from);
     let mut members = load.nodes.iter().filter(|it| it.is_member);

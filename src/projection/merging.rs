@@ -19,15 +19,14 @@ pub(super) struct Side {
     pub client: Option<ClientId>,
 }
 
-/// What a merge of CRDT sets does with a tag (the ID of one add) that only some copies hold. The most informative case
-/// comes first.
+/// What a merge of CRDT sets does with a tag that only some copies hold. The most informative case comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fate {
-    /// The tag (the ID of one add to the set) stays, because this client removed the item without having seen that tag.
+    /// The tag stays, because this client removed the item without having seen that tag.
     AddWins(ClientId),
-    /// This client saw the tag (the ID of one add to the set) and then removed the item, so the item is gone.
+    /// This client saw the tag and then removed the item, so the item is gone.
     Removed(ClientId),
-    /// The tag (the ID of one add to the set) stays, because nobody has tried to remove the item.
+    /// The tag stays, because nobody has tried to remove the item.
     New,
 }
 

@@ -22,9 +22,9 @@ use crate::time::SimDuration;
 /// background traffic.
 const RESULT_SHOWN: SimDuration = SimDuration::from_s(5);
 
-/// Returns the shop (the simulated shopper traffic) if the run should play in real time. Returns `None` during slow motion:
-/// while the user watches one shopper, or a named client such as Alice awaits a reply. After the shop closes, real time
-/// continues until the next command.
+/// Returns the shop if the run should play in real time. Returns `None` during slow motion: while the user watches one
+/// shopper, or a named client such as Alice awaits a reply. After the shop closes, real time continues until the next
+/// command.
 pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     let world = history.world();
     let shop = world.shop().filter(|_| history.watched().is_none())?;
@@ -33,7 +33,7 @@ pub(crate) fn in_real_time(history: &History) -> Option<&Shop> {
     (!is_waiting && (shop.is_busy() || shop.closed().is_some_and(is_latest))).then_some(shop)
 }
 
-/// Returns the shop (the simulated shoppers) if the picture shows their traffic rather than one key.
+/// Returns the shop if the picture shows their traffic rather than one key.
 pub(crate) fn on_stage(history: &History) -> Option<&Shop> {
     let request = history.last_done().filter(|last| matches!(*last.command, Command::Invoke(_)));
     let shows_result = request.is_some_and(|last| history.world().now() < last.at + RESULT_SHOWN);

@@ -292,7 +292,7 @@ impl TraceIndex {
         self.lines.push(line);
     }
 
-    /// Adds a log line, and a landmark (a marker on the timeline) for it.
+    /// Adds a log line, and a landmark for it.
     fn push_landmark(
         &mut self,
         context: &EventContext<'_>,

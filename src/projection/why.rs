@@ -164,9 +164,9 @@ fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
     light
 }
 
-/// Compares a run with its fork (a replay with one change). Returns a row for each of the last requests before the
-/// question, then a row for the question's answer. `played` has both runs at the same moment, so a request can't look
-/// unfinished in one just because less time has passed there.
+/// Compares a run with its fork. Returns a row for each of the last requests before the question, then a row for the
+/// question's answer. `played` has both runs at the same moment, so a request can't look unfinished in one just because
+/// less time has passed there.
 pub fn outcomes(
     inquiry: &Inquiry,
     trial: &Trial,

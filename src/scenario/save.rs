@@ -37,8 +37,7 @@ pub fn written_for_people(file: &File) -> String {
     copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact)
 }
 
-/// Converts the run's whole current branch to a scenario file. If the run is unchanged, the file keeps its story (the
-/// user's editable list of steps).
+/// Converts the run's whole current branch to a scenario file. If the run is unchanged, the file keeps its story.
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     let file = CommandLog::of(history).file(scenario);
     match &scenario.story {

@@ -44,7 +44,7 @@ impl FlightGlyph {
     }
 }
 
-/// The text on a message's pill (the rounded label that travels along its route).
+/// The text on a message's pill.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FlightLabel {
     /// A client's request.
@@ -89,7 +89,7 @@ pub struct FlightGlyph {
     pub status: FlightStatus,
     pub selected: bool,
     pub shape: FlightShape,
-    /// The width of the message's pill (its label), in tenths of a CSS pixel.
+    /// The width of the message's pill, in tenths of a CSS pixel.
     pub width: i32,
 }
 

@@ -34,6 +34,6 @@ pub struct LectureCard {
     pub cue: Option<&'static str>,
     /// Whether the scene played to the end without changes.
     pub is_over: bool,
-    /// Whether a cue (the part of a scene that one press plays) is playing.
+    /// Whether a cue is playing.
     pub is_playing: bool,
 }

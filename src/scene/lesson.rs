@@ -128,7 +128,7 @@ pub struct LessonCard {
     pub say: Option<Rc<str>>,
     /// The question or task.
     pub asks: Option<Rc<str>>,
-    /// A note about an answer in a receipt (a learner's saved answers) that no longer matches this step.
+    /// A note about an answer in a receipt that no longer matches this step.
     pub outdated: Option<Rc<str>>,
     /// Whether speaker notes are shown.
     pub is_speaking: bool,
@@ -361,7 +361,7 @@ pub struct LessonReview {
     pub rows: Vec<ReviewRow>,
 }
 
-/// One question with the learner's answer, taken from a receipt (a learner's saved answers).
+/// One question with the learner's answer, taken from a receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
     /// The question's step, counted from 1.

@@ -71,8 +71,7 @@ pub(crate) struct StagePieces {
     /// marks as one flat list.
     pub nodes: Vec<Rc<[Piece]>>,
     pub arrows: Rc<[Piece]>,
-    /// The hub (the quorum counter in the ring's center), with a slot for each required answer. Its text is in the stage's
-    /// `middle` field.
+    /// The hub, with a slot for each required answer. Its text is in the stage's `middle` field.
     pub hub: Rc<[Piece]>,
     pub power_buttons: Rc<[PowerButton]>,
 }

@@ -6,8 +6,7 @@ use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The visible part of a space-time diagram. Its coordinates are relative to the stage (the whole picture), and may lie
-/// outside `window`.
+/// The visible part of a space-time diagram. Its coordinates are relative to the stage, and may lie outside `window`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Sequence {
     /// The part of the stage that scrolls sideways, right of the lanes' heads.

@@ -16,10 +16,9 @@ pub struct Strip {
     pub(crate) figures: Option<Rc<Figures>>,
     /// The label for the latency chart's scale: "latency from 0 to", followed by the scale's maximum.
     pub(crate) slowest: Rc<str>,
-    /// The chart's worst outcome of a visit (one shopper's get, put and reload), as (latest second with that outcome,
-    /// outcome).
+    /// The chart's worst outcome of a visit, as (latest second with that outcome, outcome).
     pub(crate) worst: Option<(u64, Fate)>,
-    /// The second that's on screen, while the user watches one visit (a shopper's get, put and reload). Otherwise `None`.
+    /// The second that's on screen, while the user watches one visit. Otherwise `None`.
     pub(crate) watched: Option<u64>,
     /// Whether screen readers should announce the headline. True if the traffic has stopped, or the last change was about
     /// two seconds ago.

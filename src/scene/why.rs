@@ -51,8 +51,7 @@ pub struct Alternative {
     pub can_open: bool,
 }
 
-/// A run and its fork (a replay with one change), shown at the same simulated time. In each pair, the original run comes
-/// first.
+/// A run and its fork, shown at the same simulated time. In each pair, the original run comes first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub change: Rc<str>,

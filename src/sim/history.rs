@@ -155,7 +155,7 @@ impl History {
         self.branch().id
     }
 
-    /// Returns the branch's fingerprint (the hash of its trace), as if all events still due at its latest time had run.
+    /// Returns the branch's fingerprint, as if all events still due at its latest time had run.
     pub(crate) fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
         let mut rest = Trace::new();

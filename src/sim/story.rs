@@ -41,12 +41,13 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 use timing::End;
 
-/// The most commands that a run can have and still be a story (an editable list of steps). Recording and replaying a longer
-/// run would take noticeable time.
+/// The most commands that a run can have and still be a story. Recording and replaying a longer run would take noticeable
+/// time.
 pub(crate) const STEPS_MAX: usize = 200;
-/// The most simulation steps that a run can have and still be a story (an editable list of the user's steps).
+/// The most simulation steps that a run can have and still be a story.
 pub(crate) const EVENTS_MAX: u64 = 200_000;
 
+/// A setup and the user's steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Story {
     pub preset: &'static str,
@@ -139,7 +140,7 @@ pub(crate) enum NamedEnds {
     Both,
 }
 
-/// A story (a setup and the user's steps), with what happened at each step in one run.
+/// A story, with what happened at each step in one run.
 #[derive(Clone, Debug)]
 pub(crate) struct PlayedStory {
     pub story: Story,
@@ -147,8 +148,7 @@ pub(crate) struct PlayedStory {
     pub steps: Vec<PlayedStep>,
     /// How many commands the run has.
     pub commands: usize,
-    /// When the story (the list of the user's steps) ended. That can be after the last event, if the last step waited for
-    /// the cluster to recover.
+    /// When the story ended. That can be after the last event, if the last step waited for the cluster to recover.
     pub ends_at: SimTime,
     /// Where each cue of a lecture scene is in the run, followed by where the scene ends. A cue is the part that one press
     /// plays.
@@ -188,8 +188,7 @@ impl Stop {
 }
 
 impl Story {
-    /// Creates a story (a setup and its steps) from these steps. `next_id` must be above every ID that the steps have or
-    /// refer to.
+    /// Creates a story from these steps. `next_id` must be above every ID that the steps have or refer to.
     pub fn of_steps(
         preset: &'static str,
         setup: &Setup,

@@ -74,16 +74,15 @@ impl Phase {
     }
 }
 
-/// Maps a request to its visit (one shopper's get, put and reload), as (visit number from 0, which of the three it is).
-/// Returns `None` if a named client made the request.
+/// Maps a request to its visit, as (visit number from 0, which of the three it is). Returns `None` if a named client made
+/// the request.
 pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
     let number = op.0.checked_sub(FIRST_OP)?;
     let phase = [Phase::Read, Phase::Save, Phase::Reload].get(number as usize % 4)?;
     Some((number / 4, *phase))
 }
 
-/// The first client ID for background traffic. Each visit (one shopper's get, put and reload) takes the next ID in turn, so
-/// it has its own client.
+/// The first client ID for background traffic. Each visit takes the next ID in turn, so it has its own client.
 pub(crate) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
 const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOPPER.0);
 
@@ -91,8 +90,7 @@ fn shopper_of(visit: u32) -> ClientId {
     ClientId(FIRST_SHOPPER.0 + narrow::<u16>(visit % u32::from(SHOPPERS_MAX)))
 }
 
-/// Returns the shopper (a client that generates background traffic) who made the request `op`. Works even if the request
-/// isn't in the trace.
+/// Returns the shopper who made the request `op`. Works even if the request isn't in the trace.
 pub(crate) fn shopper_behind(op: OpId) -> Option<ClientId> {
     visit_of(op).map(|(visit, _)| shopper_of(visit))
 }

@@ -118,8 +118,7 @@ enum Event {
         count: u32,
         event: u32,
     },
-    /// The next visit (one shopper's get, put and reload) begins. Ignored if the command at trace event `opening` is no
-    /// longer in force.
+    /// The next visit begins. Ignored if the command at trace event `opening` is no longer in force.
     Visit {
         opening: u32,
     },

@@ -54,8 +54,8 @@ fn is_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"
 }
 
-/// Hands a swipe over to the stage (the cluster's picture) if the finger is now above it. The stage gets a press at the
-/// swipe's start (`x`, `y`), and then the rest of the swipe.
+/// Hands a swipe over to the stage if the finger is now above it. The stage gets a press at the swipe's start (`x`, `y`),
+/// and then the rest of the swipe.
 fn hand_to_stage(event: &PointerEvent, x: i32, y: i32) -> Option<()> {
     let stage = browser::closest_at((event.client_x(), event.client_y()), ".stage")?;
     let press = PointerEventInit::new();

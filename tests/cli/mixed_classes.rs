@@ -24,8 +24,8 @@ const NAMES: [(&str, &str); 9] = [
 ];
 /// The number of students in the class. Student number `n` earns `n` marks, so a score identifies its student.
 const STUDENTS: usize = 5;
-/// The number of the lesson step with a wrong answer in the released receipt (a learner's saved work). The receipt also has
-/// three right answers and a solved puzzle.
+/// The number of the lesson step with a wrong answer in the released receipt. The receipt also has three right answers and
+/// a solved puzzle.
 const WRONG_STEP: &str = "3";
 
 #[derive(Clone, Copy, Debug, PartialEq)]

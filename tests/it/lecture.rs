@@ -7,7 +7,7 @@ use crate::scenario;
 use crate::scene::CardTone::{self, Bad, Idle, Warning};
 use crate::tests::it::stage_boxes::faults;
 
-/// The expected tone of the headline after each cue (the part that one press plays), for each scene of the lecture.
+/// The expected tone of the headline after each cue, for each scene of the lecture.
 const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle],
     &[Warning],

@@ -55,7 +55,7 @@ pub struct StageRow {
     window: [i32; 2],
     /// The stage's width and height in the workbench.
     stage: [i32; 2],
-    /// The width and height of the stage (the cluster's picture) in the workbench, when the traffic chart is below it.
+    /// The width and height of the stage in the workbench, when the traffic chart is below it.
     pub above_strip: [i32; 2],
     /// The stage's width and height in a lesson: first without a panel, then with one.
     pub lesson: Vec<[i32; 2]>,

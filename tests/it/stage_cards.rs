@@ -18,7 +18,7 @@ fn said(marks: &[Mark], role: &str) -> Vec<String> {
         .collect()
 }
 
-/// Returns the role and text of each chip (a small colored box with a value). The role identifies the chip's color.
+/// Returns the role and text of each chip. The role identifies the chip's color.
 fn chips(marks: &[Mark]) -> Vec<(&'static str, String)> {
     let role = |mark: &Mark| match mark {
         Mark::Box { role, .. } => role.starts_with("chip").then_some(*role),

@@ -4,8 +4,7 @@ use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::scene::{Area, End, Size, Stage, StageNeeds};
 use crate::tests::it::stage_boxes::{STAGES, faults, stages, texts};
 
-/// Returns the stage (the cluster's picture) after the first cue of a lecture scene. A cue is the part that one press
-/// plays.
+/// Returns the stage after the first cue of a lecture scene. A cue is the part that one press plays.
 fn after_cue(scene: &str, (size, is_large, needs): (Size, bool, StageNeeds)) -> Stage {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(format!("example={scene}")));

@@ -143,7 +143,7 @@ pub fn run_further(seed: u64) -> Result<u64, Box<Failure>> {
     run_with(seed, Further::draw(seed))
 }
 
-/// Returns the fingerprint (the hash of the trace) of a seed's run. A pure refactoring of the engine doesn't change it.
+/// Returns the fingerprint of a seed's run. A pure refactoring of the engine doesn't change it.
 pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
     fingerprint(trace_of(seed, further).events())
 }

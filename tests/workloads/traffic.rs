@@ -21,13 +21,12 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// Returns a benchmark with five infinitely fast nodes. It runs a thousand visits (a get, a put and a reload).
+    /// Returns a benchmark with five infinitely fast nodes. It runs a thousand visits.
     pub fn usual(latency_ms: u64) -> Self {
         Self { name: "traffic", setup: puts::setup(5, latency_ms), traffic: Traffic::default() }
     }
 
-    /// Returns a benchmark that overflows the queues of twelve nodes. It sends 150 visits (a get, a put and a reload) a
-    /// second.
+    /// Returns a benchmark that overflows the queues of twelve nodes. It sends 150 visits a second.
     pub fn overloaded(latency_ms: u64) -> Self {
         let mut setup = puts::setup(12, latency_ms);
         setup.policy.capacity = Some(100);
@@ -37,7 +36,7 @@ impl Shop {
         Self { name: "overload", setup, traffic }
     }
 
-    /// Returns a simulation whose shop (a steady stream of client traffic) has just started.
+    /// Returns a simulation whose shop has just started.
     pub fn open(&self) -> OpenShop {
         let mut world = World::new(&self.setup);
         world.apply(

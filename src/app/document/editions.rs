@@ -22,8 +22,8 @@ pub(in crate::app) struct Return {
     pub time: SimTime,
 }
 
-/// A story (a setup and its steps), with the commands that playing it produced. If a run has only the first few of these
-/// commands, only the story's first steps apply to that run.
+/// A story, with the commands that playing it produced. If a run has only the first few of these commands, only the story's
+/// first steps apply to that run.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct KeptStory {
     pub played: Rc<PlayedStory>,
@@ -43,7 +43,7 @@ impl KeptStory {
     }
 }
 
-/// An edit of a run, with the resulting story (the run's setup and steps).
+/// An edit of a run, with the resulting story.
 #[derive(Debug)]
 pub(in crate::app) struct PastEdit {
     pub story: KeptStory,
@@ -113,7 +113,7 @@ struct Edition {
 pub(in crate::app) struct Editions {
     /// The run's editions: each edit of its setup or steps makes one. Empty until the first edit.
     all: Vec<Edition>,
-    /// The run's story (its setup and steps) and its commands, as they were when the run was opened.
+    /// The run's story and its commands, as they were when the run was opened.
     pub opened: Option<KeptStory>,
     /// How many commands the run had right after its last edit, if the page has been reloaded since. The run as it was
     /// before that edit is no longer available.
@@ -141,16 +141,14 @@ impl Editions {
         self.all.iter_mut().map(|it| &mut it.header)
     }
 
-    /// Records an edition (a version of the run's setup and steps) by its first branch `root` and its `header`. Does
-    /// nothing if it's already recorded.
+    /// Records an edition by its first branch `root` and its `header`. Does nothing if it's already recorded.
     pub(super) fn add(&mut self, root: BranchId, header: &Rc<Header>) {
         if self.of(root).is_none() {
             self.all.push(Edition { root, header: Rc::clone(header), edit: None, restored: None });
         }
     }
 
-    /// Records the edit that made the current branch. Also forgets each edition (a version of the run's setup and steps)
-    /// whose branch is gone.
+    /// Records the edit that made the current branch. Also forgets each edition whose branch is gone.
     pub(super) fn describe(&mut self, run: &History, edit: PastEdit) {
         self.all.retain(|it| run.has_root(it.root));
         if let Some(edition) = self.all.iter_mut().find(|it| it.root == run.root()) {
@@ -158,8 +156,8 @@ impl Editions {
         }
     }
 
-    /// Returns the run's story (its setup and steps) as it was right after the current branch's last edit. Without an edit,
-    /// returns the story as it was opened.
+    /// Returns the run's story as it was right after the current branch's last edit. Without an edit, returns the story as
+    /// it was opened.
     pub fn first_story(&self, run: &History) -> Option<&KeptStory> {
         self.first_story_of(run.root())
     }

@@ -23,8 +23,8 @@ impl Document {
         self.story_of(&self.history)
     }
 
-    /// Returns the story (the setup and the user's steps) of `run`, which is the current branch or a copy of it. The story
-    /// ends where the run can't be replayed anymore.
+    /// Returns the story of `run`, which is the current branch or a copy of it. The story ends where the run can't be
+    /// replayed anymore.
     pub(in crate::app) fn story_of(&self, run: &History) -> Rc<PlayedStory> {
         let (root, first) = (self.history.root(), self.editions.first_story(&self.history));
         let given = first.map_or(0, |it| it.shared_with(run));
@@ -95,8 +95,8 @@ impl Document {
         Some(self.story().step_of_command(self.history.done().len() - 1)?.id)
     }
 
-    /// Returns the story (the setup and the user's steps) to save with the run, or `None` if the run needs none. A run with
-    /// manual delivery needs none, because its script already lists the steps.
+    /// Returns the story to save with the run, or `None` if the run needs none. A run with manual delivery needs none,
+    /// because its script already lists the steps.
     pub(in crate::app) fn story_to_save(&self) -> Option<Rc<PlayedStory>> {
         let run = &self.history;
         let first = self.editions.first_story(&self.history);

@@ -8,9 +8,9 @@ use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Splits a teacher's own run into cues (the parts that one press plays). Returns each cue's start position, and each cue's
-/// label. A request starts a new cue, and so does any command that comes later in time than the previous one. No cue starts
-/// while a client is waiting. The run's opening settings get no cue. Whatever the commands, one starts at each of `stops`.
+/// Splits a teacher's own run into cues. Returns each cue's start position, and each cue's label. A request starts a new
+/// cue, and so does any command that comes later in time than the previous one. No cue starts while a client is waiting.
+/// The run's opening settings get no cue. Whatever the commands, one starts at each of `stops`.
 pub(super) fn own_cues(run: &History, stops: &[Stop]) -> (Vec<Stop>, Vec<Rc<str>>) {
     let is_setting = |it: &Command| {
         it.is_setting()

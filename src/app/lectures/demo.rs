@@ -46,7 +46,7 @@ impl DemoPlayer<'_> {
         RunPlayer { run: self.run, outbox: self.outbox }
     }
 
-    /// Turns the newly opened run into a lecture demo. Seeks to its first cue (the part that one key press plays).
+    /// Turns the newly opened run into a lecture demo. Seeks to its first cue.
     pub(in crate::app) fn begin_demo(&mut self, slot: Rc<Slot>) {
         let run = self.run.document.history();
         let before = |ms: &u64| {
@@ -92,8 +92,8 @@ impl DemoPlayer<'_> {
         self.run.follow_clients();
     }
 
-    /// Moves the playhead to just before a demo's cue (the part that one key press plays), if one begins at the current
-    /// time. Links and reloads store only the time, which doesn't say whether the cue has begun.
+    /// Moves the playhead to just before a demo's cue, if one begins at the current time. Links and reloads store only the
+    /// time, which doesn't say whether the cue has begun.
     pub(in crate::app) fn seek_to_cue(&mut self) {
         let Some(demo) =
             self.run.mode.demo().filter(|it| it.is_on_script(self.run.document.history()))
@@ -152,8 +152,7 @@ impl DemoPlayer<'_> {
         }
     }
 
-    /// Stops playback at the demo's next cue (the part that one key press plays). Also keeps the clients' carts in sync
-    /// with the script.
+    /// Stops playback at the demo's next cue. Also keeps the clients' carts in sync with the script.
     pub(in crate::app) fn follow_demo(&mut self, bookmark: &mut Option<Bookmark>) {
         let Some(mut demo) = self.run.mode.take_demo() else { return };
         let is_on_script = demo.is_on_script(self.run.document.history());

@@ -11,9 +11,8 @@ use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
 use serde::Serialize;
 
-/// The picture sizes for posters (the stills shown while a scene loads), each with its minimum font size. The first is for
-/// an upright phone, and the second for a phone on its side or a low frame. The third is for anything larger, which may be
-/// a projector.
+/// The picture sizes for posters, each with its minimum font size. The first is for an upright phone, and the second for a
+/// phone on its side or a low frame. The third is for anything larger, which may be a projector.
 const STAGES: [(Size, i32); 3] = [
     (Size { width: 3_900, height: 4_800 }, 0),
     (Size { width: 7_500, height: 2_600 }, 0),

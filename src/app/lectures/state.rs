@@ -95,11 +95,11 @@ impl Slot {
 pub(in crate::app) struct OpenDemo {
     pub slot: Rc<Slot>,
     pub question: Rc<str>,
-    /// The label of each cue (the part of the demo that one press plays).
+    /// The label of each cue.
     pub labels: Vec<Rc<str>>,
     /// The demo's scripted commands. Any other command in the run came from the lecturer.
     pub script: Vec<Logged>,
-    /// Where playback stops: right before each cue (the part of the demo that one press plays), and at the end.
+    /// Where playback stops: right before each cue, and at the end.
     pub stops: Vec<Stop>,
     /// The demo's header as written, without the lecturer's changes.
     pub written: Rc<Header>,
@@ -115,7 +115,7 @@ pub(in crate::app) struct OpenDemo {
     /// The write that the original demo loses and `script` keeps, if that's what `contrast` says.
     pub rescued: Option<OpId>,
     pub new_rule: Option<NewRule>,
-    /// Where the current cue (the part of the demo that one press plays) ends.
+    /// Where the current cue ends.
     pub until: Option<Stop>,
     /// The changes that led to `varied`, for the browser's storage.
     pub changes: Vec<StoredChange>,
@@ -143,8 +143,7 @@ impl OpenDemo {
         self.is_on_script(run) && self.varied.is_none()
     }
 
-    /// Returns the index of the first cue (a part of the demo that one press plays) that hasn't finished at the position
-    /// `here`.
+    /// Returns the index of the first cue that hasn't finished at the position `here`.
     pub fn cue_at(&self, here: Stop) -> Option<usize> {
         self.stops[1..].iter().position(|stop| here < *stop)
     }

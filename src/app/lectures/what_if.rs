@@ -90,10 +90,10 @@ impl DemoPlayer<'_> {
             .filter(|it| it.setup != self.run.document.header().setup)
     }
 
-    /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue (the part that one press
-    /// plays) in which they were made. If the last cue is over, or the setup changed, it returns to the opening question
-    /// instead, so that old results aren't mistaken for new ones. After a change to a clock that the setup sets, that
-    /// clock's first write is replayed too. Returns false if nothing changed.
+    /// Replays a lecture's prepared run with the lecturer's changes. Playback returns to the cue in which they were made.
+    /// If the last cue is over, or the setup changed, it returns to the opening question instead, so that old results
+    /// aren't mistaken for new ones. After a change to a clock that the setup sets, that clock's first write is replayed
+    /// too. Returns false if nothing changed.
     pub(super) fn vary_demo(&mut self) -> bool {
         self.run.return_from_visit();
         if !self.run.cues().has_what_if() {

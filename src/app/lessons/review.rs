@@ -9,8 +9,7 @@ use crate::text::page::lesson_list as words;
 use std::rc::Rc;
 
 impl OpenLesson {
-    /// Returns a summary of the student's receipt (the record of their answers). Also returns the answers that no longer
-    /// match a question in the lesson.
+    /// Returns a summary of the student's receipt. Also returns the answers that no longer match a question in the lesson.
     pub(super) fn summarize_receipt(&self) -> Option<(LessonReview, Vec<Answer>)> {
         let receipt = self.receipt.as_ref()?;
         let key = AnswerKey::of(Rc::clone(&self.lesson));

@@ -373,8 +373,8 @@ impl Tutor<'_> {
         }
     }
 
-    /// Starts counting a puzzle's moves from the current position. If the lesson was opened from a receipt (a learner's
-    /// saved work), loads its solution.
+    /// Starts counting a puzzle's moves from the current position. If the lesson was opened from a receipt, loads its
+    /// solution.
     fn begin_moves(&mut self) {
         let Some(open) = self.run.mode.lesson_mut() else { return };
         let before = self.run.document.history().done().len();
@@ -400,7 +400,7 @@ impl Tutor<'_> {
         }
     }
 
-    /// Shows the summary of a student's receipt (their saved work), and replays their puzzle solution beside it.
+    /// Shows the summary of a student's receipt, and replays their puzzle solution beside it.
     pub(in crate::app) fn show_review(&mut self) {
         let Some(open) = self.run.mode.lesson() else { return };
         let Some((review, outdated)) = open.summarize_receipt() else { return };

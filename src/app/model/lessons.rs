@@ -355,7 +355,7 @@ impl Model {
         }
     }
 
-    /// Opens the lesson that a receipt (a code with a student's answers) belongs to, with those answers filled in.
+    /// Opens the lesson that a receipt belongs to, with those answers filled in.
     pub(super) fn open_receipt(&mut self, code: &str) {
         let Some(receipt) = Receipt::read(code) else {
             return self.outbox.notify(Tone::Error, lesson_words::NO_RECEIPT);

@@ -101,7 +101,7 @@ impl Model {
     }
 
     /// Returns the link for embedding the run in another page. An unchanged lecture demo is linked by name, so that it
-    /// keeps its cues (the points where playback stops).
+    /// keeps its cues.
     pub(in crate::app) fn embed_link(&self) -> String {
         if let Some(lesson) = self.lesson_link(Reader::Audience) {
             return lesson;

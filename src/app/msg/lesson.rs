@@ -89,6 +89,6 @@ pub enum FirstMinuteMsg {
     Kill(u16),
     /// Presses the main button. At the end, it opens the lessons.
     Onward,
-    /// Skips the rest of the intro, and opens the workbench (the tab for free experiments).
+    /// Skips the rest of the intro, and opens the workbench.
     Skip,
 }

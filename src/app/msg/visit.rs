@@ -4,8 +4,7 @@ use super::Msg;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VisitMsg {
-    /// Replays a visit (one shopper's get, put and reload) that began in this second of the run. Picks one with the worst
-    /// outcome.
+    /// Replays a visit that began in this second of the run. Picks one with the worst outcome.
     Watch(u64),
     /// Stops replaying one shopper's requests, and returns to where the user was before.
     Leave,

@@ -99,8 +99,8 @@ impl OpenRun {
         self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
     }
 
-    /// Returns true if playback has reached the end of a demo's cue (the part that one key press plays), or of a newly
-    /// inserted step. Playback must stop there explicitly, because a run with traffic never goes idle.
+    /// Returns true if playback has reached the end of a demo's cue, or of a newly inserted step. Playback must stop there
+    /// explicitly, because a run with traffic never goes idle.
     pub(in crate::app) fn has_finished_cue(&self) -> bool {
         let until = self.mode.demo().and_then(|demo| demo.until);
         until.is_some_and(|until| self.document.here() >= until) || self.has_finished_step()

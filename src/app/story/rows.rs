@@ -110,8 +110,8 @@ impl Known<'_> {
         }
     }
 
-    /// Sorts the rows into the order of the story (the user's editable list of steps). Adds rows for its skipped steps.
-    /// Rows for commands outside the story come last.
+    /// Sorts the rows into the order of the story. Adds rows for its skipped steps. Rows for commands outside the story
+    /// come last.
     fn in_story_order(&self, mut rows: Vec<StepRow>) -> Vec<StepRow> {
         let mut all: Vec<StepRow> = Vec::new();
         for (step, played) in self.story.iter() {

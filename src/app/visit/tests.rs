@@ -43,16 +43,14 @@ fn open(preset: &str, rules: &str, script: &str) -> Model {
     model
 }
 
-/// Returns each second of the run whose worst outcome is `fate`. Each comes with a sample visit (one shopper's get, put and
-/// reload).
+/// Returns each second of the run whose worst outcome is `fate`. Each comes with a sample visit.
 fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
     let all = model.history().edge_world().shop().unwrap().seconds().iter();
     let fitting = all.filter(|second| second.worst() == Some(fate));
     fitting.map(|second| (second.number, second.sample(fate).unwrap())).collect()
 }
 
-/// Plays one visit (a shopper's get, put and reload) to its end. The visit began in the given `second`. Calls `look` before
-/// and after each tick.
+/// Plays one visit to its end. The visit began in the given `second`. Calls `look` before and after each tick.
 fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
     update(model, VisitMsg::Watch(second));
     while !model.run.playback.is_paused() {

@@ -32,13 +32,12 @@ pub(crate) enum ActionKind {
     Setting(Adjustment),
 }
 
-/// The actions to take back in a fork (a replay with one change). The fork leaves out their commands, and restores the
-/// settings that they changed.
+/// The actions to take back in a fork. The fork leaves out their commands, and restores the settings that they changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Undo {
     pub(crate) actions: Vec<Rc<Action>>,
-    /// Whether the fork (a replay with one change) repeats the original run's random draws. Repeating them takes extra
-    /// commands, so it's off if the user watches the fork.
+    /// Whether the fork repeats the original run's random draws. Repeating them takes extra commands, so it's off if the
+    /// user watches the fork.
     pub(crate) keeps_draws: bool,
 }
 

@@ -9,13 +9,13 @@ use crate::sim::history::History;
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The commands to skip or reroute in a fork (a replay with one change), because they depended on what was changed. Each is
-/// identified by its trace event.
+/// The commands to skip or reroute in a fork, because they depended on what was changed. Each is identified by its trace
+/// event.
 #[derive(Debug, Default)]
 pub(super) struct Aftermath {
     skipped: BTreeSet<u32>,
-    /// Redirects requests to the node that leads in the fork (a replay with one change). Each key is the trace event of a
-    /// request meant for the leader. If the value is `None`, the client finds the leader itself.
+    /// Redirects requests to the node that leads in the fork. Each key is the trace event of a request meant for the
+    /// leader. If the value is `None`, the client finds the leader itself.
     detours: BTreeMap<u32, Option<NodeId>>,
 }
 
@@ -49,9 +49,8 @@ impl Aftermath {
         aftermath
     }
 
-    /// Reroutes requests in a fork (a replay with one change) whose leader differs from the original run's. It applies if
-    /// the first command of `script` promotes some other node. Until the next promotion, requests to that node go to the
-    /// fork's leader.
+    /// Reroutes requests in a fork whose leader differs from the original run's. It applies if the first command of
+    /// `script` promotes some other node. Until the next promotion, requests to that node go to the fork's leader.
     fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
         let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
             return;
@@ -102,14 +101,12 @@ impl Aftermath {
         }
     }
 
-    /// Returns true if the fork (a replay with one change) sends the request at `event` to its own leader, not to the
-    /// original node.
+    /// Returns true if the fork sends the request at `event` to its own leader, not to the original node.
     pub fn has_detour(&self, event: u32) -> bool {
         self.detours.contains_key(&event)
     }
 
-    /// Returns the command at `event` as it should be in the fork (a replay with one change). Returns `None` to leave it
-    /// out.
+    /// Returns the command at `event` as it should be in the fork. Returns `None` to leave it out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let (Command::Invoke(request), Some(leader)) = (&mut command, self.detours.get(&event)) {
             request.via = *leader;
@@ -121,8 +118,8 @@ impl Aftermath {
     }
 }
 
-/// Clears a read's list of replicas to contact if that list is invalid in the fork (a replay with one change). A different
-/// N, R or ring can make it invalid. The read may then ask any replicas.
+/// Clears a read's list of replicas to contact if that list is invalid in the fork. A different N, R or ring can make it
+/// invalid. The read may then ask any replicas.
 pub(super) fn fit_contact(read: &mut Invocation, world: &World) {
     let ClientOp::Get { contact, .. } = &mut read.operation else { return };
     let (cluster, key) = (world.cluster(), world.names().key_or_unused(&read.key));

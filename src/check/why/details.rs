@@ -61,14 +61,14 @@ pub enum QueueEffect {
     Took(SimDuration),
 }
 
-/// How a fork (a replay with one change) ended.
+/// How a fork ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ForkResult {
     Answer(Question, Answer),
     /// The action only supplied the value that was read, so there's no need to say what a replay without it gives.
     Obvious,
-    /// In the fork (a replay with one change), this request had the same result but took only this long.
+    /// In the fork, this request had the same result but took only this long.
     Sooner(OpId, SimDuration),
 }
 

@@ -31,7 +31,7 @@ pub(super) struct Evidence {
     pub script: Vec<Scripted>,
     pub answer: Answer,
     /// The question's answer once all events due at `now` have run. The run can be paused between events of the same time,
-    /// but a fork (a replay with one change) can't. So a fork's answer is compared with this one too.
+    /// but a fork can't. So a fork's answer is compared with this one too.
     final_answer: Answer,
     /// The items that came back in the merge being explained, or that survived a remove.
     restored: Vec<Rc<str>>,

@@ -27,44 +27,44 @@ use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A fork (a replay with one change) may take twice as many simulator steps as the original run, plus this many. Then it
-/// gives up, because a change can start retries that never end.
+/// A fork may take twice as many simulator steps as the original run, plus this many. Then it gives up, because a change
+/// can start retries that never end.
 const EXTRA_STEPS_MAX: u64 = 50_000;
 /// The most events to replay for a what-if in a run with shop traffic: about two minutes at 50 shopper visits a second.
 const TRAFFIC_EVENTS_MAX: u32 = 600_000;
-/// Reading this many trace events into the ledger takes about as long as one simulator step. A fork (a replay with one
-/// change) uses it to count that reading as work.
+/// Reading this many trace events into the ledger takes about as long as one simulator step. A fork uses it to count that
+/// reading as work.
 pub(super) const EVENTS_PER_STEP: u32 = 10;
 
 /// The result of a fork: a replay of the run with one change.
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub change: Change,
-    /// The outcome being explained, as it turned out in the fork (a replay with one change). `None` if the fork gave up.
+    /// The outcome being explained, as it turned out in the fork. `None` if the fork gave up.
     pub answer: Option<Answer>,
     pub differs: bool,
     /// The "why?" question, with the replay's IDs. `None` if the replay lacks what it asks about.
     pub question: Option<Question>,
-    /// All commands of the fork (a replay with one change). Playing them from the start until `end` gives `answer`.
+    /// All commands of the fork. Playing them from the start until `end` gives `answer`.
     pub commands: Vec<(SimTime, Rc<Command>)>,
     pub end: SimTime,
-    /// Maps each request's ID in the original run to its ID in the fork (the replay with one change).
+    /// Maps each request's ID in the original run to its ID in the fork.
     pub ops: BTreeMap<OpId, OpId>,
-    /// The requests that succeeded by `end` in the original run, but not in the fork (the replay with one change).
+    /// The requests that succeeded by `end` in the original run, but not in the fork.
     pub failed: Vec<OpId>,
-    /// How much longer the request being explained took in the fork (the replay with one change) than in the original run.
-    /// Measured only if the fork changes that request's quorum or undoes an action.
+    /// How much longer the request being explained took in the fork than in the original run. Measured only if the fork
+    /// changes that request's quorum or undoes an action.
     pub(crate) slower_by: SimDuration,
-    /// How much sooner the request being explained ended in the fork (the replay with one change) than in the original run.
+    /// How much sooner the request being explained ended in the fork than in the original run.
     pub(crate) faster_by: SimDuration,
     /// The leader that got the explained request in the replay, if the replay rerouted it from the node that it named.
     pub(crate) rerouted_to: Option<NodeId>,
     /// An earlier request that held up later commands, because the change made it slower. `None` if no command had to wait.
     pub(crate) awaited: Option<OpId>,
-    /// How much later the fork (the replay with one change) issued its last command than the original run did. The lag
-    /// comes from waiting for slower requests.
+    /// How much later the fork issued its last command than the original run did. The lag comes from waiting for slower
+    /// requests.
     pub(crate) delay: SimDuration,
-    /// Whether the request being explained is a shopper's read, and is stale in the fork (the replay with one change).
+    /// Whether the request being explained is a shopper's read, and is stale in the fork.
     pub(crate) is_stale: bool,
     /// Whether the explained request's client couldn't reach any node in the replay.
     pub(crate) is_unsent: bool,
@@ -77,7 +77,7 @@ enum Progress {
     GaveUp,
 }
 
-/// The next action of a fork (a replay with one change).
+/// The next action of a fork.
 enum Move<'a> {
     /// Runs the simulator's next event.
     Step,
@@ -92,6 +92,7 @@ enum Move<'a> {
     RepeatDraw,
 }
 
+/// A replay of the run with one change.
 #[derive(Debug)]
 pub(super) struct Fork {
     change: Change,
@@ -187,7 +188,7 @@ impl Fork {
         Some(Command::Set(Box::new(policy)))
     }
 
-    /// Advances the fork (a replay with one change) by at most `steps` steps. Returns its result if it has finished.
+    /// Advances the fork by at most `steps` steps. Returns its result if it has finished.
     pub fn advance(&mut self, history: &History, run: &Evidence, steps: u32) -> Option<Trial> {
         if !self.unread.is_empty() {
             let until = self.unread.start.saturating_add(steps.saturating_mul(EVENTS_PER_STEP));
@@ -225,8 +226,8 @@ impl Fork {
         Progress::Running
     }
 
-    /// Returns the next move of the fork (a replay with one change), or `None` if it's finished. If the move makes a
-    /// command wait, the second value says when that command was due in the original run.
+    /// Returns the next move of the fork, or `None` if it's finished. If the move makes a command wait, the second value
+    /// says when that command was due in the original run.
     fn next_move<'a>(&self, run: &'a Evidence) -> (Option<Move<'a>>, Option<SimTime>) {
         if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
             return (Some(now), None);
@@ -330,8 +331,8 @@ impl Fork {
         }
     }
 
-    /// Translates a command of the original run to the IDs of this fork (a replay with one change). Returns `None` if the
-    /// fork leaves the command out, or lacks what the command acts on.
+    /// Translates a command of the original run to the IDs of this fork. Returns `None` if the fork leaves the command out,
+    /// or lacks what the command acts on.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
         let command =
             self.change.edit(scripted.event, scripted.op, &self.with_context(scripted))?;

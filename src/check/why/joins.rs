@@ -15,8 +15,8 @@ pub(super) fn added_by(history: &History, one: &Scripted) -> Range<u16> {
     count(one.event)..count(one.event + 1)
 }
 
-/// The IDs of the nodes that join in the original run, but not in a fork (a replay with one change). In the fork, nodes
-/// that join after them get lower IDs.
+/// The IDs of the nodes that join in the original run, but not in a fork. In the fork, nodes that join after them get lower
+/// IDs.
 #[derive(Debug, Default)]
 pub(super) struct Absentees(BTreeSet<u16>);
 
@@ -40,7 +40,7 @@ impl Absentees {
         Self(absent)
     }
 
-    /// Changes `node` to its ID in the fork (a replay with one change). Returns false if the node never joins there.
+    /// Changes `node` to its ID in the fork. Returns false if the node never joins there.
     fn keeps(&self, node: &mut NodeId) -> bool {
         let is_absent = self.0.contains(&node.0);
         node.0 -= narrow::<u16>(self.0.range(..node.0).count());
@@ -51,8 +51,8 @@ impl Absentees {
         if let Endpoint::Node(node) = end { self.keeps(node) } else { true }
     }
 
-    /// Converts the node IDs in a command to those of the fork (a replay with one change). Returns `None` if the command is
-    /// only about nodes that never join there.
+    /// Converts the node IDs in a command to those of the fork. Returns `None` if the command is only about nodes that
+    /// never join there.
     pub fn edit(&self, mut command: Command) -> Option<Command> {
         if self.0.is_empty() {
             return Some(command);
@@ -94,8 +94,8 @@ impl Absentees {
         stays.then_some(command)
     }
 
-    /// Converts the node IDs in a question to those of the fork (a replay with one change). Returns `None` if the question
-    /// is about a node that never joins there.
+    /// Converts the node IDs in a question to those of the fork. Returns `None` if the question is about a node that never
+    /// joins there.
     pub fn question(&self, mut question: Question) -> Option<Question> {
         let stays = match &mut question {
             Question::Copy { node, .. }
@@ -108,7 +108,7 @@ impl Absentees {
         stays.then_some(question)
     }
 
-    /// Converts the node IDs in an answer from a fork (a replay with one change) back to the original run's IDs.
+    /// Converts the node IDs in an answer from a fork back to the original run's IDs.
     pub fn answer(&self, mut answer: Answer) -> Answer {
         if let Answer::Nodes(nodes) = &mut answer {
             for absent in &self.0 {

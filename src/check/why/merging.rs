@@ -53,7 +53,7 @@ pub enum MergingFact {
         nodes: Vec<NodeId>,
         is_by_client: bool,
     },
-    /// The counter's total is the sum of its columns (one subtotal per actor).
+    /// The counter's total is the sum of its columns.
     Sum(Rc<Crdt>),
 }
 

@@ -147,8 +147,8 @@ impl Question {
         }
     }
 
-    /// Translates the question for a fork (a what-if replay), which may number requests and keys differently. `op` is the
-    /// request's ID in the fork.
+    /// Translates the question for a fork, which may number requests and keys differently. `op` is the request's ID in the
+    /// fork.
     pub(super) fn in_fork(mut self, world: &World, op: Option<OpId>) -> Option<Self> {
         match &mut self {
             Self::Reply(own)

@@ -28,8 +28,8 @@ pub(super) struct Suspects {
     pub actions: Vec<Rc<Action>>,
     /// How long the request in question took, if that is part of the answer.
     pub duration: Option<SimDuration>,
-    /// Whether a fork (a replay with one change) can refute a fact. False if the fork's result depends on the random
-    /// choices of other simulated shoppers.
+    /// Whether a fork can refute a fact. False if the fork's result depends on the random choices of other simulated
+    /// shoppers.
     pub can_refute: bool,
 }
 

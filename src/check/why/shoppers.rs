@@ -34,7 +34,7 @@ impl Change {
 }
 
 impl Evidence {
-    /// Returns the number of the visit (one shopper's get, put and reload) that the question is about, if any.
+    /// Returns the number of the visit that the question is about, if any.
     pub fn visit(&self) -> Option<u32> {
         Some(visit_of(self.question.op()?)?.0)
     }

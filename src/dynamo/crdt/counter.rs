@@ -17,8 +17,7 @@ use std::rc::Rc;
 /// How a database stores and merges a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CounterRule {
-    /// A column (one actor's subtotal) counts increments and decrements separately. A merge takes the maximum of each
-    /// (`riak_dt_pncounter`).
+    /// A column counts increments and decrements separately. A merge takes the maximum of each (`riak_dt_pncounter`).
     Maximum,
     /// A column is a subtotal with a version, and the higher version wins (Cassandra's `CounterContext`).
     HigherVersion,
@@ -33,8 +32,8 @@ pub(crate) struct Column {
     /// The column's version in Cassandra: the node's clock at its last increment, or the previous version plus one if
     /// that's higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
     pub clock_us: i64,
-    /// The number of increments in this column (one actor's subtotal), which the page shows. It orders the column's copies
-    /// as `clock_us` does, unless a node was restored from a backup.
+    /// The number of increments in this column, which the page shows. It orders the column's copies as `clock_us` does,
+    /// unless a node was restored from a backup.
     pub version: u64,
     pub up: u64,
     pub down: u64,
@@ -46,7 +45,7 @@ impl Column {
     }
 }
 
-/// One of the most recent increments in a column (one actor's subtotal).
+/// One of the most recent increments in a column.
 #[derive(Clone, Copy, Debug)]
 struct Increment {
     write: OpId,
@@ -60,9 +59,8 @@ struct Increment {
 pub(crate) struct Counter {
     rule: CounterRule,
     columns: BTreeMap<Actor, Column>,
-    /// The latest increments of each column (one actor's subtotal), oldest first. They serve as a leader's log, and let the
-    /// checkers tell apart two increments with the same version. Empty under Riak's rule, because its merge can mix two
-    /// histories of a column.
+    /// The latest increments of each column, oldest first. They serve as a leader's log, and let the checkers tell apart
+    /// two increments with the same version. Empty under Riak's rule, because its merge can mix two histories of a column.
     recent: BTreeMap<Actor, Rc<[Increment]>>,
 }
 
@@ -80,7 +78,7 @@ impl Counter {
         Self { rule, columns: BTreeMap::new(), recent: BTreeMap::new() }
     }
 
-    /// Adds `by` to the writer's own column (its subtotal), and returns that column's new version.
+    /// Adds `by` to the writer's own column, and returns that column's new version.
     pub fn increment(&mut self, Writer { actor, write, clock_us }: Writer, by: i64) -> Dot {
         if self.rule != CounterRule::Maximum {
             let position = self.columns.values().map(|column| column.version).sum();
@@ -127,14 +125,14 @@ impl Counter {
         (earlier != *self).then_some(earlier)
     }
 
-    /// Estimates the counter's memory use, in entries. It counts one per column (an actor's subtotal), plus the longest
-    /// list of recent increments. The other lists don't count, because a copy shares them with its original.
+    /// Estimates the counter's memory use, in entries. It counts one per column, plus the longest list of recent
+    /// increments. The other lists don't count, because a copy shares them with its original.
     pub fn size(&self) -> usize {
         self.columns.len() + self.recent.values().map(|it| it.len()).max().unwrap_or(0)
     }
 
-    /// Merges two copies of a counter, keeping the newer version of each column (one actor's subtotal). Every `CounterRule`
-    /// gives the same result, unless an actor has forgotten its column, as after a restore from a backup.
+    /// Merges two copies of a counter, keeping the newer version of each column. Every `CounterRule` gives the same result,
+    /// unless an actor has forgotten its column, as after a restore from a backup.
     #[must_use]
     pub fn merged(&self, other: &Self) -> Self {
         let mut merged = Self { rule: self.rule.max(other.rule), ..self.clone() };
@@ -164,7 +162,7 @@ impl Counter {
         self.rule
     }
 
-    /// Returns the actor's column (its subtotal). The column is all zeros if this copy has nothing from the actor.
+    /// Returns the actor's column. The column is all zeros if this copy has nothing from the actor.
     pub fn column(&self, actor: Actor) -> Column {
         self.columns.get(&actor).copied().unwrap_or_default()
     }

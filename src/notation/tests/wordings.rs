@@ -2,7 +2,7 @@
 
 use super::{fingerprint, good, read};
 
-/// Each pair has a typed story (a setup and its steps), and other wordings of it that must mean the same.
+/// Each pair has a typed story, and other wordings of it that must mean the same.
 const SAME: &[(&str, &[&str])] = &[
     (
         "Alice puts 1 via A",

@@ -7,7 +7,7 @@ use crate::projection::picture::Picture;
 use crate::scene::Stage;
 use std::rc::Rc;
 
-/// Builds the stage (the cluster's drawing) from `picture`, without the messages or the markers of faulty links.
+/// Builds the stage from `picture`, without the messages or the markers of faulty links.
 pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
     let layout = picture.layout();
     Stage {

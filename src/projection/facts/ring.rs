@@ -206,7 +206,7 @@ fn active_clients(facts: &Facts) -> Vec<usize> {
 pub(crate) struct ShopFacts {
     sides: Vec<Outage>,
     pub carts: Vec<Key>,
-    /// The latest second in which every visit (one shopper's get, put and reload) has ended.
+    /// The latest second in which every visit has ended.
     pub settled: Option<SettledSecond>,
 }
 

@@ -106,7 +106,7 @@ impl Chip {
         Self::with_states(layout, value, is_old, &[], style)
     }
 
-    /// Returns the chip (a small label) for a node's copy. It shows the value, followed by the remarks in `states`.
+    /// Returns the chip for a node's copy. It shows the value, followed by the remarks in `states`.
     pub fn with_states(
         layout: &Layout,
         value: &HeldValue,

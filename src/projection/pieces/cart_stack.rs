@@ -202,7 +202,7 @@ impl CartStack {
         tenths(self.font.size * 1.2)
     }
 
-    /// Returns each line of chips (the small boxes that show carts), and its size.
+    /// Returns each line of chips, and its size.
     fn lines(&self, is_row: bool) -> impl Iterator<Item = (&[(Subject, Chip)], Size)> {
         let per_line = match is_row {
             true if self.is_grid => 2,

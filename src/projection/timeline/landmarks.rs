@@ -10,7 +10,7 @@ pub const BUTTON_ROOM: i32 = 300;
 /// The most log lines shown for a timeline marker that merges several events.
 const LINES_MAX: usize = 4;
 
-/// Returns the visible landmarks (the timeline's markers for notable events). Merges those that are less than `room` apart.
+/// Returns the visible landmarks. Merges those that are less than `room` apart.
 pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
     let moments = &viewport.index.moments;
     let x_of = |moment: &LandmarkEvent| viewport.x_of_event(moment.at, moment.event);

@@ -16,8 +16,8 @@ const BARS_MAX: i32 = 12_000;
 /// Minimum spacing between drawn outages, in tenths of a pixel.
 const OUTAGE_ROOM: i32 = 10;
 
-/// Returns an endpoint's lane index. While the user watches one shopper's requests, all shoppers (the clients of background
-/// traffic) share the lane after the named clients.
+/// Returns an endpoint's lane index. While the user watches one shopper's requests, all shoppers share the lane after the
+/// named clients.
 pub fn place(history: &History, end: Endpoint) -> usize {
     let clients = history.edge_world().clients().len();
     match end {

@@ -153,8 +153,7 @@ impl TraceIndex {
         self.pin(Subject::Request(op), tone);
     }
 
-    /// Pins a log line about a repair to the headline (the page's line on what just happened). Does nothing if the headline
-    /// already shows a request's result.
+    /// Pins a log line about a repair to the headline. Does nothing if the headline already shows a request's result.
     pub(super) fn pin_repair(&mut self, subject: Subject, tone: CardTone) {
         match self.pins.standing(u32::MAX).map(|pin| pin.subject) {
             Some(Subject::Request(_) | Subject::Merge(_)) => self.set_subject(subject),

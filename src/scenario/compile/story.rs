@@ -72,8 +72,7 @@ impl Scenario {
         self.story.is_some()
     }
 
-    /// Compiles the file's story (its editable list of steps). Returns `None` if there is none, or if it no longer matches
-    /// the setup and the script.
+    /// Compiles the file's story. Returns `None` if there is none, or if it no longer matches the setup and the script.
     pub(crate) fn read_story(&self) -> Option<ReadStory> {
         let (story, _) = self.story.as_ref().filter(|it| it.1)?;
         let origins = story.origins.iter().map(|it| self.origin(it));

@@ -25,8 +25,7 @@ fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
 }
 
-/// Converts a story (the setup and the user's steps) to its saved form. Returns `None` if there's no need, because the
-/// scenario's script implies the story.
+/// Converts a story to its saved form. Returns `None` if there's no need, because the scenario's script implies the story.
 pub(super) fn story(scenario: &Scenario, given: StoryToSave<'_>) -> Option<format::Story> {
     let StoryToSave { played, first_system, more_nodes, node_rules, part, text } = given;
     let text = text.filter(|it| json::or_panic(json::compact(it)).len() <= TEXT_BYTES_MAX);

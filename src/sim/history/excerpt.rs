@@ -7,8 +7,7 @@ use crate::sim::traffic::{Fate, Sample, Watch};
 use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
-/// An excerpt replays one visit (a shopper's get, put and reload). It continues this long after the outcome is decided, to
-/// include late messages.
+/// An excerpt replays one visit. It continues this long after the outcome is decided, to include late messages.
 const AFTERMATH: SimDuration = SimDuration::from_s(1);
 
 /// A branch's trace, extended with the background traffic's events for one cart.
@@ -43,8 +42,8 @@ impl History {
         });
     }
 
-    /// Returns the outcome of a sampled visit (one shopper's get, put and reload). Each second of traffic keeps example
-    /// visits per outcome. This returns the worst outcome that has `sample` as an example, or else `Saved`.
+    /// Returns the outcome of a sampled visit. Each second of traffic keeps example visits per outcome. This returns the
+    /// worst outcome that has `sample` as an example, or else `Saved`.
     fn fate_of(&self, sample: Sample) -> Fate {
         let seconds = self.edge_world().shop().map_or(&[][..], |shop| shop.seconds());
         let is_it = |fate: &Fate| seconds.iter().any(|second| second.sample(*fate) == Some(sample));
@@ -72,8 +71,7 @@ impl History {
         }
     }
 
-    /// Returns true if the user is watching a visit (one shopper's get, put and reload), and the trace has its cart's
-    /// events up to `time`.
+    /// Returns true if the user is watching a visit, and the trace has its cart's events up to `time`.
     pub(crate) fn is_in_excerpt(&self, time: SimTime) -> bool {
         self.excerpt().is_some_and(|excerpt| time <= excerpt.until)
     }

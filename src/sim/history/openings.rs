@@ -25,8 +25,8 @@ impl History {
         Totals::of(&all[place(seconds.start)..place(seconds.end)])
     }
 
-    /// Totals the visits (a shopper's get, put and reload) in one period of background traffic. `back` is 0 for the latest
-    /// period, 1 for the one before, and so on.
+    /// Totals the visits in one period of background traffic. `back` is 0 for the latest period, 1 for the one before, and
+    /// so on.
     pub(crate) fn visits_of_opening(&self, back: usize) -> Totals {
         self.openings().nth(back).map(|(_, seconds)| self.visits_in(seconds)).unwrap_or_default()
     }

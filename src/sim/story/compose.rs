@@ -11,7 +11,7 @@ use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// What a step waits for when a story (a setup and its steps) is built from commands.
+/// What a step waits for when a story is built from commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Pace {
     WhenQuiet,
@@ -80,7 +80,7 @@ impl Story {
         self.end = End { start, aftermath: Aftermath::Nothing };
     }
 
-    /// Ends the story (a setup and its steps) with the reply to its last request, before the cluster has settled.
+    /// Ends the story with the reply to its last request, before the cluster has settled.
     pub fn until_last_reply(mut self) -> Self {
         let overlaps = self.steps.iter().rev().skip(1).map(|it| it.id).collect();
         self.end_at(Start::After { overlaps, gap: SimDuration::ZERO });

@@ -32,9 +32,9 @@ impl PlayedStory {
         }
     }
 
-    /// Matches a saved story (a setup and its steps) with its run. `commands` gives each step's command index in the run,
-    /// or `None` for a skipped step. Returns `None` if the indexes don't cover the run's first commands. If any step was
-    /// skipped, plays the story again to find out why.
+    /// Matches a saved story with its run. `commands` gives each step's command index in the run, or `None` for a skipped
+    /// step. Returns `None` if the indexes don't cover the run's first commands. If any step was skipped, plays the story
+    /// again to find out why.
     pub fn of_saved(
         story: Story,
         commands: &[Option<usize>],
@@ -63,8 +63,7 @@ impl PlayedStory {
         Some(played)
     }
 
-    /// Records the run's new commands as steps of the story (the editable list of what the user did). Stops once the story
-    /// covers the first `commands` commands.
+    /// Records the run's new commands as steps of the story. Stops once the story covers the first `commands` commands.
     pub fn record(&mut self, run: &History, commands: usize, author: Author) {
         if self.commands >= commands {
             return;
@@ -89,8 +88,7 @@ impl PlayedStory {
         self.commands = self.steps.iter().filter_map(|it| it.command).max().map_or(0, |it| it + 1);
     }
 
-    /// Returns a copy of the story (a run's setup and steps) to edit. The copy uses `setup`, and ends at the same point as
-    /// `run`.
+    /// Returns a copy of the story to edit. The copy uses `setup`, and ends at the same point as `run`.
     pub fn until_end_of(&self, run: &History, setup: &Setup) -> Self {
         let mut played = self.clone();
         played.story.setup = setup.clone();

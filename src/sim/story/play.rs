@@ -29,7 +29,7 @@ pub(super) struct Player<'a> {
     pub waiting: Vec<WhatIf>,
     /// The current time in the story, which can be later than the last event.
     pub now: SimTime,
-    /// When the previous step or cue (a part of a lecture demo) started.
+    /// When the previous step or cue started.
     pub previous: SimTime,
     /// The latest wait step.
     wait: Option<StepId>,

@@ -42,7 +42,7 @@ pub(crate) struct Recorder {
     requests: BTreeMap<OpId, StepId>,
     /// The start time and ID of each step recorded so far, except for steps that act on messages.
     starts: Vec<(SimTime, StepId)>,
-    /// The time at which the previous step or cue (a section of a lecture demo) started.
+    /// The time at which the previous step or cue started.
     previous: SimTime,
 }
 

@@ -20,7 +20,7 @@ pub(crate) struct Cues {
 /// A command that a lecturer adds to a scene, to see how the outcome changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WhatIf {
-    /// The index of a cue (the part of a scene that one press plays). This added command runs just before that cue.
+    /// The index of a cue. This added command runs just before that cue.
     cue: usize,
     command: Rc<Command>,
     /// How many nodes must exist before the command applies. The command may name a node that joins later in the story.
@@ -138,8 +138,8 @@ impl Player<'_> {
         }
     }
 
-    /// Handles the start of a cue (the part of a scene that one press plays), if `step` begins one. It applies the
-    /// lecturer's added commands that are due before that cue, and records a stop to wait at.
+    /// Handles the start of a cue, if `step` begins one. It applies the lecturer's added commands that are due before that
+    /// cue, and records a stop to wait at.
     pub fn pass_cues(&mut self, step: StepId) {
         for _ in self.story.cues.all.iter().filter(|it| **it == step) {
             self.apply_due(self.played.stops.len());

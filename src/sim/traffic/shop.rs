@@ -60,6 +60,7 @@ impl Trip {
     pub(crate) const KEPT: SimDuration = SimDuration::from_ms(1_200);
 }
 
+/// The background traffic: a steady stream of visits by simulated clients, the shoppers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Shop {
     traffic: Traffic,
@@ -78,8 +79,7 @@ pub(crate) struct Shop {
     /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
     pub(in crate::sim) front: Client,
     pub(in crate::sim) links: BTreeMap<u32, Stream>,
-    /// Whether each shopper's reload (the get after its put) goes to the last data center. All other requests go to the
-    /// first.
+    /// Whether each shopper's reload goes to the last data center. All other requests go to the first.
     pub(in crate::sim) reloads_far: bool,
     visits: BTreeMap<u32, Visit>,
     /// The puts that were acknowledged.

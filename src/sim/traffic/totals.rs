@@ -4,8 +4,7 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The outcome of a visit (one shopper's get, put and reload), from best to worst. A stale or lost visit also counts as
-/// saved.
+/// The outcome of a visit, from best to worst. A stale or lost visit also counts as saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fate {
     /// The put was acknowledged.
@@ -24,8 +23,7 @@ pub(crate) struct Sample {
     /// The example request. Depending on the `Fate`, it's the failed request, the stale get, or the saved or lost put.
     pub op: OpId,
     pub key: KeyId,
-    /// The first visit (one shopper's get, put and reload) that a replay of this cart must show to explain the example's
-    /// `Fate`.
+    /// The first visit that a replay of this cart must show to explain the example's `Fate`.
     pub first_visit: u32,
     pub began: SimTime,
     /// When the shopper's outcome (the `Fate`) was decided.
@@ -35,13 +33,13 @@ pub(crate) struct Sample {
 /// The counts and latencies of the visits in some period. A visit is one shopper's get, put and reload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
-    /// How many visits (one shopper's get, put and reload each) began, including those still under way.
+    /// How many visits began, including those still under way.
     pub visits: u32,
     pub saved: u32,
     pub not_saved: u32,
-    /// The number of reloads (a shopper's get after their own put) that succeeded. Only those can be stale.
+    /// The number of reloads that succeeded. Only those can be stale.
     pub reloads: u32,
-    /// The number of reloads (a shopper's get after their own put) that got no answer. Their puts still count as saved.
+    /// The number of reloads that got no answer. Their puts still count as saved.
     pub failed_reloads: u32,
     pub stale: u32,
     pub lost: u32,

@@ -22,8 +22,8 @@ impl World {
         self.shop.as_deref()
     }
 
-    /// Makes each shopper's reload (the get after its put) go to the last data center. No command can record this change,
-    /// so use it only on a world that won't be saved.
+    /// Makes each shopper's reload go to the last data center. No command can record this change, so use it only on a world
+    /// that won't be saved.
     pub(crate) fn reload_far_away(&mut self) {
         self.shop.iter_mut().for_each(|shop| shop.reloads_far = true);
     }

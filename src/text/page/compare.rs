@@ -144,8 +144,8 @@ pub(crate) fn rate(rate: Rate) -> String {
     }
 }
 
-/// Formats the rate of stale reloads (a shopper's get after their own put), followed by the number of failed reloads, if
-/// any. A failed reload can't be stale, so it's counted separately.
+/// Formats the rate of stale reloads, followed by the number of failed reloads, if any. A failed reload can't be stale, so
+/// it's counted separately.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn stale_rate(tally: &Tally) -> String {
     match tally.failed_reloads.count {
@@ -200,7 +200,7 @@ pub(crate) enum Staleness {
 }
 
 /// Returns the summary of the table of R and W settings. `failed` is the highest rate of unsaved puts in any setting.
-/// `failed_reloads` is the same for reloads (a shopper's get after their own put).
+/// `failed_reloads` is the same for reloads.
 pub(crate) fn finding(staleness: Staleness, failed: Rate, failed_reloads: Rate) -> String {
     let stale = match staleness {
         Staleness::NoReloads => return "No visit could reload its cart, with any setting.".into(),
@@ -226,8 +226,7 @@ pub(crate) fn default_visits(all: u32) -> String {
     format!("The run has no traffic, so each setting gets {} default visits.", number(all))
 }
 
-/// Says that each setting is tested with `all` visits (one shopper's get, put and reload each). `own` of them come from the
-/// run, and the rest are added.
+/// Says that each setting is tested with `all` visits. `own` of them come from the run, and the rest are added.
 pub(crate) fn visits(all: u32, own: u32) -> String {
     let source = match all - own {
         0 => "all from the run".to_owned(),

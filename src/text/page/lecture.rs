@@ -8,7 +8,7 @@ use crate::sim::story::{Blocker, Deviation};
 use crate::sim::translator::Incompatibility;
 use crate::text::log;
 
-/// The texts of a lecture scene: its title, the label of each cue (the part that one press plays), and the speaker's note.
+/// The texts of a lecture scene: its title, the label of each cue, and the speaker's note.
 pub(crate) type DemoWords = (&'static str, &'static [&'static str], &'static str);
 
 pub(crate) const QUORUM: DemoWords = (
@@ -108,8 +108,7 @@ pub(crate) const FIGURE_3: DemoWords = (
     "Both keep Sx:2 and add their own node's counter, so neither covers the other. Source: Dynamo, section 4.4.",
 );
 
-/// The headline at the end of each cue (the part of a scene that one press plays). `None` keeps the run's own headline,
-/// which already makes the point.
+/// The headline at the end of each cue. `None` keeps the run's own headline, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
 
 pub(crate) const PARTITION_POINTS: Points = &[Some(
@@ -200,8 +199,7 @@ pub(crate) fn varied(untitled: &str) -> String {
     format!("{untitled}, with your change")
 }
 
-/// Returns the label for one cue (the part that one press plays) in a teacher's own scene. The label is "Play", followed by
-/// the cue's `actions`.
+/// Returns the label for one cue in a teacher's own scene. The label is "Play", followed by the cue's `actions`.
 pub(crate) fn cue(actions: &[String]) -> String {
     match actions {
         [] => "Play".to_owned(),

@@ -3,7 +3,7 @@
 use crate::scene::LessonProgress;
 
 pub const PUZZLE: &str = "The puzzle";
-/// Replaces the puzzle's result in a learner's receipt (their record of a lesson), if the puzzle has changed since.
+/// Replaces the puzzle's result in a learner's receipt, if the puzzle has changed since.
 pub const SOLUTION_GIVEN: &str = "A solution was submitted";
 pub(crate) const GUIDE: &str = "Guide";
 pub(crate) const READ_GUIDE: &str = "Read the guide";

@@ -41,8 +41,8 @@ pub(crate) fn own_title(preset: &str) -> String {
     format!("A ring ({})", super::preset(preset).0)
 }
 
-/// Says how many shoppers' visits (a get, a put and a reload each) failed. If there's no `score` yet, describes the `next`
-/// traffic. Returns several wordings, longest first.
+/// Says how many shoppers' visits failed. If there's no `score` yet, describes the `next` traffic. Returns several
+/// wordings, longest first.
 pub(crate) fn score(
     cluster: Option<&str>,
     score: Option<Score>,
@@ -155,7 +155,7 @@ pub(crate) fn bottleneck(load: &Load, bottleneck: &Bottleneck) -> String {
 }
 
 /// Explains what causes the nodes' load, in wordings from longest to shortest. With `adds_result`, it may add whether
-/// shoppers' visits (a get, a put and a reload each) fail or are all saved.
+/// shoppers' visits fail or are all saved.
 pub(crate) fn reason(load: &Load, adds_result: bool) -> Vec<String> {
     let (copies, members) = (usize::from(load.copies), load.members());
     let reason = match &load.bottleneck {

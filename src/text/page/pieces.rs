@@ -122,7 +122,7 @@ pub(crate) fn plain_result(outcome: QuorumResult, filled: u8, needed: u8) -> Tex
     }
 }
 
-/// Describes the hub (the quorum counter in the ring's center) for screen readers.
+/// Describes the hub for screen readers.
 pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &str) -> String {
     let counted = if counted.is_empty() { "No node".to_owned() } else { log::list(counted) };
     match needed {

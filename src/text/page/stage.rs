@@ -342,6 +342,7 @@ pub fn node_contents(node: &NodeGlyph) -> String {
     carts.chain(status).chain(count).collect::<Vec<String>>().join("; ")
 }
 
+/// Returns the text of a message's pill: the rounded label that travels along its route.
 pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
     let text = super::flight(label);
     if status == FlightStatus::Lost { super::carts::dropped(&text).into() } else { text }

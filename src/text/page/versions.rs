@@ -86,7 +86,7 @@ pub fn clock(entries: &[ClockEntry]) -> String {
     entries.join(" ")
 }
 
-/// Formats a dot (an actor and its counter) the way that a CRDT set shows its tags, such as "A2".
+/// Formats a dot the way that a CRDT set shows its tags, such as "A2".
 pub fn clock_event(actor: &str, counter: u64) -> String {
     // A name that ends in a digit would run into the number.
     let between = if actor.ends_with(|last: char| last.is_ascii_digit()) { ":" } else { "" };

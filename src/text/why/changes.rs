@@ -153,8 +153,7 @@ impl Wording<'_> {
         }
     }
 
-    /// Describes the answer from a fork (a replay with one change). Adds any drawback, such as "but only by luck" or a
-    /// write that now fails.
+    /// Describes the answer from a fork. Adds any drawback, such as "but only by luck" or a write that now fails.
     pub fn result(self, inquiry: &Inquiry, trial: &Trial) -> String {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();
@@ -186,8 +185,8 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns a clause such as " if Bob asks B", to append to the answer of a fork (a replay with one change). The clause
-    /// is empty unless a client acts differently in the fork.
+    /// Returns a clause such as " if Bob asks B", to append to the answer of a fork. The clause is empty unless a client
+    /// acts differently in the fork.
     fn condition(self, question: Question, trial: &Trial) -> String {
         let Question::Reply(op) = question else { return String::new() };
         let is_acknowledged = |write: &OpId| trial.differs && !trial.failed.contains(write);

@@ -5,7 +5,7 @@ use crate::app::decode_fragment;
 use wasm_bindgen::JsValue;
 use web_sys::History;
 
-/// Marks a browser history entry that was reached from the workbench (the page's free-play tab).
+/// Marks a browser history entry that was reached from the workbench.
 const FROM_WORKBENCH: &str = "from-sandbox";
 
 pub(crate) fn fragment() -> Option<String> {

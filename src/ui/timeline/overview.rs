@@ -19,7 +19,7 @@ use yew::prelude::*;
 const HEIGHT: i32 = 1_000;
 /// The hit radius of the handle's ends, in tenths of a pixel.
 const GRIP: i32 = 90;
-/// The hit radius of a landmark (a notable event's marker on the timeline), in tenths of a pixel.
+/// The hit radius of a landmark, in tenths of a pixel.
 const LANDMARK: i32 = 80;
 
 #[derive(Properties, PartialEq)]

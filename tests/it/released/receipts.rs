@@ -8,7 +8,7 @@ use crate::effort;
 use crate::scene::LessonPart;
 use serde_json::{Value, json};
 
-/// Opens a receipt (a student's submitted result) and returns its summary.
+/// Opens a receipt and returns its summary.
 fn review(link: &str) -> Value {
     let mut model = Model::new();
     open(&mut model, link);

@@ -62,7 +62,7 @@ pub(in crate::app) struct OpenLesson {
     pub is_unattempted: bool,
     /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
-    /// The receipt (a learner's submitted answers) that is being reviewed, if any.
+    /// The receipt that is being reviewed, if any.
     pub receipt: Option<Receipt>,
     pub is_speaking: bool,
     pub offer: Offer,

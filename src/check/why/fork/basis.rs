@@ -7,8 +7,8 @@ use crate::dynamo::ids::OpId;
 use crate::sim::command::{ClientOp, Command, WriteContext};
 
 impl Fork {
-    /// Returns the earlier request that the write `next` builds on. In the fork (a replay with one change), the write must
-    /// wait for that request's result.
+    /// Returns the earlier request that the write `next` builds on. In the fork, the write must wait for that request's
+    /// result.
     pub(super) fn basis(&self, next: &Scripted, run: &Evidence) -> Option<OpId> {
         let write = run.ledger.get(next.op?).filter(|it| it.is_write())?;
         match self.change {
@@ -24,9 +24,9 @@ impl Fork {
         }
     }
 
-    /// Returns the command to play in the fork (a replay with one change). A put's cart is rebuilt from what its client has
-    /// seen in the fork. A put may take its context from an earlier request. It then gets the clock of that request's reply
-    /// in the fork, or an empty context if there was no reply.
+    /// Returns the command to play in the fork. A put's cart is rebuilt from what its client has seen in the fork. A put
+    /// may take its context from an earlier request. It then gets the clock of that request's reply in the fork, or an
+    /// empty context if there was no reply.
     pub(super) fn with_context(&self, scripted: &Scripted) -> Command {
         let mut command = Command::clone(&scripted.command);
         if let (Command::Invoke(put), Some(change)) = (&mut command, &scripted.cart_change)

@@ -20,8 +20,8 @@ pub(super) enum Reading {
 }
 
 impl Reading {
-    /// Decides how much of the trace the ledger of a fork (a replay with one change) must read. The fork's first `shared`
-    /// events are the same as the original run's.
+    /// Decides how much of the trace the ledger of a fork must read. The fork's first `shared` events are the same as the
+    /// original run's.
     pub fn of(run: &Evidence, shared: u32) -> Self {
         let Question::Reply(asked) = run.question else { return Self::Everything };
         // A shopper's stale read, and the context of an unanswered write, show only in the nodes' notes.
@@ -57,8 +57,7 @@ impl Reading {
         }
     }
 
-    /// Returns a request's outcome in the fork (a replay with one change). Works even if `ledger` skipped that part of the
-    /// trace.
+    /// Returns a request's outcome in the fork. Works even if `ledger` skipped that part of the trace.
     pub fn outcome(&self, op: OpId, ledger: &Ledger) -> Option<Outcome> {
         if let Self::Replies { earlier, .. } = self
             && let Ok(at) = earlier.binary_search_by_key(&op, |it| it.0)

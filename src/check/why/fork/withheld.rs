@@ -7,9 +7,9 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 
 impl Fork {
-    /// Returns true if this fork (a what-if replay) must not deliver a held message. That's so if the script drops the
-    /// message later, or if the user's question is about what its receiver got. Delivering it would change the answer, and
-    /// the change under test would wrongly look like the cause.
+    /// Returns true if this fork must not deliver a held message. That's so if the script drops the message later, or if
+    /// the user's question is about what its receiver got. Delivering it would change the answer, and the change under test
+    /// would wrongly look like the cause.
     pub(super) fn is_withheld(&self, flight: &Flight, run: &Evidence) -> bool {
         let is_in_question = matches!(
             run.question,

@@ -44,7 +44,7 @@ pub(super) enum Corners {
 pub(super) struct Frame {
     /// The radius of a node's full-size disc, in CSS pixels.
     pub disc: f64,
-    /// The radius of the hub (the quorum counter in the ring's center), in CSS pixels.
+    /// The radius of the hub, in CSS pixels.
     pub hub: f64,
     /// Whether carts are drawn only to the left and right of the ring, and never above or below it.
     pub is_flat: bool,

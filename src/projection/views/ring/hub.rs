@@ -18,9 +18,8 @@ use crate::text::page::{self, Texts, pieces as words, ranges, ring, shop};
 use crate::time::SimTime;
 use std::ops::Range;
 
-/// The hub (the quorum counter in the ring's center) uses its smallest text up to this radius. A hub also names the client
-/// once its radius reaches `ROOMY_RADIUS`, or `ROOMY_WIDE_RADIUS` in a wide layout. All three radii are in unscaled CSS
-/// pixels.
+/// The hub uses its smallest text up to this radius. A hub also names the client once its radius reaches `ROOMY_RADIUS`, or
+/// `ROOMY_WIDE_RADIUS` in a wide layout. All three radii are in unscaled CSS pixels.
 const PLAIN_RADIUS: f64 = 52.0;
 const ROOMY_RADIUS: f64 = 58.0;
 const ROOMY_WIDE_RADIUS: f64 = 56.0;
@@ -29,11 +28,11 @@ const ROOMY_WIDE_RADIUS: f64 = 56.0;
 pub(super) struct Hub {
     pub pieces: Vec<Piece>,
     pub words: Vec<Label>,
-    /// The contents of the hub (the quorum counter in the ring's center) as text, for screen readers.
+    /// The contents of the hub as text, for screen readers.
     pub description: String,
 }
 
-/// One line of text in the hub (the quorum counter in the ring's center), with wordings of several lengths.
+/// One line of text in the hub, with wordings of several lengths.
 struct Line {
     texts: Texts,
     letters: f64,
@@ -86,13 +85,13 @@ impl Geometry {
         })
     }
 
-    /// Returns how much larger than usual the contents of the hub (the quorum counter in the ring's center) are drawn.
+    /// Returns how much larger than usual the contents of the hub are drawn.
     fn hub_zoom(&self) -> f64 {
         (self.frame.hub / self.layout.scale / PLAIN_RADIUS).clamp(1.0, 1.25)
     }
 
-    /// Returns the free width inside the hub (the circle in the ring's center), at the distance `reach` above or below its
-    /// middle. `reach` and the result are in tenths of a pixel.
+    /// Returns the free width inside the hub, at the distance `reach` above or below its middle. `reach` and the result are
+    /// in tenths of a pixel.
     fn chord(&self, reach: i32) -> i32 {
         let radius = self.frame.hub * 0.92;
         tenths(2.0 * (radius.powi(2) - (f64::from(reach) / 10.0).powi(2)).max(0.0).sqrt())
@@ -137,8 +136,8 @@ impl Geometry {
         lines.iter().map(|line| self.pitch(line)).sum()
     }
 
-    /// Writes the first set of lines in `choices` that fits in the hub (the quorum counter in the ring's center). If none
-    /// fits, writes the last. The text is centered.
+    /// Writes the first set of lines in `choices` that fits in the hub. If none fits, writes the last. The text is
+    /// centered.
     fn write_fullest(&self, choices: &[Vec<Line>]) -> Vec<Label> {
         let room = self.hub_area().grown(-self.layout.units(GAP_SMALL));
         let mut written = Vec::new();
@@ -298,8 +297,7 @@ impl Geometry {
         Hub { pieces: drawn.pieces, words: labels, description }
     }
 
-    /// Draws the time left in `wait` as an arc around the hub (the quorum counter in the ring's center). If the layout has
-    /// a banner instead of a hub, it draws a bar.
+    /// Draws the time left in `wait` as an arc around the hub. If the layout has a banner instead of a hub, it draws a bar.
     pub(in crate::projection) fn countdown(&self, wait: &Range<SimTime>, now: SimTime) -> Shape {
         let whole = wait.end.since(wait.start).as_us().max(1);
         let left = wait.end.since(now.min(wait.end)).as_us().min(whole) as f64 / whole as f64;

@@ -27,8 +27,7 @@ pub(super) struct Rest {
     pub to: f64,
 }
 
-/// The angle ranges that are free for the center of a bead (a small marker on the ring). They all lie in one gap between
-/// two nodes' discs.
+/// The angle ranges that are free for the center of a bead. They all lie in one gap between two nodes' discs.
 struct Thread(Vec<(f64, f64)>);
 
 impl Thread {
@@ -210,7 +209,7 @@ impl Geometry {
     }
 }
 
-/// A short label beside a bead (a token's marker), or beside the dotted arc that stands for the undrawn tokens.
+/// A short label beside a bead, or beside the dotted arc that stands for the undrawn tokens.
 #[derive(Debug)]
 pub(super) struct TokenRemark {
     around: Area,

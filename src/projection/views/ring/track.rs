@@ -1,5 +1,5 @@
 //! Draws the circle and the key's walk along it. If several tokens for each node keep their true scale, they lie on a
-//! thin band inside the discs, where beads name the owners that the walk meets.
+//! thin band inside the discs, where beads name the owners that the walk meets. A bead is a token's small disc.
 
 use super::band::{along, range, sector};
 use super::geometry::Geometry;
@@ -16,7 +16,7 @@ use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
 use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, PowerButton, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 
-/// The radius of a bead (a token's small disc on the ring), in unscaled CSS pixels.
+/// The radius of a bead, in unscaled CSS pixels.
 pub(super) const BEAD: f64 = 8.5;
 /// Extra space between beads (tokens' small discs), in CSS pixels. It allows for rounded positions and the ring's curve.
 const ROUNDING: f64 = 0.3;
@@ -326,8 +326,7 @@ impl<'a> Track<'a> {
     }
 }
 
-/// Returns the label that shows a node's name on a bead (a token's small disc). The name may fill more of a bead than of a
-/// node's own disc.
+/// Returns the label that shows a node's name on a bead. The name may fill more of a bead than of a node's own disc.
 fn bead_name(layout: &Layout, text: &str, bead: Area, ink: Role) -> Option<Label> {
     name(layout, text, bead.grown(bead.width / 12), ink)
 }

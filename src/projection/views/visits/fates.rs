@@ -13,8 +13,8 @@ pub(super) fn visits_per_mark(openings: &[Opening]) -> u32 {
     openings.iter().map(|it| it.totals.visits.div_ceil(ROWS * COLUMNS)).fold(1, u32::max)
 }
 
-/// Draws the outcomes of shoppers' visits (a get, a put and a reload) as a grid of dots, one per `each` visits. Each
-/// outcome's count goes below. Returns the counts in words.
+/// Draws the outcomes of shoppers' visits as a grid of dots, one per `each` visits. Each outcome's count goes below.
+/// Returns the counts in words.
 pub(super) fn draw(sheet: &mut Sheet<'_>, body: Slot, totals: &Totals, each: u32) -> Vec<String> {
     let counts = [totals.not_saved, totals.stale, totals.reloads - totals.stale];
     let across = body.width / f64::from(COLUMNS);

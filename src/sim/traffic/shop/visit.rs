@@ -11,9 +11,10 @@ use crate::sim::traffic::{Fate, Phase, Sample, shopper_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The most visits a second that are drawn as moving dots. A visit is one shopper's get, put and reload.
+/// The most visits a second that are drawn as moving dots.
 const TRIPS_A_SECOND: u16 = 50;
 
+/// One shopper's get, put and reload of a cart. The reload is a second get.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Visit {
     /// The index of this shopper's cart in the shop's `carts`.
@@ -58,7 +59,7 @@ pub(in crate::sim) enum Next {
 }
 
 impl Shop {
-    /// Starts the next visit (one shopper's get, put and reload). Returns its first request, which reads the cart.
+    /// Starts the next visit. Returns its first request, which reads the cart.
     pub(in crate::sim) fn begin_visit(&mut self, now: SimTime) -> Request {
         let (number, cart) = (self.begun, self.draw_cart());
         let (key, first_visit) = (self.carts[cart].key, self.carts[cart].last_saved);

@@ -18,7 +18,7 @@ const SLIDER_STEPS: u64 = 200;
 pub(crate) struct ComparisonViewProps {
     /// The two runs to show, or `None` while a replay is being built.
     pub comparison: Option<Rc<Comparison>>,
-    /// The replay on another system, or `None` if the second run is a fork (a replay with one change).
+    /// The replay on another system, or `None` if the second run is a fork.
     pub replay: Option<SystemReplay>,
     /// The two runs' titles, if the view compares a run before and after an edit.
     pub editions: Option<[Rc<str>; 2]>,

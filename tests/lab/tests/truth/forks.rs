@@ -9,7 +9,7 @@ use crate::sim::trace::Trace;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
-/// Returns the answer in a fork (a replay with one change), and how long its request took.
+/// Returns the answer in a fork, and how long its request took.
 fn replay(run: &Run<'_>, trial: &Trial) -> (Answer, Option<SimDuration>) {
     let (mut world, mut trace) = (World::clone(run.history.beginning()), Trace::new());
     let commands = trial.commands.iter().map(|(at, command)| (*at, Some(command)));
@@ -67,8 +67,7 @@ pub(super) fn faults(run: &Run<'_>, inquiry: &Inquiry) -> impl Iterator<Item = &
 }
 
 impl Witness<'_> {
-    /// Plays the fork (a replay with one change) that proves this step of the explanation. Returns the fork's answer, and
-    /// how long its request took.
+    /// Plays the fork that proves this step of the explanation. Returns the fork's answer, and how long its request took.
     pub fn fork(self) -> Option<(Answer, Option<SimDuration>)> {
         let change = match &self.step.fact {
             Fact::Action(action, _) => Undo::test(std::slice::from_ref(action)),
