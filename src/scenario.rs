@@ -54,7 +54,7 @@ pub(crate) use format::story::LecturePart;
 pub(crate) use format::{LineLabel, TeacherLine};
 pub(crate) use place::Place;
 pub use play::{CheckedExpectation, Played, play, play_at_most};
-pub(crate) use play::{LiveScript, Moment, Performance, Player, play_within};
+pub(crate) use play::{LiveScript, Performance, Player, ScriptMoment, play_within};
 pub use rate::DriftRate;
 pub(crate) use read::{LessonParts, read_as};
 #[cfg(not(target_arch = "wasm32"))]
@@ -77,7 +77,7 @@ use serde::de::DeserializeOwned;
 use std::borrow::Cow;
 use written::WrittenValue;
 
-/// The cluster that the workbench (the page's free-play tab) starts with.
+/// The cluster that the workbench starts with.
 pub(crate) const WORKBENCH: &str = include_str!("../runs/sandbox.json");
 
 /// Parses and validates a scenario.

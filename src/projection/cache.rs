@@ -17,7 +17,7 @@ use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Moment, ViewCache};
+use super::views::{self, ViewCache, ViewMoment};
 use super::{
     client_card, clients, latest_versions, links, message_panel, network, nodes, panels, partition,
     waits,
@@ -149,8 +149,8 @@ impl SceneCache {
         }
     }
 
-    /// Builds only the scene's stage (the cluster's picture), without the panels. The first-visit introduction needs
-    /// nothing more, so the panels' code can load later.
+    /// Builds only the scene's stage, without the panels. The first-visit introduction needs nothing more, so the panels'
+    /// code can load later.
     pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
         let step = match self.step.take() {
             Some(step) if step.holds(view) => step,
@@ -252,7 +252,7 @@ impl SceneCache {
         let extras = &self.extras;
         let omitted = self.omitted(selection);
         let moment =
-            Moment { index: &index, history, selection, key, live, lost, now, extras, omitted };
+            ViewMoment { index: &index, history, selection, key, live, lost, now, extras, omitted };
         let facts = Rc::new(Facts::of(moment, &groups));
         let picture = views::draw(moment, &facts, &blank, &mut self.views);
         let mut stage = still_stage(selection, &picture);
