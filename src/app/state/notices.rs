@@ -97,7 +97,6 @@ impl Notices {
         &self.shown
     }
 
-    #[cfg(test)]
     pub fn about(&self, topic: Topic) -> Option<&Notice> {
         self.shown.iter().find(|notice| Some(notice.id) == self.latest[topic as usize])
     }
