@@ -172,7 +172,7 @@ test("a shared example reloads whole, in front of the user's run", async ({ page
   await reveal(page, 'steps');
   const example = await screen(page);
   await press(page, 'share');
-  await expect(page).toHaveURL(/run=/);
+  await expect(page).toHaveURL(/#at=/);
   await reload(page);
   await reveal(page, 'steps');
   await shows(page, example);
