@@ -145,8 +145,8 @@ impl EarlierRuns {
         has_displaced && !has_way_back && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Drops the oldest example, or else the oldest run, to free storage space. Returns false if there is none to drop. A run that the current save
-    /// overwrites is never dropped, since this list has its only copy.
+    /// Drops the oldest example, or else the oldest run, to free storage space. Returns false if there is none to drop. A run
+    /// that the current save overwrites is never dropped, since this list has its only copy.
     pub(crate) fn drop_oldest(&mut self) -> bool {
         let mut spare = self.displaced..self.runs.len();
         let example = spare.clone().rfind(|at| is_example(&self.runs[*at].text));
