@@ -22,7 +22,7 @@ mod typed;
 
 pub(crate) use migrate::migrated;
 pub(crate) use print::{Ending, line_of, print, setup_lines};
-pub(crate) use results::{LineResult, StepResult, results};
+pub(crate) use results::{LineResult, StoryResults, skip_reasons};
 pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_private};
 
 use crate::limits::TEACHER_LINES_MAX;
@@ -30,8 +30,7 @@ use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
 use crate::scenario::TeacherLine;
 use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
 use crate::scene::ValueKind;
-use crate::sim::history::History;
-use crate::sim::story::{EVENTS_MAX, PlayedStory, RecordedStep, STEPS_MAX, StepId, Story};
+use crate::sim::story::{EVENTS_MAX, PlayedRun, RecordedStep, STEPS_MAX, StepId, Story};
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::forms::Form;
@@ -231,11 +230,11 @@ fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String
 
 impl Reading {
     /// Plays the parsed steps. If one takes too long, reports an error and drops that step and all later ones.
-    pub fn play(&mut self) -> (History, PlayedStory) {
-        let (run, played) = self.story.play(2 * EVENTS_MAX);
-        let last = played.steps.iter().rposition(|it| it.command.is_some());
-        let Some(line) = last.filter(|_| run.is_full()).map(|it| self.lines[it]) else {
-            return (run, played);
+    pub fn play(&mut self) -> PlayedRun {
+        let run = self.story.play(2 * EVENTS_MAX);
+        let last = run.played.steps.iter().rposition(|it| it.command.is_some());
+        let Some(line) = last.filter(|_| run.history.is_full()).map(|it| self.lines[it]) else {
+            return run;
         };
         self.remarks.error(line, words::TOO_LONG);
         self.lines.truncate(self.lines.partition_point(|it| *it < line));
@@ -245,14 +244,15 @@ impl Reading {
 
     /// Plays the parsed steps, and returns them as [`Self::file_of`] does.
     pub fn file(&mut self, text: Option<&str>) -> String {
-        let (run, played) = self.play();
-        self.file_of(&run, &played, text)
+        let run = self.play();
+        self.file_of(&run, text)
     }
 
     /// Returns the played steps as a scenario file. Each skipped step gets a warning. The file keeps `text`, if it's given.
-    pub fn file_of(&mut self, run: &History, played: &PlayedStory, text: Option<&str>) -> String {
-        for (line, result) in self.lines.iter().zip(results(run, played)) {
-            if let Some(reason) = result.and_then(|it| it.skipped) {
+    pub fn file_of(&mut self, run: &PlayedRun, text: Option<&str>) -> String {
+        let (run, played) = (&run.history, &run.played);
+        for (line, reason) in self.lines.iter().zip(skip_reasons(run, played)) {
+            if let Some(reason) = reason {
                 self.remarks.warn(*line, words::skipped(&reason));
             }
         }

@@ -22,7 +22,7 @@ pub(crate) use figures::FigureZip;
 
 use crate::limits::{NOTES_BYTES_MAX, NOTES_STORIES_MAX};
 use crate::notation::{self, Reading};
-use crate::question::Review;
+use crate::question::{Review, Solver};
 use crate::scenario::{Problem, ProblemKind};
 use crate::sort::Sorted;
 use crate::text::notes as words;
@@ -65,8 +65,8 @@ pub(crate) fn review(reading: &mut Reading, tries_seeds: bool) -> Review {
     if reading.scenario.lines().is_empty() {
         return Review::default();
     }
-    let (run, played) = reading.play();
-    let mut review = reading.review(&run, &played);
+    let run = reading.play();
+    let mut review = reading.review(&Solver::of(&run));
     if tries_seeds {
         review.refuse_luck(&reading.story, reading.scenario.lines());
     }

@@ -3,7 +3,8 @@
 mod client;
 
 use super::Msg;
-use super::story::{Description, RowEdit, StoryMsg};
+use super::document::Description;
+use super::story::{RowEdit, StoryMsg};
 use crate::app::open_run::OpenRun;
 use crate::app::time_travel::travel::Reviser;
 use crate::scene::{OldArrival, Point};
@@ -187,11 +188,14 @@ impl Reviser<'_> {
             None => Fate::Dropped,
         };
         let original = self.run.original()?;
-        let story = original.played.with_message(&original.run, &finished, &fate)?;
+        let story = original.run.played.with_message(&original.run.history, &finished, &fate)?;
         let old_arrival =
             (!finished.is_lost()).then_some(OldArrival { message, arrived: finished.end.at });
-        let mut description =
-            Description::new(words::action(original.run.world().names(), finished.flight, &fate));
+        let mut description = Description::new(words::action(
+            original.run.history.world().names(),
+            finished.flight,
+            &fate,
+        ));
         description.message = Some((Rc::clone(finished.flight), fate, old_arrival));
         self.replay_story(&original, original.revised(story, description))
     }

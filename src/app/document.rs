@@ -7,8 +7,10 @@ mod branches;
 mod edit;
 pub(super) mod editions;
 mod playhead;
+mod replay;
 mod rules;
 mod story;
+mod summary;
 
 use crate::app::state::header::Header;
 use crate::scene::StageView;
@@ -22,8 +24,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 pub(super) use branches::StoredBranch;
-pub(super) use edit::{Edit, Replayed};
+pub(super) use edit::Edit;
+pub(super) use replay::{Description, Original, Revised};
 pub(super) use rules::why_sloppy_is_idle;
+pub(super) use summary::{Summary, overriding_step};
 
 #[derive(Debug)]
 pub(crate) struct Document {

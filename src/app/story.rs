@@ -23,14 +23,13 @@ pub(crate) use actions::ClockChoice;
 pub(crate) use actions::Offered;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use ask::AskForm;
-pub(in crate::app) use replay::{Description, Original, Revised};
 pub(crate) use search::find;
-pub(in crate::app) use setup::overriding_step;
 pub(crate) use teacher_lines::LineEdit;
 pub(crate) use text::TextMsg;
 
 use super::{Msg, Panel};
 use crate::app::actions::commands::Commander;
+use crate::app::document::{Description, Original, Revised};
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
 use crate::app::time_travel::travel::Reviser;
@@ -177,7 +176,7 @@ impl StoryEditor<'_> {
 
     fn remove_later_steps(&mut self) -> Option<()> {
         let original = self.run.original()?;
-        let revised = original.truncated(self.run.steps_before_playhead(&original.played));
+        let revised = original.truncated(self.run.steps_before_playhead(&original.run.played));
         self.reviser().replay_story(&original, revised)
     }
 

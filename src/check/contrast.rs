@@ -7,9 +7,11 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::story::PlayedRun;
 use crate::sim::traffic::Totals;
 use crate::sim::world::{Host, World};
 use crate::time::SimDuration;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -63,7 +65,7 @@ pub(crate) enum Contrast {
 /// The final state of one of the two runs being compared.
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
-    pub ledger: Ledger,
+    pub ledger: Cow<'a, Ledger>,
     /// Maps request IDs in the original run to those in the changed replay. It covers the requests whose steps the replay
     /// kept. Without this map, requests are paired by client and kind.
     pub counterparts: Option<BTreeMap<OpId, Option<OpId>>>,
@@ -71,7 +73,13 @@ pub(crate) struct Ending<'a> {
 
 impl<'a> Ending<'a> {
     pub fn of(run: &'a History) -> Self {
-        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()), counterparts: None }
+        let ledger = Cow::Owned(Ledger::of(run.whole_trace()));
+        Self { world: run.edge_world(), ledger, counterparts: None }
+    }
+
+    pub fn of_played(run: &'a PlayedRun) -> Self {
+        let ledger = Cow::Borrowed(run.ledger());
+        Self { world: run.history.edge_world(), ledger, counterparts: None }
     }
 
     fn answer(&self, op: OpId) -> Answer {

@@ -143,9 +143,9 @@ impl Assessment {
     /// Plays the steps that demonstrate the risk. Returns the resulting run and the position at which the steps end, or
     /// `None` if there is no example.
     pub fn play(&self) -> Option<(History, Stop)> {
-        let (run, played) = self.story.as_ref()?.play(u64::MAX);
-        let end = Stop { at: played.ends_at, cursor: run.edge() };
-        Some((run, end))
+        let run = self.story.as_ref()?.play(u64::MAX);
+        let end = run.end();
+        Some((run.history, end))
     }
 }
 

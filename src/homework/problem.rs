@@ -4,13 +4,12 @@ use super::assignment::digest;
 use crate::lesson::Answer;
 use crate::link::{self, TeachingPage};
 use crate::notation::{self, Ending, Reading};
-use crate::question::{Blank, Solution, StoryMeasure};
+use crate::question::{Blank, Solution, Solver, StoryMeasure};
 use crate::scenario::format::QuorumWord;
 use crate::scenario::{Edition, LineLabel, Problem, TeacherLine, json};
 use crate::scene::ReviewRow;
 use crate::sim::history::History;
-use crate::sim::story::PlayedStory;
-
+use crate::sim::story::PlayedRun;
 use crate::text::page::{self, problem as words};
 use crate::text::question;
 use serde::{Deserialize, Serialize};
@@ -103,11 +102,11 @@ impl StoryProblem {
 
     fn solve(text: &str, tries_seeds: bool) -> Result<Self, Vec<Problem>> {
         let mut reading = notation::read(text);
-        let (run, played) = reading.play();
+        let run = reading.play();
         if reading.remarks.first_error().is_some() {
             return Err(reading.remarks.errors().cloned().collect());
         }
-        let (mut review, lines) = (reading.review(&run, &played), reading.scenario.lines());
+        let (mut review, lines) = (reading.review(&Solver::of(&run)), reading.scenario.lines());
         if tries_seeds {
             review.refuse_luck(&reading.story, lines);
         }
@@ -128,15 +127,11 @@ impl StoryProblem {
                 measures,
             })
         });
-        Ok(Self::of(text, &reading, (&run, &played), posed.collect()))
+        Ok(Self::of(text, &reading, &run, posed.collect()))
     }
 
-    fn of(
-        text: &str,
-        reading: &Reading,
-        (run, played): (&History, &PlayedStory),
-        questions: Vec<Posed>,
-    ) -> Self {
+    fn of(text: &str, reading: &Reading, run: &PlayedRun, questions: Vec<Posed>) -> Self {
+        let (run, played) = (&run.history, &run.played);
         let mut other_setup = notation::setup_lines(&reading.scenario, run, played);
         let mut settings = Vec::from_iter(other_setup.remove(0).split(", ").map(str::to_owned));
         // A ring exercise has this rule anyway.

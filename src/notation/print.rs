@@ -9,13 +9,14 @@ mod teacher_lines;
 pub(super) use reprint::{TimedActions, reprint};
 
 use super::steps::is_for_story;
-use super::{Reading, read, results};
+use super::{Reading, read};
+use crate::question::Solver;
 use crate::scenario::{Scenario, action_under, format, json};
 use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{
-    EVENTS_MAX, LONG_GAP, PlayedStory, RecordedStep, STEPS_MAX, Start, commands_of_step,
+    EVENTS_MAX, LONG_GAP, PlayedRun, PlayedStory, RecordedStep, STEPS_MAX, Start, commands_of_step,
 };
 use crate::sort::Sorted;
 use crate::text::forms::{self, Context, Form, Line, Slot, Style};
@@ -123,19 +124,21 @@ fn print_with_steps(
 ) -> (Printed, Vec<Owner>) {
     let mut printer = Printer::new(scenario, run, played);
     let mut replays = 0;
-    let (mut lines, reading, is_faithful) = loop {
+    let (mut lines, mut reading, mut again, is_faithful) = loop {
         let lines = printer.lines();
         let reading = read(&text_of(&lines));
         if printer.mend_head(&reading, &lines) || printer.mend_errors(&reading, &lines) {
             continue;
         }
         replays += 1;
-        let (again, steps) = reading.story.play(2 * EVENTS_MAX);
-        let Some(index) = printer.first_difference(&again) else { break (lines, reading, true) };
-        let culprit = steps.steps.iter().position(|it| it.command == Some(index));
+        let again = reading.story.play(2 * EVENTS_MAX);
+        let Some(index) = printer.first_difference(&again.history) else {
+            break (lines, reading, again, true);
+        };
+        let culprit = again.played.steps.iter().position(|it| it.command == Some(index));
         let culprit = culprit.and_then(|at| lines[reading.lines[at] - 1].1);
-        if !printer.mend_step(index, &again, culprit, replays >= REPLAYS_MAX) {
-            break (lines, reading, false);
+        if !printer.mend_step(index, &again.history, culprit, replays >= REPLAYS_MAX) {
+            break (lines, reading, again, false);
         }
     };
     // The first step will choose the key, so the workbench's cart needs no place.
@@ -149,10 +152,9 @@ fn print_with_steps(
     }
     let mut is_faithful = is_faithful && head::is_same(scenario.setup(), reading.scenario.setup());
     let ends_as_played = ending == Ending::AsPlayed;
-    if ends_as_played
-        && is_faithful
-        && reading.story.play(2 * EVENTS_MAX).0.fingerprint() != run.fingerprint()
-    {
+    let has_same_end = |again: &PlayedRun| again.history.fingerprint() == run.fingerprint();
+    let needs_end = ends_as_played && is_faithful && !has_same_end(&again);
+    if needs_end {
         let start = Start::Timed(
             run.edge_world().now().since(printer.previous_start(printer.entries.len())),
         );
@@ -164,12 +166,15 @@ fn print_with_steps(
     let mut lines = Vec::from_iter(lines.into_iter().map(|(line, entry)| (line, owner(entry))));
     teacher_lines::insert(&mut lines, scenario.lines(), &played.story);
     if ends_as_played {
-        let reading = read(&text_of(&lines));
-        let (again, steps) = reading.story.play(2 * EVENTS_MAX);
-        is_faithful &= again.fingerprint() == run.fingerprint();
-        for result in
-            reading.line_results(&results(&again, &steps), &reading.review(&again, &steps))
-        {
+        // The teacher's lines move the steps down, but only another end changes the run.
+        if needs_end || !scenario.lines().is_empty() {
+            reading = read(&text_of(&lines));
+        }
+        if needs_end {
+            again = reading.story.play(2 * EVENTS_MAX);
+            is_faithful = has_same_end(&again);
+        }
+        for result in reading.line_results(&reading.results(&Solver::of(&again))) {
             lines[result.line - 1].0 += &result.comment();
         }
     }

@@ -6,7 +6,6 @@ use crate::question::{Review, Solver};
 use crate::scenario::{Problem, ProblemKind};
 use crate::scene::CardTone;
 use crate::sim::history::History;
-use crate::sim::ledger::Ledger;
 use crate::sim::story::{PlayedStep, PlayedStory, RecordedStep};
 use crate::text::notation as words;
 use crate::text::page::steps;
@@ -20,36 +19,46 @@ pub(crate) struct StepResult {
     pub skipped: Option<String>,
 }
 
-/// Returns the result of each step. The entry is `None` for a step that isn't a request, such as a crash, unless that step
-/// was skipped.
-pub(crate) fn results(run: &History, played: &PlayedStory) -> Vec<Option<StepResult>> {
-    let (ledger, world) = (Ledger::of(run.whole_trace()), run.edge_world());
-    let is_request = |it: &(&RecordedStep, &PlayedStep)| it.0.command.request().is_some();
-    let requests = Vec::from_iter(played.iter().filter(is_request).filter_map(|it| it.1.op));
-    let judged = Verdicts::default().judge(run, &ledger, world, &requests);
-    let wording = Wording::new(world, &ledger);
-    let result = |(step, own): (&RecordedStep, &PlayedStep)| {
-        if let (None, Some(blocker)) = (own.command, own.blocker) {
-            let reason =
-                steps::skipped(blocker, played.story.preset, &step.origin.names, world.names());
-            return Some(StepResult {
-                text: steps::SKIPPED.to_owned(),
-                tone: CardTone::Idle,
-                skipped: Some(reason),
-            });
+/// What playing a text led to.
+#[derive(Debug, Default)]
+pub(crate) struct StoryResults {
+    /// The result of each step. It's `None` for a step that isn't a request, such as a crash, unless that step was skipped.
+    pub steps: Vec<Option<StepResult>>,
+    /// The answers to the story's questions, and the mistakes in the teacher's lines.
+    pub review: Review,
+}
+
+/// Returns, for each step, why it was skipped.
+pub(crate) fn skip_reasons(run: &History, played: &PlayedStory) -> Vec<Option<String>> {
+    let reason = |(step, own): (&RecordedStep, &PlayedStep)| {
+        let blocker = own.blocker.filter(|_| own.command.is_none())?;
+        let names = run.edge_world().names();
+        Some(steps::skipped(blocker, played.story.preset, &step.origin.names, names))
+    };
+    played.iter().map(reason).collect()
+}
+
+fn step_results(&Solver { run, played, ledger }: &Solver<'_>) -> Vec<Option<StepResult>> {
+    let world = run.edge_world();
+    let request = |(step, own): (&RecordedStep, &PlayedStep)| step.command.request().and(own.op);
+    let requests = Vec::from_iter(played.iter().filter_map(request));
+    let judged = Verdicts::default().judge(run, ledger, world, &requests);
+    let wording = Wording::new(world, ledger);
+    let result = |(step, skipped): (_, Option<String>)| {
+        if skipped.is_some() {
+            let text = steps::SKIPPED.to_owned();
+            return Some(StepResult { text, tone: CardTone::Idle, skipped });
         }
-        let op = own.op.filter(|it| requests.contains(it))?;
+        let op = request(step)?;
         let (text, tone) = steps::result(wording, op, world, judged.lost.contains(&op));
         Some(match judged.findings.get(&op).filter(|_| tone != CardTone::Bad) {
-            Some(finding) => StepResult {
-                text: words::flawed(&text, finding),
-                tone: CardTone::Warning,
-                skipped: None,
-            },
-            None => StepResult { text, tone, skipped: None },
+            Some(finding) => {
+                StepResult { text: words::flawed(&text, finding), tone: CardTone::Warning, skipped }
+            }
+            None => StepResult { text, tone, skipped },
         })
     };
-    played.iter().map(result).collect()
+    played.iter().zip(skip_reasons(run, played)).map(result).collect()
 }
 
 /// What a line of a text led to.
@@ -68,20 +77,21 @@ impl LineResult {
 }
 
 impl Reading {
-    /// Answers the story's questions. `run` and `played` are what [`Self::play`] returned.
-    pub fn review(&self, run: &History, played: &PlayedStory) -> Review {
-        if self.scenario.lines().is_empty() {
-            return Review::default();
-        }
-        Solver { run, played, ledger: &Ledger::of(run.whole_trace()) }.review(self.scenario.lines())
+    /// Answers the story's questions. `solver` has the story's run.
+    pub fn review(&self, solver: &Solver<'_>) -> Review {
+        solver.review(self.scenario.lines())
     }
 
-    /// Lists the results of the steps, and then the answers in `review`.
-    pub fn line_results(&self, steps: &[Option<StepResult>], review: &Review) -> Vec<LineResult> {
-        let steps =
-            self.lines.iter().zip(steps).filter_map(|(line, it)| Some((*line, it.clone()?)));
+    pub fn results(&self, solver: &Solver<'_>) -> StoryResults {
+        StoryResults { steps: step_results(solver), review: self.review(solver) }
+    }
+
+    /// Lists the results of the steps, and then the answers.
+    pub fn line_results(&self, results: &StoryResults) -> Vec<LineResult> {
+        let steps = self.lines.iter().zip(&results.steps);
+        let steps = steps.filter_map(|(line, it)| Some((*line, it.clone()?)));
         let answers = self.teacher_lines.iter().enumerate().filter_map(|(at, (line, _))| {
-            let text = review.answer_at(at)?.to_owned();
+            let text = results.review.answer_at(at)?.to_owned();
             Some((*line, StepResult { text, tone: CardTone::Good, skipped: None }))
         });
         steps.chain(answers).map(|(line, result)| LineResult { line, result }).collect()

@@ -205,7 +205,7 @@ impl<'a> Composer<'a> {
             _ if !self.compiler.policy().has_leaders() => return Err(words::NO_LEADER.to_owned()),
             Some(sequel) if self.steps.is_empty() => of_key(sequel.world),
             Some(_) => None,
-            None => of_key(self.story().play(EVENTS_MAX).0.edge_world()),
+            None => of_key(self.story().play(EVENTS_MAX).history.edge_world()),
         })
     }
 

@@ -6,8 +6,10 @@ mod slips;
 mod spoken;
 mod wordings;
 
-use super::{Ending, Reading, migrated, print, read, reads_like_story, results};
+use super::{Ending, Reading, migrated, print, read, reads_like_story};
+use crate::question::Solver;
 use crate::scenario::{self, Edition, ProblemKind};
+use crate::sim::story::PlayedRun;
 use crate::text::forms::{Form, Part, Slot};
 use crate::text::page::story_text::HELP;
 
@@ -18,13 +20,14 @@ fn good(text: &str) -> Reading {
 }
 
 fn fingerprint(text: &str) -> u64 {
-    good(text).play().0.fingerprint()
+    good(text).play().history.fingerprint()
 }
 
 /// Returns each request's result.
 fn outcomes(text: &str) -> Vec<String> {
-    let (run, played) = good(text).play();
-    results(&run, &played).into_iter().flatten().map(|it| it.text).collect()
+    let mut reading = good(text);
+    let run = reading.play();
+    reading.results(&Solver::of(&run)).steps.into_iter().flatten().map(|it| it.text).collect()
 }
 
 #[test]
@@ -71,7 +74,7 @@ fn an_r_or_w_that_is_left_out_follows_n_where_the_real_system_does() {
         (r#"{"cluster": {"preset": "riak", "quorum": {"n": 5, "r": 2, "w": 2}}}"#, [2, 2], [2, 2]),
     ] {
         let counts = |text: &str| {
-            let quorum = good(text).play().0.edge_world().cluster().policy.quorum;
+            let quorum = good(text).play().history.edge_world().cluster().policy.quorum;
             [quorum.reads(), quorum.writes()]
         };
         assert_eq!(counts(text), [r, w], "{text}");
@@ -93,7 +96,7 @@ fn the_papers_figure_3_takes_eight_lines() {
         Bob puts D4 via Sz
         Alice gets
         Alice puts D5 via Sx";
-    let (run, _) = good(text).play();
+    let run = good(text).play().history;
     let ledger = crate::sim::ledger::Ledger::of(run.whole_trace());
     let clock =
         &ledger.iter().next_back().and_then(|it| it.record.as_ref()).expect("a reply").clock;
@@ -156,7 +159,7 @@ fn every_run_that_can_be_edited_prints_and_reads_back() {
             assert!(!printed.is_faithful, "{name}");
             continue;
         }
-        let (again, played) = reading.play();
+        let PlayedRun { history: again, played, .. } = reading.play();
         assert_eq!(again.fingerprint(), run.fingerprint(), "{name}:\n{}", printed.text);
         assert_eq!(print(&reading.scenario, &again, &played, Ending::AsPlayed), printed, "{name}");
         count += 1;
@@ -208,7 +211,7 @@ fn a_view_and_a_caption_describe_the_figure_and_play_nothing() {
         "View: ring\nCaption: “Read” #2; or not\n{steps}\nview: Versions # the last counts"
     );
     let mut reading = good(&text);
-    let (run, played) = reading.play();
+    let PlayedRun { history: run, played, .. } = reading.play();
     assert_eq!(run.fingerprint(), fingerprint(steps));
     let printed = print(&reading.scenario, &run, &played, Ending::AsPlayed).text;
     for scenario in [&good(&printed).scenario, &scenario::parse(&reading.file(None)).unwrap()] {

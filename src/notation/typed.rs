@@ -2,7 +2,8 @@
 
 use super::print::{Printed, TimedActions, reprint};
 use super::tokens::{Label, has_words, label_of, labeled_line, split_comment};
-use super::{LineResult, Reading, migrated, read, results, spoken};
+use super::{LineResult, Reading, migrated, read, spoken};
+use crate::question::Solver;
 use crate::scenario::{LineLabel, Scenario};
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, STEPS_MAX};
@@ -77,6 +78,11 @@ impl TypedText {
         Self { actions: Some(Rc::new(TimedActions::of(run))), ..self }
     }
 
+    /// Notes that the text has the same setup and steps as `earlier`.
+    pub fn playing_like(self, earlier: &Self) -> Self {
+        Self { actions: earlier.actions.clone(), ..self }
+    }
+
     /// Returns another wording, with the same waiting lines.
     pub fn reworded(&self, text: Rc<str>) -> Self {
         Self { text, waiting: Rc::clone(&self.waiting), actions: None }
@@ -91,19 +97,18 @@ impl TypedText {
     #[inline(never)]
     pub fn read(text: &str) -> Self {
         let mut reading = read(text);
-        let (run, played) = reading.play();
-        Self::of_played(text, &reading, &run, &played)
+        let run = reading.play();
+        Self::of_played(text, &reading, &Solver::of(&run))
     }
 
-    /// Keeps `text` like [`Self::read`], for a caller that has read it and played that reading.
-    pub fn of_played(text: &str, reading: &Reading, run: &History, played: &PlayedStory) -> Self {
+    /// Keeps `text`, which was read as `reading`. `solver` has the run that this gave.
+    pub fn of_played(text: &str, reading: &Reading, solver: &Solver<'_>) -> Self {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut printed = ResultComments::default();
         if text.split('\n').any(|line| !split_comment(line).1.is_empty()) {
-            let results = reading.line_results(&results(run, played), &reading.review(run, played));
-            printed.find(&text, &results);
+            printed.find(&text, &reading.line_results(&reading.results(solver)));
         }
-        Self::new(&text, reading, &printed).played_as(run)
+        Self::new(&text, reading, &printed).played_as(solver.run)
     }
 
     /// Returns the text for `run`. Only the lines that no longer describe the run are rewritten.

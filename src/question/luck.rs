@@ -2,7 +2,6 @@
 
 use super::{Review, Solver, StoryMeasure};
 use crate::scenario::TeacherLine;
-use crate::sim::ledger::Ledger;
 use crate::sim::story::{EVENTS_MAX, Story};
 use crate::text::question as words;
 
@@ -18,10 +17,7 @@ impl Review {
                 return;
             }
             other.setup.seed = story.setup.seed.wrapping_add(offset);
-            let (run, played) = other.play(2 * EVENTS_MAX);
-            let again =
-                Solver { run: &run, played: &played, ledger: &Ledger::of(run.whole_trace()) }
-                    .review(lines);
+            let again = Solver::of(&other.play(2 * EVENTS_MAX)).review(lines);
             for (own, again) in self.questions.iter_mut().zip(again.questions) {
                 let Ok(solution) = &own.solution else { continue };
                 let found = again.solution.ok().map(|it| it.right);

@@ -14,7 +14,7 @@ use crate::scenario::format::{Clock, QuorumWord};
 use crate::sim::command::Area;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::story::PlayedStory;
+use crate::sim::story::{PlayedRun, PlayedStory};
 use crate::sim::trace::place;
 use crate::sim::world::World;
 use crate::sort::Gather;
@@ -43,7 +43,11 @@ struct Measurement<'a> {
 
 type Filled = (Choice, Blank);
 
-impl Solver<'_> {
+impl<'a> Solver<'a> {
+    pub fn of(run: &'a PlayedRun) -> Self {
+        Self { run: &run.history, played: &run.played, ledger: run.ledger() }
+    }
+
     /// Works out the answer that `text` describes. Also returns the steps that play before it's measured.
     pub(super) fn solve(
         &self,

@@ -25,6 +25,7 @@ pub(crate) use edit::{Fate, Revision};
 pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use follow::LONG_GAP;
 pub(crate) use moves::Direction;
+pub(crate) use play::PlayedRun;
 pub(crate) use press::{commands_of_step, step_from};
 pub(crate) use record::{Author, Recorder};
 pub(crate) use timing::{Start, Timing, until_quiet, with_replies};

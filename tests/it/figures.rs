@@ -63,7 +63,7 @@ fn seeded(seed: u64) -> Seeded {
 fn played(text: &str) -> History {
     let mut reading = notation::read(&text.replace("; ", "\n"));
     assert_eq!(reading.remarks.first_error(), None, "{text}");
-    reading.play().0
+    reading.play().history
 }
 
 fn viewed<T>(history: &History, view: StageView, read: impl FnOnce(&View<'_>) -> T) -> T {

@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 fn answers(story: &str) -> Vec<Result<Answer, String>> {
     let mut reading = notation::read(story);
     assert_eq!(reading.remarks.first_error(), None, "{story}");
-    let (run, played) = reading.play();
-    let questions = reading.review(&run, &played).questions;
+    let run = reading.play();
+    let questions = reading.review(&crate::question::Solver::of(&run)).questions;
     questions.into_iter().map(|it| it.solution.map(|it| it.right.answer)).collect()
 }
 

@@ -1,17 +1,14 @@
 //! The one way to change a document's story.
 
-use super::Document;
+use super::{Document, Original, Revised};
 use crate::app::Tone;
 use crate::app::document::StoredBranch;
-use crate::app::document::editions::{KeptStory, PastEdit, Summary};
 use crate::app::outbox::Refusal;
-use crate::app::state::header::Header;
 use crate::limits::BRANCHES_MAX;
-use crate::notation::TypedText;
+use crate::notation::{Reading, TypedText};
 use crate::scenario::{LecturePart, Performance};
 use crate::sim::command::Command;
-use crate::sim::history::{BranchId, History};
-use crate::sim::story::{PlayedStory, Stop};
+use crate::sim::history::BranchId;
 use crate::text::log;
 use crate::text::page::steps;
 use crate::time::SimTime;
@@ -23,11 +20,13 @@ pub(in crate::app) enum Edit<'a> {
     Act(Vec<Command>),
     /// Removes the last command for good, because the next one replaces it.
     Retract,
-    /// Shows the run of an edited story as a new edition. Undo leads back to the old one.
-    Replay(Box<Replayed>),
-    /// Goes back to before the last `Replay`, and forgets that edition.
+    /// Plays an edit of the original story as a new edition. Undo leads back to the old one.
+    Replay(&'a Original, Box<Revised>),
+    /// Plays a typed story as a new edition. A step that takes too long ends it, and becomes an error of the reading.
+    PlayText(&'a mut Reading),
+    /// Goes back to before the last edition, and forgets it.
     DiscardReplay,
-    /// Takes the last `Replay` back.
+    /// Takes the last edition back.
     UndoReplay,
     /// Takes the last step before the playhead back.
     UndoStep,
@@ -58,16 +57,7 @@ pub(in crate::app) enum Edit<'a> {
     },
 }
 
-/// A story's new run, and how to show it.
-pub(in crate::app) struct Replayed {
-    pub run: History,
-    pub played: PlayedStory,
-    pub header: Rc<Header>,
-    pub stop: Stop,
-    pub summary: Summary,
-}
-
-fn no_more_branches() -> Refusal {
+pub(super) fn no_more_branches() -> Refusal {
     Refusal::warning(log::no_more_branches(BRANCHES_MAX))
 }
 
@@ -83,7 +73,8 @@ impl Document {
         match edit {
             Edit::Act(commands) => self.act(commands)?,
             Edit::Retract => return Ok(self.history.retract()),
-            Edit::Replay(replayed) => self.replay(*replayed).ok_or_else(no_more_branches)?,
+            Edit::Replay(original, revised) => self.replay(original, *revised)?,
+            Edit::PlayText(reading) => self.play_text(reading)?,
             Edit::DiscardReplay => return Ok(self.discard_replay().is_some()),
             Edit::UndoReplay => self.undo_replay().ok_or_else(no_more_branches)?,
             Edit::UndoStep => self.undo_step().ok_or_else(no_more_branches)?,
@@ -126,30 +117,6 @@ impl Document {
         }
         self.undone.clear();
         Ok(())
-    }
-
-    fn replay(&mut self, Replayed { run, played, header, stop, summary }: Replayed) -> Option<()> {
-        let story = KeptStory::new(Rc::new(played), run.commands());
-        let before = self.way_back();
-        self.editions.add(self.history.root(), &self.header);
-        if !self.history.adopt(run) {
-            return None;
-        }
-        self.editions.add(self.history.root(), &header);
-        self.header = header;
-        self.seek(stop);
-        self.undone.clear();
-        self.name_branch(&log::branch_with(&summary.name));
-        self.editions.describe(&self.history, PastEdit { story, before, summary });
-        self.story.take();
-        Some(())
-    }
-
-    fn discard_replay(&mut self) -> Option<()> {
-        let branch = self.history.current();
-        self.return_to(self.editions.latest(&self.history)?.before)?;
-        self.history.delete(branch);
-        Some(())
     }
 
     fn add_client(&mut self, name: &Rc<str>) {

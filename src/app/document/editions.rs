@@ -1,18 +1,13 @@
 //! The versions of a run's story, called editions. Each edit plays a new edition as a branch, and that branch's forks
 //! belong to it too.
 
+use super::Summary;
 use crate::app::state::header::Header;
-use crate::dynamo::ids::OpId;
 use crate::notation::TypedText;
-use crate::projection::headline::Highlight;
-use crate::scene::OldArrival;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History, Logged, TakenBack};
-use crate::sim::story::{PlayedStory, StepId};
-use crate::text::page::setup;
+use crate::sim::story::PlayedStory;
 use crate::time::SimTime;
-use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// What Undo or Redo restores: the position in the run, and the time.
@@ -49,55 +44,6 @@ pub(in crate::app) struct PastEdit {
     pub story: KeptStory,
     pub before: Return,
     pub summary: Summary,
-}
-
-/// What the page says about an edit.
-#[derive(Debug)]
-pub(in crate::app) struct Summary {
-    pub name: Rc<str>,
-    /// The titles of the run before the edit and after it.
-    pub sides: [Rc<str>; 2],
-    /// A sentence that compares the run before the edit with the run after it. `None` if either run has no steps.
-    pub comparison: Option<Rc<str>>,
-    /// The final stretch of the edited run: from its last result to its end.
-    pub ending: RangeInclusive<SimTime>,
-    /// The request that the headline should be about after the edit, or `None` for the usual headline.
-    pub request: Option<OpId>,
-    /// Whether the edited run loses a write that the run before the edit kept.
-    pub has_new_loss: bool,
-    pub old_arrival: Option<OldArrival>,
-    pub old_results: BTreeMap<StepId, Rc<str>>,
-    /// Maps a request's ID in the old run to its ID in the replay. Only requests that occur in both runs are included.
-    pub counterparts: BTreeMap<OpId, OpId>,
-    /// For an edit of the setup, a command that makes the same change at the end of the unedited run instead.
-    pub from_now: Option<Command>,
-}
-
-impl Summary {
-    /// Returns the result that the headline should be about, or `None` for the usual headline.
-    pub fn highlight(&self) -> Option<Highlight> {
-        let Self { has_new_loss, request, .. } = *self;
-        if !has_new_loss && request.is_none() {
-            return None;
-        }
-        Some(Highlight::Edit { has_new_loss, request })
-    }
-
-    /// Returns a summary of an edit that doesn't compare the new results with the earlier run's.
-    pub fn unspoken(name: Rc<str>, ends_at: SimTime) -> Self {
-        Self {
-            sides: setup::sides(None, &name, false).map(Into::into),
-            name,
-            comparison: None,
-            ending: ends_at..=ends_at,
-            request: None,
-            has_new_loss: false,
-            old_arrival: None,
-            old_results: BTreeMap::new(),
-            counterparts: BTreeMap::new(),
-            from_now: None,
-        }
-    }
 }
 
 #[derive(Debug)]

@@ -47,7 +47,9 @@ impl Screens {
     /// `pauses` has where the demo waits: before each cue from the first stop on, and at the end.
     pub fn of(lines: &[TeacherLine], pauses: &[Stop], run: &History, played: &PlayedStory) -> Self {
         let mut screens = Self { lines: lines.to_vec(), ..Self::default() };
-        screens.solve(run, played);
+        if !screens.lines.is_empty() {
+            screens.solve(&Solver { run, played, ledger: &Ledger::of(run.whole_trace()) });
+        }
         let cue_of = |steps: usize| {
             pauses.partition_point(|it| *it <= place_after(steps, run, played)).saturating_sub(1)
         };
@@ -91,12 +93,9 @@ impl Screens {
         screens
     }
 
-    /// Works the answers out for `run`, which may have the lecturer's changes.
-    pub fn solve(&mut self, run: &History, played: &PlayedStory) {
-        if !self.lines.is_empty() {
-            self.review =
-                Solver { run, played, ledger: &Ledger::of(run.whole_trace()) }.review(&self.lines);
-        }
+    /// Works the answers out for a run that may have the lecturer's changes.
+    pub fn solve(&mut self, solver: &Solver<'_>) {
+        self.review = solver.review(&self.lines);
     }
 
     pub fn current(&self) -> Option<Screen> {

@@ -1,18 +1,18 @@
 //! Plays a demo's story with the lecturer's changes. A rule goes into the setup, and a fault stays at its cue.
 
 use super::state::{NewRule, OpenDemo};
-use crate::app::document::Edit;
+use crate::app::document::{Edit, overriding_step};
 use crate::app::lectures::demo::DemoPlayer;
 use crate::app::lectures::stored::StoredChange;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
-use crate::app::story::overriding_step;
 use crate::check::contrast::{Contrast, Ending};
 use crate::dynamo::ids::Endpoint;
 use crate::limits::RUN_STEPS_MAX;
+use crate::question::Solver;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
-use crate::sim::story::{PlayedStory, Stop, Story};
+use crate::sim::story::{PlayedRun, Stop, Story};
 use crate::sort::Gather;
 use crate::text::page::{contrast, lecture as words};
 use crate::time::SimTime;
@@ -21,12 +21,12 @@ use std::rc::Rc;
 
 /// Finds the first write that one of `clocks` may have timestamped, and returns the run's position just before it. A write
 /// qualifies if its client or coordinator is in `clocks`.
-fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
-    let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
+fn first_stamped(run: &PlayedRun, clocks: &[Endpoint]) -> Option<Stop> {
+    let write = run.ledger().iter().filter(|it| it.is_write()).find(|write| {
         clocks.contains(&Endpoint::Client(write.client))
             || write.coordinator.is_some_and(|node| clocks.contains(&node.into()))
     })?;
-    let requests = run.commands().iter().filter(|it| it.command.request().is_some());
+    let requests = run.history.commands().iter().filter(|it| it.command.request().is_some());
     requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
 }
 
@@ -44,15 +44,11 @@ fn is_rule(logged: &Logged) -> bool {
 
 /// Returns true if `contrast` concerns a request that is sent before the lecture's scene asks its question. The question
 /// comes at the first stop of `varied`, the scene with the lecturer's changes.
-fn precedes_question(
-    contrast: &Contrast,
-    before: &Ending<'_>,
-    run: &History,
-    varied: &PlayedStory,
-) -> bool {
+fn precedes_question(contrast: &Contrast, before: &Ending<'_>, varied: &PlayedRun) -> bool {
     let Contrast::Answer { op, .. } = contrast else { return false };
     let counterpart = before.counterparts.as_ref().and_then(|all| *all.get(op)?);
-    counterpart.is_some_and(|it| it < run.world_at(varied.stops[0].cursor).next_op())
+    counterpart
+        .is_some_and(|it| it < varied.history.world_at(varied.played.stops[0].cursor).next_op())
 }
 
 impl DemoPlayer<'_> {
@@ -117,9 +113,10 @@ impl DemoPlayer<'_> {
         }
         let original = played(demo.written.scenario());
         let written = demo.written.story_of_file(&original);
+        let original = PlayedRun::recorded(original, written);
         let mut story = match &demo.varied {
             Some(varied) => varied.story.clone(),
-            None => written.with_cues(&original, &demo.written_stops),
+            None => original.played.with_cues(&original.history, &demo.written_stops),
         };
         story.setup = header.setup.clone();
         let replaced_before = story.replaced_clocks().len();
@@ -128,19 +125,19 @@ impl DemoPlayer<'_> {
         add_what_ifs(&mut story, self.run.document.history(), &own, [cue, clock_cue]);
         let clocks = story.replaced_clocks();
         if story.setup == demo.written.setup && story.what_if_count() == 0 {
-            self.run.load_history(Rc::clone(&demo.written), original, SimTime::ZERO);
+            self.run.load_history(Rc::clone(&demo.written), original.history, SimTime::ZERO);
             self.begin_demo(demo.slot);
             self.run.apply(Edit::RestoreStory, self.outbox);
             screen.into_iter().for_each(|it| self.show_screen(it));
             return true;
         }
-        let (history, varied) = story.play(RUN_STEPS_MAX);
-        let after = Ending::of(&history);
-        demo.compare((&original, &written), (&history, &varied), &after);
-        let stamped = first_stamped(&history, &after, &clocks);
+        let run = story.play(RUN_STEPS_MAX);
+        demo.compare(&original, &run);
+        demo.screens.solve(&Solver::of(&run));
+        let stamped = first_stamped(&run, &clocks);
+        let PlayedRun { history, played: varied, .. } = run;
         let first = if has_rule || clocks.len() > replaced_before { 0 } else { cue };
         let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
-        demo.screens.solve(&history, &varied);
         demo.script = history.commands().to_vec();
         demo.stops.clone_from(&varied.stops);
         (demo.varied, demo.has_ended, demo.until) = (Some(varied), false, None);
@@ -164,25 +161,21 @@ impl OpenDemo {
         if acts_on_past || has_answered { self.screens.home() } else { Some(self.screens.shown) }
     }
 
-    /// Words how the run with the lecturer's changes differs from the original. `after` is how it ends.
-    fn compare(
-        &mut self,
-        (original, written): (&History, &PlayedStory),
-        (history, varied): (&History, &PlayedStory),
-        after: &Ending<'_>,
-    ) {
-        let mut before = Ending::of(original);
+    /// Words how the run with the lecturer's changes differs from the original.
+    fn compare(&mut self, original: &PlayedRun, varied: &PlayedRun) {
+        let (mut before, after) = (Ending::of_played(original), &Ending::of_played(varied));
+        let counterparts = original.played.iter();
         let counterparts =
-            written.iter().filter_map(|(step, it)| Some((it.op?, varied.step(step.id)?.op)));
+            counterparts.filter_map(|(step, it)| Some((it.op?, varied.played.step(step.id)?.op)));
         before.counterparts =
             Some(counterparts.gather()).filter(|it: &BTreeMap<_, _>| !it.is_empty());
         let contrast = before.contrast(after);
         let line = contrast::line(&contrast, &before);
-        let [old, new] = [&self.written.setup.policy, &varied.story.setup.policy];
+        let [old, new] = [&self.written.setup.policy, &varied.played.story.setup.policy];
         self.new_rule = if old == new {
             None
         } else {
-            let changes_earlier = precedes_question(&contrast, &before, history, varied);
+            let changes_earlier = precedes_question(&contrast, &before, varied);
             Some(NewRule {
                 question: words::what_if(old, new).into(),
                 earlier_change: if changes_earlier {
@@ -190,7 +183,7 @@ impl OpenDemo {
                 } else {
                     None
                 },
-                overridden: overriding_step(old, history),
+                overridden: overriding_step(old, &varied.history),
             })
         };
         self.rescued = before.rescued(&contrast, after);

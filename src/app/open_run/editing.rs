@@ -1,20 +1,20 @@
 //! Which edits the open run allows, and what they start from.
 
 use super::OpenRun;
-use crate::app::document::Edit;
 use crate::app::document::editions::PastEdit;
+use crate::app::document::{Edit, Original};
 use crate::app::mode::Mode;
 use crate::app::outbox::Outbox;
 use crate::app::state::header::Reader;
-use crate::app::story::Original;
 use crate::app::story::teacher_lines::follow;
 use crate::limits::CLIENTS_MAX;
 use crate::notation;
 use crate::notation::TypedText;
+use crate::question::Solver;
 use crate::scenario::LineLabel;
 use crate::scene::{Lock, StageView};
 use crate::sim::history::Logged;
-use crate::sim::story::{Author, PlayedStory, with_replies};
+use crate::sim::story::{Author, PlayedRun, PlayedStory, with_replies};
 use std::rc::Rc;
 
 impl OpenRun {
@@ -102,15 +102,21 @@ impl OpenRun {
         }
         let played = story.until_end_of(&run, &self.document.header().setup);
         let mut header = Rc::clone(self.document.header());
-        // A long pause has just become a step.
-        if played.steps.len() != story.steps.len() && !header.lines().is_empty() {
+        let has_new_waits = played.steps.len() != story.steps.len();
+        if has_new_waits && !header.lines().is_empty() {
             header = Rc::new(header.with_lines(follow(
                 header.lines(),
                 [&story.story, &played.story],
                 None,
             )));
         }
-        Some(Original { run, played, header })
+        Some(Original { run: PlayedRun::recorded(run, played), header, has_new_waits })
+    }
+
+    /// Calls `read` with the document's run, its story and its ledger.
+    pub(in crate::app) fn solved<T>(&self, read: impl FnOnce(&Solver<'_>) -> T) -> T {
+        let (run, played) = (self.document.history(), self.document.story());
+        read(&Solver { run, played: &played, ledger: self.cache.borrow_mut().ledger(run) })
     }
 
     /// Returns how many steps stand above the teacher's line whose row is open.
@@ -175,7 +181,8 @@ impl OpenRun {
 
     /// Returns the run as a story's text, or `None` if a story can't say all that it does.
     pub(in crate::app) fn story_text(&self) -> Option<String> {
-        let Original { run, played, header } = self.original()?;
+        let Original { run: PlayedRun { history: run, played, .. }, header, .. } =
+            self.original()?;
         let printed = match &header.text {
             Some(typed) => typed.for_run(header.scenario(), &run, &played),
             None => notation::print(header.scenario(), &run, &played, notation::Ending::ForEditing),

@@ -70,17 +70,17 @@ fn gather_options<'a>(before: &str, mut story: &'a str) -> (String, &'a str) {
 /// Returns a link that plays the steps typed in `text`, and opens at their end. `options` is empty, or ends in `&`.
 pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
     let mut reading = notation::read(&text);
-    let (run, played) = reading.play();
-    let file = reading.file_of(&run, &played, Some(&text));
+    let run = reading.play();
+    let file = reading.file_of(&run, Some(&text));
     let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
-    link.at.get_or_insert(played.ends_at);
+    link.at.get_or_insert(run.played.ends_at);
     let read = with_advice(link, Vec::new());
     let values = read.values.or(Some(reading.values).filter(|_| reading.story.steps().is_empty()));
-    let typed = TypedText::of_played(&text, &reading, &run, &played);
+    let typed = TypedText::of_played(&text, &reading, &crate::question::Solver::of(&run));
     Ok(ReadLink {
         values,
         story: Some((text, reading.remarks)),
-        played: Some(Box::new((run, typed))),
+        played: Some(Box::new((run.history, typed))),
         ..read
     })
 }

@@ -1,8 +1,8 @@
 //! The story as the user types it: under **Text**, or a few lines under **Add a step**.
 
 use super::header::Header;
-use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StepResult, TypedText};
-use crate::question::Review;
+use crate::notation::{self, Ending, Reading, Remarks, ResultComments, StoryResults, TypedText};
+use crate::question::Solver;
 use crate::scenario::ProblemKind;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
@@ -42,9 +42,9 @@ pub(in crate::app) struct StoryText {
     /// The text as of the last pause in typing. `reading` and `results` were computed from it.
     pub read: Rc<str>,
     pub reading: Reading,
-    pub results: Vec<Option<StepResult>>,
-    /// The answers to the story's questions, and the mistakes in the teacher's lines.
-    review: Review,
+    results: StoryResults,
+    /// The text as it was last played, if it was.
+    played: Option<TypedText>,
     /// The run's steps that the editable text leaves out. Each is worded as in the Steps panel.
     pub omitted: Vec<String>,
     pub stamp: Stamp,
@@ -54,6 +54,17 @@ pub(in crate::app) struct StoryText {
     /// Whether an edit of the run has mended the bad line, such as by adding its node. The lines that waited play next.
     pub is_mended: bool,
     pub printed_results: ResultComments,
+}
+
+/// The deepest part of a story that typing has changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::app) enum TextChange {
+    /// Comments, spelling or lines that can't be read.
+    Comments,
+    /// The title, the caption or the teacher's lines.
+    Words,
+    /// The setup or the steps.
+    Steps,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,53 +104,71 @@ impl StoryText {
         let text = Rc::<str>::from(printed.text);
         let mut reading = notation::read(&text);
         // A scene must not give its results away, and the text of any other locked run may play differently.
-        let (results, review) = if lock.is_none() {
-            let (run, played) = reading.play();
-            (notation::results(&run, &played), reading.review(&run, &played))
-        } else {
-            Default::default()
-        };
+        let played = if lock.is_none() { Some(reading.play()) } else { None };
         let printed_results = ResultComments::default();
         let waiting = TypedText::new(&text, &reading, &printed_results).waiting.len();
         let has_waited = header.text.as_ref().is_some_and(|it| it.waiting.len() > waiting);
-        Self {
+        let mut own = Self {
             read: Rc::clone(&text),
             text,
             reading,
-            results,
-            review,
+            results: StoryResults::default(),
+            played: None,
             omitted: printed.omitted,
             stamp: Stamp::of(header, run),
             edition: None,
             is_mended: has_waited && lock.is_none(),
             printed_results,
+        };
+        if let Some(played) = &played {
+            own.note_results(&Solver::of(played));
+        }
+        own
+    }
+
+    /// Reads what was typed since the last pause.
+    pub fn pause(&mut self) -> TextChange {
+        let old = std::mem::replace(&mut self.reading, notation::read(&self.text));
+        self.read = Rc::clone(&self.text);
+        if std::mem::take(&mut self.is_mended) || self.reading.story != old.story {
+            TextChange::Steps
+        } else if self.reading.scenario.head() != old.scenario.head() {
+            TextChange::Words
+        } else {
+            TextChange::Comments
         }
     }
 
-    /// Reads what was typed since the last pause. Returns the text to keep, and its run if the setup or a step has changed.
-    pub fn pause(&mut self) -> (TypedText, Option<(History, PlayedStory)>) {
-        let mut reading = notation::read(&self.text);
-        let is_new = std::mem::take(&mut self.is_mended)
-            || reading.story != self.reading.story
-            || reading.scenario.head() != self.reading.scenario.head();
-        let played = if is_new { Some(reading.play()) } else { None };
-        if let Some((run, played)) = &played {
-            (self.results, self.review) =
-                (notation::results(run, played), reading.review(run, played));
+    pub fn forget_results(&mut self) {
+        (self.results, self.played) = (StoryResults::default(), None);
+    }
+
+    /// Takes the results from the run that the text has just played as.
+    pub fn note_results(&mut self, solver: &Solver<'_>) {
+        self.results = self.reading.results(solver);
+        let typed = TypedText::new(&self.read, &self.reading, &self.printed_results);
+        self.played = Some(typed.played_as(solver.run));
+    }
+
+    /// Answers the questions again, for the same steps.
+    pub fn note_answers(&mut self, solver: &Solver<'_>) {
+        self.results.review = self.reading.review(solver);
+    }
+
+    /// Returns the text as of the last pause, without its printed results.
+    pub fn text_to_keep(&mut self) -> TypedText {
+        self.printed_results.find(&self.read, &self.reading.line_results(&self.results));
+        let typed = TypedText::new(&self.read, &self.reading, &self.printed_results);
+        match &self.played {
+            Some(played) => typed.playing_like(played),
+            None => typed,
         }
-        self.printed_results.find(&self.text, &reading.line_results(&self.results, &self.review));
-        let mut typed = TypedText::new(&self.text, &reading, &self.printed_results);
-        if let Some((run, _)) = &played {
-            typed = typed.played_as(run);
-        }
-        (self.read, self.reading) = (Rc::clone(&self.text), reading);
-        (typed, played)
     }
 
     pub fn panel(&self, lock: Option<Lock>) -> TextPanel {
         let error = self.reading.remarks.first_error();
-        let all_results = self.reading.line_results(&self.results, &self.review);
-        let faults = self.reading.faults(&self.review);
+        let all_results = self.reading.line_results(&self.results);
+        let faults = self.reading.faults(&self.results.review);
         let mut read = self.read.split('\n');
         let line = |(number, text): (usize, &str)| {
             // A line that has changed since the pause has no result yet.
@@ -160,7 +189,7 @@ impl StoryText {
         };
         let warnings = self.reading.remarks.0.iter().filter(|it| it.kind() == ProblemKind::Warning);
         let warnings = warnings.filter(|it| error.is_none_or(|error| it.line() < error.line()));
-        let steps = self.reading.lines.iter().zip(&self.results);
+        let steps = self.reading.lines.iter().zip(&self.results.steps);
         let skipped = steps
             .filter_map(|(line, it)| Some(words::skipped(*line, it.as_ref()?.skipped.as_ref()?)));
         let omitted = (!self.omitted.is_empty()).then(|| words::omitted(&self.omitted));

@@ -53,8 +53,7 @@ impl StoryEditor<'_> {
         let (original, listed) = (self.run.original()?, self.run.document.story());
         let place = self.run.outline().question_place(&listed);
         let ask = [TeacherLine::new(place, LineLabel::Ask, question)];
-        let mut new =
-            super::teacher_lines::follow(&ask, [&listed.story, &original.played.story], None);
+        let mut new = super::teacher_lines::follow(&ask, [&listed.story, original.story()], None);
         let after = new[0].after;
         new.extend(answer.map(|it| TeacherLine::new(after, LineLabel::Answer, it)));
         let mut lines = original.header.lines().to_vec();

@@ -89,13 +89,14 @@ impl Reviser<'_> {
 
     pub(super) fn insert_step(&mut self, command: &Command, place: Place) -> Option<()> {
         let (original, mut past) = (self.run.original()?, self.run.document.history().aside());
-        let at = self.run.steps_before_playhead(&original.played);
+        let at = self.run.steps_before_playhead(&original.run.played);
         let last = past
             .commands()
             .len()
             .checked_sub(1)
             .filter(|_| place == Place::InsteadOfLast && past.retract());
         let replaced = original
+            .run
             .played
             .iter()
             .find(|it| last.is_some() && it.1.command == last)
@@ -106,7 +107,7 @@ impl Reviser<'_> {
             self.outbox.notify(Tone::Error, log::full());
             return None;
         }
-        let (mut story, id) = original.played.with_last_of(&past, at)?;
+        let (mut story, id) = original.run.played.with_last_of(&past, at)?;
         for id in replaced.into_iter().chain(is_undone.then_some(id)) {
             story.remove(id);
         }

@@ -68,7 +68,7 @@ impl Outline<'_> {
 
     fn editable_step(&self, id: StepId) -> Option<OpenStep> {
         let original = self.run.original()?;
-        let (run, played) = (&original.run, &original.played);
+        let (run, played) = (&original.run.history, &original.run.played);
         let (at, steps) = (played.story.index_of(id)?, played.story.steps());
         let (step, logged) = (&steps[at], played.steps[at].command.map(|it| &run.commands()[it]));
         let world = logged.map_or_else(|| Rc::clone(run.edge_world()), |it| run.world_at(it.after));

@@ -21,7 +21,7 @@ impl Original {
         edit: RowEdit,
         outbox: &mut Outbox,
     ) -> Option<Revised> {
-        let mut story = self.played.story.clone();
+        let mut story = self.story().clone();
         let step = story.steps()[story.index_of(id)?].clone();
         let name = log::step_name(&step.origin.names, &step.command, step.message());
         let mut description = Description::new(words::edit_of(words::CHANGE, &name));
@@ -48,7 +48,7 @@ impl Original {
                     RowEdit::MoveAcross(name) => self.moved_across(id, &name, outbox)?,
                     edit => revision(&step, edit, outbox)?,
                 };
-                story = self.played.revised(&self.run, id, revision)?;
+                story = self.run.played.revised(&self.run.history, id, revision)?;
             }
         }
         Some(self.revised(story, description))
@@ -56,7 +56,7 @@ impl Original {
 
     /// Returns the story without the steps after the first `count`.
     pub(super) fn truncated(&self, count: usize) -> Revised {
-        let mut story = self.played.story.clone();
+        let mut story = self.story().clone();
         story.truncate(count);
         let mut description = Description::new(words::edit_of(words::REMOVAL, words::LATER_STEPS));
         description.lines =

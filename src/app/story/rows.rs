@@ -189,7 +189,7 @@ impl Outline<'_> {
             };
             let rows =
                 self.rows(listed, hides_future).into_iter().enumerate().map(shared).collect();
-            let lines = self.line_rows(&self.run.document.story()).into();
+            let lines = self.line_rows().into();
             Rows { made_at: (progress, first, lock), rows, lines, unlisted, open: None }
         });
         known.open.take_if(|it| Some(it.id) != self.run.steps.open);

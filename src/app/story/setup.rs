@@ -11,10 +11,10 @@ use crate::app::story::{Revised, StoryEditor};
 use crate::app::{FileMsg, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
-use crate::dynamo::policy::{Knob, Policy};
+use crate::dynamo::policy::Knob;
 use crate::scene::End;
 use crate::sim::command::Command;
-use crate::sim::history::{Cursor, History};
+use crate::sim::history::History;
 use crate::sim::setup::Setup;
 use crate::sim::story::{StepId, Story};
 use crate::sim::translator::{carry_changes, carry_network};
@@ -57,19 +57,6 @@ fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
     (network != *now).then(|| Command::Network(Box::new(network)))
 }
 
-/// Names the first step of `run` that overrides a rule change. The user has just made that change in the run's setup, and
-/// `old` has the rules from before it.
-pub(in crate::app) fn overriding_step(old: &Policy, run: &History) -> Option<String> {
-    let first = run.beginning().cluster();
-    let numbered = run.commands().iter().filter(|it| it.command.is_numbered());
-    numbered.zip(1..).find_map(|(logged, number)| {
-        let Command::Set(policy) = &*logged.command else { return None };
-        let after = run.world_at(Cursor(logged.after.0 + 1));
-        let kept = carry_changes((old, first.view.members.len()), &first.policy, after.cluster());
-        (kept != **policy).then(|| words::overridden(number, &words::changes(&kept, policy)))
-    })
-}
-
 impl Original {
     /// Returns `story` as an edit that changes the setup to that of `header`.
     fn with_setup(&self, story: Story, header: Rc<Header>) -> Revised {
@@ -79,8 +66,8 @@ impl Original {
         description.was =
             Some(words::difference((new.preset, &new.setup), (old.preset, &old.setup)));
         description.old_rules = (old.preset == new.preset).then(|| old.setup.policy.clone());
-        if old.preset == new.preset && story == self.played.story {
-            description.from_now = from_now(&self.run, &old.setup, &new.setup);
+        if old.preset == new.preset && story == *self.story() {
+            description.from_now = from_now(&self.run.history, &old.setup, &new.setup);
         }
         Revised { story, header, description }
     }
@@ -92,13 +79,13 @@ impl Original {
         document: &Document,
         outbox: &mut Outbox,
     ) -> Option<Revised> {
-        let logged = &self.run.commands()[self.played.step(id)?.command?];
+        let logged = &self.run.history.commands()[self.run.played.step(id)?.command?];
         let scenario = document.setup_with_change(
-            &self.run.world_at(logged.after),
+            &self.run.history.world_at(logged.after),
             &logged.command,
             outbox,
         )?;
-        let mut story = self.played.story.clone();
+        let mut story = self.story().clone();
         story.remove(id)?;
         Some(self.with_setup(story, Rc::new(self.header.with(scenario))))
     }
@@ -140,7 +127,7 @@ impl StoryEditor<'_> {
         let header =
             header.filter(|it| has_places(it) == has_places(self.run.document.header()))?;
         let Some(original) = self.run.original() else { return Some(false) };
-        let revised = original.with_setup(original.played.story.clone(), header);
+        let revised = original.with_setup(original.story().clone(), header);
         Some(self.reviser().replay_story(&original, revised).is_some())
     }
 
@@ -166,8 +153,8 @@ impl StoryEditor<'_> {
             return (changed.count() > 0).then_some(());
         }
         let original = self.run.original()?;
-        let mut story = original.played.story.clone();
-        clients.for_each(|it| story.set_clock(original.run.beginning(), it, offset_us(it)));
+        let mut story = original.story().clone();
+        clients.for_each(|it| story.set_clock(original.run.history.beginning(), it, offset_us(it)));
         let name = fast.map(|it| &**world.names().endpoint(Endpoint::Client(ClientId(it))));
         let change = words::clock_change(name);
         let description = Description::of_setup(change);

@@ -20,9 +20,9 @@ impl Original {
         name: &str,
         outbox: &mut Outbox,
     ) -> Option<Revision> {
-        let logged = &self.run.commands()[self.played.step(id)?.command?];
+        let logged = &self.run.history.commands()[self.run.played.step(id)?.command?];
         let Command::Partition(mut sides) = Command::clone(&logged.command) else { return None };
-        let world = self.run.world_at(logged.after);
+        let world = self.run.history.world_at(logged.after);
         let end = *sides.iter().flatten().find(|it| **world.names().endpoint(**it) == *name)?;
         let from = sides.iter().position(|it| it.contains(&end))?;
         let to = (from + 1) % sides.len();
@@ -38,7 +38,7 @@ impl Original {
     }
 
     fn with_sides(&self, id: StepId, sides: Revision) -> Option<Revised> {
-        let story = self.played.revised(&self.run, id, sides)?;
+        let story = self.run.played.revised(&self.run.history, id, sides)?;
         let step = &story.steps()[story.index_of(id)?];
         let name = log::step_name(&step.origin.names, &step.command, None);
         let mut description = Description::new(words::edit_of(words::CHANGE, &name));

@@ -135,13 +135,12 @@ pub(super) fn step_past_lines(
 
 impl Outline<'_> {
     /// Lists the rows of the teacher's lines. A lecture lists none that could give its ending away, and no speaker note.
-    pub(super) fn line_rows(&self, story: &PlayedStory) -> Vec<Rc<LineRow>> {
+    pub(super) fn line_rows(&self) -> Vec<Rc<LineRow>> {
         let (run, lines) = (self.run.document.history(), self.run.document.header().lines());
         if lines.is_empty() || self.run.lock().is_some() {
             return Vec::new();
         }
-        let review = Solver { run, played: story, ledger: self.run.cache.borrow_mut().ledger(run) }
-            .review(lines);
+        let review = self.run.solved(|it| it.review(lines));
         // An answer isn't wrong just because its request is still under way.
         let is_over = run.edge_world().clients().iter().all(|it| it.pending.is_empty());
         let is_listed = |(_, line): &(usize, &TeacherLine)| {
@@ -196,7 +195,7 @@ impl StoryEditor<'_> {
             }
             LineEdit::Move(direction) => (
                 words::MOVE,
-                Some(move_group(&mut lines, at, direction, original.played.story.steps())?),
+                Some(move_group(&mut lines, at, direction, original.story().steps())?),
             ),
             LineEdit::Remove => {
                 lines.drain(if line.is_stop() { group(&lines, at) } else { at..at + 1 });
@@ -211,7 +210,7 @@ impl StoryEditor<'_> {
         )
     }
 
-    /// Replays the story with other lines, and opens the one at index `open`.
+    /// Gives the story other lines, and opens the one at index `open`.
     pub(super) fn replace_lines(
         &mut self,
         original: &Original,
@@ -223,7 +222,7 @@ impl StoryEditor<'_> {
         let mut description = Description::new(name);
         (description.lines, description.is_unspoken) = (Some(lines), true);
         self.reviser()
-            .replay_story(original, original.revised(original.played.story.clone(), description))?;
+            .replay_story(original, original.revised(original.story().clone(), description))?;
         open.map_or(Some(()), |at| self.open_line(at))
     }
 

@@ -1,16 +1,12 @@
 //! The **Text** panel, which shows the story as editable text. Typing replays the story, and any other change to the
 //! run rewrites the lines that it affects.
 
-use crate::app::document::editions::Summary;
-use crate::app::document::{Edit, Replayed};
-use crate::app::state::header::Header;
-use crate::app::state::story_text::{Stamp, StoryText, TextPanel, TypedSteps};
+use crate::app::document::{Description, Edit, Original, Revised};
+use crate::app::state::story_text::{Stamp, StoryText, TextChange, TextPanel, TypedSteps};
 use crate::app::story::{Outline, StoryEditor};
 use crate::app::{Panel, Tone};
 use crate::notation::{Reading, Remarks, TypedText};
 use crate::scene::{Lock, StageView};
-use crate::sim::history::History;
-use crate::sim::story::{EVENTS_MAX, PlayedStory, Stop};
 use crate::text::page::story_text as words;
 use std::rc::Rc;
 
@@ -142,52 +138,69 @@ impl StoryEditor<'_> {
             return false;
         };
         let old_view = own.reading.scenario.view();
-        let (typed, played) = own.pause();
+        let change = own.pause();
         let has_edition = own.edition == Some(self.run.document.history().root());
-        if let Some((run, played)) = played {
+        // New words for the same steps are an edit too, so that Undo takes them back.
+        if change != TextChange::Comments || !has_edition {
+            let reworded = self.reworded(&own.reading, change);
             if has_edition {
                 self.reviser().travel(Edit::DiscardReplay);
             }
-            own.edition = self
-                .show_reading(&own.reading, run, played)
-                .map(|()| self.run.document.history().root());
-        } else if !has_edition && let Some(original) = self.run.original() {
-            // New words for the same steps are an edit too, so that Undo takes them back.
-            let (run, played) = original.played.story.play(2 * EVENTS_MAX);
-            let replayed = typed_replay(Rc::clone(self.run.document.header()), run, played);
-            own.edition =
-                self.reviser().show_replay(replayed).map(|()| self.run.document.history().root());
+            let shown = match reworded {
+                Some((original, revised)) => {
+                    let shown =
+                        self.reviser().show_edition(Edit::Replay(&original, revised.into()));
+                    // Discarding the last edition may have selected another key.
+                    if has_edition {
+                        self.run.use_key(own.reading.values, &own.reading.key);
+                    }
+                    shown.map(|()| self.run.solved(|it| own.note_answers(it)))
+                }
+                None => {
+                    own.forget_results();
+                    let shown = self.play_text(&mut own.reading);
+                    shown.map(|()| self.run.solved(|it| own.note_results(it)))
+                }
+            };
+            own.edition = shown.map(|()| self.run.document.history().root());
         }
         if let Some(view) = own.reading.scenario.view()
             && Some(view) != old_view
         {
             self.run.show_view(view);
         }
-        self.run.apply(Edit::SetText(typed), self.outbox);
+        self.run.apply(Edit::SetText(own.text_to_keep()), self.outbox);
         own.stamp = Stamp::of(self.run.document.header(), self.run.document.history());
         self.run.steps.text = Some(own);
         true
     }
 
-    /// Shows `run`, which was played from the setup and steps that the user typed. It counts as an edit of the current run.
-    pub(super) fn show_reading(
-        &mut self,
-        reading: &Reading,
-        run: History,
-        played: PlayedStory,
-    ) -> Option<()> {
-        let mut header =
-            self.run.document.header().with_scenario_and_lines(reading.scenario.clone());
-        (header.more_nodes, header.setup) = (None, reading.story.setup.clone());
+    /// Returns the edit that gives the run the words of `reading`, or `None` if the text has to be played.
+    fn reworded(&self, reading: &Reading, change: TextChange) -> Option<(Original, Revised)> {
+        if change == TextChange::Steps {
+            return None;
+        }
+        let original = self.run.original()?;
+        let description =
+            Description { is_unspoken: true, ..Description::new(words::TYPING.into()) };
+        let mut revised = original.revised(original.story().clone(), description);
+        if change == TextChange::Words {
+            revised.header =
+                original.header.with_scenario_and_lines(reading.scenario.clone()).into();
+            // The teacher's lines count the text's steps, and the text may leave something out.
+            let has_same_steps = reading.lines.len() == revised.story.steps().len();
+            if !has_same_steps || revised.header.setup != original.header.setup {
+                return None;
+            }
+        }
+        Some((original, revised))
+    }
+
+    /// Shows the run of the setup and the steps that the user typed. It counts as an edit of the current run.
+    pub(super) fn play_text(&mut self, reading: &mut Reading) -> Option<()> {
         self.run.steps.open = None;
-        self.reviser().show_replay(typed_replay(Rc::new(header), run, played))?;
+        self.reviser().show_edition(Edit::PlayText(reading))?;
         self.run.use_key(reading.values, &reading.key);
         Some(())
     }
-}
-
-fn typed_replay(header: Rc<Header>, run: History, played: PlayedStory) -> Replayed {
-    let stop = Stop { at: played.ends_at, cursor: run.edge() };
-    let summary = Summary::unspoken(words::TYPING.into(), played.ends_at);
-    Replayed { run, played, header, stop, summary }
 }

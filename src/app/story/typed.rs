@@ -100,9 +100,9 @@ impl StoryEditor<'_> {
                 return None;
             }
             _ if self.run.outline().is_whole_story(&text) => {
-                let (run, played) = reading.play();
-                self.show_reading(&reading, run, played)?;
-                self.run.apply(Edit::SetText(TypedText::read(&text)), self.outbox);
+                self.play_text(&mut reading)?;
+                let typed = self.run.solved(|it| TypedText::of_played(&text, &reading, it));
+                self.run.apply(Edit::SetText(typed), self.outbox);
             }
             ([], _) => self.insert_lines(&reading, &rows.join("; "))?,
             _ => self.insert_typed(&reading, rows.join("; "))?,
@@ -130,7 +130,7 @@ impl StoryEditor<'_> {
         let at = self
             .run
             .open_line_place()
-            .unwrap_or_else(|| self.run.steps_before_playhead(&original.played));
+            .unwrap_or_else(|| self.run.steps_before_playhead(&original.run.played));
         let lines = with_typed_lines(original.header.lines(), at, reading, true);
         let last = lines.iter().rposition(|it| it.after == at);
         self.replace_lines(&original, lines, words::addition(name), last)
@@ -139,7 +139,7 @@ impl StoryEditor<'_> {
     fn insert_typed(&mut self, reading: &Reading, name: String) -> Option<()> {
         let (original, new) = (self.run.original()?, reading.story.steps());
         let (mut story, at) =
-            (original.played.story.clone(), self.run.steps_before_playhead(&original.played));
+            (original.story().clone(), self.run.steps_before_playhead(&original.run.played));
         let mut description = Description::new(words::addition(&name));
         description.is_unspoken = at == story.steps().len();
         if let Some((_, first)) = reading.teacher_lines.first() {
@@ -172,11 +172,8 @@ impl StoryEditor<'_> {
             self.run.use_key(reading.values, key);
         }
         let story = self.run.document.story();
-        let skipped = notation::results(self.run.document.history(), &story)
-            .into_iter()
-            .skip(at)
-            .take(new.len());
-        if let Some(reason) = skipped.flatten().find_map(|it| it.skipped) {
+        let reasons = notation::skip_reasons(self.run.document.history(), &story);
+        if let Some(reason) = reasons.into_iter().skip(at).take(new.len()).flatten().next() {
             self.outbox.notify(Tone::Warning, words::step_skipped(&reason));
         }
         let next = story

@@ -55,18 +55,18 @@ impl Search {
         } else {
             shown(&candidate, roles)
         };
-        let (run, _) = story.play(STEPS_MAX);
-        let ledger = Ledger::of(run.whole_trace());
+        let played = story.play(STEPS_MAX);
+        let (run, ledger) = (&played.history, played.ledger());
         if !run.is_full()
-            && (self.safeguard.is_some() || candidate.is_faithful(&run, &ledger))
-            && is_convicted(self.risk, &run, &ledger)
+            && (self.safeguard.is_some() || candidate.is_faithful(run, ledger))
+            && is_convicted(self.risk, run, ledger)
         {
             if self.convicted.is_none() {
                 self.simplifications = candidate.simplifications();
             }
             self.convicted = Some(candidate);
         } else if self.convicted.is_none() {
-            match candidate.stop_leaks(&run, &ledger) {
+            match candidate.stop_leaks(run, ledger) {
                 true => self.candidates.push(candidate),
                 false => self.acquitted = Some(candidate),
             }

@@ -140,7 +140,7 @@ mod tests {
     }
 
     fn played(story: &str) -> History {
-        crate::notation::read(story).play().0
+        crate::notation::read(story).play().history
     }
 
     #[test]

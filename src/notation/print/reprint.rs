@@ -272,7 +272,7 @@ fn plays_as(text: &str, lines: usize, scenario: &Scenario, run: &History) -> boo
     reading.remarks.first_error().is_none_or(|it| it.line() > lines)
         && head::is_same(scenario.setup(), reading.scenario.setup())
         && reading.teacher_lines.iter().filter(|it| it.0 <= lines).count() == scenario.lines().len()
-        && TimedActions::of(run) == TimedActions::of(&reading.story.play(2 * EVENTS_MAX).0)
+        && TimedActions::of(run) == TimedActions::of(&reading.story.play(2 * EVENTS_MAX).history)
 }
 
 /// Prints `run` in the words of `text`, wherever those still describe it. `known` is what `text` plays as, if the caller
@@ -296,12 +296,12 @@ pub(in crate::notation) fn reprint(
     if known == Some(&actions) && has_same_rows(&reading) {
         return unchanged();
     }
-    let (typed_run, typed_story) = reading.play();
-    if TimedActions::of(&typed_run) == actions && has_same_rows(&reading) {
+    let typed = reading.play();
+    if TimedActions::of(&typed.history) == actions && has_same_rows(&reading) {
         return unchanged();
     }
     let (before, old_owners) =
-        print_with_steps(&reading.scenario, &typed_run, &typed_story, Ending::ForEditing);
+        print_with_steps(&reading.scenario, &typed.history, &typed.played, Ending::ForEditing);
     let (now, new_owners) = print_with_steps(scenario, run, played, Ending::ForEditing);
     if before.text == now.text {
         return Printed { text: text.to_owned(), ..now };

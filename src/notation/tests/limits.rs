@@ -5,6 +5,7 @@ use crate::limits::SCENARIO_BYTES_MAX;
 use crate::notation::known::KEYWORDS;
 use crate::notation::{from_link, reads_like_story};
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::story::PlayedRun;
 use crate::sim::story::STEPS_MAX;
 use crate::text::page::story_text::HELP;
 
@@ -58,7 +59,7 @@ fn no_mutation_panics_and_what_is_read_prints() {
         reads_like_story(&from_link(&text).unwrap_or_default());
         let mut reading = read(&text);
         assert!(reading.remarks.0.iter().all(|it| it.line() >= 1), "{text}");
-        let (run, played) = reading.play();
+        let PlayedRun { history: run, played, .. } = reading.play();
         good(&print(&reading.scenario, &run, &played, Ending::AsPlayed).text);
     }
 }

@@ -3,6 +3,7 @@
 use super::{good, outcomes, print};
 use crate::notation::Ending;
 use crate::sim::history::History;
+use crate::sim::story::PlayedRun;
 
 const MISSED: &str = "W = 1, R = 1, strict; Ann puts 1 via A; Drop the write to C";
 
@@ -12,7 +13,7 @@ fn lines(story: &str) -> String {
 
 fn played(story: &str) -> History {
     let mut reading = good(&lines(story));
-    let (run, _) = reading.play();
+    let run = reading.play().history;
     assert_eq!(reading.remarks.0, [], "{story}");
     run
 }
@@ -47,7 +48,7 @@ fn a_replica_is_stale_until_it_catches_up() {
 fn a_lag_is_printed_in_words() {
     let mut reading =
         good(&lines("MySQL; B lags by 90 s; Ann puts 1; B catches up; Bo gets via B"));
-    let (run, steps) = reading.play();
+    let PlayedRun { history: run, played: steps, .. } = reading.play();
     let printed = print(&reading.scenario, &run, &steps, Ending::AsPlayed);
     assert!(printed.is_faithful && !printed.text.contains('{'), "{}", printed.text);
 }
@@ -65,7 +66,7 @@ fn a_long_wait_in_rain_skips_idle_rounds() {
 fn a_file_plays_its_idle_rounds_and_so_does_its_story() {
     let story = "Network: rain; Ann puts 1; Wait 1 h; Bo gets";
     let mut reading = good(&lines(&format!("{{\"skip_idle_rounds\": false}}; {story}")));
-    let (run, steps) = reading.play();
+    let PlayedRun { history: run, played: steps, .. } = reading.play();
     assert!(run.whole_trace().len() > 5 * played(story).whole_trace().len());
     assert!(print(&reading.scenario, &run, &steps, Ending::AsPlayed).is_faithful);
 }

@@ -3,6 +3,7 @@
 use super::{fingerprint, good, outcomes, print, read, reads_like_story};
 use crate::notation::Ending;
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::story::PlayedRun;
 
 fn lines(story: &str) -> String {
     story.replace("; ", "\n")
@@ -99,7 +100,7 @@ fn good_stories_get_no_warning_and_print_in_words() {
         let mut reading = good(&lines(story));
         assert_eq!(reading.remarks.0, [], "{story}");
         assert_eq!(outcomes(&lines(story)).last().map(String::as_str), Some(*last), "{story}");
-        let (run, played) = reading.play();
+        let PlayedRun { history: run, played, .. } = reading.play();
         let printed = print(&reading.scenario, &run, &played, Ending::AsPlayed);
         assert!(printed.is_faithful && !printed.text.contains('{'), "{}", printed.text);
     }
@@ -209,7 +210,7 @@ fn a_slip_gives_an_error_or_the_same_run_and_its_suggestion_plays() {
         let mut reading = read(&text);
         let errors = Vec::from_iter(reading.remarks.errors().cloned());
         let is_right = match &errors[..] {
-            [] => reading.play().0.fingerprint() == fingerprint(&lines(story)),
+            [] => reading.play().history.fingerprint() == fingerprint(&lines(story)),
             [only] => only.sentence().split_once("that works is “").is_none_or(|(_, line)| {
                 suggested += 1;
                 all[only.line() - 1] = line.trim_end_matches('”').to_owned();

@@ -1,6 +1,7 @@
 //! The words that students see never take in an answer, a note or a comment by accident.
 
 use super::{Edition, Ending, good, migrated, print, read};
+use crate::sim::story::PlayedRun;
 
 fn story(line: &str) -> String {
     format!("Alice puts 1 via A\n{line}\nBob gets via B")
@@ -36,7 +37,7 @@ fn a_private_part_is_a_mistake_unless_the_words_are_in_quotes() {
         assert_eq!(words(&quoted), text);
         assert_eq!(words(&migrated(&story(line), Edition::First)), text);
         let mut reading = good(&quoted);
-        let (run, played) = reading.play();
+        let PlayedRun { history: run, played, .. } = reading.play();
         assert_eq!(words(&print(&reading.scenario, &run, &played, Ending::ForEditing).text), text);
     }
     assert_eq!(words(&story("Ask: “Your answer: \"1\"?”")), "Your answer: \"1\"?");

@@ -167,7 +167,7 @@ fn other_wordings_play_the_same() {
         let expected = fingerprint(usual);
         for other in *others {
             let mut reading = read(other);
-            if reading.play().0.fingerprint() != expected || !reading.remarks.0.is_empty() {
+            if reading.play().history.fingerprint() != expected || !reading.remarks.0.is_empty() {
                 wrong.push(format!("{other:?}: {:?}", reading.remarks.0));
             }
         }

@@ -48,7 +48,7 @@ impl PlayedStory {
             users(index) == 1 || users(index) == 0 && *step_from(logged, index).end() > index
         };
         (0..count).all(is_covered).then_some(())?;
-        let again = commands.contains(&None).then(|| story.play(steps_max).1);
+        let again = commands.contains(&None).then(|| story.play(steps_max).played);
         let mut played = Self { commands: count, ..Self::unplayed(story) };
         for (at, (step, command)) in played.steps.iter_mut().zip(commands).enumerate() {
             let Some(index) = *command else {

@@ -5,7 +5,7 @@ use super::name_lookup::NameLookup;
 use super::steer::Steering;
 use super::timing::{Aftermath, REPLY_WAIT, Settling, Start, WAIT_STEPS_MAX, last_reply, pending};
 use super::{
-    Basis, Blocker, CartChange, PlayedStep, PlayedStory, RecordedStep, StepId, Story, WhatIf,
+    Basis, Blocker, CartChange, PlayedStep, PlayedStory, RecordedStep, StepId, Stop, Story, WhatIf,
 };
 use crate::dynamo::ids::OpId;
 use crate::sim::command::{Command, Seed};
@@ -15,9 +15,34 @@ use crate::sim::ledger::Ledger;
 use crate::sim::translator::Translator;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
+use std::cell::OnceCell;
 
 /// The longest that a script's end waits for repairs and transfers. A dead node can hold them up forever.
 const IDLE_WAIT: SimDuration = SimDuration::from_ms(1_000);
+
+/// A story together with the run that it gives. Whatever needs a story's results reads this, and doesn't play it again.
+#[derive(Debug)]
+pub(crate) struct PlayedRun {
+    pub history: History,
+    pub played: PlayedStory,
+    ledger: OnceCell<Ledger>,
+}
+
+impl PlayedRun {
+    /// Pairs a run with the story that was recorded from it.
+    pub fn recorded(history: History, played: PlayedStory) -> Self {
+        Self { history, played, ledger: OnceCell::new() }
+    }
+
+    /// Returns the requests of the whole run.
+    pub fn ledger(&self) -> &Ledger {
+        self.ledger.get_or_init(|| Ledger::of(self.history.whole_trace()))
+    }
+
+    pub fn end(&self) -> Stop {
+        Stop { at: self.played.ends_at, cursor: self.history.edge() }
+    }
+}
 
 pub(super) struct Player<'a> {
     pub story: &'a Story,
@@ -38,7 +63,7 @@ pub(super) struct Player<'a> {
 
 impl Story {
     /// Plays the story from its start, in at most `steps_max` steps of the simulator.
-    pub fn play(&self, steps_max: u64) -> (History, PlayedStory) {
+    pub fn play(&self, steps_max: u64) -> PlayedRun {
         let mut setup = self.setup.clone();
         // An initial value that had a timestamp may now need a clock.
         let has_seeds = self.steps.iter().any(|it| matches!(*it.command, Command::Seed(_)));
@@ -62,7 +87,9 @@ impl Story {
             player.play_step(index);
         }
         player.finish();
-        (player.history, player.played)
+        let Player { history, played, mut ledger, .. } = player;
+        ledger.catch_up(history.whole_trace());
+        PlayedRun { history, played, ledger: ledger.into() }
     }
 }
 

@@ -10,6 +10,7 @@ use crate::effort;
 use crate::notation::{self, Ending};
 use crate::scene::{Route, ValueKind, written_in};
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::story::PlayedRun;
 use crate::sim::story::{Direction, Timing};
 use crate::time::SimDuration;
 use std::collections::BTreeSet;
@@ -223,7 +224,7 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
 fn printed(model: &mut Model) -> String {
     update(model, TimeMsg::JumpToEnd);
     update(model, TimeMsg::JumpToEnd);
-    let run = model.run().original().expect("a run").run;
+    let run = model.run().original().expect("a run").run.history;
     let own = notation::print(
         model.header().scenario(),
         &run,
@@ -232,7 +233,7 @@ fn printed(model: &mut Model) -> String {
     );
     let mut reading = notation::read(&own.text);
     assert_eq!(reading.remarks.first_error(), None, "{}", own.text);
-    let (again, played) = reading.play();
+    let PlayedRun { history: again, played, .. } = reading.play();
     assert_eq!(
         again.fingerprint(),
         run.fingerprint_when_over(),

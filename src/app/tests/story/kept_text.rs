@@ -5,6 +5,7 @@ use crate::app::story::{RowEdit, TextMsg};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Request, ShopMsg, update};
 use crate::notation::{self, Ending};
 use crate::sim::story::Direction;
+use crate::sim::story::PlayedRun;
 use crate::sim::traffic::Traffic;
 
 const DEMO: &str = "Title: Week 3 demo
@@ -168,7 +169,7 @@ fn a_line_with_two_steps_is_split_when_one_changes() {
 #[test]
 fn printed_results_are_not_kept_as_comments() {
     let mut reading = notation::read(&mended());
-    let (run, played) = reading.play();
+    let PlayedRun { history: run, played, .. } = reading.play();
     let print = |ending| notation::print(&reading.scenario, &run, &played, ending).text;
     let (with_results, plain) = (print(Ending::AsPlayed), print(Ending::ForEditing));
     assert!(with_results.contains('#'));
@@ -197,7 +198,7 @@ fn a_text_that_was_played_follows_its_run_like_one_that_was_not() {
     ];
     for (old, new) in changes {
         let mut reading = notation::read(&text.replace(old, new));
-        let (run, played) = reading.play();
+        let PlayedRun { history: run, played, .. } = reading.play();
         let [fast, slow] =
             [&known, &unknown].map(|it| it.for_run(&reading.scenario, &run, &played).text);
         assert_eq!(fast, slow);

@@ -65,7 +65,7 @@ fn an_unchanged_story_plays_the_same_events() {
         if recorded.steps.len() > steps {
             continue;
         }
-        let (mut again, _) = recorded.story.play(RUN_STEPS_MAX);
+        let mut again = recorded.story.play(RUN_STEPS_MAX).history;
         assert_eq!(again.commands().get(..run.commands().len()), Some(run.commands()), "{path:?}");
         // A file may end while messages are on their way, and a replay shows them arrive.
         again.seek(run.edge());

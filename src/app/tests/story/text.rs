@@ -133,7 +133,11 @@ fn a_message_that_was_dropped_by_hand_reads_back() {
         let times = |run: &crate::sim::history::History| {
             Vec::from_iter(run.commands().iter().map(|it| (it.at, it.command.clone())))
         };
-        assert_eq!(times(&crate::notation::read(&text).play().0), times(model.history()), "{text}");
+        assert_eq!(
+            times(&crate::notation::read(&text).play().history),
+            times(model.history()),
+            "{text}"
+        );
     }
 }
 
