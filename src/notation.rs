@@ -28,7 +28,7 @@ pub(crate) use typed::{ResultComments, TypedText, WaitingLine, for_students, is_
 use crate::limits::TEACHER_LINES_MAX;
 use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
 use crate::scenario::TeacherLine;
-use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
+use crate::scenario::{CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
 use crate::scene::ValueKind;
 use crate::sim::story::{EVENTS_MAX, PlayedRun, RecordedStep, STEPS_MAX, StepId, Story};
 use crate::sim::world::World;
@@ -156,7 +156,7 @@ pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
     let key = if sequel.key == old { new } else { sequel.key };
     if key != sequel.key {
         let moved = scenario.with_position_of(old, new);
-        scenario = scenario::parse(&moved.blank_text()).unwrap_or(scenario);
+        scenario = Scenario::of_file(moved.head().clone()).unwrap_or(scenario);
     }
     let mut reading = Composer::new(scenario, Some(sequel), key, values).compose(&parsed, remarks);
     labeled.place_in(&mut reading);

@@ -9,7 +9,6 @@
 
 mod afresh;
 mod audience;
-mod blank;
 mod compile;
 mod compiled;
 mod document;
@@ -30,12 +29,12 @@ pub(crate) mod scale;
 #[cfg(not(target_arch = "wasm32"))]
 mod schema;
 mod setting;
+mod setup_edit;
 mod story;
 mod wording;
 mod words;
 mod written;
 
-pub(crate) use blank::{Changes, blank_from, blank_on_ring, blank_on_system};
 pub(crate) use compile::{
     NO_TRAFFIC, Scope, StepCompiler, allow_for_distance, letter_name, read_field, read_step,
     why_clients_conflict,
@@ -62,6 +61,7 @@ pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
 pub(crate) use save::{CommandLog, action_under, save, written_for_people};
 pub(crate) use setting::Setting;
+pub(crate) use setup_edit::{NewCluster, SetupEdit, blank_on_ring, blank_on_system};
 pub(crate) use story::{MoreNodes, StoryToSave};
 pub(crate) use wording::other_systems::other_names;
 pub(crate) use words::{as_read, seen, spelled_number};
@@ -69,12 +69,16 @@ pub(crate) use written::EmbeddedFile;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use {duration::parse_time, play::play_until, save::saved, schema::schema};
 
+use crate::sim::names::composed;
+use crate::sort::Gather;
 use document::WrittenText;
 use error::Problems;
-use format::File;
-use serde::Deserialize;
+use format::{File, Nodes};
+use read::{Parts, Unread};
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use written::WrittenValue;
 
 /// The cluster that the workbench starts with.
@@ -85,14 +89,76 @@ pub(crate) const WORKBENCH: &str = include_str!("../runs/sandbox.json");
 /// # Errors
 /// Returns the first problem found, with its location.
 pub fn parse(text: &str) -> Result<Scenario, Problem> {
-    let (mut scenario, _, mut problems) = read_and_compile(text, |_, _| ())?;
+    let (scenario, _, problems) = read_and_compile(text, |_, _| ())?;
+    Ok(scenario.with_warnings(warnings_of(problems)?))
+}
+
+/// Returns the first error among `problems`, or else all of them.
+fn warnings_of(mut problems: Vec<Problem>) -> Result<Vec<Problem>, Problem> {
     match problems.iter().position(|problem| problem.kind() == ProblemKind::Error) {
         Some(first) => Err(problems.swap_remove(first)),
-        None => {
-            scenario.warnings = problems;
-            Ok(scenario)
+        None => Ok(problems),
+    }
+}
+
+impl Scenario {
+    /// Compiles a file that was built in code. It gives what saving the file and parsing it would.
+    ///
+    /// # Errors
+    /// Returns the first problem found. It has no line.
+    pub(crate) fn of_file(mut head: File) -> Result<Self, Problem> {
+        normalize(&mut head);
+        let steps = head.script.take().into_iter().flatten().map(Ok).collect();
+        let parts = Parts { head, steps, unread: Unread::default(), lesson: None };
+        let mut problems = Problems::default();
+        let (scenario, _) = compile::compile(parts, &mut problems, |_, _| ());
+        Ok(scenario.with_warnings(warnings_of(problems.into_vec())?))
+    }
+
+    /// Returns the cluster that the workbench starts with.
+    pub(crate) fn of_workbench() -> Self {
+        thread_local! {
+            static PARSED: Result<Scenario, Problem> = parse(WORKBENCH);
+        }
+        let Ok(scenario) = PARSED.with(Clone::clone) else {
+            unreachable!("a test reads the default cluster's file")
+        };
+        scenario
+    }
+}
+
+/// Spells what a user may have typed into `file` as reading a file does, so that a saved run compares the same names.
+fn normalize(file: &mut File) {
+    fn with_read_keys<T>(map: &mut BTreeMap<String, T>) {
+        *map = std::mem::take(map).into_iter().map(|(key, value)| (as_read(&key), value)).gather();
+    }
+    let lines = file.lines.iter_mut().flatten().map(|it| &mut it.text);
+    for prose in file.title.iter_mut().chain(&mut file.caption).chain(lines) {
+        *prose = composed(prose).into_owned();
+    }
+    let mut names = Vec::from_iter(file.clients.iter_mut().flatten());
+    if let Some(cluster) = &mut file.cluster {
+        cluster.tokens.iter_mut().for_each(with_read_keys);
+        cluster.positions.iter_mut().for_each(with_read_keys);
+        names.extend(&mut cluster.leader);
+        if let Some(Nodes::Names(nodes)) = &mut cluster.nodes {
+            names.extend(nodes);
         }
     }
+    names.into_iter().for_each(|name| *name = as_read(name));
+}
+
+/// Reads some of a file's `fields`, as a user typed them in a link or a story. They aren't checked against each other.
+///
+/// # Errors
+/// Returns the first field that can't be read.
+pub(crate) fn read_fields(fields: &impl Serialize) -> Result<File, Problem> {
+    let object = json::compact(fields)?;
+    let text = format!("{{\"version\":1,{}", &object[1..]);
+    let (text, mut problems) = (WrittenText::read(&text)?, Problems::default());
+    let head = read::read(text.document(), &mut problems).head;
+    warnings_of(problems.into_vec())?;
+    Ok(head)
 }
 
 /// Returns the problems in a file. Invalid JSON yields only the first syntax error. Otherwise the list has

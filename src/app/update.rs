@@ -1,8 +1,8 @@
 //! The single entry point for changing the model.
 
+use super::form_edit::FormEdit;
 use super::forms::partition::Sides;
 use super::sequence::Scroll;
-use super::setup_edit::SetupEdit;
 use super::state::notices::{Control, Topic};
 use super::story::{StoryMsg, TextMsg};
 use super::{
@@ -91,7 +91,7 @@ impl Model {
         let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
             || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
             || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
-        let is_setup = matches!(&msg, Msg::Cluster(it) if SetupEdit::of(it).is_some())
+        let is_setup = matches!(&msg, Msg::Cluster(it) if FormEdit::of(it).is_some())
             && self.run.is_before_first_step();
         self.dispatch(if is_setup { msg.for_setup() } else { msg });
         if is_action {
@@ -309,7 +309,7 @@ impl Model {
             | ClusterMsg::ChooseLaw(..)
             | ClusterMsg::TypeLatency { .. }
             | ClusterMsg::TypeShare(..) => {
-                return SetupEdit::of(&msg).is_some_and(|it| self.change_setting(it));
+                return FormEdit::of(&msg).is_some_and(|it| self.change_setting(it));
             }
         };
         command.is_some_and(|it| self.commander().act(it))
@@ -411,7 +411,7 @@ impl Model {
             FileMsg::OpenText(text) => self.open_text(&text),
             FileMsg::OpenFile(bytes) => self.open_file(&bytes),
             FileMsg::ChoosePreset(preset) => return self.choose_preset(preset),
-            FileMsg::BuildCluster(draft) => return self.change_setting(SetupEdit::Cluster(&draft)),
+            FileMsg::BuildCluster(draft) => return self.change_setting(FormEdit::Cluster(&draft)),
             FileMsg::ChoosePlaces(places) => return self.choose_places(places),
             FileMsg::TypeRing(text) => self.ring_form.type_text(text),
             FileMsg::UseRing => return self.use_ring(),

@@ -11,12 +11,13 @@ use super::settings::{self, Given};
 use super::tokens::{Kind, Statement, Token};
 use crate::dynamo::policy::Topology;
 use crate::limits::LINK_SETTINGS_MAX;
-use crate::scenario::{self, Changes, Scenario, Setting, WORKBENCH, format::Nodes};
-use crate::scene::ValueKind;
+use crate::scenario::format::{File, Network, Nodes};
+use crate::scenario::{self, NewCluster, Problem, Scenario, Setting, SetupEdit};
+use crate::scene::{StageView, ValueKind};
 use crate::sort::Sorted;
 use crate::text::notation as words;
-use serde_json::Value;
-use serde_json::value::{RawValue, to_raw_value};
+use serde_json::value::RawValue;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 const NODES: u8 = 3;
@@ -26,25 +27,12 @@ const FIELDS: [&str; 8] =
 /// A JSON object whose values are kept as raw text, because the order of data centers matters.
 type Fields = BTreeMap<String, Box<RawValue>>;
 
-fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
-    to_raw_value(value).unwrap_or_default()
-}
-
 fn fields(object: &str) -> Fields {
     serde_json::from_str(object).unwrap_or_default()
 }
 
-/// Returns the scenario after `edit` has changed its JSON. `edit` gets the file's top-level fields and the cluster's
-/// fields.
-fn edited(
-    scenario: &Scenario,
-    edit: &dyn Fn(&mut Fields, &mut Fields),
-) -> Result<Scenario, String> {
-    let mut file = fields(&scenario.blank_text());
-    let mut cluster = file.get("cluster").map(|it| fields(it.get())).unwrap_or_default();
-    edit(&mut file, &mut cluster);
-    file.insert("cluster".to_owned(), raw(&cluster));
-    scenario::parse(raw(&file).get()).map_err(|it| it.sentence().to_owned())
+fn sentence(problem: Problem) -> String {
+    problem.sentence().to_owned()
 }
 
 /// Returns the fields of a line of JSON that belongs to the setup.
@@ -176,16 +164,16 @@ impl Preamble {
     /// Builds a scenario with the cluster's settings, but no clients or key placements yet. A bad setting is reported
     /// and left out.
     pub fn cluster(&self, remarks: &mut Remarks) -> Scenario {
-        let Ok(mut scenario) = scenario::parse(WORKBENCH) else {
-            unreachable!("a test reads the default cluster")
-        };
+        let mut scenario = Scenario::of_workbench();
         let mut change =
             |line, new: &dyn Fn(&Scenario) -> Result<Scenario, String>| match new(&scenario) {
                 Ok(new) => scenario = new,
                 Err(sentence) => remarks.error(line, sentence),
             };
         change(1, &|it| {
-            edited(it, &|file, cluster| _ = (file.remove("clients"), cluster.remove("positions")))
+            let mut file = File { clients: None, ..it.head().clone() };
+            file.cluster.get_or_insert_default().positions = None;
+            Scenario::of_file(file).map_err(sentence)
         });
         let mut given = Vec::from_iter(&self.given);
         given.order_by_key(|it| rank(&it.1));
@@ -256,14 +244,16 @@ impl Preamble {
             Given::Leader(name) => {
                 let known = Known::of(&setup.names.nodes, &setup.names.clients);
                 let name = known.find(name).map_or(name.as_str(), |it| it.1);
-                edited(scenario, &|_, cluster| _ = cluster.insert("leader".to_owned(), raw(&name)))
+                scenario.edited(SetupEdit::Leader(name)).map_err(sentence)
             }
-            Given::Network(new) => edited(scenario, &|file, _| {
-                let mut network =
-                    file.get("network").map(|it| fields(it.get())).unwrap_or_default();
-                network.extend(fields(&new.to_string()));
-                file.insert("network".to_owned(), raw(&network));
-            }),
+            Given::Network(new) => {
+                match scenario::read_fields(&json!({"network": new})).map_err(sentence)?.network {
+                    Some(Network::Conditions(new)) => {
+                        scenario.edited(SetupEdit::Network(new.into())).map_err(sentence)
+                    }
+                    _ => Ok(scenario.clone()),
+                }
+            }
             Given::Clients(_)
             | Given::ClientCount(_)
             | Given::Place(_)
@@ -285,18 +275,12 @@ impl Preamble {
             }
         }
         let has_own = |field: &str| self.json.iter().any(|it| it.1.contains_key(field));
-        let named = edited(cluster, &|file, _| {
-            file.insert(
-                "clients".to_owned(),
-                if clients.is_empty() { raw(&["Alice", "Bob"]) } else { raw(&clients) },
-            );
-            file.entry("view".to_owned()).or_insert_with(|| raw(&"sequence"));
-            match &self.title {
-                Some(title) => _ = file.insert("title".to_owned(), raw(title)),
-                None => file.retain(|name, _| name != "title" || has_own("title")),
-            }
-        });
-        named.unwrap_or_else(|sentence| {
+        let mut file = cluster.head().clone();
+        let usual = || ["Alice", "Bob"].map(str::to_owned).into();
+        file.clients = Some(if clients.is_empty() { usual() } else { clients.to_vec() });
+        file.view.get_or_insert(StageView::Sequence);
+        file.title = self.title.clone().or(file.title.filter(|_| has_own("title")));
+        Scenario::of_file(file).map_err(sentence).unwrap_or_else(|sentence| {
             let listed = self.given.iter().find(|it| matches!(it.1, Given::Clients(_)));
             remarks.error(listed.map_or(1, |it| it.0), sentence);
             cluster.clone()
@@ -315,12 +299,9 @@ fn rank(given: &Given) -> usize {
 }
 
 fn with_nodes(scenario: &Scenario, nodes: Nodes) -> Result<Scenario, String> {
-    let changes = Changes {
-        policy: Some(&scenario.setup().policy),
-        nodes: Some(nodes),
-        ..Changes::default()
-    };
-    scenario::blank_from(scenario, changes).map_err(|it| it.sentence().to_owned())
+    let policy = Some(&scenario.setup().policy);
+    let new = NewCluster { policy, nodes: Some(nodes), ..NewCluster::default() };
+    scenario.edited(SetupEdit::Cluster(new)).map_err(sentence)
 }
 
 /// Lists the clients that a line of JSON puts in data centers.
@@ -336,17 +317,13 @@ fn with_fields(scenario: &Scenario, given: &Fields) -> Result<Scenario, String> 
     if let Some(other) = given.keys().find(|it| !FIELDS.contains(&it.as_str())) {
         return Err(words::no_setup_field(other, &FIELDS));
     }
-    let own = given.get("cluster").map(|it| serde_json::from_str::<Fields>(it.get())).transpose();
-    let own = own.map_err(|_| words::CLUSTER_IS_OBJECT)?.unwrap_or_default();
-    let new = edited(scenario, &|file, cluster| {
-        file.entry("clients".to_owned()).or_insert_with(|| raw(&placed_clients(given)));
-        file.extend(given.clone());
-        if own.contains_key("preset") {
-            cluster.clear();
-        } else if own.contains_key("data_centers") {
-            cluster.retain(|name, _| !["nodes", "ring", "quorum"].contains(&name.as_str()));
-        }
-        cluster.extend(own.clone());
-    })?;
+    if given.get("cluster").is_some_and(|it| !it.get().starts_with('{')) {
+        return Err(words::CLUSTER_IS_OBJECT.to_owned());
+    }
+    let mut file = scenario::read_fields(given).map_err(sentence)?;
+    if scenario.head().clients.is_none() {
+        file.clients.get_or_insert_with(|| placed_clients(given));
+    }
+    let new = scenario.edited(SetupEdit::Fields(file.into())).map_err(sentence)?;
     if new.setup().network.is_none() { Err(words::NEEDS_FILE.to_owned()) } else { Ok(new) }
 }

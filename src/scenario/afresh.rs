@@ -1,10 +1,10 @@
 //! Creates an empty run with another run's current members and settings.
 
-use super::blank::{Changes, blank_from};
 use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{self, Cluster, Nodes};
 use super::save::network::network;
+use super::setup_edit::{NewCluster, SetupEdit};
 use crate::check::risks::{CART_KEY, NUMBER_KEY};
 use crate::sim::latency::Latency;
 use crate::sim::network_preset::NetworkPreset;
@@ -41,7 +41,11 @@ impl Scenario {
         let free = CLIENTS.into_iter().filter(|it| names.is_free(it)).map(str::to_owned);
         let clients = names.clients.iter().map(ToString::to_string).chain(free);
         let clients = Some(clients.take(names.clients.len().max(2)).collect());
-        blank_from(&source, Changes { policy: Some(policy), clients, ..Changes::default() })
+        source.edited(SetupEdit::Cluster(NewCluster {
+            policy: Some(policy),
+            clients,
+            ..NewCluster::default()
+        }))
     }
 
     pub(crate) fn titled(&self, title: &str) -> Self {

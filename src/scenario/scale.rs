@@ -1,8 +1,8 @@
 //! Builds the clusters that "How far does it scale?" measures: a run's system and a rival, in each size.
 
-use super::blank::{Changes, blank_from};
 use super::compiled::Scenario;
 use super::format::{Cluster, Nodes, RingRange};
+use super::setup_edit::{NewCluster, SetupEdit};
 use crate::check::scale::{Candidate, SIZES, Scaling};
 use crate::dynamo::capacity::WATCHABLE;
 use crate::dynamo::policy::{Policy, System, Topology};
@@ -53,7 +53,11 @@ impl ScalePlan {
         for (source, policy) in [(scenario, &own), (&rival, &theirs)] {
             for size in SIZES {
                 let (policy, nodes) = (Some(policy), Some(Nodes::Count(size)));
-                let built = blank_from(source, Changes { policy, nodes, ..Changes::default() });
+                let built = source.edited(SetupEdit::Cluster(NewCluster {
+                    policy,
+                    nodes,
+                    ..NewCluster::default()
+                }));
                 clusters.push(built.map_err(|problem| problem.to_string())?);
             }
         }

@@ -1,12 +1,12 @@
 //! Changes one setting of a blank scenario, given as text: `r` and `1`, or `preset` and `Cassandra`.
 
 use super::error::{did_you_mean, unknown};
-use super::format::{File, Nodes, Quorum};
-use super::{Changes, Scenario, blank_from, json, parse};
+use super::format::{File, Nodes};
+use super::{NewCluster, Scenario, SetupEdit, json, read_fields};
 use crate::dynamo::policy::{Knob, PRESETS, Policy, System, Topology, TopologyWord};
 use crate::dynamo::quorum::level::Level;
 use crate::limits::NODES_MAX;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The names of the settings that aren't a `Knob` (a field of `Policy`), in the order to apply them. Each one restricts the
 /// values of the later ones.
@@ -66,7 +66,7 @@ impl<'a> Setting<'a> {
     /// Returns the reason if the value is invalid.
     pub(crate) fn apply(&self, scenario: &Scenario, keeps_n: bool) -> Result<Scenario, String> {
         let policy = &scenario.setup().policy;
-        let same = Changes { policy: Some(policy), ..Changes::default() };
+        let same = NewCluster { policy: Some(policy), ..NewCluster::default() };
         match self.name.as_str() {
             "preset" => {
                 let preset = preset(self.value)?;
@@ -75,18 +75,21 @@ impl<'a> Setting<'a> {
                     return Ok(scenario.clone());
                 }
                 let policy = Policy::of_new_cluster(preset);
-                changed(scenario, Changes { preset: Some(preset), policy: Some(&policy), ..same })
+                changed(
+                    scenario,
+                    NewCluster { preset: Some(preset), policy: Some(&policy), ..same },
+                )
             }
             "topology" if self.value == "client-coordinated" => {
                 let mut policy = policy.clone();
                 policy.set_topology_word(TopologyWord::ClientCoordinated);
                 policy.fit_to_clients();
-                changed(scenario, Changes { policy: Some(&policy), ..same })
+                changed(scenario, NewCluster { policy: Some(&policy), ..same })
             }
             "coordinator" => Err("the coordinator must be client or node".to_owned()),
             "n" => self.apply_n(scenario),
             "nodes" => {
-                let new = changed(scenario, Changes { nodes: Some(self.nodes()?), ..same })?;
+                let new = changed(scenario, NewCluster { nodes: Some(self.nodes()?), ..same })?;
                 match (policy.quorum.n, new.setup().policy.quorum.n) {
                     (n, left) if keeps_n && left != n => {
                         Err(format!("n = {n} needs {n} nodes; change one of the two"))
@@ -97,13 +100,13 @@ impl<'a> Setting<'a> {
             "clients" if self.value.parse::<u32>().is_ok() => {
                 Err("clients must be names, such as Alice,Bob,Carol".to_owned())
             }
-            "clients" => changed(scenario, Changes { clients: Some(self.names()), ..same }),
+            "clients" => changed(scenario, NewCluster { clients: Some(self.names()), ..same }),
             "seed" => {
                 let seed = self.value.parse().map_err(|_| "the seed must be a whole number")?;
-                changed(scenario, Changes { seed: Some(seed), ..same })
+                changed(scenario, NewCluster { seed: Some(seed), ..same })
             }
-            "r" | "w" | "pr" | "pw" | "dw" => self.apply_field(scenario, "/cluster/quorum"),
-            _ => self.apply_field(scenario, "/cluster"),
+            "r" | "w" | "pr" | "pw" | "dw" => self.apply_rule(scenario, |it| json!({"quorum": it})),
+            _ => self.apply_rule(scenario, |it| it),
         }
     }
 
@@ -120,36 +123,22 @@ impl<'a> Setting<'a> {
         let resizes = policy.topology == Topology::SingleLeader
             || scenario.setup().names.nodes.len() < usize::from(n);
         let nodes = resizes.then_some(Nodes::Count(n.into()));
-        changed(scenario, Changes { policy: Some(&policy), nodes, ..Changes::default() })
+        changed(scenario, NewCluster { policy: Some(&policy), nodes, ..NewCluster::default() })
     }
 
-    /// Sets this setting's field in the object at the JSON `pointer` of the scenario's file, and parses the file again
-    /// to validate it.
-    fn apply_field(&self, scenario: &Scenario, pointer: &str) -> Result<Scenario, String> {
-        let mut head = scenario.head.clone();
-        let quorum = Quorum::of(scenario.setup().policy.quorum);
-        let cluster = head.cluster.get_or_insert_default();
-        cluster.quorum = Some(quorum);
-        if self.name == Knob::Topology.name() && self.value.eq_ignore_ascii_case("single-leader") {
-            // Followers copy the leader's log, so the usual cluster's anti-entropy has to go.
-            cluster.anti_entropy = None;
-        }
-        // A given ring would override a placement, or another number of tokens.
-        let each = scenario.setup().policy.virtual_nodes;
-        let is_recount = self.name == "virtual_nodes" && self.value.parse() != Ok(each);
-        if cluster.has_given_ring() && (is_recount || self.name == Knob::Placement.name()) {
-            cluster.drop_given_ring();
-            cluster.virtual_nodes = Some(each);
-        }
-        let file = json::or_panic(json::compact(&head));
-        let with = |value| {
-            let mut file: Value = serde_json::from_str(&file).map_err(|error| error.to_string())?;
-            if let Some(Value::Object(fields)) = file.pointer_mut(pointer) {
-                fields.insert(self.name.clone(), value);
-            }
-            parse(&file.to_string()).map_err(|problem| problem.sentence().to_owned())
-        };
-        self.first_accepted(with)
+    /// Sets a rule that a file's cluster has too, and so has a file's spellings and messages. `in_cluster` puts the rule's
+    /// field where it belongs.
+    fn apply_rule(
+        &self,
+        scenario: &Scenario,
+        in_cluster: fn(Value) -> Value,
+    ) -> Result<Scenario, String> {
+        self.first_accepted(|value| {
+            let file = read_fields(&json!({"cluster": in_cluster(json!({&self.name: value}))}));
+            let rules = file.map(|it| Box::new(it.cluster.unwrap_or_default()));
+            let edited = rules.and_then(|it| scenario.edited(SetupEdit::NamedRules(it)));
+            edited.map_err(|problem| problem.sentence().to_owned())
+        })
     }
 
     /// Passes each JSON value that the typed text could mean to `accept`, and returns the first success. For example,
@@ -215,8 +204,8 @@ fn preset(name: &str) -> Result<&'static str, String> {
     find_preset(name).ok_or_else(|| unknown("preset", name, &known))
 }
 
-fn changed(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, String> {
-    blank_from(scenario, changes).map_err(|problem| problem.sentence().to_owned())
+fn changed(scenario: &Scenario, new: NewCluster<'_>) -> Result<Scenario, String> {
+    scenario.edited(SetupEdit::Cluster(new)).map_err(|problem| problem.sentence().to_owned())
 }
 
 impl Scenario {
@@ -237,7 +226,7 @@ impl Scenario {
         if policy == self.setup().policy {
             return self;
         }
-        blank_from(&self, Changes { policy: Some(&policy), ..Changes::default() }).unwrap_or(self)
+        self.edited(SetupEdit::Rules(&policy)).unwrap_or(self)
     }
 
     /// Returns the file's fields, without the script.

@@ -2,7 +2,7 @@
 
 use crate::dynamo::token::murmur3;
 use crate::scenario::format::Nodes;
-use crate::scenario::{self, Changes, Scenario};
+use crate::scenario::{self, NewCluster, Scenario, SetupEdit};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -158,19 +158,22 @@ fn a_new_cluster_keeps_as_much_of_the_ring_as_fits() {
     let even = json!({"ring": {"from": 0, "to": 11}, "positions": {"x": 4}});
     let mut listed = even.clone();
     listed["tokens"] = json!({"A": 5, "B": [0, 9], "C": 7});
-    let changed = |cluster: &Value, changes: Changes<'_>| {
+    let changed = |cluster: &Value, changes: NewCluster<'_>| {
         let old = parsed(cluster, &json!([]));
         let policy = changes.preset.is_none().then_some(&old.setup().policy);
-        let new = scenario::blank_from(&old, Changes { policy, ..changes }).unwrap();
+        let new = old.edited(SetupEdit::Cluster(NewCluster { policy, ..changes })).unwrap();
         assert_eq!(new.warnings(), []);
         (new.setup().ring().0.tokens().len(), walk_of(&new, "x"))
     };
-    let nodes = |count| Changes { nodes: Some(Nodes::Count(count)), ..Changes::default() };
-    let riak = || Changes { preset: Some("riak"), ..Changes::default() };
+    let nodes = |count| NewCluster { nodes: Some(Nodes::Count(count)), ..NewCluster::default() };
+    let riak = || NewCluster { preset: Some("riak"), ..NewCluster::default() };
     assert_eq!(changed(&listed, nodes(3)), (4, "ACB".to_owned()));
     assert_eq!(changed(&listed, nodes(4)), (4, "CDAB".to_owned()));
     assert_eq!(changed(&listed, nodes(13)).0, 13);
     assert_eq!(changed(&listed, riak()), (4, "ACB".to_owned()));
     assert_eq!(changed(&even, riak()).0, 64);
-    assert_eq!(changed(&even, Changes { virtual_nodes: Some(5), ..Changes::default() }).0, 15);
+    assert_eq!(
+        changed(&even, NewCluster { virtual_nodes: Some(5), ..NewCluster::default() }).0,
+        15
+    );
 }

@@ -3,7 +3,7 @@
 
 use crate::check::judge::has_converged;
 use crate::dynamo::policy::{Knob, Policy};
-use crate::scenario::{self, Changes, Scenario};
+use crate::scenario::{self, NewCluster, Scenario, SetupEdit};
 use crate::tests::{scenarios, snapshot};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -166,8 +166,8 @@ fn cassandra_built_by_hand_is_the_preset() {
 fn led(preset: &str, policy: &Policy, script: &Value) -> Scenario {
     let cluster = json!({"preset": preset, "nodes": ["A", "B", "C"]});
     let usual = read(&json!({"version": 1, "clients": ["Ann"], "cluster": cluster}));
-    let changes = Changes { policy: Some(policy), ..Changes::default() };
-    let blank = scenario::blank_from(&usual, changes).expect("a scenario");
+    let changes = NewCluster { policy: Some(policy), ..NewCluster::default() };
+    let blank = usual.edited(SetupEdit::Cluster(changes)).expect("a scenario");
     let saved = scenario::save(&blank, &scenario::play(&blank).history);
     let mut file: Value = serde_json::from_str(&saved).expect("a saved run");
     file["script"] = script.clone();

@@ -3,9 +3,9 @@
 
 use super::effect::{has_effect, keep_existing};
 use crate::app::Tone;
+use crate::app::form_edit::check_rules;
 use crate::app::open_run::OpenRun;
 use crate::app::outbox::Outbox;
-use crate::app::setup_edit::check_rules;
 use crate::app::state::notices::Topic;
 use crate::app::time_travel::play::RunPlayer;
 use crate::app::time_travel::travel::Reviser;

@@ -2,7 +2,7 @@
 
 use crate::app::actions::commands::Commander;
 use crate::app::actions::faults::{Operator, endpoint};
-use crate::app::setup_edit::{read_delay, read_share};
+use crate::app::form_edit::{read_delay, read_share};
 use crate::scene::{End, LinkChange};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};

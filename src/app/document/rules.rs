@@ -2,8 +2,8 @@
 
 use super::Document;
 use crate::app::ClusterMsg;
+use crate::app::form_edit::has_levels;
 use crate::app::outbox::{Outbox, Refusal};
-use crate::app::setup_edit::has_levels;
 use crate::app::state::header::Header;
 use crate::dynamo::policy::{HintHolder, Knob, Policy, QuorumMode, System};
 use crate::projection;

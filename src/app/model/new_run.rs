@@ -1,7 +1,7 @@
 //! Starts new runs. Changes that a running cluster supports are ordinary commands. The others start a new run, and tell
 //! the user.
 
-use crate::app::setup_edit::{Edited, SetupEdit, blank_run};
+use crate::app::form_edit::{Edited, FormEdit, blank_run};
 use crate::app::state::header::Header;
 use crate::app::state::load::Measurement;
 use crate::app::state::notices::Topic;
@@ -11,7 +11,7 @@ use crate::app::{Model, Panel, Tone};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{KEYSPACE_PRESET, Placement, Policy};
 use crate::scenario::format::Nodes;
-use crate::scenario::{self, Changes, Scenario};
+use crate::scenario::{self, NewCluster, Scenario};
 use crate::scene::{Places, StageView, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -30,7 +30,7 @@ const PLAIN_NODES: u16 = 6;
 
 impl Model {
     /// Makes `edit` at the playhead, or starts a new run if a running cluster can't take it. Returns true if the run changed.
-    pub(in crate::app) fn change_setting(&mut self, edit: SetupEdit<'_>) -> bool {
+    pub(in crate::app) fn change_setting(&mut self, edit: FormEdit<'_>) -> bool {
         let world = self.run.document.world();
         let ends_sloppy = edit.ends_sloppy(world);
         let has_changed = match edit.result(self.run.document.header(), world) {
@@ -72,7 +72,8 @@ impl Model {
             // The tokens stay, so the same nodes must own the keys on them.
             policy.boundary = given.boundary;
         }
-        let changes = Changes { preset: Some(preset), policy: Some(&policy), ..Changes::default() };
+        let changes =
+            NewCluster { preset: Some(preset), policy: Some(&policy), ..NewCluster::default() };
         let values = self.run.editor.draft(0).map(|it| it.plain_values()).unwrap_or_default();
         let has_begun = self.start_run_from(None, changes, log::new_system());
         if has_begun {
@@ -86,7 +87,7 @@ impl Model {
     /// Starts an empty run with the current policy.
     pub(in crate::app) fn start_over(&mut self) -> bool {
         let policy = self.run.document.world().cluster().policy.clone();
-        let changes = Changes { policy: Some(&policy), ..Changes::default() };
+        let changes = NewCluster { policy: Some(&policy), ..NewCluster::default() };
         let has_begun = self.start_run_from(None, changes, log::emptied());
         if has_begun {
             self.run.editor.reset_values(self.run.document.world());
@@ -117,11 +118,11 @@ impl Model {
                 return self.start_over();
             }
             Places::OneDataCenter => {
-                let changes = Changes {
+                let changes = NewCluster {
                     preset: Some(KEYSPACE_PRESET),
                     policy: Some(&Policy::of_new_cluster(KEYSPACE_PRESET)),
                     nodes: Some(Nodes::Count(PLAIN_NODES)),
-                    ..Changes::default()
+                    ..NewCluster::default()
                 };
                 return self.start_run_from(None, changes, log::begun_anew());
             }
@@ -145,7 +146,7 @@ impl Model {
             .header()
             .scenario()
             .with_position_of(kind.other().usual_key(), kind.usual_key());
-        let changes = Changes { policy: Some(&policy), ..Changes::default() };
+        let changes = NewCluster { policy: Some(&policy), ..NewCluster::default() };
         let has_begun = self.start_run_from(Some(&source), changes, values::SWITCHED);
         if has_begun {
             self.run.begin_drafts();
@@ -177,11 +178,11 @@ impl Model {
                 let policy = self.run.document.world().cluster().policy.clone();
                 let policy = Policy { placement: Placement::RandomTokens, ..policy };
                 let nodes = members.nodes.iter().map(|node| name(node).to_string()).collect();
-                let changes = Changes {
+                let changes = NewCluster {
                     policy: Some(&policy),
                     nodes: Some(Nodes::Names(nodes)),
                     virtual_nodes: Some(tokens),
-                    ..Changes::default()
+                    ..NewCluster::default()
                 };
                 let source = self.run.document.header().scenario().keeping_positions();
                 let has_begun = self.start_run_from(Some(&source), changes, log::begun_anew());
@@ -252,7 +253,7 @@ impl Model {
     fn start_run_from(
         &mut self,
         source: Option<&Scenario>,
-        changes: Changes<'_>,
+        changes: NewCluster<'_>,
         notice: &'static str,
     ) -> bool {
         if self.keeps_cluster() {

@@ -1,11 +1,10 @@
 //! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
 
-use crate::app::examples::WORKBENCH;
 use crate::app::homework::problem::{problem_link, story_in};
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::notation::{self, Remarks, TypedText};
-use crate::scenario::{self, Scenario, Setting};
+use crate::scenario::{Scenario, Setting};
 use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::history::History;
 use crate::sim::names::without_overrides;
@@ -142,8 +141,8 @@ fn read_settings(text: &str) -> Result<ReadLink, String> {
         split(text).partition(|part| link::starts_with_part(part));
     let (mut built, mut refused) = apply(&parts[..parts.len().min(LINK_SETTINGS_MAX)]);
     if let Some(kind) = options.iter().find_map(|part| values_in(part)) {
-        let cluster = built.or_else(|| scenario::parse(WORKBENCH).ok());
-        built = cluster.map(|it| it.with_position_of(kind.other().usual_key(), kind.usual_key()));
+        let cluster = built.unwrap_or_else(Scenario::of_workbench);
+        built = Some(cluster.with_position_of(kind.other().usual_key(), kind.usual_key()));
     }
     let run = built.map(|scenario| scenario.blank_text());
     refused.extend(parts.get(LINK_SETTINGS_MAX).map(|part| (*part, words::TOO_MANY.to_owned())));
@@ -196,8 +195,7 @@ fn apply<'a>(parts: &[&'a str]) -> (Option<Scenario>, Vec<(&'a str, String)>) {
         } else if taken.contains(name) {
             Err(words::repeated(name))
         } else {
-            let before = built.clone().or_else(|| scenario::parse(WORKBENCH).ok());
-            let Some(before) = before else { unreachable!("a test reads the default cluster") };
+            let before = built.clone().unwrap_or_else(Scenario::of_workbench);
             let keeps_n = taken.iter().any(|name| name == "n");
             setting.apply(&before, keeps_n).map_err(|why| words::invalid(&why))
         };

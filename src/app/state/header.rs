@@ -1,14 +1,13 @@
 //! Scenario metadata for display. The default cluster's header is built in code, so the first render doesn't
 //! need the scenario parser or writer.
 
-use crate::app::examples::WORKBENCH;
 use crate::dynamo::policy::{NodeRules, Policy, System};
 use crate::dynamo::ring::given::GivenRing;
 use crate::notation::TypedText;
 use crate::scenario::TeacherLine;
 use crate::scenario::format::File;
 use crate::scenario::{
-    self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, json, letter_name,
+    CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, json, letter_name,
 };
 use crate::scene::StageView;
 use crate::sim::history::History;
@@ -67,7 +66,7 @@ pub(in crate::app) enum Reader {
 
 impl Header {
     pub(in crate::app) fn of(scenario: Scenario) -> Self {
-        let is_default = scenario.descends_from(&default_scenario());
+        let is_default = scenario.descends_from(&Scenario::of_workbench());
         Self {
             identity: Rc::default(),
             title: scenario.title().to_owned(),
@@ -219,7 +218,7 @@ impl Header {
         if let Some(first) = &mut self.first_system {
             Rc::make_mut(first).add_client(name);
         }
-        let mut scenario = self.source.take().unwrap_or_else(default_scenario);
+        let mut scenario = self.source.take().unwrap_or_else(Scenario::of_workbench);
         scenario.add_client(name);
         self.setup.names.clients.push(Rc::clone(name));
         self.source = scenario.into();
@@ -265,14 +264,7 @@ impl Header {
 
     /// Returns the whole scenario, for saving, replaying and starting over.
     pub(in crate::app) fn scenario(&self) -> &Scenario {
-        self.source.get_or_init(default_scenario)
-    }
-}
-
-fn default_scenario() -> Scenario {
-    match scenario::parse(WORKBENCH) {
-        Ok(scenario) => scenario,
-        Err(_) => unreachable!("a test reads the default cluster's file"),
+        self.source.get_or_init(Scenario::of_workbench)
     }
 }
 

@@ -3,9 +3,9 @@
 use super::teacher_lines::step_past_lines;
 use crate::app::Tone;
 use crate::app::actions::faults::{read_offset_us, read_rate};
+use crate::app::form_edit::read_delay;
 use crate::app::forms::list;
 use crate::app::outbox::{Outbox, Refusal};
-use crate::app::setup_edit::read_delay;
 use crate::app::story::{Description, Original, Revised, RowEdit};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};

@@ -3,8 +3,8 @@
 use super::{Description, Original, StoryMsg};
 use crate::app::actions::faults::skew;
 use crate::app::document::Document;
+use crate::app::form_edit::FormEdit;
 use crate::app::outbox::Outbox;
-use crate::app::setup_edit::SetupEdit;
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::story::{Revised, StoryEditor};
@@ -30,7 +30,7 @@ impl Msg {
     /// message unchanged.
     pub(crate) fn for_setup(self) -> Self {
         let is_setting = match &self {
-            Self::Cluster(msg) => SetupEdit::of(msg).is_some(),
+            Self::Cluster(msg) => FormEdit::of(msg).is_some(),
             Self::File(msg) => matches!(msg, FileMsg::ChoosePreset(_) | FileMsg::BuildCluster(_)),
             _ => false,
         };
@@ -96,8 +96,8 @@ impl StoryEditor<'_> {
     /// `None` if the steps can't be replayed with it.
     pub(in crate::app) fn change_setup(&mut self, msg: &Msg) -> Option<bool> {
         let edit = match msg {
-            Msg::Cluster(msg) => SetupEdit::of(msg),
-            Msg::File(FileMsg::BuildCluster(draft)) => Some(SetupEdit::Cluster(draft)),
+            Msg::Cluster(msg) => FormEdit::of(msg),
+            Msg::File(FileMsg::BuildCluster(draft)) => Some(FormEdit::Cluster(draft)),
             _ => None,
         };
         let header = match (msg, edit) {

@@ -3,7 +3,7 @@
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::notation::setup::is_usual_for_node;
-use crate::scenario::{self, Changes, Scenario, WORKBENCH, format, json, letter_name};
+use crate::scenario::{Scenario, SetupEdit, format, json, letter_name};
 use crate::scene::StageView;
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -61,9 +61,8 @@ fn key_position(key: &str, position: i64, nodes: &[Rc<str>]) -> String {
 pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
     let (own, head) = (scenario.setup(), scenario.head());
     // Reading rewrites a cluster as its differences from the preset.
-    let changes = Changes { policy: Some(&own.policy), ..Changes::default() };
     let rewritten =
-        scenario::blank_from(scenario, changes).ok().filter(|it| is_same(own, it.setup()));
+        scenario.edited(SetupEdit::Rules(&own.policy)).ok().filter(|it| is_same(own, it.setup()));
     let cluster = rewritten.as_ref().unwrap_or(scenario).head().cluster.clone().unwrap_or_default();
     let nodes = &own.names.nodes;
     let has_letters = nodes.iter().zip(0..).all(|(name, at)| **name == letter_name(at));
@@ -117,7 +116,7 @@ pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
             None => others.push(field("network", given)),
         }
     }
-    let is_usual = scenario::parse(WORKBENCH).is_ok_and(|it| it.title() == scenario.title());
+    let is_usual = Scenario::of_workbench().title() == scenario.title();
     let title = Some(scenario.title()).filter(|it| !it.trim().is_empty() && !is_usual);
     // A story opens in the Sequence view.
     let has_view_lines = scenario.lines().iter().any(|it| it.view().is_some());

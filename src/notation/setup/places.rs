@@ -1,13 +1,13 @@
 //! Puts a story's nodes and keys on its ring.
 
-use super::{Preamble, edited, raw};
-use crate::dynamo::policy::Placement;
+use super::{Preamble, sentence};
+use crate::dynamo::policy::{Boundary, Placement};
 use crate::notation::Remarks;
 use crate::notation::known::{Known, Role};
 use crate::notation::parse::{Parsed, Who};
 use crate::notation::settings::{Given, Place, Subject};
 use crate::scenario::Scenario;
-use crate::scenario::format::RingRange;
+use crate::scenario::format::{RingRange, Tokens};
 use crate::sort::Gather;
 use crate::text::forms::Form;
 use crate::text::notation as words;
@@ -148,43 +148,44 @@ impl<'a> Places<'a> {
             policy.virtual_nodes == 1 && !matches!(policy.placement, Placement::Claim { .. });
         let is_chosen = self.preamble.has_rule("placement")
             || self.preamble.has_rule("virtual_nodes") && !has_one_token;
-        let mut keys: BTreeMap<&str, i64> = self.keys.iter().copied().gather();
+        let mut keys: BTreeMap<String, i64> =
+            self.keys.iter().map(|(key, at)| ((*key).to_owned(), *at)).gather();
         if self.line.is_none() {
             let size = DEGREES.to + 1;
             let half_arc = size / 2 / i64::try_from(nodes).unwrap_or(size);
             if has_own_ring || is_chosen || !has_one_token || half_arc == 0 {
                 return Ok(scenario.clone());
             }
-            keys.insert(first_key, size - half_arc);
+            keys.insert(first_key.to_owned(), size - half_arc);
         }
         let tokens = match (self.tokens.is_empty(), is_chosen) {
             (true, _) => None,
             (false, true) => return Err(words::TOKENS_TWICE.to_owned()),
             (false, false) => Some(self.all_tokens(scenario)?),
         };
-        edited(scenario, &|_, cluster| {
-            if !keys.is_empty() {
-                cluster.insert("positions".to_owned(), raw(&keys));
+        let mut file = scenario.head().clone();
+        let cluster = file.cluster.get_or_insert_default();
+        if !keys.is_empty() {
+            cluster.positions = Some(keys);
+        }
+        cluster.ring = self.ring.or(cluster.ring);
+        if let Some(tokens) = tokens {
+            let lists = tokens.into_iter().map(|(node, all)| (node, Tokens::List(all)));
+            cluster.tokens = Some(lists.gather());
+            // Exercises give a key at exactly a node's position to that node.
+            if !self.preamble.has_rule("boundary") {
+                cluster.boundary = Some(Boundary::Own);
             }
-            cluster.extend(self.ring.map(|it| ("ring".to_owned(), raw(&it))));
-            if let Some(tokens) = &tokens {
-                cluster.insert("tokens".to_owned(), raw(tokens));
-                // Exercises give a key at exactly a node's position to that node.
-                if !self.preamble.has_rule("boundary") {
-                    cluster.insert("boundary".to_owned(), raw(&"own"));
-                }
-            }
-            if has_own_ring {
-                return;
-            }
-            cluster.insert("ring".to_owned(), raw(&self.ring.unwrap_or(DEGREES)));
+        }
+        if !has_own_ring {
+            cluster.ring = Some(self.ring.unwrap_or(DEGREES));
             if is_chosen {
-                cluster.insert("tokens".to_owned(), raw(&self.tokens));
+                // Without tokens, the ring places only the keys.
+                cluster.tokens = Some(BTreeMap::new());
             } else {
-                cluster.retain(|name, _| {
-                    !["placement", "partitions", "virtual_nodes"].contains(&name.as_str())
-                });
+                (cluster.placement, cluster.partitions, cluster.virtual_nodes) = (None, None, None);
             }
-        })
+        }
+        Scenario::of_file(file).map_err(sentence)
     }
 }

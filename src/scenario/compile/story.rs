@@ -15,7 +15,6 @@ use crate::scenario::format::{self, Action, File};
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::scenario::story::{MoreNodes, ReadStory, usual_policy};
-use crate::scenario::{json, parse};
 use crate::sim::command::{Command, Seed};
 use crate::sim::flight::{FlightId, MessageName};
 use crate::sim::setup::Setup;
@@ -106,7 +105,7 @@ impl Scenario {
 
     fn with_cluster(&self, cluster: &format::Cluster) -> Option<Self> {
         let file = File { cluster: Some(cluster.clone()), script: None, ..self.head.clone() };
-        parse(&json::compact(&file).ok()?).ok()
+        Self::of_file(file).ok()
     }
 
     fn origin(&self, saved: &saved::Origin) -> Option<Cluster> {

@@ -74,6 +74,30 @@ macro_rules! cluster {
         }
 
         impl Cluster {
+            /// Returns the fields that this has, and those of `other` for the rest.
+            pub(in crate::scenario) fn or(self, other: Self) -> Self {
+                Self {
+                    preset: self.preset.or(other.preset),
+                    nodes: self.nodes.or(other.nodes),
+                    data_centers: self.data_centers.or(other.data_centers),
+                    preference: self.preference.or(other.preference),
+                    ring: self.ring.or(other.ring),
+                    tokens: self.tokens.or(other.tokens),
+                    positions: self.positions.or(other.positions),
+                    placement: self.placement.or(other.placement),
+                    partitions: self.partitions.or(other.partitions),
+                    hash: self.hash.or(other.hash),
+                    boundary: self.boundary.or(other.boundary),
+                    repeats: self.repeats.or(other.repeats),
+                    virtual_nodes: self.virtual_nodes.or(other.virtual_nodes),
+                    topology: self.topology.or(other.topology),
+                    leader: self.leader.or(other.leader),
+                    quorum: self.quorum.or(other.quorum),
+                    capacity: self.capacity.or(other.capacity),
+                    $($field: self.$field.or(other.$field),)+
+                }
+            }
+
             /// Returns every field of the policy that can change while the cluster runs.
             pub(in crate::scenario) fn rules_of(policy: &Policy) -> Self {
                 Self {

@@ -62,6 +62,19 @@ pub struct Conditions {
     pub duplicate: Option<Probability>,
 }
 
+impl Conditions {
+    /// Returns the conditions that this has, and those of `other` for the rest.
+    pub(in crate::scenario) fn or(self, other: Self) -> Self {
+        Self {
+            latency: self.latency.or(other.latency),
+            client_latency: self.client_latency.or(other.client_latency),
+            remote_latency: self.remote_latency.or(other.remote_latency),
+            loss: self.loss.or(other.loss),
+            duplicate: self.duplicate.or(other.duplicate),
+        }
+    }
+}
+
 /// A latency distribution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(remote = "Self", rename_all = "snake_case")]

@@ -164,8 +164,10 @@ mod tests {
         let again = play(&scenario::save(&scenario, &played.history));
         assert_eq!(again.history.summary().fingerprint(), played.history.summary().fingerprint());
         let policy = Some(&scenario.setup().policy);
-        let blank =
-            scenario::blank_from(&scenario, scenario::Changes { policy, ..Default::default() });
+        let blank = scenario.edited(scenario::SetupEdit::Cluster(scenario::NewCluster {
+            policy,
+            ..Default::default()
+        }));
         assert_eq!(blank.expect("valid").setup().policy, scenario.setup().policy);
     }
 

@@ -1,24 +1,37 @@
-//! Creates a blank scenario from another scenario's settings.
+//! Edits of a scenario's setup. Each gives a scenario with an empty script.
 
 use super::compiled::Scenario;
-use super::error::{Problem, ProblemKind, Problems};
-use super::format::{Cluster, File, Network, Nodes, Quorum};
-use super::read::{Parts, Unread};
-use super::{as_read, compile, json, letter_name, parse};
-use crate::dynamo::policy::{Placement, Policy, System, Topology};
+use super::error::Problem;
+use super::format::{Cluster, Conditions, File, Network, Nodes, Quorum};
+use super::{as_read, letter_name};
+use crate::dynamo::policy::{Placement, Policy, System, Topology, TopologyWord};
 use crate::sim::command::Seed;
 use crate::sim::names::without_overrides;
 use crate::sim::setup;
+use crate::sort::Sorted;
 use std::collections::BTreeMap;
 use std::num::NonZeroU8;
 use std::rc::Rc;
 
-/// Overrides for [`blank_from`]. `None` keeps the original setting.
+/// A change of the setup. The page's forms, a link's settings and a story's settings all end as one of these.
+pub(crate) enum SetupEdit<'a> {
+    /// Other rules. They're stored as their differences from the preset.
+    Rules(&'a Policy),
+    Cluster(NewCluster<'a>),
+    /// The rules that this cluster names, in a file's words. Its quorum may name only some counts.
+    NamedRules(Box<Cluster>),
+    Leader(&'a str),
+    /// The conditions that this names. The others stay.
+    Network(Box<Conditions>),
+    /// The fields that this file has. A cluster that names its system is whole, and any other changes the current one.
+    Fields(Box<File>),
+}
+
+/// Another system, other members or other tokens. `None` keeps what the scenario has.
 #[derive(Clone, Debug, Default)]
-pub struct Changes<'a> {
+pub(crate) struct NewCluster<'a> {
     /// Resets the policy to this preset.
     pub preset: Option<&'a str>,
-    /// The policy to use, stored as its differences from the preset.
     pub policy: Option<&'a Policy>,
     pub nodes: Option<Nodes>,
     pub clients: Option<Vec<String>>,
@@ -27,23 +40,80 @@ pub struct Changes<'a> {
     pub seed: Option<u64>,
 }
 
-/// Compiles a file that has no script.
-fn compile_blank(head: File) -> Result<Scenario, Problem> {
-    let parts = Parts { head, steps: Vec::new(), unread: Unread::default(), lesson: None };
-    let mut problems = Problems::default();
-    let (scenario, _) = compile::compile(parts, &mut problems, |_, _| ());
-    let mut warnings = problems.into_vec();
-    match warnings.iter().position(|it| it.kind() == ProblemKind::Error) {
-        Some(first) => Err(warnings.swap_remove(first)),
-        None => Ok(Scenario { warnings, ..scenario }),
+impl Scenario {
+    /// Returns the scenario with `edit`, and without its script.
+    ///
+    /// # Errors
+    /// If the resulting settings are invalid.
+    pub(crate) fn edited(&self, edit: SetupEdit<'_>) -> Result<Self, Problem> {
+        let mut file = self.head.clone();
+        match edit {
+            SetupEdit::Rules(policy) => {
+                file = with_cluster(self, NewCluster { policy: Some(policy), ..Default::default() })
+            }
+            SetupEdit::Cluster(new) => file = with_cluster(self, new),
+            SetupEdit::NamedRules(rules) => {
+                set_named_rules(file.cluster.get_or_insert_default(), *rules, &self.setup.policy)
+            }
+            SetupEdit::Leader(name) => {
+                file.cluster.get_or_insert_default().leader = Some(name.to_owned())
+            }
+            SetupEdit::Network(new) => {
+                let conditions = match file.network {
+                    Some(Network::Conditions(old)) => new.or(old),
+                    _ => *new,
+                };
+                file.network = Some(Network::Conditions(conditions));
+            }
+            SetupEdit::Fields(given) => file = with_fields(file, *given),
+        }
+        Self::of_file(file)
     }
 }
 
-/// Returns a copy of `scenario` with the changes applied and an empty script.
-///
-/// # Errors
-/// If the resulting settings are invalid.
-pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scenario, Problem> {
+fn set_named_rules(cluster: &mut Cluster, mut rules: Cluster, now: &Policy) {
+    let quorum = Quorum::of(now.quorum);
+    rules.quorum = Some(rules.quorum.map_or(quorum, |it| it.or(quorum)));
+    if rules.topology == Some(TopologyWord::SingleLeader) {
+        // Followers copy the leader's log, so the usual cluster's anti-entropy has to go.
+        cluster.anti_entropy = None;
+    }
+    // A given ring would override a placement, or another number of tokens.
+    let is_recount = rules.virtual_nodes.is_some_and(|it| it != now.virtual_nodes);
+    if cluster.has_given_ring() && (is_recount || rules.placement.is_some()) {
+        cluster.drop_given_ring();
+        cluster.virtual_nodes = Some(now.virtual_nodes);
+    }
+    // The order numbers the nodes, so the runs and the answers of stored stories depend on it.
+    if let Some(centers) = &mut cluster.data_centers {
+        centers.0.order_by_key(|it| it.0.clone());
+        centers.0.iter_mut().for_each(|it| it.1.racks.0.order_by_key(|it| it.0.clone()));
+    }
+    *cluster = rules.or(std::mem::take(cluster));
+}
+
+fn with_fields(file: File, given: File) -> File {
+    let (mut cluster, own) = (file.cluster.unwrap_or_default(), given.cluster.unwrap_or_default());
+    if own.preset.is_some() {
+        cluster = Cluster::default();
+    } else if own.data_centers.is_some() {
+        (cluster.nodes, cluster.ring, cluster.quorum) = (None, None, None);
+    }
+    File {
+        cluster: Some(own.or(cluster)),
+        network: given.network.or(file.network),
+        clients: given.clients.or(file.clients),
+        seed: given.seed.or(file.seed),
+        skip_idle_rounds: given.skip_idle_rounds.or(file.skip_idle_rounds),
+        title: given.title.or(file.title),
+        about: given.about.or(file.about),
+        view: given.view.or(file.view),
+        ..file
+    }
+}
+
+/// Returns the scenario's file with another cluster. What depended on the old one is dropped.
+fn with_cluster(scenario: &Scenario, mut changes: NewCluster<'_>) -> File {
     let nodes = if let Some(Nodes::Names(names)) = &mut changes.nodes { Some(names) } else { None };
     for name in nodes.into_iter().chain(&mut changes.clients).flatten() {
         *name = as_read(name);
@@ -112,7 +182,7 @@ pub fn blank_from(scenario: &Scenario, mut changes: Changes<'_>) -> Result<Scena
         // These words applied to the old script, racks or tokens.
         (file.title, file.about, file.caption) = (None, None, None);
     }
-    compile_blank(file)
+    file
 }
 
 /// Replaces the cluster's `old` nodes.
@@ -153,7 +223,7 @@ pub(crate) fn blank_on_system(
         // A number of tokens would override the number of partitions.
         policy.virtual_nodes = usual.virtual_nodes;
     }
-    let mut blank = blank_from(&source, Changes { policy: Some(&policy), ..Changes::default() })?;
+    let mut blank = source.edited(SetupEdit::Rules(&policy))?;
     // The commands' clocks refer to these actors by number.
     let actors = &mut blank.setup.names.actors;
     *actors = names.actors;
@@ -199,8 +269,7 @@ pub(crate) fn blank_on_ring(
         lines: None,
         lesson: None,
     };
-    // Reading the file normalizes the typed names in all its lists.
-    parse(&json::compact(&file)?)
+    Scenario::of_file(file)
 }
 
 fn lists_tokens(cluster: &Cluster) -> bool {
@@ -338,7 +407,7 @@ impl Scenario {
             source.head.network = Some(Network::Conditions(super::save::network::network(network)));
             (source.head.title, source.head.about) = (None, None);
         }
-        blank_from(&source, Changes { policy: Some(policy), ..Changes::default() })
+        source.edited(SetupEdit::Rules(policy))
     }
 
     /// Returns true if the script is empty.

@@ -1,5 +1,5 @@
-//! An edit of the rules, the network or the cluster. Working out its result changes nothing, so the same edit serves for
-//! the setup and for a step in the middle of a run.
+//! What the user changed in a form of the rules, the network or the cluster. Working out its result changes nothing, so
+//! it serves both as a `SetupEdit` and as a step in the middle of a run.
 
 use super::forms::cluster::{ClusterDraft, number_in, refusal};
 use super::state::header::Header;
@@ -13,7 +13,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::limits::{REPLICAS_MAX, RUN_US_MAX};
 use crate::projection;
 use crate::scenario::format::Nodes;
-use crate::scenario::{self, Changes, Problem, Scenario, why_clients_conflict};
+use crate::scenario::{self, NewCluster, Problem, Scenario, SetupEdit, why_clients_conflict};
 use crate::scene::{Chance, Classic, Route};
 use crate::sim::latency::{Latency, LatencyKind};
 use crate::sim::network_preset::NetworkPreset;
@@ -24,7 +24,7 @@ use crate::time::SimDuration;
 
 /// The messages in [`ClusterMsg`] explain the fields.
 #[derive(Clone, Copy)]
-pub(super) enum SetupEdit<'a> {
+pub(super) enum FormEdit<'a> {
     Quorum { n: u8, r: u8, w: u8 },
     Classic(Classic),
     Count(QuorumCount, Option<Level>),
@@ -53,7 +53,7 @@ impl From<Problem> for Refusal {
     }
 }
 
-impl<'a> SetupEdit<'a> {
+impl<'a> FormEdit<'a> {
     /// Returns the edit that `msg` asks for, if it changes the rules or the whole network.
     pub(super) fn of(msg: &'a ClusterMsg) -> Option<Self> {
         Some(match *msg {
@@ -208,13 +208,13 @@ pub(super) fn check_rules(now: &Policy, next: &Policy) -> Result<(), Refusal> {
 pub(super) fn blank_run(
     source: &Scenario,
     world: &World,
-    mut changes: Changes<'_>,
+    mut changes: NewCluster<'_>,
 ) -> Result<Scenario, Refusal> {
     // A run that had only shoppers would leave nobody to put a cart.
     if changes.clients.is_none() && world.clients().is_empty() {
         changes.clients = Some(["Alice", "Bob"].map(str::to_owned).into());
     }
-    Ok(scenario::blank_from(source, changes)?)
+    Ok(source.edited(SetupEdit::Cluster(changes))?)
 }
 
 pub(super) fn read_delay(text: &str) -> Result<SimDuration, Refusal> {
@@ -306,7 +306,7 @@ fn with_fixed_knob(
         && knob.value(&policy) == value
         && header.setup.positions.given_ring().is_some();
     let virtual_nodes = if places_anew { Some(policy.virtual_nodes) } else { None };
-    let changes = Changes { policy: Some(&policy), virtual_nodes, ..Changes::default() };
+    let changes = NewCluster { policy: Some(&policy), virtual_nodes, ..NewCluster::default() };
     blank_run(header.scenario(), world, changes)
 }
 
@@ -320,7 +320,7 @@ fn with_cluster(header: &Header, world: &World, draft: &ClusterDraft) -> Result<
     };
     let unchanged =
         Nodes::Names(header.setup.names.nodes.iter().map(ToString::to_string).collect());
-    let changes = Changes {
+    let changes = NewCluster {
         policy: Some(policy),
         // Other nodes would cost the file's preference lists and leader.
         nodes: nodes.filter(|nodes| *nodes != unchanged),
@@ -328,7 +328,7 @@ fn with_cluster(header: &Header, world: &World, draft: &ClusterDraft) -> Result<
         // Keep the file's partition count unless the user changed the number of tokens.
         virtual_nodes: tokens.filter(|tokens| *tokens != policy.virtual_nodes),
         seed,
-        ..Changes::default()
+        ..NewCluster::default()
     };
     blank_run(header.scenario(), world, changes)
 }
